@@ -195,7 +195,7 @@ ChildProcess::ChildProcess(const Spec& spec) {
 }
 
 ChildProcess::~ChildProcess() {
-  if (pid_ != 0 && !status_) {
+  if (!status_) {
     send_signal(SIGKILL);
     wait(Deadline::max());
   }
@@ -204,15 +204,6 @@ ChildProcess::~ChildProcess() {
   close_if_open(error_);
   close_if_open(pipe_);
 }
-
-ChildProcess::ChildProcess(ChildProcess&& other) noexcept
-    : pid_(std::exchange(other.pid_, 0)),
-      leads_session_(other.leads_session_),
-      input_(std::exchange(other.input_, -1)),
-      output_(std::exchange(other.output_, -1)),
-      error_(std::exchange(other.error_, -1)),
-      pipe_(std::exchange(other.pipe_, -1)),
-      status_(std::exchange(other.status_, std::nullopt)) {}
 
 bool ChildProcess::read_output(std::string& text, Deadline deadline) {
   return read_from(output_, text, deadline);

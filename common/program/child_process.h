@@ -57,8 +57,8 @@ class ChildProcess {
   // Kills the child if it still runs, and waits for its end.
   ~ChildProcess();
 
-  ChildProcess(ChildProcess&& other) noexcept;
-  ChildProcess& operator=(ChildProcess&&) = delete;
+  ChildProcess(const ChildProcess&) = delete;
+  ChildProcess& operator=(const ChildProcess&) = delete;
 
   pid_t pid() const { return pid_; }
 
