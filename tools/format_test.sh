@@ -13,6 +13,6 @@ root=$(dirname "$(readlink -f "$1")")
 # What a learner writes, in mine/, has the learner's layout.
 if ! find "$root" -path "$root/mine" -prune -o \( -name '*.h' -o -name '*.cc' \) -type f -print0 |
   xargs -0 -r clang-format-14 --style=file --dry-run -Werror; then
-  echo "To mend it: clang-format-14 -i FILE"
+  echo "To fix it: clang-format-14 -i FILE"
   exit 1
 fi

@@ -219,7 +219,7 @@ def send_words(event, message):
         end = f"It arrives at step {message.receive.step}."
     elif message.fate == "unanswered":
         end = (f"It arrives at step {message.receive.step}, but the sender "
-               "gives up waiting for the answer.")
+               "gives up waiting for the response.")
     elif message.fate == "lost":
         end = f"It is lost: given up at step {message.drop.step}."
     else:
@@ -244,8 +244,8 @@ def drop_words(event, message):
         label = f"thrown away: {message_label(fields)}"
     elif message.fate == "unanswered":
         why = (f"gives up on {name} to node {message.receiver}: it arrived "
-               f"(step {message.receive.step}), but no answer came back")
-        label = f"no answer from {message.receiver}"
+               f"(step {message.receive.step}), but no response came back")
+        label = f"no response from {message.receiver}"
     elif message.send:
         why = (f"gives up on {name} to node {message.receiver}, sent at step "
                f"{message.send.step}: lost")

@@ -50,7 +50,7 @@ function look(asked) {
     return [`Node ${leader.id} leads now, and its replica has the full state. Send the next command.`, ...next];
   }
   if (same.length + down.length < nodes.length) {
-    return [`“${line}”: node ${last.node} answers “${value}”.`, ...next];
+    return [`“${line}”: node ${last.node} responds “${value}”.`, ...next];
   }
   if (down.length) next.push(link("On your machines", "../docs/own_machine.html"));
   const replay = !replayed ? "" : ` Your new code first replayed the log: ${

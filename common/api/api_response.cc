@@ -131,7 +131,8 @@ HttpResponse old_member() {
 
 HttpResponse unheard_member() {
   return unavailable(
-      "a node has answered for the first time just now; nothing was changed, "
+      "a member has only just responded for the first time; nothing was "
+      "changed, "
       "try again");
 }
 

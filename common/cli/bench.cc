@@ -127,7 +127,7 @@ class Load {
                descriptors.size(),
                static_cast<int>(left_ms)) == 0) {
         for (Lane* lane : waiting) {
-          lane->record_failure("no answer", lane->waiting.front().is_put);
+          lane->record_failure("no response", lane->waiting.front().is_put);
         }
         return;
       }

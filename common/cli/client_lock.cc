@@ -193,9 +193,9 @@ struct Keeper {
     visit_running_children([&](pid_t child) {
       if (!sent.emplace(child, signal).second) return;
       const bool is_sent = ::kill(child, signal) == 0;
-      const char* state = signal == 0 ? "goes on without the lock"
+      const char* state = signal == 0 ? "continues without the lock"
                           : is_sent   ? "must end"
-                                      : "has another user, and goes on";
+                                    : "belongs to another user, and continues";
       // Nobody may read this. The next signal must not wait for that.
       pollfd output{.fd = STDERR_FILENO, .events = POLLOUT, .revents = 0};
       if (::poll(&output, 1, 0) != 1) return;

@@ -63,7 +63,7 @@ class Progress {
         !changed_.wait_for(lock, kBetweenLines, [this] { return is_over_; })) {
       lock.unlock();
       const std::string members = members_at_leader();
-      if (members.empty()) std::fputs("no leader answers yet\n", stderr);
+      if (members.empty()) std::fputs("no leader has responded yet\n", stderr);
       print_progress(members);
       lock.lock();
     }

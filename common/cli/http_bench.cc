@@ -62,7 +62,7 @@ class HttpBenchConnection : public BenchConnection {
       const std::string leader = redirected_to(*response);
       if (leader.empty() || redirections == kRedirectionsMax) {
         was_not_executed_ = says_not_executed(response->body);
-        return failure("the server answered " +
+        return failure("the server responded " +
                        std::to_string(response->status) + " " + response->body);
       }
       // Its turn comes after the others'.

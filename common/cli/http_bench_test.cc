@@ -106,7 +106,7 @@ TEST(error_responses_are_counted_as_failed) {
   CPPUNIT_ASSERT_EQUAL(""s, finished.output);
   CPPUNIT_ASSERT(finished.error.ends_with(
       std::to_string(requests - 3) +
-      " requests failed, the first: the server answered 503 busy\n"));
+      " requests failed, the first: the server responded 503 busy\n"));
 }
 
 }  // namespace raft::http_bench_test

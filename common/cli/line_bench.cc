@@ -36,7 +36,7 @@ class LineBenchConnection : public BenchConnection {
     const auto response = JsonObject::parse(*line);
     if (response && response->boolean("ok") == true) return {};
     was_not_executed_ = says_not_executed(*line);
-    return failure("the server answered " + *line);
+    return failure("the server responded " + *line);
   }
 
   bool has_response() const override { return false; }

@@ -79,7 +79,7 @@ TEST(responses_that_are_not_ok_are_counted_as_failed) {
   CPPUNIT_ASSERT_EQUAL(""s, finished.output);
   CPPUNIT_ASSERT(finished.error.ends_with(
       std::to_string(requests - 3) +
-      " requests failed, the first: the server answered {\"ok\":false}\n"));
+      " requests failed, the first: the server responded {\"ok\":false}\n"));
 }
 
 }  // namespace raft::line_bench_test

@@ -87,7 +87,7 @@ std::string about_leader(const std::vector<NodeStatus>& nodes) {
     const auto leader = std::ranges::find(nodes, node.leader, &NodeStatus::id);
     if (leader == nodes.end() || leader->failure.empty()) continue;
     return "node " + std::to_string(leader->id) + " leads, says node " +
-           std::to_string(node.id) + ", but does not answer this client";
+           std::to_string(node.id) + ", but does not respond to this client";
   }
   if (std::ranges::all_of(
           nodes, [](const NodeStatus& node) { return node.members.empty(); })) {
@@ -137,7 +137,7 @@ Row row_of(const NodeStatus& node,
     // Without "cannot connect to HOST:PORT": the row says that.
     const std::size_t colon = node.failure.find(": ");
     const std::size_t begin = colon == std::string::npos ? 0 : colon + 2;
-    return {id, "no answer", node.address, node.failure.substr(begin)};
+    return {id, "no response", node.address, node.failure.substr(begin)};
   }
   const bool is_member =
       std::ranges::count(
@@ -206,7 +206,7 @@ Result<std::string> node_table(const std::vector<std::string>& servers,
   }
   rows[0].resize(columns);
   std::string table = aligned(rows);
-  if (!has_answer()) return failure("no node answers\n" + table);
+  if (!has_answer()) return failure("no node responds\n" + table);
   if (const auto two = two_clusters(nodes); !two.empty()) {
     return table + "\n" + about(two);
   }

@@ -129,7 +129,7 @@ TEST(silent_member_has_a_row_with_the_reason) {
                  {.id = 2, .client = dead.address(), .peer = "127.0.0.1:2"}};
 
   const std::string row =
-      "\n2 no answer " + dead.address() + " connection refused";
+      "\n2 no response " + dead.address() + " connection refused";
 
   CPPUNIT_ASSERT(table_of({one.address().client}).find(row) !=
                  std::string::npos);
@@ -229,10 +229,10 @@ TEST(last_line_says_who_leads_if_another_node_knows) {
 
   const std::string table = table_of({one.address().client});
 
-  CPPUNIT_ASSERT(table.ends_with(
-      "\n2 no answer " + address +
-      " too many connections\nnode 2 leads, says node 1, but does not answer "
-      "this client"));
+  CPPUNIT_ASSERT(table.ends_with("\n2 no response " + address +
+                                 " too many connections\nnode 2 leads, says "
+                                 "node 1, but does not respond to "
+                                 "this client"));
 }
 
 TEST(without_an_answer_each_address_has_its_reason) {
@@ -243,9 +243,9 @@ TEST(without_an_answer_each_address_has_its_reason) {
 
   CPPUNIT_ASSERT(!table);
   const std::string text = words_of(table.error().message);
-  CPPUNIT_ASSERT(text.starts_with("no node answers\nnode role clients "));
+  CPPUNIT_ASSERT(text.starts_with("no node responds\nnode role clients "));
   for (const ReservedPort* port : {&one, &two}) {
-    CPPUNIT_ASSERT(text.find("\n? no answer " + port->address() +
+    CPPUNIT_ASSERT(text.find("\n? no response " + port->address() +
                              " connection refused") != std::string::npos);
   }
 }

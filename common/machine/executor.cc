@@ -178,8 +178,8 @@ Result<void> Executor::take_answer(std::size_t at, const std::string& answer) {
 Result<void> Executor::take_difference(const MachineCommand& command,
                                        const std::string& reply) {
   const std::string difference =
-      "to " + name_of(command) + " the program answers " +
-      excerpt(std::string_view(reply).substr(1)) + ", and the log says " +
+      "the program's response to " + name_of(command) + " is " +
+      excerpt(std::string_view(reply).substr(1)) + ", but the log says " +
       excerpt(std::string_view(command.outcome).substr(1));
   if (!kind_.has_dump && command.index <= last_old_) {
     if (!std::exchange(has_changed_the_past_, true)) {
@@ -200,7 +200,7 @@ Result<void> Executor::take_difference(const MachineCommand& command,
     }
     nondeterminism_ =
         "the program is not deterministic: " + difference +
-        ". Each process answers in its own way, so this node goes on. Does it "
+        ". Each process responds differently, so this node continues. Does it "
         "use a clock, a random number, the order of a hash map, or a file?";
     log_error(nondeterminism_);
   }
@@ -238,7 +238,8 @@ Result<void> Executor::take_failure(std::size_t at, ProgramFailure failed) {
   } else {
     tentative_.push_back(
         {command.index,
-         "!" + failed.why + " (the command is refused; see the leader's log)"});
+         "!" + failed.why +
+             " (the command is rejected; see the leader's log)"});
   }
   return {};
 }
@@ -252,7 +253,7 @@ Result<void> Executor::leave_out_command_before(std::size_t at,
                        state_.commands[0].index == 0;
   if (at == 0 || is_dump) return failure(why + " after loading its state");
   log_error("leaving out " + name_of(state_.commands[at - 1]) + ": " + why +
-            " after its answer");
+            " after its response");
   left_out_.insert(at - 1);
   return {};
 }

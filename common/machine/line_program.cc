@@ -94,9 +94,9 @@ Response LineProgram::snapshot() {
   const Response again = check_dump(*dump);
   if (again == *dump) return dump;
   return failed(ProgramFailure::kDeclined,
-                "the answer to " + excerpt(setup_.dump_query) +
-                    " is of no use. After it as the first command, " +
-                    (again ? "a new process answers " + excerpt(*again)
+                "the response to " + excerpt(setup_.dump_query) +
+                    " is not a usable dump. After it as the first command, " +
+                    (again ? "a new process dumps " + excerpt(*again)
                            : again.error().why));
 }
 
@@ -160,9 +160,9 @@ void LineProgram::drop_surplus() {
   std::string& output = process_.output();
   if (preface_.starts_with(output) || output.find('\n') == output.npos) return;
   if (!std::exchange(setup_.has_printed_more, true)) {
-    log_warning("ignoring output of the program that answers no command: " +
+    log_warning("ignoring output of the program that belongs to no command: " +
                 excerpt(output) +
-                ". Only the first line after a command is its answer. Print "
+                ". Only the first line after a command is its response. Print "
                 "anything else to stderr");
   }
   output = after_last_line(output);

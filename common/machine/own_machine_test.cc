@@ -205,7 +205,7 @@ TEST(a_replay_has_no_time_limit) {
 TEST(a_plain_command_without_an_answer_is_refused) {
   cluster.timeout_ms = 100;
   cluster.add(counter());
-  expect_part("no answer within 80 ms", cluster.run("silent"));
+  expect_part("no response within 80 ms", cluster.run("silent"));
 }
 
 TEST(a_late_retry_gets_the_first_answer_or_hears_that_it_is_forgotten) {
@@ -373,7 +373,7 @@ TEST(with_a_dump_a_replay_that_gives_other_answers_makes_a_replica_sick) {
   cluster.add(counter(), "dump");
   expect("1 a", "a");
   OwnMachine& other = cluster.add(counter("10"), "dump");
-  expect_part(R"(answers "10 a", and the log says "1 a")", problem_of(other));
+  expect_part(R"(is "10 a", but the log says "1 a")", problem_of(other));
   expect_part("diverged", ask(other, "dump"));
 }
 

@@ -223,7 +223,7 @@ std::optional<ProgramFailure> Process::wait_until(
     is_silent_ = wait.limit_ms > 0 && silent_ms >= wait.limit_ms;
     if (is_silent_) {
       return ProgramFailure{ProgramFailure::kRequest,
-                            "the program gave no answer within " +
+                            "the program gave no response within " +
                                 std::to_string(wait.limit_ms) + " ms"};
     }
   }

@@ -140,7 +140,7 @@ TEST(events_that_cannot_be_written_are_reported_once) {
   CPPUNIT_ASSERT_EQUAL("exited with status 0"s, describe(finished.status));
   CPPUNIT_ASSERT_EQUAL(
       "error: cannot write the trace /dev/full: No space left on device; it "
-      "lacks events from here on, and the node goes on\n"s,
+      "lacks events from here on, and the node continues\n"s,
       finished.error);
 }
 

@@ -230,7 +230,7 @@ int ask(const std::string& command) {
       return 0;
     }
   }
-  std::cerr << "no answer; the command may still be executed\n";
+  std::cerr << "no response; the command may still be applied\n";
   return 1;
 }
 

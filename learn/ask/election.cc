@@ -128,7 +128,7 @@ Answer commits(const Question& question, NodeId leader) {
       .why =
           name_of(leader) + " reaches " + std::to_string(reached) + " of " +
           std::to_string(logs.size()) + " servers: " +
-          (!is_enough ? "no majority (§5.3)."
+          (!is_enough ? "not a majority (§5.3)."
            : is_over
                ? "a majority, but one of them has voted in a later term, so " +
                      name_of(leader) +
@@ -177,7 +177,7 @@ Answer counts(const Question& question) {
                         name_of(leader) +
                         " may not commit entries of older terms by counting "
                         "replicas (§5.4.2)."
-                  : ", no majority (§5.3).")};
+                  : ", not a majority (§5.3).")};
 }
 
 }  // namespace raft

@@ -153,7 +153,7 @@ class Launcher {
       while (node.is_running &&
              !LineConnection::connect(node.address.client, deadline)) {
         if (microseconds_until(deadline) == 0) {
-          return say_on_stderr(node.name() + " does not answer at " +
+          return say_on_stderr(node.name() + " does not respond at " +
                                node.address.client + " yet; see its log");
         }
         constexpr std::int64_t kPollMs = 10;

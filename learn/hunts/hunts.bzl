@@ -175,7 +175,7 @@ HUNTS = [
         library = "hunt_simulator",
         hints = [
             "The properties of Figure 3 are about several nodes, and about the past. Remember what you have seen in a static std::map.",
-            "A node that restarts forgets its commitIndex. A deposed leader may go on in its old term for a long time.",
+            "A node that restarts forgets its commitIndex. A deposed leader may continue in its old term for a long time.",
         ],
         right = ["commit_by_all"],
         bugs = {

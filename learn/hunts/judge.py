@@ -107,7 +107,7 @@ class _Judge:
     def about_idle(self, idle: list[Trial]) -> list[str]:
         """Of the tests that pass on every core."""
         lied_to = self.course.run([trial.name for trial in idle], "lie")
-        return [(f"{trial.title} cannot fail: it passes even if the nodes give random answers."
+        return [(f"{trial.title} cannot fail: it passes even if the nodes respond at random."
                  if lie.has_passed else f"{trial.title} is valid, and finds no bug.")
                 + (f" It prints:\n{_said(trial)}" if trial.said else "")
                 for trial, lie in zip(idle, lied_to)]

@@ -84,7 +84,7 @@ EXERCISES = [
         ],
         wrong = [
             ["a request without a response has an unknown outcome (§8)", "if (!line) return {.message = line.error().message};", "if (!line) return {.outcome = Outcome::kNotExecuted};"],
-            ["a request that was sent in part may be executed (§8)", "if (!sent) return {.message", "if (!sent) return {.outcome = Outcome::kNotExecuted, .message"],
+            ["a request that was sent in part may be applied (§8)", "if (!sent) return {.message", "if (!sent) return {.outcome = Outcome::kNotExecuted, .message"],
         ],
         equal = [["the message is free", ", .message = connection.error().message", ",", "{.message = sent.error().message}", "{}", "{.message = line.error().message}", "{}"], ["what is no response leaves the outcome unknown", "if (!sent) return {.message = sent.error().message};", ";", "if (!line) return {.message = line.error().message};", ";"]],
     ),
@@ -114,7 +114,7 @@ EXERCISES = [
             ["pauses keep a server from being asked all the time", "if (!backoff.wait(deadline - kMinAttemptTime)) {", "if (Clock::now() >= deadline - kMinAttemptTime) {"],
             ["all attempts share one deadline", "attempt(request, deadline)", "attempt(request, deadline_in_ms(timeout_ms_))", "wait(deadline -", "wait(deadline_in_ms(timeout_ms_) -"],
             ["the last attempt has time for a response", "deadline - kMinAttemptTime", "deadline"],
-            ["the user learns why there is no answer", "      reply.message +=\n          \"; gave up, the limit is \" + std::to_string(timeout_ms_) + \" ms\";\n", ""],
+            ["the user learns why there is no response", "      reply.message +=\n          \"; gave up, the limit is \" + std::to_string(timeout_ms_) + \" ms\";\n", ""],
         ],
     ),
     dict(
@@ -138,7 +138,7 @@ EXERCISES = [
         stay_true = [1, 4],
         wrong = [
             ["a late response must not be mistaken for the next one (§8)", "  connection_.reset();\n  return", "  return"],
-            ["a request that was sent in part may be executed (§8)", "  const auto line =\n      sent ? connection_->receive(deadline) : tl::make_unexpected(sent.error());\n", "  if (!sent) return {.outcome = Outcome::kNotExecuted};\n  const auto line = connection_->receive(deadline);\n"],
+            ["a request that was sent in part may be applied (§8)", "  const auto line =\n      sent ? connection_->receive(deadline) : tl::make_unexpected(sent.error());\n", "  if (!sent) return {.outcome = Outcome::kNotExecuted};\n  const auto line = connection_->receive(deadline);\n"],
         ],
         equal = [["nothing comes after a failed send", "sent ? connection_->receive(deadline) : tl::make_unexpected(sent.error())", "connection_->receive(deadline)"], ["a reply begins so", ".outcome = Outcome::kUnknown,", ""]],
     ),
@@ -715,7 +715,7 @@ EXERCISES = [
             "log_repair_test.an_equal_log_takes_one_request",
         ],
         right = [["the followers are first asked for the no-op", "progress_[member].next_index = first_own_index_", "progress_[member].next_index = first_own_index_ + 1"]],
-        equal = [["rounds may go on from an earlier leadership", "read_round_ = 0;", ";", "read_round_ =", "pending_read_index_ ="], ["a leader's term is durable", ".term = hard_state_", ".term = taken_hard_state_"]],
+        equal = [["rounds may continue from an earlier leadership", "read_round_ = 0;", ";", "read_round_ =", "pending_read_index_ ="], ["a leader's term is durable", ".term = hard_state_", ".term = taken_hard_state_"]],
     ),
     dict(
         id = "6.9", title = "A majority is not enough",

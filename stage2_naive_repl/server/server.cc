@@ -91,7 +91,7 @@ void Server::handle(Proposal proposal) {
   log_warning("write " + std::to_string(*index) + " reached " +
               std::to_string(node_.ack_count(*index)) + " of " +
               std::to_string(members_.nodes().size()) +
-              " nodes, which is no majority");
+              " nodes, which is not a majority");
   node_.forget(*index);
   failed.mapped().set_value({.status = may_have_arrived
                                            ? WriteStatus::kTimeout

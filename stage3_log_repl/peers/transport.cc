@@ -103,7 +103,7 @@ CallResult Transport::call(const Envelope& request) {
     return {.delivery = Delivery::kUnknown};
   }
   if (unreachable_.erase(to) > 0) {
-    log_information("node " + std::to_string(to) + " answers again");
+    log_information("node " + std::to_string(to) + " responds again");
   }
   return {.delivery = Delivery::kAnswered, .result = std::move(*result)};
 }
@@ -131,7 +131,7 @@ Result<Envelope> Transport::exchange(const Envelope& request) {
   if (!line) return tl::make_unexpected(line.error());
   auto result = decode(*line);
   if (result && result->from != request.to) {
-    return failure("node " + std::to_string(result->from) + " answered");
+    return failure("node " + std::to_string(result->from) + " responded");
   }
   if (result && !std::holds_alternative<AppendEntriesResult>(result->message)) {
     return failure("a request instead of a result");
@@ -149,7 +149,7 @@ void Transport::log_unreachable(const Envelope& request,
   });
   if (!unreachable_.insert(request.to).second) return;
   log_warning("node " + std::to_string(request.to) +
-              " misses a message, and all others until it answers: " + why);
+              " misses a message, and all others until it responds: " + why);
 }
 
 void Transport::answer(const Envelope& result) {
@@ -216,7 +216,8 @@ Result<Envelope> Transport::decode(std::string_view line) {
   const auto json = JsonObject::parse(line);
   if (!json) return tl::make_unexpected(json.error());
   if (json->has("error")) {
-    return failure("it refused: " + json->string("message").value_or("why?"));
+    return failure("it rejected the request: " +
+                   json->string("message").value_or("why?"));
   }
   JsonFields fields(*json);
   const std::string cluster_id = fields.string("cluster_id");

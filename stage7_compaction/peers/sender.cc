@@ -167,13 +167,13 @@ void Sender::log_unreachable(const std::string& why) {
   if (stopping_.tryWait(0)) return;
   if (!options_.outage->is_news(why, Clock::now(), is_first)) return;
   log_warning("node " + std::to_string(options_.to.id) +
-              " misses a message, and all others until it answers: " + why);
+              " misses a message, and all others until it responds: " + why);
 }
 
 void Sender::log_reachable() {
   is_unreachable_ = false;
   if (!options_.outage->end()) return;
-  log_information("node " + std::to_string(options_.to.id) + " answers again");
+  log_information("node " + std::to_string(options_.to.id) + " responds again");
 }
 
 void Sender::trace_drop(const Letter& request, std::uint64_t sent) {

@@ -23,7 +23,7 @@ HttpResponse response_of(const ProgramAnswer& answer, Index index = 0) {
       JsonWriter body;
       body.add("ok", true)
           .add("value",
-               first_bad_utf8(answer.text) ? "(the answer is not valid UTF-8)"
+               first_bad_utf8(answer.text) ? "(the response is not valid UTF-8)"
                                            : answer.text);
       if (index != 0) body.add("index", index);
       return json(200, body);
@@ -33,7 +33,7 @@ HttpResponse response_of(const ProgramAnswer& answer, Index index = 0) {
     case ProgramAnswer::kForgotten:
       return unknown_outcome(409,
                              "session_expired",
-                             "this command came before, and its answer is no "
+                             "this command is a retry, and its response is no "
                              "longer kept; it was not applied again");
     case ProgramAnswer::kUnavailable:
       if (index == 0) return unavailable(answer.text);
@@ -42,9 +42,9 @@ HttpResponse response_of(const ProgramAnswer& answer, Index index = 0) {
       if (index == 0) return unavailable("the program is busy");
       return unknown_outcome(504,
                              "timeout",
-                             "the program has not answered yet. With "
+                             "the program has not responded yet. With "
                              "Raft-Client-Id and Raft-Serial, send the command "
-                             "again to get its answer");
+                             "again to get its response");
   }
   CHECK(false);
 }

@@ -107,7 +107,7 @@ HttpResponse Api::no_majority(const std::vector<NodeAddress>& wanted) const {
           unreached(wanted,
                     server_.status(),
                     server_.options().election_timeout.max_ms) +
-          " can't be reached, and the others are no majority, so all writes "
+          " can't be reached, and the others are not a majority, so all writes "
           "would fail. Nothing was changed. First start or remove the dead "
           "members");
 }

@@ -59,7 +59,7 @@ bool StoryCluster::get_from(NodeId first, const std::string& key) {
   const bool is_done =
       ask(first, {"get", key}) == printed(acknowledged_.at(key) + "\n");
   tell("A client asks " + name_of(first) + " for " + key + ". " +
-       (is_done ? "It gets the value." : "It gets no answer."));
+       (is_done ? "It gets the value." : "It gets no response."));
   return is_done;
 }
 

@@ -113,7 +113,7 @@ TEST(half_a_line_is_no_line) {
 TEST(a_line_that_is_late_is_given_up_at_the_deadline) {
   Lines lines;
 
-  CPPUNIT_ASSERT_EQUAL("it fails: no answer: timed out"s,
+  CPPUNIT_ASSERT_EQUAL("it fails: no response: timed out"s,
                        lines.receive(deadline_in_ms(50)).end());
 }
 

@@ -294,7 +294,8 @@ TEST(a_read_without_an_answer_was_not_executed) {
   const Reply reply = Client({server.address()}, kShortMs).get("k");
   CPPUNIT_ASSERT(reply.outcome == Outcome::kNotExecuted);
   CPPUNIT_ASSERT_EQUAL(
-      server.address() + ": no answer: timed out; gave up, the limit is 400 ms",
+      server.address() +
+          ": no response: timed out; gave up, the limit is 400 ms",
       reply.message);
 }
 

@@ -94,13 +94,13 @@ TEST(new_nodes_find_no_key_absent_before_all_have_answered) {
         {"list"},
         {"snapshot", "--output", backup},
         {"remove-member", "3"}}) {
-    nodes_.expect_refused(1, command, "node 3 has never answered");
+    nodes_.expect_refused(1, command, "node 3 has never responded");
   }
   CPPUNIT_ASSERT(!std::filesystem::exists(backup));
   for (const char* method : {"POST", "GET"}) {
     nodes_.wait_until_refused(1,
                               {.method = method, .target = "/v1/snapshot"},
-                              "node 3 has never answered");
+                              "node 3 has never responded");
   }
 
   nodes_.start(3, "data");
@@ -127,7 +127,7 @@ TEST(nodes_that_restore_a_second_time_serve_nothing_old) {
 
   for (const OperatedNodes::Words& command :
        {OperatedNodes::Words{"get", "k"}, {"put", "k", "newer"}, {"list"}}) {
-    nodes_.expect_refused(2, command, "node 1 has never answered");
+    nodes_.expect_refused(2, command, "node 1 has never responded");
   }
 
   nodes_.start(1, "data", options);

@@ -104,7 +104,7 @@ TEST(backup_without_the_last_copy_is_no_success) {
   }
   nodes_.start(2, "empty");
   nodes_.wait_until_served(2);
-  if (RAFT_HAS_MEMBERS) nodes_.expect_not_saved("node 1 has never answered");
+  if (RAFT_HAS_MEMBERS) nodes_.expect_not_saved("node 1 has never responded");
 
   nodes_.start(1, "data");
   nodes_.wait_until_served(1);

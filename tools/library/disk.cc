@@ -88,7 +88,7 @@ std::optional<std::string> Disk::load_snapshot(RaftNode& node, EntryId last) {
   auto snapshot = result_of([&] { return snapshots_->read(last.index); });
   if (!snapshot || !*snapshot) {
     log_warning(
-        "the leader's snapshot is of no use, and must come again: " +
+        "the leader's snapshot is unusable, and must be sent again: " +
         (snapshot ? snapshots_->path_of(last.index) + " is damaged or missing"
                   : snapshot.error().message));
     node.drop_snapshot(last);

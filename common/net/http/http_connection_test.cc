@@ -127,7 +127,7 @@ TEST(receiving_ends_at_the_deadline) {
   HttpConnection connection = connected(server.address());
   send(connection);
 
-  CPPUNIT_ASSERT_EQUAL("no answer: timed out"s,
+  CPPUNIT_ASSERT_EQUAL("no response: timed out"s,
                        complaint_of(connection.receive(deadline_in_ms(20))));
 }
 
@@ -138,7 +138,7 @@ TEST(a_silent_server_fails_before_the_deadline) {
   connection.set_silence_max(20);
   send(connection);
 
-  CPPUNIT_ASSERT_EQUAL("no answer: timed out"s,
+  CPPUNIT_ASSERT_EQUAL("no response: timed out"s,
                        complaint_of(connection.receive(patience())));
 }
 

@@ -67,7 +67,7 @@ TEST(a_deadline_that_has_passed_sends_and_receives_nothing) {
 
   CPPUNIT_ASSERT_EQUAL("cannot send: timed out"s,
                        complaint_of(pair.connection.send("a", Clock::now())));
-  CPPUNIT_ASSERT_EQUAL("no answer: timed out"s,
+  CPPUNIT_ASSERT_EQUAL("no response: timed out"s,
                        complaint_of(pair.connection.receive(Clock::now())));
 }
 
@@ -96,7 +96,7 @@ TEST(a_reset_is_reported) {
   pair.other.setLinger(true, 0);
   pair.other.close();
 
-  CPPUNIT_ASSERT_EQUAL("no answer: the connection was reset"s,
+  CPPUNIT_ASSERT_EQUAL("no response: the connection was reset"s,
                        complaint_of(pair.connection.receive(patience())));
   CPPUNIT_ASSERT_EQUAL("cannot send: the connection was reset"s,
                        complaint_of(pair.connection.send("a", patience())));

@@ -50,9 +50,9 @@ class TcpStream : public Stream {
 
   Result<std::size_t> receive(std::string& input, Deadline deadline) override {
     // A server that never stops sending must not outlast the deadline.
-    if (Clock::now() >= deadline) return failure("no answer: timed out");
+    if (Clock::now() >= deadline) return failure("no response: timed out");
     auto size = receive_some(descriptor(), input, end_of_wait(deadline));
-    if (!size) return failure("no answer: " + size.error().message);
+    if (!size) return failure("no response: " + size.error().message);
     return size;
   }
 

@@ -66,7 +66,7 @@ class TlsStream : public Stream {
       std::string output;
       const auto received = session_->receive(bytes, input, output);
       const auto sent = tcp_->send(output, deadline);
-      if (!received) return failure("no answer: " + received.error().message);
+      if (!received) return failure("no response: " + received.error().message);
       if (!sent) return tl::make_unexpected(sent.error());
     }
     return input.size() - before;

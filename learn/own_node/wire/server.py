@@ -101,7 +101,7 @@ class ServerStep(ListenerStep):
         for line in BAD_LINES:
             ask(client, line + b"\n", BAD_REQUEST)
         ask(client, b'{"op":"get","key":"k\n', {})  # A simple parser may take it for a get.
-        self.hint = "discards the rest of its buffer after a bad line, or executes a part of one"
+        self.hint = "discards the rest of its buffer after a bad line, or applies a part of one"
         ask(client, b"hello\n" + get("k"), BAD_REQUEST, NOT_FOUND)
         self.hint = "gives a meaning to some keys or values. They are only data"
         value = "100%s {get}:\u2028budget "
