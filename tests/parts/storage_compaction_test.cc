@@ -98,6 +98,13 @@ SimDisk compacted_disk() {
   return disk;
 }
 
+// The file that compacted_disk() has deleted.
+std::string older_log() {
+  SimDisk disk(1);
+  open_log(disk)->append(HardState{2, 1}, batch(1, 6, 2));
+  return disk.contents().at(kFirstFile);
+}
+
 const Stored kCompacted = {.hard_state = {2, 1}, .base = {4, 2}, .entries = [] {
                              auto entries = batch(5, 2, 2);
                              entries.push_back(batch(7, 1, 2, 1900).front());
@@ -294,6 +301,24 @@ TEST(a_damaged_snapshot_is_refused_C_15) {
   expect_part("disk/00000000000000000004.snapshot is damaged at offset ",
               snapshot.error().message);
   CPPUNIT_ASSERT(before == disk.contents());
+}
+
+// A crash may leave an older snapshot with its log, or a newer snapshot. Either
+// can save the data.
+TEST(nothing_is_deleted_beside_a_damaged_snapshot_C_15) {
+  for (const bool is_emptied : {false, true}) {
+    SimDisk disk = compacted_disk();
+    take_snapshot(*open_log(disk), {6, 2});
+    disk.directory()->open(kFirstFile)->write(0, older_log());
+    disk.flip_bit(snapshot_name(4), 200, 3);
+    if (is_emptied) disk.directory()->create(snapshot_name(4));
+    const std::vector<std::string> before = names_on(disk);
+
+    open_log(disk);
+
+    CPPUNIT_ASSERT_EQUAL(std::size_t{5}, before.size());
+    CPPUNIT_ASSERT(before == names_on(disk));
+  }
 }
 
 TEST(a_missing_or_damaged_log_file_is_found_D_02) {

@@ -106,12 +106,15 @@ TEST(a_node_does_not_start_with_a_damaged_snapshot) {
   std::string bytes = text_of_file(file);
   bytes.at(bytes.find("precious")) ^= 1;
   std::ofstream(file, std::ios::binary) << bytes;
+  const std::string newer = directory_.write(
+      "data/node-1/00000000000000000099.snapshot", "left by a crash");
 
   const std::string error = expect_refusal(command(data));
 
   expect_part(".snapshot is damaged", error);
   expect_part("Restore the file, or replace the node", error);
   CPPUNIT_ASSERT(bytes == text_of_file(file));
+  CPPUNIT_ASSERT(std::filesystem::exists(newer));
 }
 #endif
 
