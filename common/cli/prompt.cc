@@ -182,7 +182,7 @@ void print_help(const std::vector<CommandSpec>& commands) {
   std::printf("  %-8s %-15s %s\n", "exit", "", "leave (or Ctrl-D)");
   std::printf(
       "Options are those of the command line: get k --json\n"
-      "Quote a word that has blanks or quotes in it, as in a shell:\n"
+      "Quote a word that has spaces or quotes in it, as in a shell:\n"
       "  put c '{\"port\": 80}'\n");
 }
 

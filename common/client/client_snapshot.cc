@@ -71,7 +71,7 @@ Reply not_saved(const std::string& path, const std::string& why) {
   return {.outcome = Outcome::kOutputLost,
           .message = why + "; there is no backup" +
                      (is_older_there
-                          ? ", and an older one in " + path + " is as it was"
+                          ? ", and an older one in " + path + " is unchanged"
                           : "") +
                      ". Try again, with a longer --timeout-ms if it timed out"};
 }

@@ -33,7 +33,7 @@ std::string OtherClusters::note_call(NodeId from, const std::string& other) {
   ++calls_;
   if (is_news(other)) {
     log_warning("node " + std::to_string(from) + " of cluster " + other +
-                " calls this node, which is one of cluster " + own_ + kDanger);
+                " calls this node, which belongs to cluster " + own_ + kDanger);
   }
   const std::lock_guard lock(mutex_);
   if (std::ranges::count(former_, other) == 0) return "";

@@ -184,7 +184,8 @@ Result<void> Executor::take_difference(const MachineCommand& command,
   if (!kind_.has_dump && command.index <= last_old_) {
     if (!std::exchange(has_changed_the_past_, true)) {
       log_warning(difference +
-                  ". Without --dump-query, a changed program changes the past");
+                  ". Without --dump-query, a new version of the program "
+                  "replays old commands by its own rules");
     }
   } else if (nondeterminism_.empty()) {
     const bool is_new = !is_fresh_ || (kind_.is_plain &&

@@ -83,7 +83,8 @@ TimePoint MachineReplica::step(TimePoint now) {
     const Result<void> worked = work(now);
     const std::string sickness = worked ? "" : worked.error().message;
     if (sickness != sickness_ && !worked) {
-      log_error(sickness + " (this node serves only keys, and tries again)");
+      log_error(sickness +
+                " (this node serves only the key/value API, and retries)");
     }
     if (sickness != sickness_ && worked) log_information("the program works");
     sickness_ = sickness;

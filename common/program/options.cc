@@ -45,8 +45,7 @@ std::string why_unknown(const std::vector<OptionSpec>& specs,
     return "there is no option --" + name + "; --help lists them";
   }
   if (!spec->is_in(stage)) {
-    return stage + " has no use for --" + name + " yet; " + spec->since +
-           " brings it";
+    return stage + " has no option --" + name + "; " + spec->since + " adds it";
   }
   return "";
 }
@@ -83,7 +82,7 @@ Result<void> check_paths(const std::vector<OptionSpec>& specs,
     }
     if (has_variable(spec, value)) {
       return failure("--" + name + " is " + value +
-                     ", and nothing replaces a variable there; write the path");
+                     ", but variables are not expanded; write the path");
     }
   }
   return {};

@@ -43,8 +43,9 @@ void listen_where_others_connect(const std::string& address, bool has_others) {
   if (!found) return;  // the server will say why
   const std::string first = found->front().host().toString();
   if (!found->front().host().isLoopback()) return;
-  const std::string why = "on this machine " + host + " is " + first +
-                          ", where no other one can connect (see /etc/hosts)";
+  const std::string why =
+      "on this machine " + host + " is " + first +
+      ", where no other machine can connect (see /etc/hosts)";
   if (!has_others) return log_information(why + "; --listen can change this");
   constexpr auto kIpv6 = Poco::Net::SocketAddress::IPv6;
   // Those of IPv4 come first, if the name has one.

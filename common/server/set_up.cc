@@ -42,7 +42,7 @@ void refuse_read_only_disk(const std::string& data_dir) {
 // for a longer way to say it.
 void end_without_memory() {
   constexpr std::string_view kWords =
-      "error: this process gets no more memory, and exits; what it has stored "
+      "error: this process is out of memory, and exits; what it has stored "
       "is safe. It needs as much as all keys and values, and more while it "
       "loads them: start it on a larger machine, or raise the limit "
       "(MemoryMax, ulimit -v)\n";
@@ -60,7 +60,7 @@ void explain_lack_of_threads() {
     } catch (const std::system_error& error) {
       if (error.code() == std::errc::resource_unavailable_try_again) {
         fatal(
-            "this process gets no more threads, and exits; what it has stored "
+            "this process cannot start a thread, and exits; what it has stored "
             "is safe. Raise the limit (TasksMax, ulimit -u)");
       }
     } catch (...) {  // for the usual one

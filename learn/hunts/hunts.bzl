@@ -16,8 +16,8 @@ HUNTS = [
         name = "1_vote",
         title = "One rule",
         hints = [
-            "Copy the test. Change the follower or the request so that Figure 2 refuses the vote, and assert !is_granted.",
-            "Give each request one fault only. With two reasons to refuse it, a core that forgets one still refuses.",
+            "Copy the test. Change the follower or the request so that Figure 2 denies the vote, and assert !is_granted.",
+            "Give each request one fault only. With two reasons to reject it, a core that forgets one still rejects it.",
         ],
         right = ["other_timeouts", "leader_stickiness"],
         bugs = {
@@ -185,7 +185,7 @@ HUNTS = [
             ],
             "applied_before_it_is_committed": [
                 "What may two nodes apply at the same index?",
-                "Keep the longest `applied` that you have seen. Each other one must be its beginning.",
+                "Keep the longest `applied` that you have seen. Every other one must be a prefix of it.",
             ],
             "consistency_check_skipped": [
                 "Two logs have the same term at an index. What does that say about the entries before it?",
@@ -203,7 +203,7 @@ HUNTS = [
         library = "hunt_steps",
         hints = [
             "Copy the steps, erase one, and keep the copy if it still fails.",
-            "When a step has gone, one that you have tried before may have become needless. Repeat until a whole pass changes nothing.",
+            "Removing a step can make an earlier one unnecessary. Repeat until a whole pass changes nothing.",
         ],
         right = ["other_timeouts", "commit_by_all"],
         bugs = {
@@ -212,7 +212,7 @@ HUNTS = [
                 "The two nodes are in the same term. Assert that they do not both lead.",
             ],
             "commit_without_own_term": [
-                "A right core plays the same steps, and elects the same leaders. What does it do otherwise?",
+                "A correct core plays the same steps, and elects the same leaders. What does it do differently?",
                 "Keep the leader's `applied` after replicate(). The last leader's log must begin with it.",
             ],
         },

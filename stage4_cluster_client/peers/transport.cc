@@ -247,8 +247,8 @@ Result<Envelope> Transport::decode(std::string_view line) {
   }
   if (cluster_id != cluster_id_ || envelope.to != id_ || envelope.from == id_ ||
       !members_.contains(envelope.from)) {
-    return failure("not a message to node " + std::to_string(id_) +
-                   " from another one of cluster " + cluster_id_);
+    return failure("wrong sender or receiver: this is node " +
+                   std::to_string(id_) + " of cluster " + cluster_id_);
   }
   if (faults_.drops_from(envelope.from)) return failure("it was dropped");
   trace_.observe(clock);

@@ -147,8 +147,9 @@ void Transport::receive(Request& request, const ConnectResponder& responder) {
   if (request.cluster_id() != cluster_id_ || request.to() != id_ ||
       request.from() == id_ || !members_.contains(request.from())) {
     return responder.fail({ConnectCode::kFailedPrecondition,
-                           "not a message to node " + std::to_string(id_) +
-                               " from another one of cluster " + cluster_id_});
+                           "wrong sender or receiver: this is node " +
+                               std::to_string(id_) + " of cluster " +
+                               cluster_id_});
   }
   if (faults_.drops_from(request.from())) {
     return responder.fail(

@@ -55,8 +55,8 @@ void log_other_members(const ServerOptions& options,
   const LogOwner named{.founding = {.members = options.cluster.nodes}};
   if (stored.founding == named.founding) return;
   log_information(
-      "the log is that of " + members_of(stored) +
-      ", which counts; the options name " + members_of(named) +
+      "the log, which takes precedence, describes " + members_of(stored) +
+      "; the options name " + members_of(named) +
       (members_of(stored) == members_of(named)
            ? " at other addresses. If all have moved there, see --moved-from"
            : ""));

@@ -45,7 +45,7 @@ Result<void> check_snapshot(Directory& directory, const LogFiles& log) {
   }
   return failure("the data directory " + directory.path() + " lacks " +
                  expected +
-                 ", after which its log begins; nothing was "
+                 ", which its log depends on; nothing was "
                  "changed. Restore the file, or replace the node" +
                  advice_on_last_copy(directory.path()));
 }
@@ -62,7 +62,7 @@ bool is_whole(File& file) {
 
 std::string advice_on_last_copy(const std::string& directory) {
   return ". If no other node has the data, --restore " + directory +
-         " begins a new cluster with what can be read";
+         " starts a new cluster from the readable data";
 }
 
 FileHeader read_header(Directory& directory, std::uint64_t number) {

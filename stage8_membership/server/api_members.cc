@@ -103,11 +103,12 @@ HttpResponse Api::no_majority(const std::vector<NodeAddress>& wanted) const {
   return error_response(
       504,
       "catch_up_timeout",
-      "of the members that this would leave, " +
+      "after this change, " +
           unreached(wanted,
                     server_.status(),
                     server_.options().election_timeout.max_ms) +
-          " can't be reached, and the others are not a majority, so all writes "
+          " would be unreachable, and the others are not a majority: all "
+          "writes "
           "would fail. Nothing was changed. First start or remove the dead "
           "members");
 }

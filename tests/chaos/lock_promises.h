@@ -1,6 +1,6 @@
 // What clients have seen of locks and of changes that they waited for, and
 // which promises of the store that breaks (docs/api.md, "Long polling" and
-// "Keys with a ttl").
+// "Leases and locks").
 #pragma once
 
 #include <cstdint>

@@ -98,7 +98,7 @@ TEST(a_damaged_backup_gets_no_name) {
       ".part is damaged at offset 0, or is not a snapshot; there is no backup, "
       "and an older one in " +
           path_ +
-          " is as it was. Try again, with a longer --timeout-ms if it timed "
+          " is unchanged. Try again, with a longer --timeout-ms if it timed "
           "out",
       reply.message.substr(path_.size() + 7));
 }

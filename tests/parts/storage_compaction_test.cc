@@ -284,8 +284,8 @@ TEST(a_missing_snapshot_is_missed_C_14) {
   SimDisk disk = compacted_disk();
   disk.remove(snapshot_name(4));
   expect_part(
-      "the data directory disk lacks 00000000000000000004.snapshot, after "
-      "which its log begins; nothing was changed",
+      "the data directory disk lacks 00000000000000000004.snapshot, which "
+      "its log depends on; nothing was changed",
       refusal_of(disk, kOwner));
 }
 

@@ -205,7 +205,7 @@ TEST(former_log_is_refused_to_other_members_until_it_has_its_own) {
   SimDisk disk = disk_with_former_snapshot();
   const LogOwner other = owner_in("local", 1, {1, 2, 3});
   expect_part(
-      "is that of a cluster with members {1}, and this is a cluster "
+      "belongs to a cluster with members {1}, but this is a cluster "
       "with members {1, 2, 3}; nothing was changed",
       refusal_of(disk, other));
   must_open(disk, kFormerOwner);

@@ -16,8 +16,8 @@ TEST(the_log_of_a_cluster_with_other_members_is_refused) {
     must_start_on(disk).append(batch(1, 3, 1));
     const LogOwner other = owner_in("c", 1, members);
     const std::string refusal = refusal_of(disk, other);
-    expect_part("is that of a cluster with members {1, 2, 3}", refusal);
-    expect_part("and this is " + members_of(other), refusal);
+    expect_part("belongs to a cluster with members {1, 2, 3}", refusal);
+    expect_part("but this is " + members_of(other), refusal);
     CPPUNIT_ASSERT(!is_checked(disk, other));
     expect_part("Start the nodes as before", refusal);
     CPPUNIT_ASSERT(batch(1, 3, 1) == must_start_on(disk).entries);

@@ -39,7 +39,7 @@ TEST(the_log_of_a_cluster_with_another_fixed_leader_is_refused) {
   LogOwner owner = owner_in("c");
   owner.leader = 2;
   const std::string refusal = refusal_of(disk_, owner);
-  expect_part("members {1, 2, 3} and fixed leader 1, and this is", refusal);
+  expect_part("members {1, 2, 3} and fixed leader 1, but this is", refusal);
   expect_part("members {1, 2, 3} and fixed leader 2; nothing", refusal);
 }
 #endif

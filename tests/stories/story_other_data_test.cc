@@ -43,7 +43,7 @@ TEST(node_that_ran_alone_does_not_join_three) {
   nodes_.expect_end(
       1,
       {RAFT_HAS_MEMBERS ? "node 1 has the data of another cluster"
-                        : "is that of a cluster with members {1}"});
+                        : "belongs to a cluster with members {1}"});
   nodes_.expect_at(2, "k", "three");
   nodes_.stop_all();
 }

@@ -67,8 +67,8 @@ std::optional<std::string> refusal_of_page(const HttpRequest& request,
       header_in(request.headers, "Sec-Fetch-Mode") == "navigate";
   if (header_in(request.headers, "Origin") ||
       (!is_link && (site == "cross-site" || site == "same-site"))) {
-    return "requests with an Origin header are rejected, because they may come "
-           "from a web page; nothing was changed";
+    return "the Origin or Sec-Fetch-Site header says that this request comes "
+           "from a web page, so it is rejected; nothing was changed";
   }
   if (!is_local) return std::nullopt;
   const std::string host = header_in(request.headers, "Host").value_or("");
