@@ -72,8 +72,10 @@ struct Fixture : Test {
 
     http_.wait_for_value(4, "after", "v");
     std::string logs;
-    for (NodeId id : {1, 2, 3}) logs += cluster_.node(id).log();
-    expect_part("cannot send a snapshot: ", logs);
+    wait_until("the leader warns", [&] {
+      for (NodeId id : {1, 2, 3}) logs += cluster_.node(id).log();
+      return logs.find("cannot send a snapshot: ") != std::string::npos;
+    });
     expect_part(warning, logs);
   }
 
