@@ -59,7 +59,9 @@ bool salvage_records(const std::string& path,
   bool has_skipped = false;
   bool lacks_record = false;
   FilePosition at{.file = number, .offset = 0};
-  while (at.offset < data.size()) {
+  // The unused part of a log file is zeros, in which no record begins.
+  const std::size_t used = data.find_last_not_of('\0') + 1;
+  while (at.offset < used) {
     const auto record = record_at(data, at);
     // A damaged one does not tell where the next one begins. So each place is
     // tried.
