@@ -5,8 +5,8 @@
 With an option, the exit status is 1 if coverage is below that floor.
 
 A branch is one outcome of one condition: `a && b` has four. The failure of a CHECK,
-which a right program can't reach, is none. Nor is an `if constexpr`, which the compiler
-decides, or the missing default of a switch. All instances of a template count as one.
+which a right program can't reach, is none. Nor are `if constexpr` and `while (true)`, which
+the compiler decides, or the missing default of a switch. All instances of a template count as one.
 """
 import collections
 import json
@@ -22,7 +22,7 @@ LINES_MIN = 95
 BRANCHES_MIN = 88
 
 _ALL = "all"
-_NO_BRANCH = re.compile(r"\b(if constexpr|switch) \(")
+_NO_BRANCH = re.compile(r"\b(if constexpr \(|while \(true\)|switch \()")
 Sums = collections.Counter[str]
 
 
