@@ -101,7 +101,8 @@ Answer told(Question question, Story story) {
   Answer answer{.answer = "Yes.", .begin = question.logs};
   std::size_t executed = 0;
   for (Chapter& chapter : story) {
-    chapter.text = election(question, chapter.leader, true).why + " It leads.";
+    chapter.text = election(question, chapter.leader, true).why + " " +
+                   name_of(chapter.leader) + " leads.";
     if (chapter.executed.size() > executed) {
       executed = chapter.executed.size();
       chapter.text += " Entry " + std::to_string(executed) + " is committed.";
