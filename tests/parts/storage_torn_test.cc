@@ -47,8 +47,8 @@ TEST(a_cut_is_said_in_the_log_D_01) {
   must_start_on(disk_);
   CPPUNIT_ASSERT_EQUAL("cutting 5 bytes off disk/00000001.log at offset " +
                            std::to_string(start) +
-                           ": a write that was cut short, and acknowledged "
-                           "to nobody; the log ends at entry 3\n",
+                           ": a torn write, acknowledged to nobody; the log "
+                           "ends at entry 3\n",
                        log_.take());
   must_start_on(disk_);
   CPPUNIT_ASSERT_EQUAL(std::string(), log_.take());
