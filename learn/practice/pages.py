@@ -307,5 +307,5 @@ class Pages:
         wholes = ", ".join(one.id for one in self.course.whole_files)
         return [*lines, "", *self.terminal.wrap(
             "\u2713 done   s done after seeing the solution   "
-            "* one of the first evening", 0),
+            "* part of ./practice evening", 0),
             *self.terminal.wrap(f"All of a file at once: {wholes}", 0)]
