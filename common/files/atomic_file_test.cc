@@ -5,6 +5,7 @@
 #include <iterator>
 #include <string>
 #include <sys/stat.h>
+#include <sys/xattr.h>
 #include <thread>
 
 #include "common/files/text_file.h"
@@ -76,6 +77,31 @@ TEST(who_may_read_the_old_file_may_read_the_new_one) {
   CPPUNIT_ASSERT(mode(path) == std::filesystem::perms(0640));
 }
 
+// As after `setfacl -m u:backup:r`. With the mode alone, that user would lose
+// the right, and the file's group would gain it.
+TEST(the_new_file_has_the_access_control_list_of_the_old_one) {
+  using namespace std::string_literals;
+  constexpr char kName[] = "system.posix_acl_access";
+  const uid_t user = geteuid();
+  const std::string list =
+      "\2\0\0\0"s  // the version; then tag, rights and id of each entry
+      "\x01\0\6\0\xFF\xFF\xFF\xFF"  // the owner
+      "\x02\0\4\0"s +
+      std::string(reinterpret_cast<const char*>(&user), sizeof user) +
+      "\x04\0\0\0\xFF\xFF\xFF\xFF"s  // the group
+      "\x10\0\4\0\xFF\xFF\xFF\xFF"  // the mask
+      "\x20\0\0\0\xFF\xFF\xFF\xFF";  // others
+  const std::string path = directory_.write("f", "old");
+  // Some file systems have no such lists.
+  if (setxattr(path.c_str(), kName, list.data(), list.size(), 0) != 0) return;
+
+  save(path, "new");
+
+  std::string kept(list.size(), '\0');
+  getxattr(path.c_str(), kName, kept.data(), kept.size());
+  CPPUNIT_ASSERT(list == kept);
+}
+
 TEST(two_writers_do_not_disturb_each_other) {
   const std::string path = directory_.file("f");
   const auto first = AtomicFile::create(path);
@@ -95,6 +121,26 @@ TEST(what_cannot_be_written_is_named) {
                        complaint_of(AtomicFile::create(path)));
   CPPUNIT_ASSERT_EQUAL("cannot write " + directory_.path() + ": Is a directory",
                        complaint_of(AtomicFile::create(directory_.path())));
+}
+
+TEST(a_link_to_itself_is_an_error) {
+  const std::string link = link_to("link");
+
+  CPPUNIT_ASSERT_EQUAL(
+      "cannot write " + link + ": Too many levels of symbolic links",
+      complaint_of(AtomicFile::create(link)));
+}
+
+TEST(a_file_that_cannot_get_its_name_is_reported_and_removed) {
+  const std::string path = directory_.file("f");
+  {
+    const auto file = AtomicFile::create(path);
+    std::filesystem::create_directory(path);
+
+    CPPUNIT_ASSERT_EQUAL("cannot write " + path + ": Is a directory",
+                         complaint_of((*file)->publish()));
+  }
+  CPPUNIT_ASSERT_EQUAL(1, files());
 }
 
 // The operator's "latest" may be on another disk.

@@ -13,9 +13,12 @@
 #include <random>
 #include <set>
 #include <string>
+#include <sys/file.h>
+#include <sys/statvfs.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include "common/files/atomic_file.h"
 #include "tests/support/death.h"
 #include "tests/support/expect_part.h"
 #include "tests/support/temporary_directory.h"
@@ -31,6 +34,28 @@ int direct_writes = 0;
 
 // The paths of what was synced.
 std::set<std::string> synced;
+
+// The next call of `function` for a path that ends in `path` fails.
+struct Fault {
+  std::string function = {};
+  std::string path = {};
+  int error = EIO;
+};
+Fault fault;
+
+std::string path_of(int descriptor) {
+  return std::filesystem::read_symlink("/proc/self/fd/" +
+                                       std::to_string(descriptor));
+}
+
+// Sets errno if it returns true.
+bool fails(const char* function, int descriptor) {
+  if (fault.function != function) return false;
+  if (!path_of(descriptor).ends_with(fault.path)) return false;
+  fault.function.clear();
+  errno = fault.error;
+  return true;
+}
 
 }  // namespace
 
@@ -58,15 +83,36 @@ extern "C" int openat(int directory, const char* name, int flags, ...) {
 }
 
 extern "C" int fsync(int descriptor) {
-  synced.insert(std::filesystem::read_symlink("/proc/self/fd/" +
-                                              std::to_string(descriptor)));
+  if (fails("fsync", descriptor)) return -1;
+  synced.insert(path_of(descriptor));
   return static_cast<int>(syscall(SYS_fsync, descriptor));
+}
+
+extern "C" int flock(int descriptor, int operation) noexcept {
+  if (fails("flock", descriptor)) return -1;
+  return static_cast<int>(syscall(SYS_flock, descriptor, operation));
+}
+
+extern "C" int statvfs(const char*, struct statvfs* disk) noexcept {
+  *disk = {};
+  disk->f_files = 100;
+  disk->f_favail = fate == Fate::kNoInode ? 0 : 50;
+  return 0;
+}
+
+extern "C" ssize_t pread(int descriptor,
+                         void* data,
+                         std::size_t size,
+                         off_t offset) {
+  if (fails("pread", descriptor)) return -1;
+  return syscall(SYS_pread64, descriptor, data, size, offset);
 }
 
 extern "C" ssize_t pwrite(int descriptor,
                           const void* data,
                           std::size_t size,
                           off_t offset) {
+  if (fails("pwrite", descriptor)) return -1;
   const bool is_direct = (::fcntl(descriptor, F_GETFL) & O_DIRECT) != 0;
   if (is_direct) {
     ++direct_writes;
@@ -147,8 +193,15 @@ TEST(a_disk_without_an_inode_is_full_for_a_new_file) {
 
   CPPUNIT_ASSERT(!file->try_allocate(1));
   CPPUNIT_ASSERT_EQUAL(std::uint64_t{0}, file->size());
+  CPPUNIT_ASSERT_EQUAL(std::string(), file->read(0, 1));
   CPPUNIT_ASSERT(directory.list().empty());
-  check_fatal([&] { file->write(0, "x"); }, place_.file("a"));
+  check_fatal([&] { file->write(0, "x"); },
+              place_.file("a") +
+                  ": No space left on device: the disk has too many files, and "
+                  "no inode left (df -i)");
+  // The server gives the snapshot up.
+  CPPUNIT_ASSERT_EQUAL(std::string(),
+                       death_message([&] { directory.remove("a"); }));
 }
 
 TEST(a_relative_path_will_do) {
@@ -446,6 +499,100 @@ TEST(any_failed_call_ends_the_process) {
                 directory.list();
               }),
               "cannot list " + place_.path());
+}
+
+// Otherwise the node would acknowledge entries that are not durable.
+TEST(a_directory_that_cannot_be_locked_or_synced_is_not_used) {
+  const std::string data = place_.file("parent/data");
+  PosixDirectory(data).open("a");
+  for (const Fault& one : {Fault{"flock", "parent/data/lock"},
+                           Fault{"fsync", "parent/data/a"},
+                           Fault{"fsync", "parent/data"},
+                           Fault{"fsync", "parent"}}) {
+    fault = one;
+    check_fatal([&] { PosixDirectory directory(data); },
+                one.path + ": Input/output error; the node stops");
+  }
+}
+
+// The root of a container may be read-only, or have no fsync.
+TEST(a_parent_on_a_file_system_without_fsync_is_no_error) {
+  for (const int error : {EINVAL, EROFS}) {
+    fault = {"fsync", "/parent", error};
+    synced.clear();
+
+    const PosixDirectory directory(place_.file("parent/data"));
+
+    CPPUNIT_ASSERT(!synced.contains(place_.file("parent")));
+    CPPUNIT_ASSERT(synced.contains(place_.path()));
+  }
+}
+
+// A short result would look like the end of the log.
+TEST(a_failed_read_or_write_ends_the_process) {
+  const auto file = allocated_file();
+  const std::string why = place_.file("a") + ": Input/output error";
+
+  fault = {"pread", "/a"};
+  check_fatal([&] { file->read(0, 1); }, "cannot read " + why);
+  fault = {"pwrite", "/a"};
+  check_fatal([&] { file->write(0, "abc"); }, "cannot write " + why);
+}
+
+// In the allocated part, and behind it.
+TEST(a_read_or_write_that_a_signal_interrupts_is_repeated) {
+  const auto file = allocated_file();
+  for (const std::uint64_t offset : {std::size_t{0}, kAllocated}) {
+    fault = {"pwrite", "/a", EINTR};
+    file->write(offset, "abc");
+
+    fault = {"pread", "/a", EINTR};
+    CPPUNIT_ASSERT_EQUAL(std::string("abc"), file->read(offset, 3));
+  }
+}
+
+// A direct write would fill the rest of its block with stale bytes.
+TEST(a_file_that_another_program_truncates_ends_the_process) {
+  const auto file = allocated_file();
+  if (!has_direct_writes()) return;
+
+  fs::resize_file(place_.file("a"), 10);
+
+  check_fatal([&] { file->write(20, "abc"); },
+              place_.file("a") + " is shorter than it was");
+}
+
+// A restore takes what a failing disk still has, at the same offsets.
+TEST(an_unreadable_block_is_zeros_and_the_rest_is_read) {
+  const std::string path = place_.write("a", std::string(4096, 'x') + "rest");
+  fault = {"pread", "/a"};
+
+  CPPUNIT_ASSERT(std::string(4096, '\0') + "rest" == readable_part_of(path));
+  CPPUNIT_ASSERT_EQUAL(std::string(), readable_part_of(place_.file("none")));
+}
+
+// This suite has the disk that fails.
+TEST(an_atomic_file_that_is_not_durable_replaces_nothing) {
+  const std::string path = place_.write("a", "old");
+  const auto file = AtomicFile::create(path);
+  CPPUNIT_ASSERT((*file)->append("new"));
+  fault = {"fsync", ".part"};
+
+  CPPUNIT_ASSERT_EQUAL("cannot write " + path + ": Input/output error",
+                       complaint_of((*file)->publish()));
+  check_is("old");
+}
+
+// A backup may go to a disk without a file system.
+TEST(an_atomic_file_reports_a_failed_copy_to_a_device) {
+  for (const Fault& one : {Fault{"pread", ""}, Fault{"fsync", "/dev/null"}}) {
+    const auto file = AtomicFile::create("/dev/null");
+    CPPUNIT_ASSERT((*file)->append("new"));
+    fault = one;
+
+    expect_part("cannot write /dev/null: Input/output error",
+                complaint_of((*file)->publish()));
+  }
 }
 
 TEST(crc32_is_the_one_of_zip) {
