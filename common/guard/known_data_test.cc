@@ -18,7 +18,8 @@ struct Fixture : Test {
   void setUp() override { CPPUNIT_ASSERT(init_logging("information")); }
 
   // As systemd starts a service that has these StateDirectories.
-  KnownData start_with(std::initializer_list<const char*> names) const {
+  KnownData start_with(std::initializer_list<const char*> names,
+                       bool joins = false) const {
     std::string paths;
     for (const char* name : names) {
       std::filesystem::create_directory(directory_.file(name));
@@ -27,6 +28,7 @@ struct Fixture : Test {
     setenv("STATE_DIRECTORY", paths.c_str(), 1);
     ServerOptions options;
     options.id = 1;
+    options.join = joins;
     options.cluster.cluster_id = "c";
     return KnownData(options);
   }
@@ -88,6 +90,18 @@ TEST(an_empty_file_is_logged) {
   known.check("data", 3);
 
   expect_part(file_ + " is damaged", captured.lines().at(0));
+}
+
+// A member that was removed comes back with an empty disk.
+TEST(a_node_that_joins_without_its_data_is_only_warned) {
+  KnownData known = start_with({"raft-kv", "raft-kv-seen"}, /*joins=*/true);
+  note(known, 7);
+  CapturedStderr captured;
+
+  known.check("data", std::nullopt);
+
+  expect_part("had data on this machine, and data has none",
+              captured.lines().at(0));
 }
 
 }  // namespace raft::known_data_test

@@ -88,11 +88,24 @@ TEST(restored_cluster_logs_each_other_one_once) {
   expect_part("cluster production-3", log.lines()[0]);
 }
 
+// The status names the cluster of a member that was not restored yet. Callers
+// with invented ids must not fill the memory.
+TEST(only_members_of_a_former_cluster_are_remembered) {
+  restored_.note_call(2, "production");
+  restored_.note_call(3, "staging");
+  restored_.note_call(1000, "production");
+
+  CPPUNIT_ASSERT_EQUAL(std::string("production"), restored_.cluster_of(2));
+  CPPUNIT_ASSERT_EQUAL(std::string(), restored_.cluster_of(3));
+  CPPUNIT_ASSERT_EQUAL(std::string(), restored_.cluster_of(1000));
+}
+
 // A stranger may call, again and again.
 TEST(log_output_has_a_few_names_and_no_other_text) {
   const CapturedStderr log;
 
   restored_.note_call(2, "a\nb");
+  restored_.note_call(2, "a\x7F");
   restored_.note_call(2, std::string(2000, 'a'));
   CPPUNIT_ASSERT(log.lines().empty());
   for (int i = 0; i < 100; ++i) restored_.note_call(2, std::to_string(i));
