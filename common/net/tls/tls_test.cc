@@ -2,14 +2,18 @@
 #include "common/net/tls/tls.h"
 
 #include <cmath>
+#include <filesystem>
 #include <map>
 #include <openssl/opensslv.h>
+#include <openssl/ssl.h>
 #include <string>
 #include <vector>
 
 #include <Poco/String.h>
 
+#include "common/logging.h"
 #include "common/net/tls/tls_session.h"
+#include "tests/support/captured_stderr.h"
 #include "tests/support/temporary_directory.h"
 #include "tests/support/test.h"
 #include "tests/support/test_authority.h"
@@ -170,6 +174,9 @@ TEST(a_client_learns_why_a_server_is_refused) {
            {foreign.certify("IP:127.0.0.1"),
             "it is not signed by the certificate authority in --tls-ca",
             ": another CA has signed it"},
+           {foreign.certify("IP:127.0.0.1") + foreign.pem(),
+            "it is not signed by the certificate authority in --tls-ca",
+            ": another CA has signed it"},
            {namesake.certify("IP:127.0.0.1"),
             "it is not signed by the certificate authority in --tls-ca",
             ": another CA has signed it"},
@@ -194,6 +201,17 @@ TEST(a_client_learns_why_a_server_is_refused) {
                              "\nclient: its certificate is refused: " + client,
                          connect().errors());
   }
+}
+
+// As on a machine without a battery, after a power cut.
+TEST(a_clock_that_is_behind_is_named) {
+  use(node_);
+  X509_VERIFY_PARAM_set_time(SSL_CTX_get0_param(tls_context().get()), 1);
+
+  CPPUNIT_ASSERT_EQUAL(
+      "its certificate is refused: its CA is not valid yet, by this machine's "
+      "clock"s,
+      connect().client.error);
 }
 
 // Of the same authority.
@@ -336,6 +354,33 @@ TEST(a_client_knows_that_it_is_accepted) {
   CPPUNIT_ASSERT(!connect().client.session->awaits_approval());
 }
 
+// Its handshake ends with the server's approval.
+TEST(a_client_awaits_no_approval_with_tls_1_2) {
+  use(node_, {.needs_client_certificates = true});
+  SSL_CTX_set_max_proto_version(tls_context().get(), TLS1_2_VERSION);
+
+  const Pair pair = connect();
+
+  CPPUNIT_ASSERT(pair.client.session->is_open());
+  CPPUNIT_ASSERT(!pair.client.session->awaits_approval());
+}
+
+// Both ends learn of it, and the server sends no data after it.
+TEST(a_damaged_record_ends_the_session) {
+  use(node_);
+  Pair pair = connect();
+  pair.client.session->send("question", pair.client.output);
+
+  pair.client.output.back() ^= 1;
+  pair.talk();
+  pair.server.session->send("response", pair.server.output);
+
+  CPPUNIT_ASSERT_EQUAL(""s, pair.server.data);
+  CPPUNIT_ASSERT_EQUAL(""s, pair.server.output);
+  CPPUNIT_ASSERT(!pair.server.error.empty());
+  CPPUNIT_ASSERT(pair.client.error.ends_with("bad record mac"));
+}
+
 // A server without TLS answers like this.
 TEST(what_is_no_tls_is_an_error) {
   use(node_);
@@ -374,6 +419,46 @@ TEST(a_changed_certificate_is_used_without_a_restart) {
   directory_.write("node", foreign);
   look_again();
   CPPUNIT_ASSERT(connect("old.test").errors() != kAccepted);
+}
+
+// A renewal may delete the file first. If it stays away, that is logged once.
+TEST(a_certificate_stays_in_use_while_its_file_is_missing) {
+  use(node_, {.is_server = true, .host_for_clients = kHost});
+  CPPUNIT_ASSERT(init_logging("error"));
+  const CapturedStderr log;
+
+  std::filesystem::remove(directory_.file("node"));
+  look_again();
+  look_again();
+
+  CPPUNIT_ASSERT_EQUAL(std::string(kAccepted), connect().errors());
+  CPPUNIT_ASSERT(log.lines() ==
+                 std::vector{"Error cannot read " + directory_.file("node") +
+                             ": No such file or directory; the TLS "
+                             "certificates from before stay in use"});
+  directory_.write("node", authority_.certify("IP:127.0.0.1,DNS:new.test"));
+  look_again();
+  CPPUNIT_ASSERT_EQUAL(std::string(kAccepted), connect("new.test").errors());
+}
+
+// The key in that file is the server's own, and not that of the authority.
+TEST(a_lasting_certificate_in_one_file_with_its_authority_has_no_warning) {
+  constexpr long kYearS = 365 * 86400;
+  const TestAuthority lasting("lasting", kYearS);
+  CPPUNIT_ASSERT(init_logging("warning"));
+  const CapturedStderr log;
+
+  use(lasting.certify("DNS:node.test", kYearS) + lasting.pem(),
+      {.authority_file = directory_.file("node"),
+       .is_server = true,
+       .host_for_clients = "node.test"});
+
+  CPPUNIT_ASSERT(log.lines().empty());
+}
+
+TEST(a_certificate_names_an_ipv6_host_without_brackets_and_zone) {
+  CPPUNIT_ASSERT_EQUAL("::1"s, certified_host("[::1]:7001"));
+  CPPUNIT_ASSERT_EQUAL("::1"s, certified_host("[::1%lo]:7001"));
 }
 
 // All would refuse this server, and say that no node leads.
@@ -448,6 +533,7 @@ TEST(a_file_that_can_not_be_used_is_named) {
             key,
             ca},
            {no_key, leaf, ca, ca},
+           {no_key, leaf, key.substr(0, 60), ca},
            {unfit, leaf, authority_.certify("DNS:other.test"), ca},
            {unfit, leaf, kOtherKey, ca},
            {"cannot use certificate 1 in node: ca md too weak", weak, weak, ca},
