@@ -1,6 +1,7 @@
 // Lines there and back, and never a wait past the deadline.
 #include "common/net/lines/line_connection.h"
 
+#include <thread>
 #include <utility>
 
 #include <Poco/Net/ServerSocket.h>
@@ -88,6 +89,32 @@ TEST(half_a_line_is_no_line) {
 
   CPPUNIT_ASSERT_EQUAL("the server closed the connection"s,
                        complaint_of(pair.connection.receive(patience())));
+}
+
+// The client's memory has a limit, whatever listens at that port.
+TEST(a_line_without_an_end_is_refused) {
+  Pair pair;
+  const std::string endless(LineConnection::kLongestLineBytes + 1, 'x');
+  const std::jthread server([&] {
+    pair.other.sendBytes(endless.data(), static_cast<int>(endless.size()));
+  });
+
+  CPPUNIT_ASSERT_EQUAL("the server sent a line of more than 8 MiB"s,
+                       complaint_of(pair.connection.receive(patience())));
+}
+
+// Otherwise a client would take an old line for its next response, or send a
+// request to a server that has restarted.
+TEST(a_connection_is_quiet_without_an_unread_line_and_until_it_ends) {
+  Pair pair;
+  pair.other.sendBytes("a\nb\n", 4);
+
+  CPPUNIT_ASSERT_EQUAL("a"s, *pair.connection.receive(patience()));
+  CPPUNIT_ASSERT(!pair.connection.is_quiet());
+  CPPUNIT_ASSERT_EQUAL("b"s, *pair.connection.receive(patience()));
+  CPPUNIT_ASSERT(pair.connection.is_quiet());
+  pair.other.close();
+  wait_until("the end", [&] { return !pair.connection.is_quiet(); });
 }
 
 // As when the server is killed with our line unread.
