@@ -17,6 +17,8 @@ Options parsed(const std::vector<std::string>& arguments) {
       {"tls-cert FILE", "", "stage0_kv"},
       {"tls-client-auth", "", "stage0_kv"},
       {"tls-client-names NAME", "", "stage0_kv"},
+      {"tls-key FILE", "", "stage0_kv"},
+      {"tls-reader-names NAME", "", "stage0_kv"},
   };
   return Options::parse(specs, "stage0_kv", arguments).value();
 }
@@ -37,6 +39,43 @@ TEST(client_command_can_be_copied_whatever_the_files_are_called) {
 
   CPPUNIT_ASSERT_EQUAL("--tls-ca '" + authority + "' --tls-cert " + node + " ",
                        tls_options_for_clients(options.value()));
+}
+
+TEST(client_command_has_certificate_and_key_only_if_they_are_demanded) {
+  TlsOptions options{
+      .certificate_file = "node", .key_file = "key", .authority_file = "ca"};
+  CPPUNIT_ASSERT_EQUAL("--tls-ca ca "s, tls_options_for_clients(options));
+
+  options.needs_client_certificates = true;
+
+  CPPUNIT_ASSERT_EQUAL("--tls-ca ca --tls-cert node --tls-key key "s,
+                       tls_options_for_clients(options));
+}
+
+// A reader could leave its certificate out, and write.
+TEST(roles_need_client_certificates) {
+  std::vector<std::string> arguments = {
+      "--tls-ca=ca", "--tls-cert=node", "--tls-reader-names=reports"};
+  CPPUNIT_ASSERT_EQUAL(
+      "--tls-reader-names needs --tls-client-names: otherwise a client without "
+      "a certificate may do everything"s,
+      complaint_of(server_tls_options(parsed(arguments))));
+
+  arguments.push_back("--tls-client-names=admin");
+
+  CPPUNIT_ASSERT(std::vector{"reports"s} ==
+                 server_tls_options(parsed(arguments)).value().reader_names);
+}
+
+TEST(key_of_a_client_needs_its_certificate) {
+  std::vector<std::string> arguments = {"--tls-ca=ca", "--tls-key=key"};
+  CPPUNIT_ASSERT_EQUAL("--tls-key needs --tls-cert, whose key it is"s,
+                       complaint_of(client_tls_options(parsed(arguments))));
+
+  arguments.push_back("--tls-cert=client");
+
+  CPPUNIT_ASSERT_EQUAL("key"s,
+                       client_tls_options(parsed(arguments)).value().key_file);
 }
 
 // And each of them is demanded.

@@ -3,6 +3,10 @@
 #include <filesystem>
 #include <sys/resource.h>
 
+#include "common/logging.h"
+#include "tests/support/captured_stderr.h"
+#include "tests/support/death.h"
+#include "tests/support/expect_part.h"
 #include "tests/support/temporary_directory.h"
 #include "tests/support/test.h"
 
@@ -87,6 +91,22 @@ TEST(data_fits_into_memory_and_on_the_disk) {
   CPPUNIT_ASSERT_EQUAL(1000 * kMiB, usual_data_bytes(memory, 8000 * kMiB));
   CPPUNIT_ASSERT_EQUAL(500 * kMiB, usual_data_bytes(memory, 2000 * kMiB));
   CPPUNIT_ASSERT_EQUAL(1000 * kMiB, usual_data_bytes(memory, 0));
+}
+
+// The file is sparse, and takes no room on the disk.
+TEST(a_large_backup_has_a_warning_and_one_beyond_the_memory_is_refused) {
+  CPPUNIT_ASSERT(init_logging("warning"));
+  const std::string backup = directory_.write("backup", "");
+  const CapturedStderr log;
+
+  std::filesystem::resize_file(backup, usable_memory_bytes() / 2);
+  CPPUNIT_ASSERT(fits_into_memory(backup));
+  expect_part("raise the limit (MemoryMax)", log.lines().at(0));
+
+  std::filesystem::resize_file(backup, usable_memory_bytes() * 2);
+  expect_part("cannot restore: this process gets too little memory for " +
+                  backup + "; nothing was changed",
+              death_message([&] { refuse_beyond_memory(backup); }));
 }
 
 // A sanitizer needs more than the limit.

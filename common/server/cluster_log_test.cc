@@ -93,4 +93,30 @@ TEST(members_are_listed_as_in_a_sentence) {
   CPPUNIT_ASSERT(log.lines() == lines);
 }
 
+TEST(a_stall_has_one_warning_and_its_end_has_a_line) {
+  at(0, 2);
+  const CapturedStderr log;
+
+  cluster_log_.note_stall("nothing commits");
+  cluster_log_.note_stall("nothing commits");
+
+  CPPUNIT_ASSERT(log.lines() == Lines{"Warning nothing commits"});
+  CPPUNIT_ASSERT(at(1, 2) == Lines{"Information node 2 leads term 7"});
+}
+
+// A leader on a larger machine has allowed it.
+TEST(a_data_limit_above_the_safe_one_has_one_warning) {
+  ClusterLog small({.stage = "stage8_membership", .data_bytes_max = 100});
+  const CapturedStderr log;
+
+  small.note_data_limit(100);
+  small.note_data_limit(200);
+  small.note_data_limit(200);
+
+  CPPUNIT_ASSERT(log.lines() ==
+                 Lines{"Warning the data is larger than 100 bytes, the safe "
+                       "limit here. It may grow to 200 bytes. Set "
+                       "max-data-bytes: see \"Memory\" in operating.md"});
+}
+
 }  // namespace raft::cluster_log_test

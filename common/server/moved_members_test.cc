@@ -2,6 +2,7 @@
 // cluster does then is in story_moved_cluster_test.cc.
 #include "common/server/moved_members.h"
 
+#include "tests/support/expect_part.h"
 #include "tests/support/temporary_directory.h"
 #include "tests/support/test.h"
 
@@ -60,6 +61,14 @@ TEST(file_of_another_cluster_moves_nobody) {
       choose_moves(directory_.write("former", kFormer), other).has_value());
 
   CPPUNIT_ASSERT(former == after_moves(former));
+}
+
+// Otherwise the node would silently call the old addresses.
+TEST(missing_file_is_an_error) {
+  const std::string file = directory_.file("none");
+
+  expect_part(file + ": No such file or directory",
+              complaint_of(choose_moves(file, kNow)));
 }
 
 }  // namespace raft::moved_members_test
