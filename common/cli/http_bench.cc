@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <deque>
 #include <map>
+#include <sys/socket.h>
 #include <utility>
 
 #include "common/cli/bench.h"
@@ -106,14 +107,16 @@ class HttpBenchConnection : public BenchConnection {
       found = connections_.emplace(server, std::move(*connection)).first;
     }
     auto sent = found->second.send_all(requests, deadline_);
-    if (!sent) {
+    if (!sent && std::ranges::count(waiting_, server, &Waiting::server) == 0) {
       connections_.erase(found);
       return sent;
     }
+    // Older requests need the connection: receive() fails them, and these.
+    if (!sent) ::shutdown(found->second.descriptor(), SHUT_RDWR);
     for (const HttpRequest& request : requests) {
       waiting_.push_back({.request = request, .server = server});
     }
-    return sent;
+    return {};
   }
 
   // A follower may not have the key yet, so 404 is not an error.

@@ -1,11 +1,16 @@
 // A bench against servers of HTTP: who is asked what, and what it prints. The
 // rest of the report is in line_bench_test.cc.
+#include "common/cli/http_bench.h"
+
 #include <atomic>
 
 #include "common/backoff.h"
 #include "common/net/http/http_server.h"
+#include "tests/support/expect_part.h"
+#include "tests/support/http_script.h"
 #include "tests/support/http_test_server.h"
 #include "tests/support/program.h"
+#include "tests/support/reserved_port.h"
 #include "tests/support/test.h"
 
 namespace raft::http_bench_test {
@@ -44,6 +49,12 @@ HttpResponse done(const HttpRequest&) {
   return {.body = "{\"ok\":true}"};
 }
 
+HttpResponse redirect(const HttpRequest& request, const std::string& leader) {
+  return {.status = 307,
+          .headers = {{"Location", "http://" + leader + request.target}},
+          .body = R"({"outcome":"not_executed"})"};
+}
+
 // One second, three connections.
 Finished bench(const std::string& servers,
                const std::string& op,
@@ -69,10 +80,7 @@ unsigned long done_in(const Finished& finished, const std::string& op) {
 TEST(puts_go_to_the_leader_that_a_follower_names) {
   CountingServer leader(done);
   CountingServer follower([&](const HttpRequest& request) {
-    return HttpResponse{
-        .status = 307,
-        .headers = {
-            {"Location", "http://" + leader.address() + request.target}}};
+    return redirect(request, leader.address());
   });
 
   const Finished finished =
@@ -107,6 +115,84 @@ TEST(error_responses_are_counted_as_failed) {
   CPPUNIT_ASSERT(finished.error.ends_with(
       std::to_string(requests - 3) +
       " requests failed, the first: the server responded 503 busy\n"));
+}
+
+// A follower may not have the key yet, which is no failure.
+TEST(gets_are_spread_over_the_servers_that_run) {
+  const ReservedPort dead;
+  CountingServer leader(done);
+  CountingServer follower([&](const HttpRequest& request) {
+    return request.method == "GET" ? HttpResponse{.status = 404}
+                                   : redirect(request, leader.address());
+  });
+
+  const Finished finished =
+      bench(leader.address() + "," + dead.address() + "," + follower.address(),
+            "get",
+            "3");
+
+  CPPUNIT_ASSERT_EQUAL(leader.gets + follower.gets, done_in(finished, "get"));
+  CPPUNIT_ASSERT(leader.gets > 0);
+  CPPUNIT_ASSERT(follower.gets > 0);
+}
+
+TEST(without_a_server_nothing_is_executed) {
+  const ReservedPort dead;
+
+  const Finished finished = bench(dead.address(), "put", "1");
+
+  CPPUNIT_ASSERT_EQUAL("exited with status 3"s, describe(finished.status));
+  expect_part("cannot connect to " + dead.address(), finished.error);
+}
+
+TEST(a_leader_that_cannot_be_reached_is_named) {
+  const ReservedPort dead;
+  CountingServer follower([&](const HttpRequest& request) {
+    return redirect(request, dead.address());
+  });
+
+  const Finished finished = bench(follower.address(), "put", "1");
+
+  CPPUNIT_ASSERT(finished.status.code != 0);
+  expect_part("cannot connect to " + dead.address(), finished.error);
+}
+
+TEST(redirects_in_a_circle_have_an_end) {
+  CountingServer server([](const HttpRequest& request) {
+    return redirect(request, header_in(request.headers, "Host").value_or(""));
+  });
+
+  const Finished finished = bench(server.address(), "put", "1");
+
+  CPPUNIT_ASSERT_EQUAL("exited with status 3"s, describe(finished.status));
+  expect_part("error: the server responded 307 ", finished.error);
+}
+
+// The server dies with one request unanswered. The next ones are too large for
+// a socket's buffer, so the bench learns of it while it sends them.
+TEST(a_server_may_die_while_requests_are_under_way) {
+  constexpr std::size_t kPipeline = 6;
+  const std::string response = bytes_of(done({}));
+  const auto die = [&](ScriptedServer::Connection& connection) {
+    receive_request(connection);
+    connection.send(response);
+    std::string responses;
+    for (std::size_t i = 0; i < kPipeline; ++i) {
+      receive_request(connection);
+      if (i > 0) responses += response;
+    }
+    connection.send(responses);
+  };
+  const ScriptedServer dying({die, answering_always(done({}))});
+  CountingServer other(done);
+
+  const int status = run_http_bench({.seconds = 1,
+                                     .connections = 1,
+                                     .value_bytes = 1024 * 1024,
+                                     .pipeline = kPipeline},
+                                    {dying.address(), other.address()});
+
+  CPPUNIT_ASSERT_EQUAL(exit_status(Outcome::kDone), status);
 }
 
 }  // namespace raft::http_bench_test
