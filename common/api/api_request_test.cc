@@ -73,6 +73,20 @@ TEST(a_key_that_is_none_is_refused) {
                        complaint_of(key_in("k%80")));
 }
 
+TEST(a_key_in_json_has_the_same_limits) {
+  const auto key_of = [](const std::string& key) {
+    return key_in(*JsonObject::parse(JsonWriter().add("key", key).text()));
+  };
+  const std::string longest(kKeyBytesMax, 'k');
+  CPPUNIT_ASSERT_EQUAL(longest, key_of(longest).value());
+  CPPUNIT_ASSERT_EQUAL("field \"key\" must have 1 to 1024 bytes, not 0"s,
+                       complaint_of(key_of("")));
+  CPPUNIT_ASSERT_EQUAL("field \"key\" must have 1 to 1024 bytes, not 1025"s,
+                       complaint_of(key_of(longest + "k")));
+  CPPUNIT_ASSERT_EQUAL("field \"key\" is missing"s,
+                       complaint_of(key_in(*JsonObject::parse("{}"))));
+}
+
 TEST(json_is_json_in_any_spelling_or_when_nothing_is_said) {
   const auto is_taken = [](const std::string& type) {
     return is_json({.headers = {{"content-type", type}}});
@@ -152,7 +166,8 @@ TEST(an_unknown_name_is_refused) {
   CPPUNIT_ASSERT_EQUAL(
       "the parameter \"after\" is given twice"s,
       complaint_of(check_query(get("after=a&after=b"), known)));
-  for (const char* query : {"", "&", "prefix=a&after=b&", "after", "x=%"}) {
+  for (const char* query :
+       {"", "&", "=", "prefix=a&after=b&", "after", "x=%"}) {
     CPPUNIT_ASSERT_MESSAGE(query, check_query(get(query), known));
   }
   CPPUNIT_ASSERT(check_query(get("x=1"), std::nullopt));
@@ -221,7 +236,8 @@ TEST(a_session_that_is_none_is_refused) {
                        complaint({{"Raft-Serial", "1"},
                                   {"Raft-Client-Id", "c"},
                                   {"raft-serial", "2"}}));
-  for (const std::string& id : {""s, "a_b"s, "c\0"s, std::string(65, 'c')}) {
+  for (const std::string& id :
+       {""s, "a_b"s, "a~"s, "c\0"s, std::string(65, 'c')}) {
     CPPUNIT_ASSERT_EQUAL(
         "Raft-Client-Id must have 1 to 64 letters, digits and hyphens"s,
         complaint({{"Raft-Client-Id", id}, {"Raft-Serial", "1"}}));
@@ -287,6 +303,47 @@ TEST(a_range_is_utf_8) {
     CPPUNIT_ASSERT_EQUAL("a bad percent-encoding in the query"s,
                          complaint_of(list_range_in(get(name + "=%C"s))));
   }
+}
+
+// A command may come from `echo`, or from a file that was saved on Windows.
+TEST(a_command_loses_one_line_end) {
+  for (const char* body : {"add 1", "add 1\n", "add 1\r\n"}) {
+    CPPUNIT_ASSERT_EQUAL("add 1"s, command_in({.body = body}).value().value);
+  }
+  CPPUNIT_ASSERT_EQUAL("a\n"s, command_in({.body = "a\n\n"}).value().value);
+}
+
+TEST(a_command_has_the_limits_of_a_value) {
+  const std::string longest(kValueBytesMax, 'c');
+  CPPUNIT_ASSERT(command_in({.body = longest + "\n"}));
+  CPPUNIT_ASSERT_EQUAL(
+      "a command must have at most 1048576 bytes, not 1048577"s,
+      complaint_of(command_in({.body = longest + "c"})));
+  CPPUNIT_ASSERT_EQUAL("the command is not valid UTF-8"s,
+                       complaint_of(command_in({.body = "add \xC3"})));
+}
+
+TEST(a_watch_waits_from_1_to_60_seconds) {
+  const auto time_of = [](const std::string& query) {
+    return watch_time_in(get("changed_after=7" + query));
+  };
+  CPPUNIT_ASSERT_EQUAL(std::int64_t{25}, time_of("").value().wait_s);
+  CPPUNIT_ASSERT_EQUAL(std::int64_t{60}, time_of("&wait_s=60").value().wait_s);
+  for (const char* wrong : {"&wait_s=0", "&wait_s=61", "&wait_s=1.5"}) {
+    CPPUNIT_ASSERT_EQUAL("wait_s must be a number from 1 to 60"s,
+                         complaint_of(time_of(wrong)));
+  }
+}
+
+// The default in its place would be another request than the client means.
+TEST(an_unreadable_parameter_of_a_read_is_refused) {
+  CPPUNIT_ASSERT_EQUAL("changed_after must be a number"s,
+                       complaint_of(watch_time_in(get("changed_after=-1"))));
+  CPPUNIT_ASSERT_EQUAL("the query is not valid UTF-8"s,
+                       complaint_of(watch_time_in(get("wait_s=%C3"))));
+  CPPUNIT_ASSERT_EQUAL(
+      "a bad percent-encoding in the query"s,
+      complaint_of(consistency_in(get("consistency=%"), Consistency::kStale)));
 }
 
 }  // namespace raft::api_request_test

@@ -47,4 +47,9 @@ TEST(a_user_has_the_keys_and_nothing_that_changes_the_cluster) {
   CPPUNIT_ASSERT_EQUAL(""s, who_may("GET", "/v1/snapshot"));
 }
 
+TEST(a_reader_may_ask_the_program_and_not_run_a_command) {
+  CPPUNIT_ASSERT_EQUAL("user reader "s, who_may("GET", "/v1/ask?query=q"));
+  CPPUNIT_ASSERT_EQUAL("user "s, who_may("POST", "/v1/run"));
+}
+
 }  // namespace raft::client_role_test

@@ -81,6 +81,13 @@ TEST(members_that_make_no_sense_are_refused) {
   for (const auto& [request, complaint] :
        {std::pair{remove("0"), number},
         {remove("18446744073709551616"), number},
+        {post(""), "empty, not JSON"s},
+        {put(R"({"config_index":"7","members":[)" + kTwo + "]}"),
+         "field \"config_index\" must be an integer from 0 to "
+         "18446744073709551615, not a string"s},
+        {post(R"({"id":3,"client":"host:7003","peer":"host:7102"})"),
+         "node 2 is a member at this address. If it has lost its disk, remove "
+         "it first"s},
         {put(R"({"members":[]})"), "\"members\" is empty"s},
         {put(R"({"members":[)" + kTwo + "," + kTwo + "]}"),
          "id 2 appears twice"s},
@@ -126,6 +133,7 @@ TEST(new_leader_is_a_number) {
   CPPUNIT_ASSERT_EQUAL(NodeId{3}, leader(R"({"to":3})").value());
   CPPUNIT_ASSERT(!leader("{}"));
   CPPUNIT_ASSERT(!leader("3"));
+  CPPUNIT_ASSERT(!leader(R"({"to":3,"if_term":7})"));
 }
 
 }  // namespace raft::members_request_test

@@ -1,0 +1,65 @@
+// What a client concludes from a server's response.
+#include "common/api/reply.h"
+
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "common/api/api_response.h"
+#include "tests/support/test.h"
+
+namespace raft::reply_test {
+
+using namespace std::string_literals;
+
+TEST(a_line_has_an_outcome) {
+  for (const auto& [line, outcome] :
+       {std::pair{R"({"ok":true})"s, Outcome::kDone},
+        {R"({"ok":false,"error":"conflict"})", Outcome::kNotFoundOrMismatch},
+        {R"({"ok":false,"error":"too_large"})", Outcome::kBadRequest},
+        {R"({"ok":false,"error":"unavailable"})", Outcome::kNotExecuted},
+        {R"({"ok":false,"outcome":"unknown"})", Outcome::kUnknown}}) {
+    const Reply reply = reply_to(line);
+    CPPUNIT_ASSERT_MESSAGE(line, reply.outcome == outcome);
+    CPPUNIT_ASSERT_EQUAL(line, reply.json);
+  }
+}
+
+// The server may have applied the write.
+TEST(a_line_that_makes_no_sense_leaves_the_outcome_unknown) {
+  for (const std::string line : {"", "OK", "{}", R"({"ok":"true"})"}) {
+    const Reply reply = reply_to(line);
+    CPPUNIT_ASSERT_MESSAGE(line, reply.outcome == Outcome::kUnknown);
+    CPPUNIT_ASSERT_EQUAL("invalid response from the server: " + line,
+                         reply.message);
+  }
+}
+
+// A client may send such a write again, also without a session.
+TEST(a_write_that_was_not_tried_is_known_as_not_executed) {
+  for (const HttpResponse& response :
+       {old_member(), unheard_member(), overloaded(), data_full(100)}) {
+    CPPUNIT_ASSERT_MESSAGE(response.body,
+                           reply_to(response).outcome == Outcome::kNotExecuted);
+  }
+}
+
+TEST(a_conflict_has_the_value_and_an_index_if_the_server_knows_one) {
+  const Reply reply = reply_to(conflict("v", 7));
+  CPPUNIT_ASSERT(reply.value == "v");
+  CPPUNIT_ASSERT_EQUAL(std::uint64_t{7}, reply.index);
+  CPPUNIT_ASSERT(!JsonObject::parse(conflict("v").body)->has("index"));
+}
+
+TEST(a_page_adds_its_entries_unless_it_is_cut_off) {
+  const std::string page = json_of({ListEntry{"b", "2"}});
+  std::vector<ListEntry> entries = {{"a", "1"}};
+
+  CPPUNIT_ASSERT(!take_page(page.substr(0, page.size() - 1), entries));
+  CPPUNIT_ASSERT_EQUAL(false, take_page(page, entries).value());
+
+  const std::vector<ListEntry> expected = {{"a", "1"}, {"b", "2"}};
+  CPPUNIT_ASSERT(expected == entries);
+}
+
+}  // namespace raft::reply_test
