@@ -137,6 +137,15 @@ TEST(a_failure_deletes_nothing) {
   CPPUNIT_ASSERT(left() == Texts({"a 1"}));
 }
 
+// Its nodes have started over, and are in the same term again.
+TEST(a_backup_with_more_entries_than_the_new_one_stays) {
+  directory_.write("raft-kv-a-2020-01-01-030000", "a 50");
+
+  expect_part("2020-01-01-030000 has later writes", save(2, 1).message);
+
+  CPPUNIT_ASSERT(left() == Texts({"a 2", "a 50"}));
+}
+
 // Its nodes have begun anew, on empty disks. Later, they have as many entries.
 TEST(a_cluster_that_has_lost_its_data_replaces_no_backup) {
   directory_.write("raft-kv-a-2020-01-01-030000", "a 50 3");
@@ -147,6 +156,36 @@ TEST(a_cluster_that_has_lost_its_data_replaces_no_backup) {
   }
 
   CPPUNIT_ASSERT(left() == Texts({"a 2", "a 50 3", "a 70"}));
+}
+
+// Even root cannot delete a directory with a file in it.
+TEST(each_backup_that_cannot_be_deleted_is_named_and_the_others_go) {
+  directory_.write("raft-kv-a-2020-01-01-030000", "a 1");
+  const std::string second = directory_.file("raft-kv-a-2020-01-02-030000");
+  const std::string third = directory_.file("raft-kv-a-2020-01-03-030000");
+  for (const std::string& stuck : {second, third}) {
+    std::filesystem::create_directories(stuck + "/inner");
+  }
+  const auto write = [](const std::string& file) {
+    std::ofstream(file) << "a 4";
+    return Reply{.outcome = Outcome::kDone};
+  };
+  const auto read_any = [](const std::string& file) -> Result<BackupOrigin> {
+    if (std::filesystem::is_directory(file)) return BackupOrigin{"a", 0, 2};
+    return read(file);
+  };
+
+  const Reply reply =
+      save_in({.path = directory_.path(), .cluster_id = "a", .keep = 1},
+              {.save = write, .read = read_any});
+
+  CPPUNIT_ASSERT(reply.outcome == Outcome::kDone);
+  CPPUNIT_ASSERT_EQUAL("cannot delete " + third +
+                           ": Directory not empty; cannot delete " + second +
+                           ": Directory not empty",
+                       reply.message);
+  CPPUNIT_ASSERT(
+      !std::filesystem::exists(directory_.file("raft-kv-a-2020-01-01-030000")));
 }
 
 TEST(what_a_killed_client_has_left_goes_after_a_day) {

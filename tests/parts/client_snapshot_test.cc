@@ -64,6 +64,18 @@ TEST(a_download_that_breaks_off_leaves_the_old_backup) {
       targets_);
 }
 
+// An error must not become a part of the backup, and an empty part would be
+// requested forever.
+TEST(a_response_that_is_no_part_ends_the_download) {
+  const Reply gone = save({part("abc", 9), {.status = 404, .body = "gone"}});
+  const Reply empty = save({part("abc", 9), part("", 9)});
+
+  CPPUNIT_ASSERT(gone.outcome == Outcome::kOutputLost);
+  expect_part("invalid response from the server: status 404 gone; ",
+              gone.message);
+  expect_part("invalid response from the server: status 200 ; ", empty.message);
+}
+
 // Only silence has a limit.
 TEST(a_slow_download_goes_on_past_the_timeout) {
   constexpr std::int64_t kSilenceMs = 2000;
@@ -183,6 +195,25 @@ TEST(no_stale_backup_is_made_of_one_of_two_different_logs) {
     expect_part(named->address(), refused.message);
   }
   CPPUNIT_ASSERT(taken.value == "1000");
+}
+
+TEST(a_stale_backup_says_that_its_server_may_lack_keys) {
+  const ScriptedServer doubtful({answering_always(
+      {.body = R"({"snapshot_index":5,"doubt":"keys may be missing"})"})});
+
+  const Reply taken =
+      Client({doubtful.address()}, kTimeoutMs).snapshot("", true);
+
+  CPPUNIT_ASSERT(taken.outcome == Outcome::kDone);
+  expect_part(". But keys may be missing", taken.message);
+}
+
+TEST(a_stale_backup_that_fails_does_not_recommend_stale) {
+  const ScriptedServer server({answering_always(
+      {.status = 403, .body = R"({"error":"forbidden","message":"no"})"})});
+
+  CPPUNIT_ASSERT_EQUAL(
+      "no"s, Client({server.address()}, kTimeoutMs).snapshot("", true).message);
 }
 
 TEST(an_empty_server_has_no_stale_backup) {
