@@ -27,13 +27,15 @@ struct Server {
   };
   std::function<Result<void>(std::size_t)> on_receive = on_send;
   bool refuses = false;  // and says so
+  bool is_frozen = false;  // as soon as the measurement begins
 };
 
 // Answers after a moment, so that a second has not too many requests.
 class Connection : public BenchConnection {
  public:
   explicit Connection(Server& server)
-      : server_(server), readable_(eventfd(1, EFD_CLOEXEC)) {}
+      : server_(server),
+        readable_(eventfd(server.is_frozen ? 0 : 1, EFD_CLOEXEC)) {}
 
   ~Connection() override { close(readable_); }
 
@@ -165,6 +167,28 @@ TEST(without_any_response_the_outcome_is_not_done) {
       exit_status(Outcome::kNotExecuted),
       run(server, {.op = "put", .seconds = 1, .connections = 2}));
   CPPUNIT_ASSERT_EQUAL(std::size_t{4}, server.requests.size());
+}
+
+TEST(a_frozen_server_ends_it_after_the_timeout) {
+  Server server{.is_frozen = true};
+
+  CPPUNIT_ASSERT_EQUAL(
+      exit_status(Outcome::kUnknown),
+      run(server,
+          {.op = "put", .seconds = 1, .connections = 2, .timeout_ms = 10}));
+  CPPUNIT_ASSERT_EQUAL(std::size_t{4}, server.requests.size());
+}
+
+TEST(a_connection_that_breaks_gets_no_more_load_and_its_results_count) {
+  Server server;
+  server.on_send = [](std::size_t number) {
+    return number <= 2 ? Result<void>() : failure("gone");
+  };
+
+  CPPUNIT_ASSERT_EQUAL(
+      exit_status(Outcome::kDone),
+      run(server, {.op = "put", .seconds = 1, .connections = 1}));
+  CPPUNIT_ASSERT(server.requests.size() <= 3);
 }
 
 }  // namespace raft::bench_test

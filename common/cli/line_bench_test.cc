@@ -7,7 +7,10 @@
 #include "common/backoff.h"
 #include "common/json.h"
 #include "common/net/lines/line_server.h"
+#include "tests/support/expect_part.h"
 #include "tests/support/program.h"
+#include "tests/support/reserved_port.h"
+#include "tests/support/scripted_server.h"
 #include "tests/support/test.h"
 
 namespace raft::line_bench_test {
@@ -80,6 +83,29 @@ TEST(responses_that_are_not_ok_are_counted_as_failed) {
   CPPUNIT_ASSERT(finished.error.ends_with(
       std::to_string(requests - 3) +
       " requests failed, the first: the server responded {\"ok\":false}\n"));
+}
+
+TEST(without_a_server_nothing_is_executed) {
+  const ReservedPort dead;
+
+  const Finished finished = bench(dead.address(), "put", "1");
+
+  CPPUNIT_ASSERT_EQUAL("exited with status 3"s, describe(finished.status));
+  expect_part("cannot connect to " + dead.address(), finished.error);
+}
+
+TEST(a_put_without_a_valid_response_has_an_unknown_outcome) {
+  for (const std::string response : {"", "no JSON\n"}) {
+    const ScriptedServer server({[&](ScriptedServer::Connection& connection) {
+      connection.receive();
+      connection.send(response);
+    }});
+
+    const Finished finished = bench(server.address(), "put", "1");
+
+    CPPUNIT_ASSERT_EQUAL("exited with status 4"s, describe(finished.status));
+    CPPUNIT_ASSERT_EQUAL(""s, finished.output);
+  }
 }
 
 }  // namespace raft::line_bench_test

@@ -216,6 +216,44 @@ TEST(last_line_says_that_no_node_leads) {
               "\nno node leads: writes wait for a majority of the members"));
 }
 
+// Node 2 has stepped down, and node 1 does not know it yet.
+TEST(former_leader_that_responds_is_not_named_as_the_leader) {
+  Node one(1);
+  Node two(2);
+  one.members = two.members = {one.address(), two.address()};
+  one.more.add("leader", NodeId{2});
+
+  expect_part("\nno node leads: ", table_of({one.address().client}));
+}
+
+TEST(last_line_says_that_all_nodes_wait_to_join) {
+  const Node one(1);
+
+  expect_part("\nno node is a member: each was started with `join`",
+              table_of({one.address().client}));
+}
+
+TEST(last_line_says_why_the_leader_lets_writes_wait) {
+  Node one(1);
+  one.members = {one.address()};
+  one.role = "leader";
+  one.more.add("stall", "the disk is slow"s);
+
+  CPPUNIT_ASSERT(
+      table_of({one.address().client}).ends_with("\nthe disk is slow"));
+}
+
+TEST(last_line_names_the_node_whose_program_has_a_problem) {
+  Node one(1);
+  Node two(2);
+  one.members = two.members = {one.address(), two.address()};
+  one.role = "leader";
+  two.more.add("program_problem", "it has exited"s);
+
+  CPPUNIT_ASSERT(table_of({one.address().client})
+                     .ends_with(" 0 0 7\nnode 2: it has exited"));
+}
+
 // It has no room for one more client, say. Those that are connected write on.
 TEST(last_line_says_who_leads_if_another_node_knows) {
   HttpServer full(http_on_any_port([](const HttpRequest&, const auto& respond) {

@@ -3,6 +3,7 @@
 
 #include <cstdlib>
 #include <fcntl.h>
+#include <filesystem>
 #include <poll.h>
 #include <sys/stat.h>
 #include <termios.h>
@@ -140,6 +141,27 @@ TEST(a_terminal_deletes_whole_characters) {
   terminal.await("raft> ");
   terminal.type("put k éa€é\x7F\x7F\n");
   terminal.await("[put][k][éa] 77\r\n");
+}
+
+TEST(tab_lists_the_commands_that_fit_and_beeps_if_none_does) {
+  const TemporaryDirectory home;
+  Terminal terminal(home);
+  terminal.await("raft> ");
+  terminal.type("\t");
+  terminal.await("help  exit  get  put  delete  cas  status  \r\n");
+  terminal.type("x\t");
+  terminal.await("\a");
+}
+
+TEST(a_history_that_cannot_be_saved_is_reported) {
+  const TemporaryDirectory home;
+  const std::string history = home.file(".raft_client_history");
+  std::filesystem::create_directory(history);
+  Terminal terminal(home);
+  terminal.await("raft> ");
+  terminal.type("exit\n");
+  terminal.await("error: cannot save the history in " + history +
+                 ": Is a directory\r\n");
 }
 
 }  // namespace raft::prompt_test
