@@ -300,6 +300,7 @@ TEST(fields_keep_the_first_error) {
   CPPUNIT_ASSERT_EQUAL(std::uint64_t{0}, fields.number("gone"));
   CPPUNIT_ASSERT_EQUAL(""s, fields.string("n"));
   CPPUNIT_ASSERT_EQUAL(false, fields.boolean("s"));
+  fields.note(Error{"of an inner object"});
   CPPUNIT_ASSERT_EQUAL("field \"gone\" is missing"s, fields.error()->message);
 }
 
@@ -441,6 +442,13 @@ TEST(plain_text_is_written_as_it_is_and_no_other) {
   const std::string all_plain = " !#$%&'()*+,-.0123456789:;<=>?@AZ[]^_`az{|}~";
   CPPUNIT_ASSERT_EQUAL("{\"a\":\"" + all_plain + "\"}",
                        JsonWriter().add("a", all_plain).text());
+}
+
+// A client chooses the name, and gets the message back.
+TEST(a_long_unknown_name_is_cut_in_the_message) {
+  CPPUNIT_ASSERT_EQUAL(
+      "there is no field \"" + std::string(100, 'n') + "...\" here",
+      complaint_of(check_name(std::string(5000, 'n'), "", "field")));
 }
 
 }  // namespace raft::json_test

@@ -1,6 +1,7 @@
 // One event, one line, from the chosen level on.
 #include "common/logging.h"
 
+#include <cstdlib>
 #include <string>
 #include <vector>
 
@@ -58,6 +59,13 @@ TEST(an_event_stays_one_line) {
 
   const std::vector<std::string> expected = {"Information a b  c d e f"};
   CPPUNIT_ASSERT(expected == log.lines());
+}
+
+// A service may redirect stderr to a file, and still inherits the variable.
+TEST(a_line_has_its_time_unless_stderr_itself_is_the_journal) {
+  setenv("JOURNAL_STREAM", "0:0", 1);
+
+  CPPUNIT_ASSERT_EQUAL("e"s, levels_logged_from("error"));
 }
 
 }  // namespace raft::logging_test

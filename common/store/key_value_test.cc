@@ -2,6 +2,8 @@
 #include "common/store/key_value.h"
 
 #include <optional>
+#include <set>
+#include <string>
 
 #include "tests/support/test.h"
 
@@ -29,6 +31,15 @@ TEST(an_assignment_takes_the_place_of_the_old_pair) {
   const KeyValue& same = pair;
   pair = same;
   CPPUNIT_ASSERT(pair.value() == "red");
+}
+
+TEST(a_set_has_each_key_once_in_the_order_of_its_bytes) {
+  const std::set<KeyValue, std::less<>> map = {
+      {"é", "1"}, {"b", "2"}, {"a", "3"}, {"b", "4"}};
+
+  std::string text;
+  for (const KeyValue& pair : map) text.append(pair.key()).append(pair.value());
+  CPPUNIT_ASSERT_EQUAL(std::string("a3b2é1"), text);
 }
 
 }  // namespace raft::key_value_test
