@@ -56,6 +56,37 @@ TEST(a_command_before_a_decided_one_does_not_stay_open) {
   CPPUNIT_ASSERT_EQUAL(std::string("a:~ b:=x c:~ d: "), text_of(state));
 }
 
+TEST(a_later_outcome_replaces_an_assumed_one) {
+  const auto state = after({"a", "b", note_of(1, 2, {}), "\n1 2\n2 !"});
+  CPPUNIT_ASSERT_EQUAL(std::string("a:~ b:! "), text_of(state));
+  CPPUNIT_ASSERT(state.is_revised);
+}
+
+TEST(a_malformed_note_decides_nothing) {
+  const auto state = after({"a", "b", "\nx 1\n2 !", "\n1 x\n2 !", "\n1 1\n2"});
+  CPPUNIT_ASSERT_EQUAL(std::string("a: b: "), text_of(state));
+}
+
+// The client of the latest one still waits.
+TEST(replies_beyond_64_mib_are_forgotten_except_for_the_latest) {
+  MachineState state;
+  state.remember(1, "=a");
+
+  state.remember(2, std::string((std::size_t{64} << 20) + 1, '='));
+  CPPUNIT_ASSERT(!state.replies.contains(1) && state.replies.contains(2));
+
+  state.remember(3, "=c");
+  CPPUNIT_ASSERT(!state.replies.contains(2) && state.replies.contains(3));
+}
+
+TEST(a_snapshot_omits_replies_over_4_kib) {
+  MachineState state;
+  state.remember(1, std::string(4096, '='));
+  state.remember(2, std::string(4097, '='));
+  const MachineState copy = MachineState::decode(state.encode(2));
+  CPPUNIT_ASSERT(copy.replies.contains(1) && !copy.replies.contains(2));
+}
+
 TEST(the_snapshot_of_release_15384488_is_read_whole) {
   auto state = MachineState::decode("load 5\nb\n\n7 =x\n8 !why\n9 ?c\n");
   CPPUNIT_ASSERT_EQUAL(std::string("load 5:+ b:+ c: "), text_of(state));

@@ -39,10 +39,18 @@ std::string json_counter(const std::string& gate = "") {
         apply:wait) until [ -e ")" +
          gate + R"(" ]; do sleep 0.01; done; n=$((n + 1));;
         apply:*) n=$((n + 1));;
+        query:spoil) n=99;;
       esac
       echo "{\"id\"$id\"result\":\"$n\"}"; echo more
       [ "$text" != quit ] || exit
     done)";
+}
+
+// The program with `code` before the first `place`.
+std::string changed(std::string program,
+                    const std::string& place,
+                    const std::string& code) {
+  return program.insert(program.find(place), code);
 }
 
 template <typename Ask>
@@ -52,8 +60,14 @@ ProgramAnswer answer_to(const Ask& ask) {
   return answer->get_future().get();
 }
 
+ProgramAnswer answer_of(OwnMachine& machine,
+                        const std::string& query,
+                        bool is_stale = false) {
+  return answer_to([&](auto done) { machine.query(query, is_stale, done); });
+}
+
 std::string ask(OwnMachine& machine, const std::string& query) {
-  return answer_to([&](auto done) { machine.query(query, false, done); }).text;
+  return answer_of(machine, query).text;
 }
 
 std::string problem_of(const OwnMachine& machine) {
@@ -167,6 +181,119 @@ TEST(a_command_that_is_answered_and_ends_the_program_is_left_out) {
   }
 }
 
+TEST(a_query_or_dump_right_after_such_a_command_has_the_state_without_it) {
+  OwnMachine& machine = cluster.add(counter(), "dump");
+  expect("1 a", "a");
+  expect("bye", "quit");
+  CPPUNIT_ASSERT_EQUAL(std::string("set 1"), ask(machine, "dump"));
+  expect("bye", "quit");
+  CPPUNIT_ASSERT(machine.state().get().starts_with("set 1\n\n"));
+}
+
+// To leave out the dump, like a "quit", would lose the whole state.
+TEST(a_program_that_ends_after_loading_its_dump_makes_a_replica_sick) {
+  const std::pair<std::string, std::string> programs[] = {
+      {counter(), changed(counter(), ";; *)", "; exit")},
+      {json_counter(),
+       changed(json_counter(), "[ \"$text", "[ $kind != restore ] || exit; ")}};
+  for (const auto& [program, broken] : programs) {
+    Cluster one;
+    OwnMachine& leader = one.add(program, "dump");
+    one.run("a");
+    OwnMachine& other = one.add(broken, "dump", leader.state().get());
+
+    CPPUNIT_ASSERT(answer_of(other, "dump").kind ==
+                   ProgramAnswer::kUnavailable);
+    one.run("b");
+
+    expect_part("after loading its state", problem_of(other));
+    const std::string state = other.state().get();
+    other.stop();  // all nodes here have the same directory
+    OwnMachine& repaired = one.add(program, "dump", state);
+    CPPUNIT_ASSERT(ask(repaired, "dump").ends_with("2"));
+  }
+}
+
+// A shell reports SIGHUP, SIGINT, SIGKILL and SIGTERM as 128 + signal.
+TEST(a_kill_at_the_start_or_during_a_command_rejects_nothing) {
+  const std::string once = "mkdir " + cluster.directory.file("$rest") +
+                           " 2>/dev/null && exit $((128 + rest % 100)); ";
+  cluster.add("rest=109; " + once + changed(counter(), "n=$((n", once));
+  expect("1 a", "a 1");
+  expect("2 b", "b 2");
+  expect("3 c", "c 9");
+  expect("4 d", "d 15");
+}
+
+TEST(a_failed_query_says_why_and_leaves_the_state_as_it_is) {
+  OwnMachine& machine =
+      cluster.add(changed(counter(), "quit)", "k) exit 137;; "));
+  expect("1 a", "a");
+
+  CPPUNIT_ASSERT(answer_of(machine, "crash") ==
+                 (ProgramAnswer{ProgramAnswer::kRejected,
+                                "the program exited with status 3"}));
+  // A kill is not the query's fault, so the client may try another node.
+  CPPUNIT_ASSERT(answer_of(machine, "k").kind == ProgramAnswer::kUnavailable);
+
+  expect("2 b", "b");
+}
+
+// Without a leader, nobody decides the second command.
+TEST(a_stale_query_sees_the_decided_commands_and_waits_for_no_other) {
+  OwnMachine& machine = cluster.add(counter());
+  expect("1 a", "a");
+  machine.set_standing({});
+  cluster.append("b");
+  CPPUNIT_ASSERT_EQUAL(std::string("set 1"),
+                       answer_of(machine, "dump", true).text);
+}
+
+// That release reported no outcome for the first two commands.
+TEST(a_command_of_release_15384488_without_outcome_counts_unless_it_fails) {
+  for (const char* text : {"a", "crash", "b", "\n1 2\n3 =2 b"}) {
+    cluster.append(text);
+  }
+
+  OwnMachine& machine = cluster.add(counter());
+
+  CPPUNIT_ASSERT_EQUAL(std::string("1 a"), cluster.await(1).text);
+  CPPUNIT_ASSERT(cluster.await(2).kind == ProgramAnswer::kRejected);
+  expect("3 c", "c");
+  CPPUNIT_ASSERT(machine.state().get().starts_with("a\nb\nc\n\n"));
+}
+
+TEST(a_command_that_a_majority_of_release_15384488_rejects_later_is_undone) {
+  for (const char* text : {"a", "b", "\n3 1\n1 =1 a\n2 =2 b"}) {
+    cluster.append(text);
+  }
+  OwnMachine& machine = cluster.add(counter());
+  CPPUNIT_ASSERT_EQUAL(std::string("set 2"), ask(machine, "dump"));
+
+  cluster.append("\n3 2\n2 !");
+  cluster.append("\n3 3\n2 !");
+
+  CPPUNIT_ASSERT_EQUAL(std::string("set 1"), ask(machine, "dump"));
+}
+
+TEST(a_stop_ends_a_slow_command_and_leaves_it_to_the_next_start) {
+  const std::string program = json_counter(cluster.directory.file("gate"));
+  OwnMachine& machine = cluster.add(program);
+  expect("1", "a");
+  const std::uint64_t index = cluster.append("wait");
+  machine.prepare_stop(Clock::now());
+  expect_part("this node stops", problem_of(machine));
+  const std::string state = machine.state().get();
+  machine.stop();
+  cluster.directory.write("gate", "");
+
+  OwnMachine& next = cluster.add(program, "", state);
+  next.set_standing({true, 2});
+
+  CPPUNIT_ASSERT(answer_to([&](auto done) { next.await(index, done); }) ==
+                 (ProgramAnswer{ProgramAnswer::kDone, "2"}));
+}
+
 TEST(a_program_that_was_killed_is_started_again) {
   OwnMachine& machine = cluster.add(counter(), "dump");
   expect("1 a", "a");
@@ -185,6 +312,8 @@ TEST(no_timeout_changes_the_outcome_of_a_slow_command) {
       cluster.add(json_counter(cluster.directory.file("gate")));
   const std::uint64_t index = cluster.append("wait");
   CPPUNIT_ASSERT(cluster.await(index).kind == ProgramAnswer::kLate);
+  // The program never gets a query whose client has left.
+  CPPUNIT_ASSERT(answer_of(machine, "spoil").kind == ProgramAnswer::kLate);
   wait_until("it is busy", [&] {
     return machine.health().problem.find("busy") != std::string::npos;
   });
@@ -206,6 +335,16 @@ TEST(a_plain_command_without_an_answer_is_refused) {
   cluster.timeout_ms = 100;
   cluster.add(counter());
   expect_part("no response within 80 ms", cluster.run("silent"));
+}
+
+// On a busy machine, the time may be up before the program has printed.
+TEST(the_rejection_of_an_answer_without_a_line_end_shows_that_answer) {
+  cluster.timeout_ms = 100;
+  cluster.add("[ -t 1 ] && exec cat; while read -r x; do printf ok; done");
+  wait_until("it is shown", [&] {
+    return cluster.run("a").find("no end to the line \"ok\"") !=
+           std::string::npos;
+  });
 }
 
 TEST(a_late_retry_gets_the_first_answer_or_hears_that_it_is_forgotten) {
@@ -262,6 +401,13 @@ TEST(what_a_program_prints_before_it_reads_or_at_its_end_is_no_answer) {
   }
 }
 
+TEST(a_carriage_return_is_part_of_the_line_end) {
+  cluster.add(
+      R"(printf 'Welcome\r\n'; while read -r x; do printf '%s\r\n' $x; done)");
+  expect("a", "a");
+  expect("bc", "bc");
+}
+
 // It echoes on a terminal, so it keeps its pipes on a slow machine, too.
 TEST(a_second_line_is_no_answer_however_late_it_comes) {
   cluster.add(
@@ -280,6 +426,14 @@ TEST(a_command_after_which_the_program_prints_for_ever_has_no_effect) {
   expect("3", "3");
   cluster.run("three");
   expect("43", "40");
+}
+
+// The leader has seen only the first line, so the log has accepted the command.
+TEST(an_accepted_command_with_endless_output_is_left_out) {
+  cluster.append("flood");
+  cluster.append("\n1 2\n1 =y");
+  cluster.add(changed(counter(), "quit)", "flood) yes;; "));
+  expect("1 a", "a");
 }
 
 TEST(only_the_explicit_protocol_takes_several_lines) {
@@ -335,6 +489,25 @@ TEST(a_dump_that_is_of_no_use_replaces_no_command) {
   CPPUNIT_ASSERT(ask(other, "dump") == "2");
 }
 
+TEST(each_snapshot_keeps_the_commands_while_the_dump_fails) {
+  const std::pair<std::string, std::string> programs[] = {
+      {counter(), changed(counter(), "n=$rest", "exit 3; ")},
+      {counter(), changed(counter(), "echo set", "[ $n = 0 ] || exit 3; ")},
+      {json_counter(), changed(json_counter(), "echo $n >", "true || ")}};
+  for (const auto& [program, broken] : programs) {
+    Cluster one;
+    OwnMachine& machine = one.add(broken, "dump");
+    one.run("a");
+    expect_part("1 ?a\n", machine.state().get());
+    one.run("b");
+
+    const std::string state = machine.state().get();
+
+    expect_part("1 ?a\n", state);
+    CPPUNIT_ASSERT(ask(one.add(program, "dump", state), "dump").ends_with("2"));
+  }
+}
+
 TEST(with_a_dump_the_state_counts_as_data_and_not_the_commands) {
   OwnMachine& machine = cluster.add(counter(), "dump");
   expect("1 a", "a " + std::string(30'000, 'x'));
@@ -352,20 +525,34 @@ TEST(a_node_ends_if_its_program_does_not_start_or_has_no_dump) {
                 Cluster one;
                 ask(one.add(counter(), "crash"), "a");
               }));
+  expect_part("prints without end", death_message([] {
+                Cluster one;
+                ask(one.add("yes"), "a");
+              }));
+  expect_part("status 137", death_message([] {
+                Cluster one;
+                ask(one.add("exit 137"), "a");
+              }));
 }
 
 // No client has asked anything yet.
 TEST(a_replica_that_cannot_load_its_state_is_sick_at_once) {
   OwnMachine& machine = cluster.add(json_counter());
   expect("1", "a");
-  std::string broken = json_counter();
-  broken.insert(broken.find("n=$(cat"), "exit 7; ");
   const std::string state = machine.state().get();
+  const auto expect_sick = [&](const std::string& program, const char* why) {
+    OwnMachine& other = cluster.add(program, "", state);
+    expect_part("cannot load the program's state", problem_of(other));
+    expect_part(why, problem_of(other));
+    CPPUNIT_ASSERT(other.state().get() == state);
+    other.stop();  // all nodes here have the same directory
+  };
 
-  OwnMachine& other = cluster.add(broken, "", state);
-
-  expect_part("cannot load the program's state", problem_of(other));
-  CPPUNIT_ASSERT(other.state().get() == state);
+  expect_sick(changed(json_counter(), "n=$(cat", "exit 7; "), "status 7");
+  expect_sick(changed(json_counter(), "n=$(cat", "exit 137; "), "status 137");
+  expect_sick(counter(), "this one has plain lines");
+  std::filesystem::remove_all(cluster.directory.file("node-1"));
+  expect_sick(json_counter(), "cannot write");
 }
 
 // As after a crash, which leaves no snapshot.
@@ -375,6 +562,8 @@ TEST(with_a_dump_a_replay_that_gives_other_answers_makes_a_replica_sick) {
   OwnMachine& other = cluster.add(counter("10"), "dump");
   expect_part(R"(is "10 a", but the log says "1 a")", problem_of(other));
   expect_part("diverged", ask(other, "dump"));
+  // It still redirects a command to the leader.
+  CPPUNIT_ASSERT(!other.objection_to("b", false));
 }
 
 TEST(without_a_dump_a_new_version_replays_in_its_own_way) {
