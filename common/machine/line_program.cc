@@ -92,7 +92,16 @@ Response LineProgram::snapshot() {
   Response dump = ask(setup_.dump_query, kForDump);
   if (!dump || setup_.takes_dumps_back) return dump;
   const Response again = check_dump(*dump);
-  if (again == *dump) return dump;
+  if (setup_.takes_dumps_back) return dump;
+  // A program that does not know the query may say "unknown command" in every
+  // state. As a dump, that would replace all commands with nothing.
+  if (again == *dump) {
+    return failed(ProgramFailure::kDeclined,
+                  "the response to " + excerpt(setup_.dump_query) + " is " +
+                      excerpt(*dump) +
+                      ", which shows no state, so this node cannot verify it. "
+                      "Does the program know that query?");
+  }
   return failed(ProgramFailure::kDeclined,
                 "the response to " + excerpt(setup_.dump_query) +
                     " is not a usable dump. After it as the first command, " +

@@ -489,6 +489,32 @@ TEST(a_dump_that_is_of_no_use_replaces_no_command) {
   CPPUNIT_ASSERT(ask(other, "dump") == "2");
 }
 
+// The operator has mistyped the query. A new process gives the same response,
+// also after it has "loaded" that.
+TEST(a_dump_that_never_changes_replaces_no_command) {
+  for (const std::string response : {"unknown command", ""}) {
+    const std::string program = changed(
+        counter(), "quit)", "dupm|unknown|'') echo " + response + ";; ");
+    Cluster one;
+    OwnMachine& machine = one.add(program, "dupm");
+    one.run("a");
+    one.run("b");
+
+    OwnMachine& other = one.add(program, "dump", machine.state().get());
+
+    CPPUNIT_ASSERT_EQUAL(std::string("set 2"), ask(other, "dump"));
+  }
+}
+
+TEST(a_verified_dump_query_may_also_dump_the_initial_state) {
+  OwnMachine& machine = cluster.add(counter(), "dump");
+  expect("1 a", "a");
+  CPPUNIT_ASSERT(machine.state().get().starts_with("set 1\n\n"));
+  expect("ok", "set 0");
+  expect("set 0", "dump");
+  CPPUNIT_ASSERT(machine.state().get().starts_with("set 0\n\n"));
+}
+
 TEST(each_snapshot_keeps_the_commands_while_the_dump_fails) {
   const std::pair<std::string, std::string> programs[] = {
       {counter(), changed(counter(), "n=$rest", "exit 3; ")},
