@@ -6,6 +6,7 @@
 #include "common/net/http/http_connection.h"
 #include "tests/stories/data_directories.h"
 #include "tests/support/expect_part.h"
+#include "tests/support/http_cluster.h"
 #include "tests/support/port_block.h"
 #include "tests/support/temporary_directory.h"
 #include "tests/support/test.h"
@@ -18,6 +19,30 @@ namespace raft::story_own_program_test {
 std::string counter(const std::string& step) {
   return "n=0; while read -r word rest; do case $word in add) n=$((n + " +
          step + "));; set) n=$rest;; crash) exit 3;; esac; echo set $n; done";
+}
+
+// The explicit protocol. Counts its commands. "wait" waits until the file
+// `gate` exists, "large" has a response of 5000 bytes, and "binary" one of no
+// UTF-8.
+std::string json_counter(const std::string& gate = "") {
+  return R"(echo '{"protocol": "raft-state-machine/1"}'; n=0
+    while IFS='"' read -r _ _ id _ _ kind _ _ _ text _; do
+      format=%d
+      case $kind:$text in
+        snapshot:*) echo $n > "$text";;
+        restore:*) n=$(cat "$text");;
+        apply:wait) until [ -e ")" +
+         gate + R"(" ]; do sleep 0.01; done;;
+        apply:large) format=%05000d;;
+        apply:binary) format='\377%d';;
+      esac
+      [ $kind != apply ] || n=$((n + 1))
+      printf "{\"id\"$id\"result\":\"$format\"}\n" $n
+    done)";
+}
+
+HttpRequest run_request(const std::string& command) {
+  return {.method = "POST", .target = "/v1/run", .body = command};
 }
 
 // A cluster of one node, whose options may differ from start to start.
@@ -116,12 +141,147 @@ TEST(a_version_that_changes_the_past_shows_at_once_and_answers_nobody) {
   expect_part("diverged", get("/v1/status"));
   expect_part("diverged", client({"status"}).output);
   expect_part("diverged", get("/v1/ask?query=state"));
+  CPPUNIT_ASSERT_EQUAL(std::string("503 unavailable not_executed"),
+                       summary_of(ask(ports.address(1), run_request("add"))));
   const std::string metrics = get("/metrics");
   const std::size_t at = metrics.find("\nraft_program_healthy{");
   CPPUNIT_ASSERT(metrics.at(metrics.find('\n', at + 1) - 1) == '0');
   end(*server);
   start("1", {"--dump-query=state"});
   expect_count("1");
+}
+
+// The leader finds that out when the second command is in its log already.
+TEST(an_unhealthy_leader_hands_over_and_its_open_command_is_applied_once) {
+  const TemporaryDirectory directory;
+  TestClusterOptions options = {
+      .nodes = 3,
+      .server_options = {"--state-machine",
+                         "n=0; while read -r x; do [ -e " +
+                             directory.file("broken-$NODE") +
+                             " ] && exit 3; n=$((n + 1)); echo $n; done"}};
+  for (NodeId id = 1; id <= 3; ++id) {
+    options.places[id] = {{"/usr/bin/env", "NODE=" + std::to_string(id)}};
+  }
+  TestCluster cluster(RAFT_STAGE, options);
+  const HttpCluster http(cluster);
+  http.start();
+  // Retries at each node in turn, as a client does.
+  const auto run = [&](std::uint64_t serial) {
+    HttpResponse response;
+    NodeId id = 0;
+    wait_until("a response", [&] {
+      id = id % 3 + 1;
+      response = http.ask(id, in_session(run_request("add"), "c", serial));
+      return response.status == 200;
+    });
+    return summary_of(response);
+  };
+  CPPUNIT_ASSERT_EQUAL(std::string("200 ok 1"), run(1));
+  const NodeId leader = http.leader();
+  directory.write("broken-" + std::to_string(leader), "");
+  wait_until("its process has ended", [&] {
+    return http.ask(leader, get_request("/v1/ask?query=q"))
+               .body.find("status 3") != std::string::npos;
+  });
+
+  CPPUNIT_ASSERT_EQUAL(std::string("200 ok 2"), run(2));
+
+  CPPUNIT_ASSERT_EQUAL(std::string("200 ok 3"), run(3));
+  expect_part("cannot replay",
+              http.ask(leader, get_request("/v1/status")).body);
+}
+
+TEST(a_retry_gets_the_response_that_came_too_late) {
+  const TemporaryDirectory directory;
+  TestCluster cluster(RAFT_STAGE,
+                      {.server_options = {"--state-machine",
+                                          json_counter(directory.file("gate")),
+                                          "--request-timeout-ms=200"}});
+  const HttpCluster http(cluster);
+  http.start();
+  const HttpRequest request = in_session(run_request("wait"), "c", 1);
+  // On a busy machine, the log may be late before the program is.
+  const auto response_with = [&](const char* part, const HttpRequest& sent) {
+    HttpResponse response;
+    wait_until(part, [&] {
+      response = http.ask(1, sent);
+      return response.body.find(part) != std::string::npos;
+    });
+    return summary_of(response);
+  };
+  CPPUNIT_ASSERT_EQUAL(std::string("504 timeout unknown"),
+                       response_with("has not responded yet", request));
+  CPPUNIT_ASSERT_EQUAL(
+      std::string("503 unavailable not_executed"),
+      response_with("the program is busy", get_request("/v1/ask?query=n")));
+
+  directory.write("gate", "");
+
+  CPPUNIT_ASSERT_EQUAL(std::string("200 ok 1"),
+                       response_with("\"value\"", request));
+}
+
+// The snapshot at the stop omits the large response.
+TEST(a_retry_whose_response_is_forgotten_is_not_applied_again) {
+  TestCluster cluster(RAFT_STAGE,
+                      {.server_options = {"--state-machine", json_counter()}});
+  const HttpCluster http(cluster);
+  http.start();
+  const HttpRequest large = in_session(run_request("large"), "c", 1);
+  const HttpRequest binary = in_session(run_request("binary"), "d", 1);
+  http.expect("200 ok " + std::string(4999, '0') + "1", large);
+  http.expect("200 ok (the response is not valid UTF-8)", binary);
+
+  cluster.stop();
+  cluster.node(1).start();
+
+  http.expect("409 session_expired unknown", large);
+  http.expect("200 ok (the response is not valid UTF-8)", binary);
+  http.expect("200 ok 2", get_request("/v1/ask?query=n"));
+}
+
+TEST(a_bad_request_never_reaches_the_program) {
+  start("1", {});
+  const auto summary = [&](const HttpRequest& request) {
+    return summary_of(ask(ports.address(1), request));
+  };
+  CPPUNIT_ASSERT_EQUAL(printed("set 1\n"), client({"run", "add"}));
+  CPPUNIT_ASSERT_EQUAL(std::string("200 ok set 2"),
+                       summary(in_session(run_request("add\r\n"), "c", 1)));
+
+  for (const HttpRequest& request : {run_request(""),
+                                     run_request("add\nadd"),
+                                     run_request("add \xFF"),
+                                     get_request("/v1/ask"),
+                                     get_request("/v1/ask?query=%zz")}) {
+    CPPUNIT_ASSERT_EQUAL(std::string("400 bad_request not_executed"),
+                         summary(request));
+  }
+  expect_part("409 session_expired",
+              summary(in_session(run_request("add"), "unknown", 2)));
+
+  expect_count("2");
+}
+
+TEST(a_node_without_a_program_names_the_option) {
+  TestCluster cluster(RAFT_STAGE);
+  const HttpCluster http(cluster);
+  http.start();
+  const HttpResponse response = http.ask(1, run_request("add"));
+  CPPUNIT_ASSERT_EQUAL(400, response.status);
+  expect_part("--state-machine", response.body);
+}
+
+TEST(the_trace_has_each_command_with_its_response_or_error) {
+  start("1", {"--trace", data.file("trace")});
+  client({"run", "add"});
+  client({"run", "crash"});
+  end(*server);
+  const std::string trace = text_of_file(data.file("trace"));
+  expect_part(R"("line":"add","value":"set 1")", trace);
+  expect_part(R"("line":"crash","error":"the program exited with status 3)",
+              trace);
 }
 
 TEST(a_restored_directory_has_the_snapshot_and_the_commands_after_it) {
@@ -204,6 +364,48 @@ TEST(a_hidden_file_without_its_log_counts_for_nothing) {
              text_of_file("tests/parts/stored/stage8_program_dump.program"));
   start("1", {"--dump-query=state"});
   CPPUNIT_ASSERT_EQUAL(printed("set 1\n"), client({"run", "add"}));
+}
+
+// The log has no snapshot. Its entry 2 is a put, and entry 3 is a command.
+TEST(a_hidden_file_counts_only_if_the_log_has_its_commands) {
+  const std::pair<std::string, std::string> rows[] = {
+      {"3 local\nset 7\n\n3 =set 7\n", "7"},
+      {"3 local\n\n3 =set 0\n", "0"},
+      {"2 local\nset 7\n\n2 =set 7\n", "1"},
+      {"99 local\nset 7\n\n3 =set 7\n", "1"},
+      {"3 other\nset 7\n\n3 =set 7\n", "1"}};
+  const TemporaryDirectory original;
+  start("1", {});
+  client({"put", "k", "v"});
+  expect_part("\"index\":3", ask(ports.address(1), run_request("add")).body);
+  server.reset();
+  std::filesystem::rename(data.file("node-1"), original.file("node-1"));
+  for (const auto& [hidden, count] : rows) {
+    std::filesystem::remove_all(data.file("node-1"));
+    std::filesystem::copy(original.file("node-1"), data.file("node-1"));
+    data.write("node-1/.program", hidden);
+
+    start("1", {});
+
+    expect_count(count);
+    CPPUNIT_ASSERT_EQUAL(printed("v\n"), client({"get", "k"}));
+    server.reset();
+  }
+}
+
+// The operator may have a good copy of the snapshot.
+TEST(the_hidden_file_stays_if_the_snapshot_before_it_is_damaged) {
+  lay_out("stage8_program_dump", data);
+  std::filesystem::resize_file(
+      data.file("node-1/00000000000000000011.snapshot"), 150);
+  expect_part("00000000000000000011.snapshot",
+              expect_refusal({RAFT_STAGE "/server",
+                              "--nodes=1",
+                              "--id=1",
+                              "--base-port=" + std::to_string(ports.base()),
+                              "--data-dir=" + data.path(),
+                              "--state-machine=cat"}));
+  CPPUNIT_ASSERT(std::filesystem::exists(data.file("node-1/.program")));
 }
 
 // A backup is the file of a snapshot.
