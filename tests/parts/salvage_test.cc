@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "common/netstrings.h"
 #include "disk/data_directory_salvage.h"
 #include "tests/parts/captured_log.h"
 #include "tests/parts/stored_log.h"
@@ -27,28 +28,57 @@ Entry put(int key) {
                              .serial = static_cast<std::uint64_t>(key)})};
 }
 
+std::vector<Entry> put_all(int first, int last) {
+  std::vector<Entry> entries;
+  for (int key = first; key <= last; ++key) entries.push_back(put(key));
+  return entries;
+}
+
 // A node that has stopped.
 struct Fixture : Test {
   // Founds its log after a snapshot of the first `keys`, and adds the others.
   void write(int keys) {
-    auto directory = std::make_unique<PosixDirectory>(path_);
     if (keys > 0) {
-      KvStore store;
-      for (int key = 1; key <= keys; ++key) {
-        store.apply(*decode(put(key).command), put(key).index, 1);
-      }
-      const EntryId last{.index = put(keys).index, .term = 1};
-      CPPUNIT_ASSERT(
-          store_snapshot(*directory, kOwner, last, store.snapshot()));
-      Storage::found(std::move(directory), kOwner, last, 7);
-      directory = std::make_unique<PosixDirectory>(path_);
+      const EntryId last = take_snapshot(keys);
+      Storage::found(std::make_unique<PosixDirectory>(path_), kOwner, last, 7);
     }
-    const auto storage = Storage::open(std::move(directory), kOwner);
+    open()->append(HardState{.current_term = 1}, put_all(keys + 1, kKeys));
+  }
+
+  std::unique_ptr<Storage> open() const {
+    auto storage =
+        Storage::open(std::make_unique<PosixDirectory>(path_), kOwner);
     CPPUNIT_ASSERT(storage);
-    (*storage)->append(HardState{.current_term = 1}, {});
-    std::vector<Entry> entries;
-    for (int key = keys + 1; key <= kKeys; ++key) entries.push_back(put(key));
-    (*storage)->append({}, entries);
+    return std::move(*storage);
+  }
+
+  // Of the first `keys`. Returns its last entry.
+  EntryId take_snapshot(int keys) const {
+    KvStore store;
+    for (const Entry& entry : put_all(1, keys)) {
+      store.apply(*decode(entry.command), entry.index, 1);
+    }
+    const EntryId last{.index = put(keys).index, .term = 1};
+    PosixDirectory directory(path_);
+    CPPUNIT_ASSERT(store_snapshot(directory, kOwner, last, store.snapshot()));
+    return last;
+  }
+
+  // A second log file begins after a snapshot of the first `keys`, and repeats
+  // the entries up to `last`. The node crashed before it deleted the first one.
+  void crash_in_compaction(int keys, int last) const {
+    const std::string first = text_of_file(path_ + "/" + kFirstFile);
+    const EntryId base = take_snapshot(keys);
+    open()->compact({.base = base}, {}, put_all(keys + 1, last));
+    directory_.write("node-1/" + kFirstFile, first);
+  }
+
+  void expect_all_keys() {
+    const auto found = salvage(path_);
+    CPPUNIT_ASSERT_EQUAL(std::string("none"), complaint_of(found));
+    CPPUNIT_ASSERT_EQUAL(Index{kKeys}, found->last.index);
+    CPPUNIT_ASSERT_EQUAL(std::size_t{kKeys}, found->snapshot.values.size());
+    CPPUNIT_ASSERT_EQUAL(std::string(), log_.take());
   }
 
   // One sector of the file has this part of its records before it.
@@ -98,15 +128,10 @@ TEST(whole_directory_gives_all_and_is_as_it_was) {
 // still has their records.
 TEST(entries_that_were_replaced_are_not_restored) {
   write(0);
-  {
-    const auto storage =
-        Storage::open(std::make_unique<PosixDirectory>(path_), kOwner);
-    take_entries(**storage);
-    const Entry other{.term = 2,
-                      .index = kKeys - 2,
-                      .command = encode({.key = "other", .value = "v"})};
-    (*storage)->append(HardState{.current_term = 2}, {other});
-  }
+  const Entry other{.term = 2,
+                    .index = kKeys - 2,
+                    .command = encode({.key = "other", .value = "v"})};
+  open()->append(HardState{.current_term = 2}, {other});
 
   auto found = salvage(path_);
 
@@ -118,6 +143,74 @@ TEST(entries_that_were_replaced_are_not_restored) {
   for (const char* key : {"k998", "k999", "k1000"}) {
     CPPUNIT_ASSERT(!store.get(key));
   }
+}
+
+// Unlike an entry of another term, a repeated one deletes nothing after it.
+TEST(new_log_file_that_was_cut_short_costs_no_entry_of_the_old_one) {
+  write(0);
+
+  crash_in_compaction(600, 700);
+
+  expect_all_keys();
+}
+
+TEST(new_log_file_makes_up_for_a_bad_sector_of_the_old_one) {
+  write(0);
+  crash_in_compaction(600, kKeys);
+
+  damage(kFirstFile, 0.8);
+
+  expect_all_keys();
+}
+
+// A later one may hold entries that were never committed, and were replaced.
+TEST(of_several_snapshots_the_one_before_the_log_counts) {
+  write(600);
+  take_snapshot(300);
+  {
+    KvStore store;
+    store.apply({.key = "replaced", .value = "v"}, 900, 1);
+    PosixDirectory directory(path_);
+    CPPUNIT_ASSERT(store_snapshot(
+        directory, kOwner, {.index = 900, .term = 1}, store.snapshot()));
+  }
+
+  expect_all_keys();
+}
+
+TEST(without_a_log_the_newest_snapshot_counts_and_names_the_cluster) {
+  for (const int keys : {300, 900, 600}) take_snapshot(keys);
+
+  const auto found = salvage(path_);
+
+  CPPUNIT_ASSERT_EQUAL(std::string("c"), found.value().cluster_id);
+  CPPUNIT_ASSERT_EQUAL(Index{900}, found->last.index);
+  CPPUNIT_ASSERT_EQUAL(std::size_t{900}, found->snapshot.values.size());
+}
+
+TEST(entry_without_a_command_is_not_reported_as_missing) {
+  write(0);
+  open()->append({},
+                 {{.term = 1, .index = kKeys + 1, .type = EntryType::kNoOp}});
+
+  const auto found = salvage(path_);
+
+  CPPUNIT_ASSERT_EQUAL(Index{kKeys + 1}, found.value().last.index);
+  CPPUNIT_ASSERT_EQUAL(std::string(), log_.take());
+}
+
+TEST(command_of_a_newer_program_is_reported_and_later_writes_are_kept) {
+  write(0);
+  const Entry unknown{.term = 1,
+                      .index = kKeys + 1,
+                      .command = join_netstrings({"rename", "k1", "k0"})};
+  open()->append({}, {unknown, put(kKeys + 2)});
+
+  const auto found = salvage(path_);
+
+  CPPUNIT_ASSERT_EQUAL(std::size_t{kKeys + 1},
+                       found.value().snapshot.values.size());
+  expect_part("Missing: a write by a newer program.", log_.take());
 }
 
 // All writes that the sector does not have, also the later ones.
