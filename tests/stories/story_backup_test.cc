@@ -8,6 +8,7 @@
 #include "tests/support/http_cluster.h"
 #include "tests/support/port_block.h"
 #include "tests/support/program.h"
+#include "tests/support/reserved_port.h"
 #include "tests/support/temporary_directory.h"
 #include "tests/support/test.h"
 #include "tests/support/test_cluster.h"
@@ -220,8 +221,8 @@ TEST(a_backup_that_fails_leaves_the_old_one) {
   CPPUNIT_ASSERT_EQUAL(std::size_t{1}, files_in(directory_.path()).size());
 }
 
-// And no directory is made.
 // The first attempt has written the snapshot, and died before it had a log.
+// Node 1 had not finished its snapshot.
 TEST(a_restore_that_was_interrupted_can_be_repeated) {
   const std::string data = directory_.file("data");
   const Words restore =
@@ -233,6 +234,9 @@ TEST(a_restore_that_was_interrupted_can_be_repeated) {
   }
   for (const auto& [file, bytes] : files_in(data)) {
     if (file.ends_with(".log")) std::filesystem::remove(file);
+    if (file.starts_with(data + "/node-1/") && file.ends_with(".snapshot")) {
+      std::filesystem::rename(file, data + "/node-1/taken.part");
+    }
   }
 
   Program second(restore);
@@ -242,6 +246,22 @@ TEST(a_restore_that_was_interrupted_can_be_repeated) {
   end(second);
 }
 
+// The log is lost, so this snapshot may be the last copy of later writes.
+TEST(a_restore_does_not_delete_another_snapshot) {
+  const std::string backup = back_up_a_local_cluster();
+  const std::string data = directory_.file("data");
+  std::filesystem::create_directories(data + "/node-1");
+  const std::string snapshot = directory_.write(
+      "data/node-1/00000000000000000900.snapshot", "later writes");
+
+  const std::string error = expect_refusal(
+      local({"--id", "1", "--data-dir", data, "--restore", backup}));
+
+  expect_part("is not empty", error);
+  CPPUNIT_ASSERT_EQUAL("later writes"s, text_of_file(snapshot));
+}
+
+// And no directory is made.
 TEST(what_cannot_be_restored_is_refused_in_one_line) {
   TestCluster cluster(RAFT_STAGE, {.nodes = 1});
   cluster.start();
@@ -265,6 +285,19 @@ TEST(what_cannot_be_restored_is_refused_in_one_line) {
     expect_part("cannot read", refusal(directory_.file("none"), who));
     expect_part("is damaged at offset 0",
                 refusal(directory_.write("empty", ""), who));
+  }
+  if (RAFT_HAS_MEMBERS) {
+    const ReservedPort client;
+    const ReservedPort peer;
+    expect_part("Leave out --join or --restore",
+                refusal(backup,
+                        {"--id",
+                         "4",
+                         "--join",
+                         "--client-address",
+                         client.address(),
+                         "--peer-address",
+                         peer.address()}));
   }
   const std::string same = directory_.write(
       "cluster",

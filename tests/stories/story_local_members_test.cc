@@ -106,6 +106,36 @@ TEST(member_whose_directory_is_lost_is_not_started) {
   end(launcher);
 }
 
+// Node 1 was removed, and only its directory is left, beside a copy of one.
+TEST(cluster_without_the_data_of_any_member_does_not_start) {
+  {
+    Program launcher(command({}));
+    launcher.wait_for_output("ready");
+    run({"put", "k", "v"});
+    run({"remove-member", "1"});
+    launcher.wait_for_error("this node is not in the cluster");
+    end(launcher);
+  }
+  std::filesystem::rename(directory_.file("node-2"), directory_.file("copy-2"));
+  std::filesystem::remove_all(directory_.file("node-3"));
+
+  expect_part("none of the members has its data in " + directory_.path(),
+              expect_refusal(command({})));
+}
+
+// Each would have the other's vote and acknowledged entries.
+TEST(cluster_with_swapped_directories_does_not_start) {
+  found();
+  std::filesystem::rename(directory_.file("node-1"), directory_.file("one"));
+  std::filesystem::rename(directory_.file("node-2"), directory_.file("node-1"));
+  std::filesystem::rename(directory_.file("one"), directory_.file("node-2"));
+
+  const std::string error = expect_refusal(command({}));
+
+  expect_part(directory_.file("node-1"), error);
+  expect_part("node 2", error);
+}
+
 // The data names the addresses, so advice to choose others would not help.
 TEST(port_that_is_taken_can_not_be_changed_by_an_option) {
   found();
