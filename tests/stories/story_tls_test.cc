@@ -1,5 +1,6 @@
 // An operator gives a cluster TLS, and nobody has to wait for it. From then on
 // the nodes take nothing from who has no node's certificate.
+#include <ctime>
 #include <string>
 #include <vector>
 
@@ -140,6 +141,24 @@ TEST(nodes_take_nothing_from_strangers) {
     }
     expect_one_line("refused a connection from 127.0.0.1: " + log);
   }
+}
+
+// The node's certificate is valid for an hour, and the authority's for a day.
+TEST(metrics_say_when_the_first_certificate_expires) {
+  configure(kTls);
+  use(node_);
+  cluster_.start();
+
+  const std::string metrics = http_.ask(1, get_request("/metrics")).body;
+
+  const std::string name =
+      "raft_certificate_expiry_timestamp_seconds{node=\"1\",stage=\"" RAFT_STAGE
+      "\"} ";
+  expect_part(name, metrics);
+  const double left_s =
+      std::stod(metrics.substr(metrics.find(name) + name.size())) -
+      static_cast<double>(std::time(nullptr));
+  CPPUNIT_ASSERT_DOUBLES_EQUAL(3600, left_s, 300);
 }
 
 // It knows the members' hosts by its cluster file.
