@@ -68,6 +68,7 @@ TEST(a_text_of_another_form_is_no_command) {
                                  "3:put,1:k,1:v,1:w,",
                                  "3:cas,1:k,",
                                  "3:cas,1:k,1:v,1:w,1:x,",
+                                 "6:delete,1:k,1:v,1:w,",
                                  "6:delete,"}) {
     CPPUNIT_ASSERT_MESSAGE(text, decode(text) == std::nullopt);
   }
