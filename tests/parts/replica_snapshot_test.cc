@@ -94,6 +94,20 @@ TEST(damaged_snapshot_is_replaced_also_without_a_new_entry) {
   CPPUNIT_ASSERT_EQUAL(index, take_new_snapshot().value().last.index);
 }
 
+TEST(snapshot_under_way_is_enough_to_replace_a_damaged_one) {
+  put(std::string(kSnapshotLogBytes, 'v'));
+  const Index damaged = take_new_snapshot().value().last.index;
+  leader_.run(leader_.one(SnapshotTaken{.index = damaged, .bytes = 100}));
+  put(std::string(kSnapshotLogBytes, 'w'));
+  const Index next = take_new_snapshot().value().last.index;
+
+  leader_.run(leader_.one(SnapshotDamaged{.index = damaged}));
+  leader_.run(leader_.one(SnapshotTaken{.index = next, .bytes = 100}));
+
+  CPPUNIT_ASSERT(!take_new_snapshot());
+  CPPUNIT_ASSERT_EQUAL(next, leader_.node().snapshot_index());
+}
+
 TEST(operator_learns_that_the_disk_has_no_room) {
   ask_for_snapshot();
   const auto snapshot = take_new_snapshot();
@@ -124,6 +138,26 @@ TEST(stale_snapshot_has_all_of_the_log) {
   leader_.acknowledge();
   leader_.run();
   CPPUNIT_ASSERT_EQUAL(Index{3}, leader_.node().snapshot_index());
+}
+
+// With later entries and without that one, it would hold a state that the
+// cluster never had.
+TEST(stale_snapshot_ends_before_a_command_of_a_newer_program) {
+  const Term term = leader_.node().current_term() + 1;
+  leader_.hear(AppendEntries{
+      .term = term,
+      .leader_id = 2,
+      .prev_log_index = 1,
+      .prev_log_term = leader_.node().log().term_at(1),
+      .entries = {{term, 2, encode({.key = "k", .value = "before"})},
+                  {term, 3, "6:rename,1:k,1:l,"},
+                  {term, 4, encode({.key = "k", .value = "after"})}}});
+
+  ask_for_snapshot(true);
+
+  const NewSnapshot snapshot = take_new_snapshot().value();
+  CPPUNIT_ASSERT_EQUAL(Index{2}, snapshot.last.index);
+  CPPUNIT_ASSERT(snapshot.store->values.find("k") == "before");
 }
 
 // Another leader has put its own entry there.

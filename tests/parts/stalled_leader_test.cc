@@ -1,6 +1,7 @@
 // Heartbeats arrive, and all seems well. But most nodes store nothing, or the
 // leader itself does not.
 #include <algorithm>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -34,6 +35,29 @@ struct Fixture : Test {
       leader_.run_after(kStepTicks);
       leader_.run(leader_.one(result(stored)));
     }
+  }
+
+  // The leader's next write never ends, and the `living` nodes store all.
+  // Nothing if it does not hand over in twice its patience.
+  std::optional<int> steps_until_hand_over(const std::vector<NodeId>& living) {
+    Replica& replica = leader_.replica();
+    const auto is_timeout_now = [](const Letter& letter) {
+      return std::holds_alternative<TimeoutNow>(letter.message);
+    };
+    TimePoint now = leader_.now();
+    replica.run(leader_.one(leader_.proposal("v")), now);
+    for (int steps = 1; steps <= 2 * kPatienceSteps; ++steps) {
+      now += kStepTicks * kTick;
+      std::vector<Event> results;
+      for (const NodeId from : living) {
+        Letter one = result(leader_.node().log().last_index());
+        one.from = from;
+        results.emplace_back(std::move(one));
+      }
+      const ReplicaOutput output = replica.run(std::move(results), now);
+      if (std::ranges::any_of(output.messages, is_timeout_now)) return steps;
+    }
+    return std::nullopt;
   }
 
   DrivenReplica leader_;
@@ -71,30 +95,17 @@ TEST(followers_of_such_a_leader_are_not_ready) {
 
 // It would keep all that others store in its memory.
 TEST(leader_whose_disk_stands_still_hands_over) {
-  Replica& replica = leader_.replica();
-  const auto hands_over = [](const ReplicaOutput& output) {
-    return std::ranges::any_of(output.messages, [](const Letter& letter) {
-      return std::holds_alternative<TimeoutNow>(letter.message);
-    });
-  };
-  TimePoint now = leader_.now();
-  replica.run(leader_.one(leader_.proposal("v")), now);  // never written
+  const std::optional<int> steps = steps_until_hand_over({2, 3});
 
-  int steps = 0;
-  bool is_over = false;
-  for (; !is_over && steps < 2 * kPatienceSteps; ++steps) {
-    now += kStepTicks * kTick;
-    std::vector<Event> results;
-    for (const NodeId from : {NodeId{2}, NodeId{3}}) {
-      Letter one = result(leader_.node().log().last_index());
-      one.from = from;
-      results.emplace_back(std::move(one));
-    }
-    is_over = hands_over(replica.run(std::move(results), now));
-  }
+  CPPUNIT_ASSERT(steps.has_value());
+  CPPUNIT_ASSERT(*steps >= kPatienceSteps);
+}
 
-  CPPUNIT_ASSERT(is_over);
-  CPPUNIT_ASSERT(steps >= kPatienceSteps);
+// Node 3 is dead. Node 2 would need the leader's vote, which it can't store.
+TEST(leader_whose_disk_stands_still_stays_if_the_others_are_no_majority) {
+  CPPUNIT_ASSERT(!steps_until_hand_over({2}));
+
+  CPPUNIT_ASSERT(leader_.node().role() == Role::kLeader);
 }
 
 }  // namespace raft::stalled_leader_test
