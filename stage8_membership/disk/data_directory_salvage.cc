@@ -75,6 +75,10 @@ void Salvage::read_snapshot() {
     if (file.ends_with(".snapshot") && name != wanted) name = file;
   }
   if (name.empty()) return;  // entries are missing, too
+  if (!base_ && log_.empty()) {
+    log_warning(directory_ + " has no readable log, so all writes after " +
+                name + " are missing");
+  }
   StoredSnapshot stored;
   bool is_complete = false;
   const bool lacks_record =

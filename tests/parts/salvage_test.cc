@@ -186,6 +186,8 @@ TEST(without_a_log_the_newest_snapshot_counts_and_names_the_cluster) {
   CPPUNIT_ASSERT_EQUAL(std::string("c"), found.value().cluster_id);
   CPPUNIT_ASSERT_EQUAL(Index{900}, found->last.index);
   CPPUNIT_ASSERT_EQUAL(std::size_t{900}, found->snapshot.values.size());
+  expect_part("no readable log, so all writes after " + snapshot_name(900),
+              log_.take());
 }
 
 TEST(entry_without_a_command_is_not_reported_as_missing) {
