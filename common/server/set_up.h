@@ -5,11 +5,11 @@
 // if an option can't be used.
 //
 //   set_up_process    logging; a last word without memory or threads
-//   set_up_listening  --listen                               listening.h
-//   allow_hosts       --allowed-hosts net/http/web_page.h set_up_snapshots
-//   limits for this machine; --restore     set_up_snapshots.h set_up_tls
-//   --tls-cert and its companions          set_up_tls.h set_up_members
-//   --moved-from                           set_up_members.h
+//   set_up_listening  --listen                            listening.h
+//   allow_hosts       --allowed-hosts                     net/http/web_page.h
+//   set_up_snapshots  limits for this machine; --restore  set_up_snapshots.h
+//   set_up_tls        --tls-cert and its companions       set_up_tls.h
+//   set_up_members    --moved-from                        set_up_members.h
 #pragma once
 
 #include "common/server/server_options.h"
