@@ -7,6 +7,17 @@
 
 namespace raft::forgotten_entries_test {
 
+// The log keeps that entry's index and term, for the consistency check.
+TEST(snapshot_replaces_the_log_up_to_its_last_entry_fig_12) {
+  RaftNode node = follower_of({1, 2, 2, 3, 3});
+  step(node, append(3, 2, {}, 3));
+
+  node.compact(3, 0);
+
+  CPPUNIT_ASSERT((node.log().base() == EntryId{.index = 3, .term = 2}));
+  CPPUNIT_ASSERT_EQUAL(Index{5}, node.log().last_index());
+}
+
 // The follower has forgotten entries 1 to 3. Entries 4 and 5 are those of an
 // old leader, and this one would count them as copies of its own.
 TEST(late_message_does_not_prove_what_follows_it_5_3) {
