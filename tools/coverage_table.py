@@ -18,8 +18,9 @@ from typing import Any
 
 # In percent. The core's holds in each stage, the others in the last one.
 CORE_BRANCHES_MIN = 100
-LINES_MIN = 95
-BRANCHES_MIN = 88
+LINES_MIN = 98
+BRANCHES_MIN = 93
+FOLDER_BRANCHES_MIN = 85
 
 _ALL = "all"
 _NO_BRANCH = re.compile(r"\b(if constexpr \(|while \(true\)|switch \()")
@@ -53,7 +54,8 @@ def percent(sums: Sums, what: str) -> float:
 def shortfalls(folders: dict[str, Sums], options: list[str]) -> list[str]:
     floors = {}
     if "--all-floors" in options:
-        floors = {(_ALL, "lines"): LINES_MIN, (_ALL, "branches"): BRANCHES_MIN}
+        floors = {(folder, "branches"): FOLDER_BRANCHES_MIN for folder in folders}
+        floors |= {(_ALL, "lines"): LINES_MIN, (_ALL, "branches"): BRANCHES_MIN}
     if options:
         floors |= {(folder, "branches"): CORE_BRANCHES_MIN for folder in folders
                    if folder.endswith("/raft")}

@@ -19,8 +19,9 @@ class CoverageTableTest(unittest.TestCase):
 
     def test_what_the_compiler_decides_is_no_branch(self):
         with tempfile.NamedTemporaryFile("w") as source:
-            print("if constexpr (a) b();\nif (c) d();\nswitch (e) {", file=source, flush=True)
-            sums = coverage_table.sums_of(file(source.name, (1, 0, 0), (2, 1, 0), (3, 0, 1)))
+            print("if constexpr (a) b();\nif (c) d();\nswitch (e) {\nwhile (true) {",
+                  file=source, flush=True)
+            sums = coverage_table.sums_of(file(source.name, (1, 0, 0), (2, 1, 0), (3, 0, 1), (4, 0, 0)))
         self.assertEqual(2, sums["branches"])
 
     def test_one_branch_of_the_core_in_thousands_is_missed(self):
@@ -33,8 +34,14 @@ class CoverageTableTest(unittest.TestCase):
     def test_the_other_floors_hold_only_when_asked_for(self):
         folders = coverage_table.by_folder([file("common/a.cc", (1, 1, 0)), file("stage/raft/b.cc")])
         self.assertEqual([], coverage_table.shortfalls(folders, ["--core-floor"]))
-        self.assertEqual(["all"], [
+        self.assertEqual(["common", "all"], [
             line.partition(":")[0] for line in coverage_table.shortfalls(folders, ["--all-floors"])])
+
+    def test_a_large_folder_does_not_hide_a_weak_one(self):
+        folders = coverage_table.by_folder([
+            file("large/a.cc", *((line, 1, 1) for line in range(100))), file("weak/b.cc", (1, 1, 0))])
+        self.assertEqual(["weak: 50.0 % of branches is below the floor of 85 %"],
+                         coverage_table.shortfalls(folders, ["--all-floors"]))
 
 
 if __name__ == "__main__":
