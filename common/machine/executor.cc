@@ -66,7 +66,12 @@ Result<void> Executor::compact(std::uint64_t last) {
   }
   // Nothing was applied since the last dump.
   if (next_ == 0) return {};
-  Response dump = request([&] { return program_->snapshot(); }, last);
+  const auto snapshot = [&] {
+    const MachineCommand& first = state_.commands.front();
+    return program_->snapshot(first.index == 0 ? std::string_view(first.text)
+                                               : "");
+  };
+  Response dump = request(snapshot, last);
   if (!dump) return failure(dump.error().why);
   state_.fold(next_, std::move(*dump), kind_.is_plain);
   next_ = kind_.is_plain ? 1 : 0;

@@ -92,7 +92,7 @@ Response JsonProgram::query(const std::string& text) {
   return response_to(last_id_, {.what = "a query", .limit_ms = query_ms_});
 }
 
-Response JsonProgram::snapshot() {
+Response JsonProgram::snapshot(std::string_view /*earlier*/) {
   std::remove(file_.c_str());
   channel_->send(request("snapshot", "file", file_));
   Response response =

@@ -36,7 +36,7 @@ class JsonProgram : public UserProgram {
   std::vector<Response> apply(const std::vector<std::string_view>& commands,
                               bool is_replay) override;
   Response query(const std::string& text) override;
-  Response snapshot() override;
+  Response snapshot(std::string_view earlier) override;
   Response restore(const std::string& dump) override;
 
  private:

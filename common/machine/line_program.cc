@@ -88,19 +88,21 @@ Response LineProgram::query(const std::string& text) {
   return ask(text, {.what = "a query", .limit_ms = setup_.query_ms});
 }
 
-Response LineProgram::snapshot() {
+Response LineProgram::snapshot(std::string_view earlier) {
   Response dump = ask(setup_.dump_query, kForDump);
   if (!dump || setup_.takes_dumps_back) return dump;
   const Response again = check_dump(*dump);
   if (setup_.takes_dumps_back) return dump;
   // A program that does not know the query may say "unknown command" in every
-  // state. As a dump, that would replace all commands with nothing.
+  // state. As a dump, that would replace all commands with nothing. So a dump
+  // of the initial state counts only if an earlier one vouches for the query.
   if (again == *dump) {
+    if (!earlier.empty() && check_dump(earlier) == earlier) return dump;
     return failed(ProgramFailure::kDeclined,
                   "the response to " + excerpt(setup_.dump_query) + " is " +
                       excerpt(*dump) +
                       ", which shows no state, so this node cannot verify it. "
-                      "Does the program know that query?");
+                      "Unless the state is empty, check --dump-query");
   }
   return failed(ProgramFailure::kDeclined,
                 "the response to " + excerpt(setup_.dump_query) +
@@ -116,13 +118,14 @@ Response LineProgram::restore(const std::string& /*dump*/) {
 }
 
 // The dump of a new process that has loaded this one.
-Response LineProgram::check_dump(const std::string& dump) {
+Response LineProgram::check_dump(std::string_view dump) {
   if (!setup_.witness) {
     if (auto failure = start_witness(setup_)) {
       return tl::make_unexpected(*failure);
     }
   }
-  if (dump == setup_.witness->empty_dump_) return dump;  // and proves nothing
+  const std::string& empty_dump = setup_.witness->empty_dump_;
+  if (dump == empty_dump) return empty_dump;  // and proves nothing
   const auto witness = std::move(setup_.witness);
   Response again = witness->ask(dump, kForDump);
   if (again) again = witness->ask(setup_.dump_query, kForDump);

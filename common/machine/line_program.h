@@ -61,7 +61,7 @@ class LineProgram : public UserProgram {
   std::vector<Response> apply(const std::vector<std::string_view>& commands,
                               bool is_replay) override;
   Response query(const std::string& text) override;
-  Response snapshot() override;
+  Response snapshot(std::string_view earlier) override;
   Response restore(const std::string& dump) override;
 
  private:
@@ -70,7 +70,7 @@ class LineProgram : public UserProgram {
   void drop_surplus();
   Response receive(const Wait& wait);
   Response receive_or_switch(const Wait& wait);
-  Response check_dump(const std::string& dump);
+  Response check_dump(std::string_view dump);
 
   LineSetup& setup_;
   const Manners manners_;

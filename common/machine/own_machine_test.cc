@@ -515,6 +515,22 @@ TEST(a_verified_dump_query_may_also_dump_the_initial_state) {
   CPPUNIT_ASSERT(machine.state().get().starts_with("set 0\n\n"));
 }
 
+// Otherwise a queue that is mostly empty would keep its commands forever.
+TEST(a_dump_query_stays_verified_after_a_restart) {
+  OwnMachine& first = cluster.add(counter(), "dump");
+  expect("1 a", "a");
+  std::string state = first.state().get();
+
+  // The first begins with "set 1", the second with the initial state.
+  for (int restarts = 0; restarts < 2; ++restarts) {
+    OwnMachine& next = cluster.add(counter(), "dump", state);
+    cluster.run("b");
+    expect("ok", "set 0");
+    state = next.state().get();
+    CPPUNIT_ASSERT_MESSAGE(state, state.starts_with("set 0\n\n"));
+  }
+}
+
 TEST(each_snapshot_keeps_the_commands_while_the_dump_fails) {
   const std::pair<std::string, std::string> programs[] = {
       {counter(), changed(counter(), "n=$rest", "exit 3; ")},

@@ -50,8 +50,9 @@ class UserProgram {
 
   virtual Response query(const std::string& text) = 0;
 
-  // The response is a dump: the program's whole state.
-  virtual Response snapshot() = 0;
+  // The response is a dump: the program's whole state. `earlier` is the dump
+  // that this process got as its first command; empty if there was none.
+  virtual Response snapshot(std::string_view earlier) = 0;
 
   // Loads a dump. REQUIRES: this is the first request.
   virtual Response restore(const std::string& dump) = 0;
