@@ -93,7 +93,11 @@ TEST(the_new_file_has_the_access_control_list_of_the_old_one) {
       "\x20\0\0\0\xFF\xFF\xFF\xFF";  // others
   const std::string path = directory_.write("f", "old");
   // Some file systems have no such lists.
-  if (setxattr(path.c_str(), kName, list.data(), list.size(), 0) != 0) return;
+  if (setxattr(path.c_str(), kName, list.data(), list.size(), 0) != 0) {
+    const int error = errno;
+    CPPUNIT_ASSERT_EQUAL(ENOTSUP, error);
+    return;
+  }
 
   save(path, "new");
 
