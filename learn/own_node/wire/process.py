@@ -158,11 +158,14 @@ class Program(Child):
             quiet = quiet + 1 if self.is_asleep() else 0
 
     def check_sleeps(self) -> None:
-        """A loop that spins is never seen asleep. A compiler or a garbage collector finishes."""
+        """A loop that spins may block for a moment, but is not asleep at every look. A compiler or
+        a garbage collector finishes."""
         def is_resting() -> bool:
-            worked_s, was_asleep = self.worked_s(), self.is_asleep()
-            time.sleep(5 * POLL_S)
-            return was_asleep and self.is_asleep() and self.worked_s() < worked_s + 2.5 * POLL_S
+            worked_s, asleep = self.worked_s(), [self.is_asleep()]
+            for _ in range(5):
+                time.sleep(POLL_S)
+                asleep.append(self.is_asleep())
+            return all(asleep) and self.worked_s() < worked_s + 2.5 * POLL_S
         self.wait("that it sleeps while there is nothing to do", is_resting, CLOCK_S, WORK_S / 2)
 
 
