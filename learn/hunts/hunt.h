@@ -17,10 +17,13 @@
 #include "raft/raft_state.h"
 #include "tests/support/test.h"
 
-// As CppUnit's, but a condition may have commas in it: `log == Log{1, 2}`.
+// As CppUnit's, but a condition may have commas in it: `log == Log{1, 2}`. And
+// it builds no strings unless it fails, so it is fast in a loop.
 #undef CPPUNIT_ASSERT
 #define CPPUNIT_ASSERT(...) \
-  CppUnit::Asserter::failIf(!(__VA_ARGS__), #__VA_ARGS__, CPPUNIT_SOURCELINE())
+  ((__VA_ARGS__)            \
+       ? void()             \
+       : CppUnit::Asserter::fail(#__VA_ARGS__, CPPUNIT_SOURCELINE()))
 
 namespace raft::hunt {
 

@@ -1,6 +1,6 @@
 """The verdict on a learner's file.
 
-A test is valid if each right core passes it. A valid test finds a bug if that core
+A test is valid if each correct core passes it. A valid test finds a bug if that core
 fails one of the learner's own assertions. Some hunts also have an exam: a test of the
 course for a function of the learner.
 """
@@ -17,6 +17,7 @@ from ladder import Bug, Hunt
 from trials import EXAM, Program, Trial
 
 _LINES_MAX = 24  # of what a compiler or a test says
+_LINES_MIN = 3  # of each objection but the first: enough for its reason
 _CALLS_MAX = 3
 
 
@@ -78,7 +79,7 @@ class _Judge:
         hidden = [bug for bug, trials in zip(bugs, broken)
                   if not any(trial.is_assertion for trial in trials)]
         is_done = not hidden and not objections
-        parts = objections[:1] + [one.partition(":\n")[0] + "." for one in objections[1:]]
+        parts = objections[:1] + ["\n".join(one.splitlines()[:_LINES_MIN]) for one in objections[1:]]
         parts += [f"Bug {number} {_fate(*each)}"
                   for number, each in enumerate(zip(bugs, broken, examined), 1)]
         failing = {trial.name for trials in broken for trial in trials if not trial.has_passed}
@@ -89,9 +90,7 @@ class _Judge:
     def validate(self, names: list[str]) -> tuple[list[Trial], list[str]]:
         """The valid tests as they ran on the course's core, and why the others are not."""
         valid, failed = _split(self.course.run(names), lambda trial: trial.has_passed)
-        objections = [
-            f"Not valid: {trial.title} {'fails' if trial.is_assertion else 'crashes'} on a "
-            f"right core{_where(trial)}:\n{_said(trial)}" for trial in failed]
+        objections = [_why_invalid(trial) for trial in failed]
         right = self.hunt.right
         for difference, trials in zip(right.values(), self.run(
                 list(right), [trial.name for trial in valid])):
@@ -100,7 +99,7 @@ class _Judge:
                     valid = [one for one in valid if one.name != trial.name]
                     objections.append(
                         f"Too strict: {trial.title} passes on the course's core, but fails"
-                        f"{_where(trial).removeprefix(',')} on another right one. There, "
+                        f"{_where(trial).removeprefix(',')} on another correct one. There, "
                         f"{difference}:\n{_said(trial)}")
         return valid, objections
 
@@ -113,11 +112,23 @@ class _Judge:
                 for trial, lie in zip(idle, lied_to)]
 
 
+def _why_invalid(trial: Trial) -> str:
+    if "CPU time limit" in trial.said:
+        return (f"Too slow: {trial.title} uses up its CPU time on a correct core{_where(trial)}. "
+                "Look for an endless loop, or for work that is repeated though nothing has changed.")
+    text = (f"Not valid: {trial.title} {'fails' if trial.is_assertion else 'crashes'} on a "
+            f"correct core{_where(trial)}:\n{_said(trial)}")
+    if not trial.is_assertion and "CHECK failed" in trial.said:
+        text += "\nThat CHECK is the core's. Would a correct node send your request?"
+    return text
+
+
 def _fate(bug: Bug, trials: list[Trial], exams: list[Trial]) -> str:
     finds, crashes = _split([trial for trial in trials if not trial.has_passed],
                             lambda trial: trial.is_assertion)
     if finds:
-        return (f"is found by {finds[0].title}{_where(finds[0])}. Its core breaks this "
+        also = f" (also by {', '.join(one.title for one in finds[1:])})" if finds[1:] else ""
+        return (f"is found by {finds[0].title}{_where(finds[0])}{also}. Its core breaks this "
                 f"rule: {bug.rule}. {bug.shipped}").rstrip()
     if crashes:
         return (f"only crashes {crashes[0].title}{_where(crashes[0])}. That does not count: "

@@ -47,10 +47,8 @@ void print_calls(int signal) {
     if (std::current_exception()) throw;
   } catch (const CppUnit::Exception& failed) {
     const CppUnit::SourceLine place = failed.sourceLine();
-    const CppUnit::Message message = failed.message();
     end_test(place.fileName() + ":" + std::to_string(place.lineNumber()) +
-             ": Assertion failed: " + message.shortDescription() + "\n" +
-             message.details());
+             ": Assertion failed:\n" + failed.message().details());
   } catch (const std::exception& error) {
     end_test(std::string("An exception is not caught: ") + error.what());
   } catch (...) {

@@ -95,7 +95,7 @@ class VerdictsTest(unittest.TestCase):
     def test_a_test_that_fails_on_a_right_core_finds_nothing_and_holds_the_hunt_up(self):
         wrong = "TEST(wrong) { Follower node({}); CPPUNIT_ASSERT(!%s); }" % A_VOTE
         text = with_code(1, wrong)
-        self.expect(1, text, f"^Not valid: wrong fails on a right core, at line {line_of(text, wrong)}",
+        self.expect(1, text, f"^Not valid: wrong fails on a correct core, at line {line_of(text, wrong)}",
                     "S1  follower   term 5  voted for S2", "Found: 0")
         self.expect(1, HUNTS[0].solution + "namespace raft::hunt { %s }" % wrong, "Found: 4 of 4.$")
 
@@ -125,7 +125,7 @@ class VerdictsTest(unittest.TestCase):
                           "cluster.elect(1, {})": "S1 does not win",
                           "cluster.crash(4)": "no node S4"}.items():
             text = with_code(3, "TEST(step) { Cluster cluster(3);\n%s; }" % step)
-            self.expect(3, text, "^Not valid: step crashes on a right core, at line "
+            self.expect(3, text, "^Not valid: step crashes on a correct core, at line "
                         f"{line_of(text, step + '; }')}:\n.*{why}")
 
     def test_a_program_without_tests_is_not_done(self):
@@ -160,6 +160,29 @@ class VerdictsTest(unittest.TestCase):
                 "static Index most; most = std::max(most, node.commit_index);"
                 "if (node.role == Role::kLeader) CPPUNIT_ASSERT(node.log.size() >= most);"]:
             self.expect(7, with_body(7, "  CPPUNIT_ASSERT(node.commit", claim), r"^Not valid.*\n  Seed \d+")
+
+    def test_an_invariant_may_assert_in_a_loop_over_all_entries(self):
+        log_matching = """static std::map<NodeId, Log> logs; logs[node.id] = node.log;
+            for (const auto& [id, log] : logs) {
+              bool differs = false;
+              for (std::size_t i = 0; i < std::min(log.size(), node.log.size()); ++i) {
+                if (differs) CPPUNIT_ASSERT(log[i] != node.log[i]);
+                CPPUNIT_ASSERT(log[i] > 0);
+                differs |= log[i] != node.log[i];
+              }
+            }"""
+        self.expect(7, with_body(7, "  CPPUNIT_ASSERT(node.commit", log_matching),
+                    "^Bug 1 hides", "Bug 3 is found")
+
+    def test_each_invalid_test_is_told_why(self):
+        self.expect(3, with_code(3, """
+            TEST(endless) { for (volatile int i = 1; i;) {} }
+            TEST(hopeless) { Cluster(3).elect(1, {}); }
+            TEST(impossible) {
+              Follower node({.term = 2, .log = {1}});
+              node.accepts({.term = 2, .prev_log_index = 1, .prev_log_term = 1, .leader_commit = 1});
+              node.accepts({.term = 2, .entries = {2}});
+            }"""), "^Too slow: endless", "S1 does not win", "impossible crashes(?s:.*)CHECK failed")
 
     def test_shrinkers(self):
         one_pass = """for (std::size_t i = 0; i < steps.size();) {

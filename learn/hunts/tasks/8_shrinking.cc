@@ -6,7 +6,7 @@
 // 1. Write shrink(): leave out steps while the rest still fails, until no
 //    single step can go. learn/hunts/steps.h describes fails().
 // 2. The verdict then prints a short scenario for each bug. Make regression
-//    tests of them: add the assertion that holds on a right core.
+//    tests of them: add the assertion that holds on a correct core.
 #include <algorithm>
 
 #include "learn/hunts/steps.h"
