@@ -238,7 +238,7 @@ Result<void> Executor::take_failure(std::size_t at, ProgramFailure failed) {
     return failure("cannot replay " + name_of(command) + ": " + failed.why +
                    ". Is it another version of the program?");
   }
-  log_error("refusing " + name_of(command) + ": " + failed.why);
+  log_error("rejecting " + name_of(command) + ": " + failed.why);
   if (command.outcome == kAssumedOutcome) {
     command.outcome = kRefusedOutcome;
   } else {
