@@ -215,10 +215,12 @@ TEST(a_call_ends_at_its_deadline) {
     CPPUNIT_ASSERT(
         !client.call("Keep", message(""), response, deadline_in_ms(20)));
   } while (kept.wait_for(std::chrono::seconds(1)) != std::future_status::ready);
+#ifndef __SANITIZE_ADDRESS__  // UBSan needs descriptors to check an object.
   // There is no other connection, as when a machine's table of them is full.
   const auto used = static_cast<rlim_t>(dup(STDERR_FILENO));
   const rlimit full = {used, used};
   CPPUNIT_ASSERT_EQUAL(0, setrlimit(RLIMIT_NOFILE, &full));
+#endif
   kept.get().answer(message("late"));
   wait_until("the next answer",
              [&] { return call(client, "Echo", "next") == "next"; });
