@@ -23,7 +23,7 @@ HttpResponse response_of(const ProgramAnswer& answer, Index index = 0) {
       JsonWriter body;
       body.add("ok", true)
           .add("value",
-               first_bad_utf8(answer.text) ? "(the response is not valid UTF-8)"
+               first_bad_utf8(answer.text) ? "(the answer is not valid UTF-8)"
                                            : answer.text);
       if (index != 0) body.add("index", index);
       return json(200, body);

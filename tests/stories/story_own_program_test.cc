@@ -231,13 +231,13 @@ TEST(a_retry_whose_response_is_forgotten_is_not_applied_again) {
   const HttpRequest large = in_session(run_request("large"), "c", 1);
   const HttpRequest binary = in_session(run_request("binary"), "d", 1);
   http.expect("200 ok " + std::string(4999, '0') + "1", large);
-  http.expect("200 ok (the response is not valid UTF-8)", binary);
+  http.expect("200 ok (the answer is not valid UTF-8)", binary);
 
   cluster.stop();
   cluster.node(1).start();
 
   http.expect("409 session_expired unknown", large);
-  http.expect("200 ok (the response is not valid UTF-8)", binary);
+  http.expect("200 ok (the answer is not valid UTF-8)", binary);
   http.expect("200 ok 2", get_request("/v1/ask?query=n"));
 }
 
