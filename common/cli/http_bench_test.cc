@@ -183,16 +183,24 @@ TEST(a_server_may_die_while_requests_are_under_way) {
     }
     connection.send(responses);
   };
-  const ScriptedServer dying({die, answering_always(done({}))});
-  CountingServer other(done);
+  // On a busy machine, the time may be up before the server dies.
+  bool has_reconnected = false;
+  for (BenchOptions options{.seconds = 1,
+                    .connections = 1,
+                    .value_bytes = 1024 * 1024,
+                    .pipeline = kPipeline};
+       !has_reconnected;
+       options.seconds *= 2) {
+    CPPUNIT_ASSERT(options.seconds <= 16);
+    const ScriptedServer dying({die, answering_always(done({}))});
+    CountingServer other(done);
 
-  const int status = run_http_bench({.seconds = 1,
-                                     .connections = 1,
-                                     .value_bytes = 1024 * 1024,
-                                     .pipeline = kPipeline},
-                                    {dying.address(), other.address()});
+    const int status =
+        run_http_bench(options, {dying.address(), other.address()});
 
-  CPPUNIT_ASSERT_EQUAL(exit_status(Outcome::kDone), status);
+    CPPUNIT_ASSERT_EQUAL(exit_status(Outcome::kDone), status);
+    has_reconnected = dying.connections() > 1 || other.puts > 0;
+  }
 }
 
 }  // namespace raft::http_bench_test
