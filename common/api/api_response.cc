@@ -132,8 +132,7 @@ HttpResponse old_member() {
 HttpResponse unheard_member() {
   return unavailable(
       "a member has only just responded for the first time; nothing was "
-      "changed, "
-      "try again");
+      "changed, try again");
 }
 
 HttpResponse leadership_lost() {

@@ -108,9 +108,8 @@ HttpResponse Api::no_majority(const std::vector<NodeAddress>& wanted) const {
                     server_.status(),
                     server_.options().election_timeout.max_ms) +
           " would be unreachable, and the others are not a majority: all "
-          "writes "
-          "would fail. Nothing was changed. First start or remove the dead "
-          "members");
+          "writes would fail. Nothing was changed. First start or remove the "
+          "dead members");
 }
 
 HttpResponse Api::answer_to_change(ChangeResult result,
