@@ -2,8 +2,8 @@
 """Tests a program of yours, in any language. COMMAND starts it: `python3 my_node.py`.
 
 A Raft node reads events from stdin and prints its responses: see docs/own_node.md.
-A server, a client or a relay uses sockets, and gets its ports as further arguments: see
-docs/own_network.md.
+A server, a client or a relay uses sockets, and gets its ports as further arguments. A client
+also gets a timeout: see docs/own_network.md.
 """
 from __future__ import annotations
 
@@ -132,7 +132,7 @@ def save(verdict: Verdict, directory: pathlib.Path, command: List[str]) -> str:
     except OSError as error:
         return f"Cannot save this failure in {directory}/: {error.strerror}"
     if directory != FAILURES:
-        return "--again repeats only the steps that have failed. docs/own_network.md has them all."
+        return "--again repeats only the steps that have failed. docs/own_network.md lists all steps."
     if os.name == "nt":  # PowerShell has no "<".
         return f"For your debugger: type {file} | {subprocess.list2cmdline(command)}"
     return f"For your debugger: {shlex.join(command)} < {file}"

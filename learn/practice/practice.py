@@ -12,7 +12,7 @@
   ./practice break [NAME]    shows what one mistake does to a real cluster
   ./practice verify [...]    checks many: see ./practice verify --help
   ./practice --node COMMAND  tests a node in any language: see docs/own_node.md
-  ./practice server COMMAND  tests a server, client or relay: see docs/own_network.md
+  ./practice server COMMAND  tests a server (likewise: client, relay): see docs/own_network.md
 
 Your solutions are in mine/, your own git repository. No command of the
 course changes or deletes it.

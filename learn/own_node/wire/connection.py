@@ -184,7 +184,7 @@ class Connection:
     def half_close(self) -> None:
         with contextlib.suppress(OSError):
             self.end.shutdown(socket.SHUT_WR)
-        self.draw("->", "FIN (half-close: it sends no more, but still reads)")
+        self.draw("->", "FIN (half-close: the examiner sends no more, but still reads)")
 
     def close(self) -> None:
         self.end_with("FIN (close)")
