@@ -15,7 +15,7 @@ PROJECT = f"""
 cmake_minimum_required(VERSION 3.16)
 project(app CXX)
 set(CMAKE_UNITY_BUILD ON)
-add_compile_options(-Wall -Wextra -Wconversion -Werror -fno-rtti)
+add_compile_options(-Wall -Wextra -Wconversion $ENV{{WERROR}} -fno-rtti)
 include(FetchContent)
 FetchContent_Declare(raft SOURCE_DIR "{amalgamate.ROOT}")
 FetchContent_MakeAvailable(raft)

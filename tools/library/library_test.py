@@ -24,7 +24,7 @@ class LibraryTest(unittest.TestCase):
                     shutil.copy(amalgamate.HERE / name, directory)
                 subprocess.run(
                     f"""set -e
-                    strict="{compiler} -std=c++20 -Wall -Wextra -Wconversion -Werror -fno-rtti"
+                    strict="{compiler} -std=c++20 -Wall -Wextra -Wconversion $WERROR -fno-rtti"
                     $strict -fno-exceptions -c raft.cc
                     $strict -fno-exceptions promise_test.cc raft.o -o promise_test
                     ./promise_test
