@@ -150,7 +150,7 @@ DETOURS = [
     # One thread, many clients.
     dict(
         id = "4.6", title = "Detour: the accept loop",
-        task = "::accept4(listening, nullptr, nullptr, flags) returns the descriptor of the next connection, or -1 with the reason in errno. Its flags are SOCK_NONBLOCK and SOCK_CLOEXEC, joined by |. EAGAIN means that the queue is empty. After ECONNABORTED (the client has given up) or EINTR, go on. To fail, return failure(std::strerror(errno)); to succeed, return {}.",
+        task = "::accept4(listening, nullptr, nullptr, flags) returns the descriptor of the next connection, or -1 with the reason in errno. Its flags are SOCK_NONBLOCK and SOCK_CLOEXEC, joined by |. EAGAIN means that the queue is empty. Go on after EINTR, and after an error for which concerns_one_connection(errno) is true, such as ECONNABORTED (the client has given up). To fail, return failure(std::strerror(errno)); to succeed, return {}.",
         paper = "accept(2)", detour = "docs/detour_reactor.md", servers = [4, 5, 6, 7, 8],
         file = "accept.cc", home = "common/net/loop/accept.cc",
         functions = ["Result<void> accept_all(int listening, const std::function<void(int)>& take)"],
@@ -173,7 +173,7 @@ DETOURS = [
         ],
         right = [["fcntl() instead of flags", "#include <fcntl.h>\n  for (int count = 0; count < 64; ++count) {\n    const int socket = ::accept(listening, nullptr, nullptr);\n    if (socket < 0 && errno == EAGAIN) return {};\n    if (socket < 0) return failure(\"cannot accept\");\n    ::fcntl(socket, F_SETFL, O_NONBLOCK);\n    take(socket);\n  }\n  return {};\n"]],
         is_drawn = False,
-        equal = [["descriptor 0 is the standard input", "descriptor >= 0", "descriptor > 0"], ["speed", "break;", ";"], ["no test can make a non-blocking accept4() fail so", "(errno != EINTR && errno != ECONNABORTED)", "(true)", "errno != EINTR && ", "", " && errno != ECONNABORTED", ""]],
+        equal = [["descriptor 0 is the standard input", "descriptor >= 0", "descriptor > 0"], ["speed", "break;", ";"], ["no test can make a non-blocking accept4() fail so", "(errno != EINTR && !concerns_one_connection(errno))", "(true)", "errno != EINTR && ", "", " && !concerns_one_connection(errno)", ""]],
     ),
     dict(
         id = "4.7", title = "Detour: a write buffer, and backpressure",
