@@ -57,6 +57,8 @@ def shortfalls(folders: dict[str, Sums], options: list[str]) -> list[str]:
         floors = {(folder, "branches"): FOLDER_BRANCHES_MIN for folder in folders}
         floors |= {(_ALL, "lines"): LINES_MIN, (_ALL, "branches"): BRANCHES_MIN}
     if options:
+        if not any(folder.endswith("/raft") for folder in folders):
+            return ["the report has no folder raft/, so the core's floor can't be checked"]
         floors |= {(folder, "branches"): CORE_BRANCHES_MIN for folder in folders
                    if folder.endswith("/raft")}
     return [f"{folder}: {percent(folders[folder], what)} % of {what} is below the floor of {floor} %"

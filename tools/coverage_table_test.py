@@ -37,9 +37,14 @@ class CoverageTableTest(unittest.TestCase):
         self.assertEqual(["common", "all"], [
             line.partition(":")[0] for line in coverage_table.shortfalls(folders, ["--all-floors"])])
 
+    def test_a_report_without_the_core_does_not_pass_its_floor(self):
+        folders = coverage_table.by_folder([file("common/a.cc", (1, 1, 1))])
+        self.assertIn("no folder raft/", *coverage_table.shortfalls(folders, ["--core-floor"]))
+
     def test_a_large_folder_does_not_hide_a_weak_one(self):
         folders = coverage_table.by_folder([
-            file("large/a.cc", *((line, 1, 1) for line in range(100))), file("weak/b.cc", (1, 1, 0))])
+            file("large/a.cc", *((line, 1, 1) for line in range(100))), file("weak/b.cc", (1, 1, 0)),
+            file("stage/raft/c.cc")])
         self.assertEqual(["weak: 50.0 % of branches is below the floor of 85 %"],
                          coverage_table.shortfalls(folders, ["--all-floors"]))
 
