@@ -3,6 +3,8 @@
 namespace raft {
 namespace {
 
+constexpr std::size_t kValuesMax = 10'000;
+
 tl::unexpected<Error> too_long(const std::string& name, std::size_t size) {
   return failure("field \"" + name +
                  "\" must have at most 1048576 bytes, not " +
@@ -34,6 +36,36 @@ Result<std::optional<std::string>> expected_in(const JsonObject& request) {
     return too_long("expected", (*expected)->size());
   }
   return expected;
+}
+
+// Any letter may also be written as an escape, \u0061 to \u007a. And Poco ends
+// a field's name at \u0000.
+bool may_have_string(std::string_view request, const std::string& word) {
+  const auto has = [&](std::string_view text) {
+    return request.find(text) != request.npos;
+  };
+  return has('"' + word + '"') || has("\\u006") || has("\\u007") ||
+         has("\\u0000");
+}
+
+// In a tree, "[]," takes fifty times its size.
+Result<JsonObject> request_in(std::string_view text) {
+  std::size_t values = 0;
+  bool is_in_string = false;
+  for (std::size_t at = 0; text.size() > kValuesMax && at < text.size(); ++at) {
+    const char c = text[at];
+    if (c == '\\') ++at;
+    if (c == '"') is_in_string = !is_in_string;
+    if (!is_in_string && (c == ',' || c == '[')) ++values;
+  }
+  if (values <= kValuesMax) return JsonObject::parse(text);
+  return failure("a request may have 10000 JSON values");
+}
+
+std::size_t response_bytes_of(std::string_view line) {
+  const bool may_return_value =
+      may_have_string(line, "get") || may_have_string(line, "cas");
+  return may_return_value ? kValueBytesMax : 0;
 }
 
 JsonWriter error(const std::string& code, const std::string& message) {

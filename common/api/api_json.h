@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <optional>
 #include <string>
+#include <string_view>
 
 #include "common/json.h"
 #include "common/result.h"
@@ -17,10 +18,19 @@ namespace raft {
 inline constexpr std::size_t kKeyBytesMax = 1024;
 inline constexpr std::size_t kValueBytesMax = 1024 * 1024;
 
+// As JsonObject::parse(), but fails if the tree would be large.
+Result<JsonObject> request_in(std::string_view text);
+
 // The fields of a JSON request, none longer than it may be.
 Result<std::string> key_in(const JsonObject& request);
 Result<std::string> value_in(const JsonObject& request);
 Result<std::optional<std::string>> expected_in(const JsonObject& request);
+
+// False if the text of a request surely lacks the JSON string `word`.
+bool may_have_string(std::string_view request, const std::string& word);
+
+// For a line server: the room that the response to this request may need.
+std::size_t response_bytes_of(std::string_view line);
 
 // What every error has.
 JsonWriter error(const std::string& code, const std::string& message);

@@ -219,10 +219,11 @@ Result<ListRange> list_range_in(const HttpRequest& request) {
   ListRange range;
   const auto prefix = query_value(request, "prefix");
   if (!prefix) return tl::make_unexpected(prefix.error());
-  range.prefix = prefix->value_or("");
+  // No key is longer, so the rest changes nothing. A long poll would keep it.
+  range.prefix = prefix->value_or("").substr(0, kKeyBytesMax + 1);
   const auto after = query_value(request, "after");
   if (!after) return tl::make_unexpected(after.error());
-  range.after = after->value_or("");
+  range.after = after->value_or("").substr(0, kKeyBytesMax + 1);
   const auto limit = query_value(request, "limit");
   if (!limit) return tl::make_unexpected(limit.error());
   if (!*limit) return range;

@@ -1,8 +1,10 @@
 #include "common/api/api_server.h"
 
 #include <chrono>
+#include <memory>
 #include <utility>
 
+#include "common/api/api_json.h"
 #include "common/api/client_role.h"
 #include "common/deadline.h"
 #include "common/logging.h"
@@ -29,6 +31,24 @@ std::string known_method(const HttpRequest& request) {
 bool is_write_of_key(const HttpRequest& request) {
   return request.method != "GET" && request.method != "HEAD" &&
          request.target.starts_with("/v1/kv/");
+}
+
+// A failed compare-and-swap returns the key's value, and a user's program may
+// return anything. A read finds out later: see when_there_is_room().
+ResponseRoom room_for(const HttpRequest& request) {
+  if (is_write_of_key(request)) {
+    const bool may_conflict = may_have_string(request.body, "expected");
+    return {.bytes = may_conflict ? kValueBytesMax : 0};
+  }
+  const bool is_for_program =
+      request.path() == "/v1/run" || request.path() == "/v1/ask";
+  return {.bytes = is_for_program ? kValueBytesMax : 0,
+          .is_slow = is_for_program};
+}
+
+const std::shared_ptr<MemoryBudget>& budget_of_clients() {
+  static const auto budget = std::make_shared<MemoryBudget>();
+  return budget;
 }
 
 // Also logs who changes the members or the leader.
@@ -73,12 +93,22 @@ HttpServerOptions api_server(
   return {.address = address,
           .handler = handle_and_count,
           .may_overlap = is_write_of_key,
+          .room_for = room_for,
           .error_response =
               [](int status, std::string code, std::string message) {
                 return status == 503 ? unavailable(message)
                                      : error_response(status, code, message);
               },
-          .refusal_of = check_access};
+          .refusal_of = check_access,
+          .budget = budget_of_clients()};
+}
+
+std::function<void()> when_there_is_room(std::function<void()> task) {
+  return [task = std::move(task), budget = budget_of_clients()] {
+    MemoryBudget::Claim claim(budget, MemoryBudget::kResponses);
+    claim.wait(kValueBytesMax);
+    task();
+  };
 }
 
 HttpResponse answer_faults(const HttpRequest& request, Faults& faults) {

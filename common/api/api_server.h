@@ -69,6 +69,10 @@ HttpServerOptions api_server(
     std::function<void(const std::string& method, int status, double seconds)>
         count);
 
+// For a task that makes a large response, on a thread that may wait: the same
+// task, which first waits until the node's clients have left room for that.
+std::function<void()> when_there_is_room(std::function<void()> task);
+
 // Shows the faults, after a PUT has set them, or a DELETE has ended them.
 HttpResponse answer_faults(const HttpRequest& request, Faults& faults);
 

@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "common/api/api_json.h"
 #include "tests/support/test.h"
 
 namespace raft::api_server_test {
@@ -48,6 +49,39 @@ TEST(a_body_is_refused_unless_its_encoding_is_identity) {
 
   CPPUNIT_ASSERT_EQUAL(415, status_with("gzip"));
   CPPUNIT_ASSERT_EQUAL(200, status_with("Identity"));
+}
+
+TEST(a_request_that_may_return_a_value_gets_room_for_it) {
+  const auto room_for = [](const std::string& target, const std::string& body) {
+    return api_server("", {}, {}).room_for({"PUT", target, {}, body}).bytes;
+  };
+  CPPUNIT_ASSERT_EQUAL(std::size_t{0},
+                       room_for("/v1/kv/k", R"({"value":"expected\u00e4"})"));
+  CPPUNIT_ASSERT_EQUAL(kValueBytesMax,
+                       room_for("/v1/kv/k", R"({"expected":null})"));
+  CPPUNIT_ASSERT_EQUAL(kValueBytesMax,
+                       room_for("/v1/kv/k", R"({"e\u0078pected":null})"));
+  CPPUNIT_ASSERT_EQUAL(kValueBytesMax,
+                       room_for("/v1/kv/k", R"({"expected\u0000":null})"));
+  CPPUNIT_ASSERT_EQUAL(kValueBytesMax, room_for("/v1/run", "x"));
+  CPPUNIT_ASSERT_EQUAL(std::size_t{0}, response_bytes_of(R"({"op":"put"})"));
+  CPPUNIT_ASSERT_EQUAL(kValueBytesMax,
+                       response_bytes_of(R"({"op" : "g\u0065t"})"));
+}
+
+TEST(a_request_has_a_limited_number_of_values_but_any_string) {
+  std::string values;
+  for (int i = 0; i < 6000; ++i) values += "[],";
+  CPPUNIT_ASSERT(!request_in("{\"a\":[" + values + "1]}"));
+  CPPUNIT_ASSERT(request_in("{\"a\":\"\\\"" + values + "\"}"));
+}
+
+TEST(a_list_keeps_no_more_of_its_prefix_than_a_key_can_have) {
+  const std::string text(60'000, 'k');
+  const auto range =
+      list_range_in({.target = "/v1/kv?prefix=" + text + "&after=" + text});
+  CPPUNIT_ASSERT_EQUAL(2 * (kKeyBytesMax + 1),
+                       range->prefix.size() + range->after.size());
 }
 
 }  // namespace raft::api_server_test

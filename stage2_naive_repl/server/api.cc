@@ -75,6 +75,7 @@ Api::Api(Server& server, const std::string& address)
     : server_(server),
       lines_({.address = address,
               .handler = [this](std::string_view line) { return answer(line); },
+              .response_bytes = response_bytes_of,
               .too_long_answer = refusal(
                   "too_large",
                   "a line may have 2097152 bytes; nothing was changed and the "
@@ -91,7 +92,7 @@ void Api::stop() {
 }
 
 std::string Api::answer(std::string_view line) {
-  const auto request = JsonObject::parse(line);
+  const auto request = request_in(line);
   if (!request) return bad_line(request.error().message);
   const auto op = request->string("op");
   if (!op) return bad_line(op.error().message);

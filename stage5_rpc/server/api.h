@@ -40,6 +40,9 @@ class Api {
   void handle_readiness(const HttpRequest& request, const Respond& respond);
   void handle_metrics(const HttpRequest& request, const Respond& respond);
   void handle_faults(const HttpRequest& request, const Respond& respond);
+  void send_value(const std::string& key,
+                  const Respond& respond,
+                  std::size_t bytes_max);
   void read(const HttpRequest& request,
             const Respond& respond,
             std::function<void()> on_ready);

@@ -75,7 +75,9 @@ std::optional<Command> decode(const std::string& text) {
 ApplyResult KvStore::apply(const Command& command, Index index, Term term) {
   const std::lock_guard lock(mutex_);
   last_applied_ = std::max(last_applied_, index);
-  if (!command.client_id.empty()) return execute_once(command, index, term);
+  if (!command.client_id.empty()) {
+    return result_for(command, execute_once(command, index, term));
+  }
   ApplyResult result = execute(command);
   result.index = index;
   result.term = term;
@@ -111,6 +113,19 @@ ApplyResult KvStore::repeat(const Session& session,
                             const std::string& key) const {
   ApplyResult result = session.result;
   if (session.value_omitted) result.value = value_of(key);
+  return result;
+}
+
+// Only a write with a condition has room for a large value in its response. One
+// without may have reused the serial of such a write.
+ApplyResult KvStore::result_for(const Command& command,
+                                ApplyResult result) const {
+  const bool may_conflict =
+      command.operation == Operation::kCas || command.expected;
+  if (!may_conflict && result.value &&
+      result.value->size() > limits_.remembered_bytes_max) {
+    result.value.reset();
+  }
   return result;
 }
 

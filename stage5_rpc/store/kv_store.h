@@ -110,6 +110,7 @@ class KvStore {
   ApplyResult execute(const Command& command);
   ApplyResult execute_once(const Command& command, Index index, Term term);
   ApplyResult repeat(const Session& session, const std::string& key) const;
+  ApplyResult result_for(const Command& command, ApplyResult result) const;
   void remember(Session& session, std::uint64_t serial, ApplyResult result);
   void mark_used(Session& session, const std::string& client_id);
   void evict_sessions();

@@ -17,8 +17,9 @@ constexpr std::string_view kKeys = "/v1/kv/";
 constexpr std::string_view kFaults = "/v1/faults";
 
 // Of a value. To write a larger one as JSON takes longer than to wake a thread,
-// and heartbeats and other requests would wait for it.
-constexpr std::size_t kLargeBytes = 32 * 1024;
+// and heartbeats and other requests would wait for it. Its response also needs
+// more memory than a connection has for itself.
+constexpr std::size_t kLargeBytes = 8 * 1024;
 
 // Of a read that does not say how fresh it has to be.
 constexpr Consistency kDefaultConsistency = Consistency::kLinearizable;
@@ -126,26 +127,33 @@ void Api::handle_get(const HttpRequest& request, const Respond& respond) {
   const auto found = key_in(request.path().substr(kKeys.size()));
   if (!found) return respond(bad_request(found.error().message));
   read(request, respond, [this, key = *found, respond] {
-    // The index is read before the value: the value may be newer than the index
-    // says, but never older.
-    const Index index = server_.store().last_applied();
-    const auto value = server_.store().get(key);
-    if (!value) return respond(json(404, absent_key()));
-    const auto send = [key, value, index, respond] {
-      JsonWriter body;
-      body.add("key", key).add("value", *value).add("index", index);
-      respond(json(200, body));
-    };
-    if (value->size() > kLargeBytes) return worker_.post(send);
-    send();
+    send_value(key, respond, kLargeBytes);
   });
+}
+
+void Api::send_value(const std::string& key,
+                     const Respond& respond,
+                     std::size_t bytes_max) {
+  // The index is read before the value: the value may be newer than the index
+  // says, but never older.
+  const Index index = server_.store().last_applied();
+  const auto value = server_.store().get(key);
+  if (!value) return respond(json(404, absent_key()));
+  if (value->size() > bytes_max) {
+    // The worker reads it again, so that no copy waits in its queue.
+    return worker_.post(
+        when_there_is_room([=, this] { send_value(key, respond, SIZE_MAX); }));
+  }
+  JsonWriter body;
+  body.add("key", key).add("value", *value).add("index", index);
+  respond(json(200, body));
 }
 
 void Api::handle_list(const HttpRequest& request, const Respond& respond) {
   const auto range = list_range_in(request);
   if (!range) return respond(bad_request(range.error().message));
   read(request, respond, [this, range, respond] {
-    worker_.post([this, range, respond] { respond(list(*range)); });
+    worker_.post(when_there_is_room([=, this] { respond(list(*range)); }));
   });
 }
 

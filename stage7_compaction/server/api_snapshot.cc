@@ -36,7 +36,8 @@ std::string part_at(std::ifstream& file, std::uint64_t offset) {
 void Api::handle_download(const HttpRequest& request, const Respond& respond) {
   const auto part = snapshot_part_in(request);
   if (!part) return respond(bad_request(part.error().message));
-  worker_.post([this, part, respond] { respond(snapshot_part(*part)); });
+  worker_.post(
+      when_there_is_room([=, this] { respond(snapshot_part(*part)); }));
 }
 
 void Api::handle_snapshot(const HttpRequest& request, const Respond& respond) {
@@ -98,7 +99,7 @@ HttpResponse Api::snapshot_part(SnapshotPart part) {
     response.read_rest = [this, file, size](std::uint64_t bytes,
                                             const HttpResponse::Take& take) {
       const std::uint64_t offset = size - bytes;
-      worker_.post([file, offset, take] { take(part_at(*file, offset)); });
+      worker_.post(when_there_is_room([=] { take(part_at(*file, offset)); }));
     };
   } else if (part.offset + response.body.size() >= size) {
     // The last part. Until the file is closed, its space on the disk is in use.

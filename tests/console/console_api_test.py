@@ -114,7 +114,7 @@ class AccessTest(ConsoleTest):
 
     def test_requests_are_limited(self):
         self.assertEqual(self.status("POST", "/api/cluster", "x" * 70000), 413)
-        self.assertEqual(self.status("GET", "/api/" + "x" * 70000), 431)
+        self.assertEqual(self.status("GET", "/api/" + "x" * 70000), 414)
 
 
 def client(*words):

@@ -434,4 +434,18 @@ TEST(a_list_stops_at_4_mib_and_has_one_entry_at_least) {
   CPPUNIT_ASSERT(!rest.has_more);
 }
 
+// A thousand such puts on one connection would otherwise take a gigabyte.
+TEST(a_put_with_the_serial_of_a_conflict_gets_no_large_value) {
+  KvStore store;
+  store.apply({.key = "k", .value = std::string(100'000, 'v')});
+  Command write = {
+      .operation = Operation::kCas, .key = "k", .client_id = "c", .serial = 1};
+  CPPUNIT_ASSERT(store.apply(write).value);
+  CPPUNIT_ASSERT(store.apply(write).value);
+
+  write.operation = Operation::kPut;
+
+  CPPUNIT_ASSERT(!store.apply(write).value);
+}
+
 }  // namespace raft::kv_store_session_test

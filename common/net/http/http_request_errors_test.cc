@@ -250,10 +250,16 @@ TEST(a_length_that_is_no_number) {
 // RFC 9112 §6.1: the server may not be up to it, but the request is valid.
 TEST(an_unknown_coding) {
   expect("501 bad_request",
+         with_headers({"Transfer-Encoding: gzip, chunked",
+                       "Transfer-Encoding: br,gzip,CHUNKED"}));
+}
+
+// RFC 9112 §6.3: nobody can tell where such a body ends.
+TEST(a_last_coding_other_than_chunked) {
+  expect("400 bad_request",
          with_headers({"Transfer-Encoding: gzip",
                        "Transfer-Encoding: identity",
                        "Transfer-Encoding: xchunked",
-                       "Transfer-Encoding: gzip, chunked",
                        "Transfer-Encoding: br,gzip"}));
 }
 
@@ -278,7 +284,9 @@ TEST(a_head_that_is_too_large) {
 
   expect("431 bad_request",
          {begin + value + "\r\n\r\n",
-          begin + std::string(kHeadBytesMax - begin.size() + 1, 'x'),
+          begin + std::string(kHeadBytesMax - begin.size() + 1, 'x')});
+  expect("414 bad_request",
+         {"GET /" + std::string(kHeadBytesMax, 'x') + " HTTP/1.1\r\n\r\n",
           "GET /" + std::string(kHeadBytesMax, 'x'),
           std::string(kHeadBytesMax + 1, 'x')});
   expect("none", {std::string(kHeadBytesMax, 'x')});

@@ -48,15 +48,16 @@ bool is_condition(std::string_view name, std::string_view value, bool is_read) {
          is_same_word(name, "If-Unmodified-Since") || value == "*";
 }
 
-// Whether `codings` names some, and none after chunked, which ends the body.
+// Whether `codings` names some, and chunked as the last one only: otherwise the
+// body has no known end (RFC 9112 §6.3).
 bool is_list_of_codings(std::string_view codings) {
   bool has_end = false;
   while (true) {
     const std::size_t comma = std::min(codings.find(','), codings.size());
     const std::string_view name = trimmed(codings.substr(0, comma));
     if (has_end || !is_token(name)) return false;
-    if (comma == codings.size()) return true;
     has_end = is_same_word(name, "chunked");
+    if (comma == codings.size()) return has_end;
     codings.remove_prefix(comma + 1);
   }
 }
@@ -78,9 +79,31 @@ std::optional<HttpRequest> HttpRequestReader::next() {
     if (input_.capacity() > kKeptInputBytes) input_.shrink_to_fit();
   }
   if (part_ != Part::kWhole) return std::nullopt;
+  if (taken_ > kKeptInputBytes) {
+    input_.erase(0, std::exchange(taken_, 0));
+    input_.shrink_to_fit();
+  }
   part_ = Part::kHead;
   is_expectant_ = false;
+  head_bytes_ = 0;
   return std::exchange(request_, {});
+}
+
+std::size_t HttpRequestReader::missing_bytes() const {
+  if (part_ != Part::kData) return 0;
+  return data_bytes_ - std::min(data_bytes_, waiting_bytes());
+}
+
+std::size_t HttpRequestReader::request_bytes_max() const {
+  const bool has_length = part_ == Part::kData && !is_chunked_;
+  return has_length ? held_bytes() + missing_bytes()
+                    : head_bytes_max_ + body_bytes_max_;
+}
+
+void HttpRequestReader::discard() {
+  std::exchange(input_, {});
+  std::exchange(request_, {});
+  taken_ = 0;
 }
 
 bool HttpRequestReader::take_expectation() {
@@ -112,11 +135,7 @@ bool HttpRequestReader::read_head() {
   }
   is_head_ = rest().starts_with("HEAD ");
   const auto size = head_size(rest(), searched_);
-  if (size.value_or(waiting_bytes()) > head_bytes_max_) {
-    return fail(431,
-                "request line and headers may have " +
-                    std::to_string(head_bytes_max_) + " bytes");
-  }
+  if (size.value_or(waiting_bytes()) > head_bytes_max_) return fail_long_head();
   if (!size) {
     // The end may begin with the last bytes that are here.
     searched_ = waiting_bytes() - std::min<std::size_t>(waiting_bytes(), 2);
@@ -124,6 +143,7 @@ bool HttpRequestReader::read_head() {
   }
   const std::string_view head = rest().substr(0, *size);
   taken_ += *size;
+  head_bytes_ = *size;
   searched_ = 0;
   return parse_head(head) && apply_headers() && choose_framing();
 }
@@ -325,6 +345,14 @@ bool HttpRequestReader::fail_too_large() {
   fail(413, "a body may have " + std::to_string(body_bytes_max_) + " bytes");
   error_->code = "too_large";
   return false;
+}
+
+// A request line that is too long has a status of its own (RFC 9112 §3).
+bool HttpRequestReader::fail_long_head() {
+  const bool has_line = rest().find('\n') < head_bytes_max_;
+  return fail(has_line ? 431 : 414,
+              "request line and headers may have " +
+                  std::to_string(head_bytes_max_) + " bytes");
 }
 
 std::string_view HttpRequestReader::rest() const {

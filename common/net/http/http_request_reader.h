@@ -50,6 +50,20 @@ class HttpRequestReader {
   // Bytes that next() has not used yet.
   std::size_t waiting_bytes() const { return input_.size() - taken_; }
 
+  // Those, and what it has used for the request that is arriving.
+  std::size_t held_bytes() const {
+    return waiting_bytes() + head_bytes_ + request_.body.size();
+  }
+
+  // How many bytes are announced and have not arrived, of the body or a chunk.
+  std::size_t missing_bytes() const;
+
+  // The most that held_bytes() can be when that request is whole.
+  std::size_t request_bytes_max() const;
+
+  // Frees all input. No request follows.
+  void discard();
+
   // Whether the request that arrives now, or the erroneous one, is a HEAD: its
   // response has no body.
   bool is_head() const { return is_head_; }
@@ -78,6 +92,7 @@ class HttpRequestReader {
   bool count_extra(std::size_t bytes);
   bool fail(int status, const std::string& message);
   bool fail_too_large();
+  bool fail_long_head();
   bool is_read() const { return is_head_ || request_.method == "GET"; }
   std::string_view rest() const;
 
@@ -89,6 +104,7 @@ class HttpRequestReader {
   std::size_t searched_ = 0;  // of the rest: the head does not end before this
   Part part_ = Part::kHead;
   HttpRequest request_;
+  std::size_t head_bytes_ = 0;  // of request_
   std::string host_;  // in its target; usually empty
   bool is_head_ = false;
   bool is_http_1_0_ = false;

@@ -32,7 +32,7 @@ namespace {
 
 // Connections beyond connections_max that get an error response; further ones
 // are closed at once.
-constexpr std::size_t kSurplusMax = 64;
+constexpr int kSurplusMax = 64;
 
 }  // namespace
 
@@ -44,8 +44,8 @@ class HttpServer::Impl : public std::enable_shared_from_this<Impl> {
       : options_(std::move(options)),
         listening_(listen_or_die(options_.address)),
         port_(listening_.address().port()),
-        connections_max_(std::min(options_.connections_max,
-                                  lift_limit_of_open_files() / 4)) {
+        limits_(connection_limits(
+            {.served = options_.connections_max, .refused = kSurplusMax})) {
     CHECK(options_.handler);
     CHECK(options_.error_response);
     listening_.setBlocking(false);
@@ -75,6 +75,7 @@ class HttpServer::Impl : public std::enable_shared_from_this<Impl> {
     std::uint64_t request = 0;  // its number on the connection
     HttpResponse response = {};
     bool is_rest = false;  // of a long response: only the body counts
+    std::unique_ptr<MemoryBudget::Claim> claim = {};  // if it is large
   };
 
   void run() {
@@ -97,6 +98,7 @@ class HttpServer::Impl : public std::enable_shared_from_this<Impl> {
   }
 
   void before_wait() {
+    advance_granted();
     together_.reset();
     send_responses();
     if (is_stopping_ && !is_finishing_) finish();
@@ -111,11 +113,19 @@ class HttpServer::Impl : public std::enable_shared_from_this<Impl> {
   // a response is sent here when no other request is open.
   void respond(Response response) {
     const bool is_last = !response.is_rest && --open_requests_ == 0;
+    const std::size_t bytes = response.response.body.size();
+    if (bytes > MemoryBudget::kOwnBytes) {
+      response.claim = std::make_unique<MemoryBudget::Claim>(
+          options_.budget, MemoryBudget::kResponses);
+      response.claim->set(bytes);
+    }
     {
       const std::lock_guard lock(responses_mutex_);
       if (is_closed_) return;
       responses_.push_back(std::move(response));
     }
+    // The caller may wait for room next, which only sending this can make.
+    if (bytes > MemoryBudget::kOwnBytes && !is_last) reactor_.wake();
     if (!is_waiting_.exchange(false)) return;
     Together::at_end([self = shared_from_this(), is_last] {
       if (!is_last || !self->respond_here()) self->reactor_.wake();
@@ -150,6 +160,22 @@ class HttpServer::Impl : public std::enable_shared_from_this<Impl> {
     advance(id, *connection);
   }
 
+  // From any thread: the budget has room for a connection that has waited.
+  void note_granted(WatchId id) {
+    const std::lock_guard lock(granted_mutex_);
+    granted_.push_back(id);
+    if (granted_.size() == 1) reactor_.wake();
+  }
+
+  void advance_granted() {
+    std::unique_lock lock(granted_mutex_);
+    const std::vector<WatchId> granted = std::exchange(granted_, {});
+    lock.unlock();
+    for (const WatchId id : granted) {
+      if (HttpServerConnection* connection = find(id)) advance(id, *connection);
+    }
+  }
+
   void accept() {
     const auto accepted = accept_all(
         listening_descriptor(), [this](int descriptor) { add(descriptor); });
@@ -165,16 +191,17 @@ class HttpServer::Impl : public std::enable_shared_from_this<Impl> {
     ::setsockopt(descriptor, IPPROTO_TCP, TCP_NODELAY, &yes, sizeof yes);
     auto connection =
         std::make_unique<HttpServerConnection>(descriptor, options_);
-    const bool is_surplus = connections_.size() - surplus_.size() >=
-                            static_cast<std::size_t>(connections_max_);
+    const bool is_surplus =
+        std::ssize(connections_) - std::ssize(surplus_) >= limits_.served;
     if (is_surplus) {
       ++refused_connections;
       log_refusal(descriptor,
-                  std::to_string(connections_max_) +
+                  std::to_string(limits_.served) +
                       " are open, and there is room for a quarter of the files "
                       "that this process may open (LimitNOFILE), at most " +
                       std::to_string(options_.connections_max));
-      if (surplus_.size() >= kSurplusMax || connection->may_use_tls()) return;
+      if (std::ssize(surplus_) >= limits_.refused || connection->may_use_tls())
+        return;
       connection->respond_with_error(
           {.status = 503,
            .code = "unavailable",
@@ -185,6 +212,7 @@ class HttpServer::Impl : public std::enable_shared_from_this<Impl> {
         connection->wanted_events(),
         [this](WatchId ready, std::uint32_t events) { handle(ready, events); });
     if (is_surplus) surplus_.insert(id);
+    connection->call_when_granted([this, id] { note_granted(id); });
     connections_.emplace(id, std::move(connection));
   }
 
@@ -214,13 +242,16 @@ class HttpServer::Impl : public std::enable_shared_from_this<Impl> {
   // An exception in the handler is a bug of ours: noexcept ends the process.
   void call_handler(HttpRequest request,
                     WatchId id,
-                    const HttpServerConnection& connection) noexcept {
+                    HttpServerConnection& connection) noexcept {
     ++open_requests_;
-    const auto respond =
-        [self = shared_from_this(), id, number = connection.requests()](
-            HttpResponse response) {
-          self->respond({id, number, std::move(response), false});
-        };
+    // The claims last as long as the request, even if its client goes away.
+    const auto respond = [self = shared_from_this(),
+                          id,
+                          number = connection.requests(),
+                          claims =
+                              connection.take_claims()](HttpResponse response) {
+      self->respond({id, number, std::move(response), false});
+    };
     std::optional<std::string> refusal;
     if (!options_.serves_pages) {
       refusal =
@@ -314,9 +345,11 @@ class HttpServer::Impl : public std::enable_shared_from_this<Impl> {
   const HttpServerOptions options_;
   Poco::Net::ServerSocket listening_;
   const std::uint16_t port_;
-  const int connections_max_;
+  const ConnectionLimits limits_;
   Reactor reactor_;
   WatchId listener_ = 0;
+  std::mutex granted_mutex_;
+  std::vector<WatchId> granted_;
   std::unordered_map<WatchId, std::unique_ptr<HttpServerConnection>>
       connections_;
   std::unordered_set<WatchId> surplus_;  // connections that get a 503

@@ -10,7 +10,8 @@
 // No client can harm another one. It may stay silent, send a byte a second,
 // send headers or a body without end, never read, half-close, or vanish. When
 // it sends something other than HTTP, or exceeds a limit, the server sends the
-// response that `error_response` makes, and closes the connection.
+// response that `error_response` makes, and closes the connection. A
+// MemoryBudget bounds what all clients together make the server hold.
 #pragma once
 
 #include <cstdint>
@@ -20,6 +21,7 @@
 #include <string>
 
 #include "common/net/http/http.h"
+#include "common/net/socket/memory_budget.h"
 #include "common/net/tls/role.h"
 
 namespace raft {
@@ -28,6 +30,12 @@ namespace raft {
 struct HttpClient {
   ClientRole role = ClientRole::kOperator;  // by its certificate, if it has one
   std::function<std::string()> name = {};  // for logging
+};
+
+// The memory that a response may need.
+struct ResponseRoom {
+  std::size_t bytes = 0;  // 0: a few kilobytes at most
+  bool is_slow = false;  // it may take seconds, and must not hold up others
 };
 
 struct HttpServerOptions {
@@ -44,6 +52,10 @@ struct HttpServerOptions {
   // before it on the connection, have no response yet. Then it must execute
   // them in their order.
   std::function<bool(const HttpRequest&)> may_overlap = {};
+  // The handler gets a request when the budget has this room for its response.
+  // If it finds out only later that a response is large, it waits for a claim
+  // of its own, on another thread.
+  std::function<ResponseRoom(const HttpRequest&)> room_for = {};
   // Makes the response to bytes that are no valid request: `code` is a word
   // such as "bad_request" or "too_large", `message` a sentence for a person.
   std::function<HttpResponse(int status, std::string code, std::string message)>
@@ -59,8 +71,8 @@ struct HttpServerOptions {
   bool only_nodes = false;
   std::size_t head_bytes_max = 64 * 1024;  // request line and headers
   std::size_t body_bytes_max = 2 * 1024 * 1024;
-  // Further connections get status 503, without TLS, and are closed. At most a
-  // quarter of the files that the process may open: it needs the others itself.
+  // Further connections get status 503, without TLS, and are closed. Fewer are
+  // served if the process may open only a few files: see open_files.h.
   int connections_max = 10'000;
   // Closes a connection that sends no request, or does not read its response.
   int idle_timeout_ms = 300'000;
@@ -68,6 +80,7 @@ struct HttpServerOptions {
   int request_timeout_ms = 30'000;
   // How long stop() waits for responses, and for clients to read them.
   int stop_timeout_ms = 8'000;
+  std::shared_ptr<MemoryBudget> budget = std::make_shared<MemoryBudget>();
 };
 
 class HttpServer {

@@ -1,8 +1,10 @@
 #include "common/net/http/http_server_connection.h"
 
+#include <algorithm>
 #include <cerrno>
 #include <ctime>
 #include <netinet/in.h>
+#include <poll.h>
 #include <sys/epoll.h>
 #include <sys/socket.h>
 #include <unistd.h>
@@ -24,6 +26,7 @@ constexpr std::int64_t kHttpDrainTimeoutMs = 30'000;
 
 // Of one connection, without a response. More would only wait longer.
 constexpr std::size_t kOverlappingMax = 1024;
+constexpr std::size_t kOverlappingRoomBytesMax = 16 * 1024 * 1024;
 
 // An idle connection returns the memory of a response that was larger.
 constexpr std::size_t kKeptOutputBytes = 16 * 1024;
@@ -101,9 +104,13 @@ HttpServerConnection::HttpServerConnection(int descriptor,
       reader_(options.head_bytes_max, options.body_bytes_max),
       // A client without a certificate does not keep a connection for long.
       deadline_(deadline_in_ms(may_use_tls() ? options.request_timeout_ms
-                                             : options.idle_timeout_ms)) {}
+                                             : options.idle_timeout_ms)),
+      input_claim_(options.budget, MemoryBudget::kInput, descriptor),
+      output_claim_(options.budget, MemoryBudget::kResponses, descriptor) {}
 
 HttpServerConnection::~HttpServerConnection() {
+  input_claim_.set(0);
+  output_claim_.set(0);
   if (tls_ != nullptr && output_.empty()) {
     tls_->end(output_);
     ::send(descriptor_, output_.data(), output_.size(), MSG_NOSIGNAL);
@@ -113,7 +120,9 @@ HttpServerConnection::~HttpServerConnection() {
 
 bool HttpServerConnection::receive() {
   static thread_local char chunk[kRequestChunkBytes];
-  const ssize_t size = ::recv(descriptor_, chunk, sizeof chunk, 0);
+  const std::size_t room = room_for_input();
+  if (room == 0) return true;
+  const ssize_t size = ::recv(descriptor_, chunk, room, 0);
   if (size < 0) return errno == EAGAIN || errno == EINTR;
   if (size == 0) {
     // A half-close: the requests that have arrived are answered first.
@@ -122,6 +131,7 @@ bool HttpServerConnection::receive() {
   }
   if (is_draining()) return true;
   const std::string_view bytes(chunk, static_cast<std::size_t>(size));
+  moved_bytes_ += bytes.size();
   if (!std::exchange(has_protocol_, true)) {
     const auto error = choose_protocol(bytes.front());
     if (error) return respond_with_error(*error);
@@ -178,6 +188,12 @@ void HttpServerConnection::encrypt_output_from(std::size_t start) {
 }
 
 std::optional<HttpRequest> HttpServerConnection::next() {
+  std::optional<HttpRequest> request = take_request();
+  if (!request) update_claims();
+  return request;
+}
+
+std::optional<HttpRequest> HttpServerConnection::take_request() {
   if (is_closing_) return std::nullopt;
   // Backpressure: a client that does not read its response gets no further one.
   if (!output_.empty()) return std::nullopt;
@@ -187,7 +203,7 @@ std::optional<HttpRequest> HttpServerConnection::next() {
     begin(*next_);
     return std::exchange(next_, std::nullopt);
   }
-  if (!is_busy()) is_over_ = !await_request();
+  if (!is_busy() && !next_) is_over_ = !await_request();
   return std::nullopt;
 }
 
@@ -195,9 +211,13 @@ std::optional<HttpRequest> HttpServerConnection::next() {
 void HttpServerConnection::begin(const HttpRequest& request) {
   ++requests_;
   has_begun_ = false;
+  const std::size_t room = claims_ ? claims_->room_bytes() : 0;
   waiting_[requests_] = {.is_head = request.method == "HEAD",
-                         .bytes = request.body.size()};
+                         .bytes = request.body.size(),
+                         .room_bytes = room};
   waiting_bytes_ += request.body.size();
+  room_bytes_ += room;
+  input_claim_.set(0);
   may_overlap_ = may_overlap(request);
   is_closing_ = !reader_.is_kept_alive();
   // The handler may take as long as it wants.
@@ -217,11 +237,18 @@ bool HttpServerConnection::await_request() {
   return flush();
 }
 
-// Together, requests that overlap need no more memory than the largest one.
-bool HttpServerConnection::may_begin(const HttpRequest& request) const {
-  if (!is_busy()) return true;
-  return may_overlap(request) && waiting_.size() < kOverlappingMax &&
-         waiting_bytes_ + request.body.size() <= options_.body_bytes_max;
+// Together, requests that overlap need no more memory than the largest one, and
+// room for a few large responses.
+bool HttpServerConnection::may_begin(const HttpRequest& request) {
+  const bool is_over_limit =
+      waiting_.size() >= kOverlappingMax ||
+      waiting_bytes_ + request.body.size() > options_.body_bytes_max ||
+      room_bytes_ >= kOverlappingRoomBytesMax;
+  if (is_busy() && (is_over_limit || !may_overlap(request))) return false;
+  if (!claims_)
+    claims_ = HttpClaims::of(request, is_busy(), options_, descriptor_);
+  // A busy connection does not join a queue: its next response wakes it.
+  return !claims_ || claims_->take(is_busy() ? nullptr : wake_);
 }
 
 void HttpServerConnection::respond(std::uint64_t request,
@@ -230,6 +257,7 @@ void HttpServerConnection::respond(std::uint64_t request,
   const auto found = waiting_.find(request);
   CHECK(found != waiting_.end());
   CHECK(!found->second.response);
+  early_bytes_ += response.body.size();
   found->second.response = std::move(response);
 }
 
@@ -249,6 +277,7 @@ void HttpServerConnection::append_first_response() {
   Waiting& first = waiting_.begin()->second;
   const HttpResponse response = std::move(*first.response);
   first.response.reset();
+  early_bytes_ -= response.body.size();
   const bool is_head = first.is_head;
   const bool is_last = waiting_.size() == 1;
   if (is_last && has_ended_ && !next_ && !reader_.is_midway()) {
@@ -269,6 +298,7 @@ void HttpServerConnection::append_first_response() {
 
 void HttpServerConnection::remove_first() {
   waiting_bytes_ -= waiting_.begin()->second.bytes;
+  room_bytes_ -= waiting_.begin()->second.room_bytes;
   waiting_.erase(waiting_.begin());
 }
 
@@ -312,7 +342,9 @@ bool HttpServerConnection::respond_with_error(const HttpError& error) {
 }
 
 bool HttpServerConnection::flush() {
+  const std::size_t unsent = output_.size() - sent_;
   if (!send_output()) return false;
+  moved_bytes_ += unsent - (output_.size() - sent_);
   if (!output_.empty()) return true;
   if (output_.capacity() > kKeptOutputBytes) output_.shrink_to_fit();
   return !is_draining() || linger();
@@ -344,6 +376,11 @@ bool HttpServerConnection::linger() {
 }
 
 bool HttpServerConnection::time_out() {
+  // To wait for the budget is not the client's fault.
+  if (is_parsing() ? room_for_input() == 0 : next_ && output_.empty()) {
+    deadline_ = deadline_in_ms(options_.request_timeout_ms);
+    return true;
+  }
   const bool is_halfway =
       !is_busy() && !is_closing_ && output_.empty() && reader_.is_midway();
   return is_halfway &&
@@ -379,8 +416,43 @@ std::uint32_t HttpServerConnection::wanted_events() const {
 // fill the memory with them.
 bool HttpServerConnection::is_backlogged() const {
   const bool is_ahead = !is_draining() && (is_busy() || !output_.empty());
-  return is_ahead &&
-         reader_.waiting_bytes() + output_.size() > options_.head_bytes_max;
+  return (is_ahead && output_.size() > options_.head_bytes_max) ||
+         room_for_input() == 0;
+}
+
+// Whether the next bytes would be parsed at once.
+bool HttpServerConnection::is_parsing() const {
+  return !is_closing_ && output_.empty() && (!is_busy() || may_overlap_) &&
+         !next_ && !reader_.error();
+}
+
+// Only a request that has a claim is read beyond the connection's own bytes.
+// What is read together with its end must fit into those.
+std::size_t HttpServerConnection::room_for_input() const {
+  constexpr std::size_t kOwn = MemoryBudget::kOwnBytes;
+  if (is_draining()) return kRequestChunkBytes;
+  if (is_parsing() && input_claim_.bytes() > 0) {
+    return std::clamp(reader_.missing_bytes(), kOwn, kRequestChunkBytes);
+  }
+  return kOwn - std::min(kOwn, reader_.held_bytes());
+}
+
+// Tells the budget what this connection holds, needs and waits for.
+void HttpServerConnection::update_claims() {
+  if (is_closing_) {
+    reader_.discard();
+    std::exchange(next_, {});
+    input_claim_.set(0);
+  } else if (is_parsing() && room_for_input() == 0) {
+    input_claim_.take(reader_.request_bytes_max(), wake_);
+  }
+  // The next request can't begin before the client has read.
+  if (!output_.empty() || is_closing_) claims_.reset();
+  const std::size_t output = output_.size() + early_bytes_;
+  output_claim_.set(output > MemoryBudget::kOwnBytes ? output : 0);
+  const int for_output = output_.empty() ? 0 : POLLOUT;
+  input_claim_.await_client(is_parsing() ? POLLIN : for_output, moved_bytes_);
+  output_claim_.await_client(for_output, moved_bytes_);
 }
 
 }  // namespace raft

@@ -6,13 +6,16 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "common/deadline.h"
+#include "common/net/http/http_claims.h"
 #include "common/net/http/http_request_reader.h"
 #include "common/net/http/http_server.h"
 #include "common/net/tls/tls.h"
@@ -32,6 +35,15 @@ class HttpServerConnection {
   // The next request, once all of it has arrived and its turn has come: see
   // HttpServer. When there is none, is_over() may change.
   std::optional<HttpRequest> next();
+
+  // `wake` is called, from any thread, when next() has waited for room in the
+  // budget and has got it.
+  void call_when_granted(std::function<void()> wake) {
+    wake_ = std::move(wake);
+  }
+
+  // What the last request of next() holds of the budget; null for nothing.
+  std::shared_ptr<HttpClaims> take_claims() { return std::move(claims_); }
 
   // Takes the response to a request, by its number from 1 on.
   // REQUIRES: next() has returned it, and it has no response yet.
@@ -90,6 +102,7 @@ class HttpServerConnection {
   struct Waiting {
     bool is_head = false;  // its response has no body
     std::size_t bytes = 0;  // of its body
+    std::size_t room_bytes = 0;  // for its response
     std::optional<HttpResponse> response = {};  // waits for those before it
   };
 
@@ -97,7 +110,8 @@ class HttpServerConnection {
   bool may_overlap(const HttpRequest& request) const {
     return options_.may_overlap && options_.may_overlap(request);
   }
-  bool may_begin(const HttpRequest& request) const;
+  std::optional<HttpRequest> take_request();
+  bool may_begin(const HttpRequest& request);
   void begin(const HttpRequest& request);
   bool await_request();
   void append_first_response();
@@ -105,6 +119,10 @@ class HttpServerConnection {
   bool send_output();
   bool linger();
   bool is_backlogged() const;
+
+  bool is_parsing() const;
+  std::size_t room_for_input() const;
+  void update_claims();
 
   std::optional<HttpError> choose_protocol(char first_byte);
   bool decrypt(std::string_view bytes);
@@ -124,6 +142,8 @@ class HttpServerConnection {
   std::optional<HttpRequest> next_;  // its turn has not come
   std::map<std::uint64_t, Waiting> waiting_;  // by the request's number
   std::size_t waiting_bytes_ = 0;  // of their bodies
+  std::size_t room_bytes_ = 0;  // for their responses
+  std::size_t early_bytes_ = 0;  // of the responses that they have already
   bool may_overlap_ = false;  // all in waiting_
   std::uint64_t rest_bytes_ = 0;  // of a long response, not yet in output_
   decltype(HttpResponse::read_rest) read_rest_;
@@ -132,6 +152,11 @@ class HttpServerConnection {
   bool has_ended_ = false;  // the client sends no more
   bool is_over_ = false;
   Deadline deadline_;
+  MemoryBudget::Claim input_claim_;  // for reader_ and next_
+  MemoryBudget::Claim output_claim_;
+  std::shared_ptr<HttpClaims> claims_;  // of next_
+  std::function<void()> wake_;
+  std::uint64_t moved_bytes_ = 0;  // sent and received
 };
 
 }  // namespace raft

@@ -1,7 +1,10 @@
 #include "common/net/lines/line_server.h"
 
+#include <algorithm>
 #include <condition_variable>
 #include <mutex>
+#include <optional>
+#include <poll.h>
 #include <set>
 #include <sys/socket.h>
 #include <utility>
@@ -16,6 +19,7 @@
 #include <Poco/ThreadPool.h>
 
 #include "common/deadline.h"
+#include "common/net/socket/open_files.h"
 #include "common/net/socket/socket.h"
 
 namespace raft {
@@ -32,13 +36,16 @@ constexpr std::int64_t kThreadIdleMs = 100;
 // The open connections, so that stop() can end their wait for a next line.
 class Connections {
  public:
+  explicit Connections(int connections_max)
+      : connections_max_(connections_max) {}
+
   // False when `connections_max` are served already, and this one is not. It
   // has to be removed in either case.
-  bool add(Poco::Net::StreamSocket* socket, int connections_max) {
+  bool add(Poco::Net::StreamSocket* socket) {
     const std::lock_guard lock(mutex_);
     sockets_.insert(socket);
     if (stopping_) shut(*socket, SHUT_RD);
-    if (served_ >= connections_max) return false;
+    if (served_ >= connections_max_) return false;
     ++served_;
     return true;
   }
@@ -66,6 +73,7 @@ class Connections {
     ::shutdown(socket.impl()->sockfd(), how);
   }
 
+  const int connections_max_;
   std::mutex mutex_;
   std::condition_variable removed_;
   std::set<Poco::Net::StreamSocket*> sockets_;
@@ -80,21 +88,23 @@ class Connection : public Poco::Net::TCPServerConnection {
              Connections& connections)
       : TCPServerConnection(socket),
         options_(options),
-        connections_(connections) {}
+        connections_(connections),
+        input_claim_(
+            options.budget, MemoryBudget::kInput, socket.impl()->sockfd()),
+        output_claim_(
+            options.budget, MemoryBudget::kResponses, socket.impl()->sockfd()) {
+  }
 
   void run() override {
-    const bool is_served =
-        connections_.add(&socket(), options_.connections_max);
+    const bool is_served = connections_.add(&socket());
     try {
       const Poco::Timespan idle(options_.idle_timeout_ms * 1000LL);
       socket().setNoDelay(true);
       socket().setReceiveTimeout(idle);
       socket().setSendTimeout(idle);
-      if (is_served) {
-        serve();
-      } else {
-        respond_and_close(options_.too_many_answer);
-      }
+      const auto last = is_served ? serve() : options_.too_many_answer;
+      input_claim_.set(0);
+      if (last) respond_and_close(*last);
     } catch (const Poco::Exception&) {
       // The connection broke or timed out: an ordinary end.
     }
@@ -102,7 +112,8 @@ class Connection : public Poco::Net::TCPServerConnection {
   }
 
  private:
-  void serve() {
+  // Returns the response after which the connection is to be closed, if any.
+  std::optional<std::string> serve() {
     std::string input;
     std::string answers;
     std::size_t searched = 0;  // no newline before this place
@@ -114,7 +125,7 @@ class Connection : public Poco::Net::TCPServerConnection {
             (end == std::string::npos ? input.size() : end) - start;
         if (length > options_.line_bytes_max) {
           send(answers);
-          return respond_and_close(options_.too_long_answer);
+          return options_.too_long_answer;
         }
         if (end == std::string::npos) break;
         const std::string_view line(input.data() + start, length);
@@ -122,17 +133,36 @@ class Connection : public Poco::Net::TCPServerConnection {
           // A browser sends this before the body of a request, in which any web
           // page could have lines for us.
           send(answers);
-          return respond_and_close(call_handler(line));
+          return call_handler(line.substr(0, MemoryBudget::kOwnBytes));
         }
-        answers += call_handler(line);
-        answers += '\n';
-        if (answers.size() >= kChunkBytes) send(answers);
+        answer(line, answers);
         start = searched = end + 1;
       }
       input.erase(0, start);
       searched = input.size();
       send(answers);
     }
+    return std::nullopt;
+  }
+
+  // Appends the response to `answers`. Small ones leave together, later.
+  void answer(std::string_view line, std::string& answers) {
+    MemoryBudget::Claim request(options_.budget, MemoryBudget::kRequests);
+    if (line.size() > MemoryBudget::kOwnBytes) request.wait(line.size());
+    const std::size_t room =
+        options_.response_bytes ? options_.response_bytes(line) : 0;
+    if (!output_claim_.take(room)) {
+      send(answers);
+      output_claim_.wait(room);
+    }
+    answers += call_handler(line);
+    answers += '\n';
+    request.set(0);
+    if (answers.size() >= MemoryBudget::kOwnBytes) {
+      output_claim_.set(answers.size());
+      send(answers);
+    }
+    output_claim_.set(0);
   }
 
   // An exception in the handler is a bug of ours. Poco would ignore it;
@@ -141,21 +171,44 @@ class Connection : public Poco::Net::TCPServerConnection {
     return options_.handler(line);
   }
 
-  // Waits for bytes and appends them; false at the end of the input.
+  // Waits for bytes and appends them; false at the end of the input. `input` is
+  // the beginning of a line, and nobody knows how long that will be.
   bool receive(std::string& input) {
-    char chunk[kChunkBytes];
-    const int size = socket().receiveBytes(chunk, sizeof chunk);
+    char chunk[MemoryBudget::kOwnBytes];
+    std::size_t room = sizeof chunk;
+    if (input.size() < room) {
+      room -= input.size();
+      if (input_claim_.bytes() > 0) input.shrink_to_fit();
+      input_claim_.set(0);
+    } else {
+      input_claim_.wait(options_.line_bytes_max);
+    }
+    await_client(POLLIN);
+    const int size = socket().receiveBytes(chunk, static_cast<int>(room));
     if (size <= 0) return false;
     input.append(chunk, static_cast<std::size_t>(size));
+    moved_bytes_ += static_cast<std::size_t>(size);
+    await_client(0);
     return true;
   }
 
   void send(std::string& answers) {
-    // The socket is a blocking one: Poco repeats send() until all is sent.
-    socket().sendBytes(answers.data(), static_cast<int>(answers.size()));
+    for (std::size_t at = 0; at < answers.size(); at += kChunkBytes) {
+      const std::size_t size = std::min(kChunkBytes, answers.size() - at);
+      await_client(POLLOUT);
+      // The socket is a blocking one: Poco repeats send() until all is sent.
+      socket().sendBytes(&answers[at], static_cast<int>(size));
+      moved_bytes_ += size;
+    }
+    await_client(0);
     answers.clear();
     // An idle connection returns the memory of a large response.
-    if (answers.capacity() > 2 * kChunkBytes) answers.shrink_to_fit();
+    if (answers.capacity() > MemoryBudget::kOwnBytes) answers.shrink_to_fit();
+  }
+
+  void await_client(int events) {
+    input_claim_.await_client(events, moved_bytes_);
+    output_claim_.await_client(events, moved_bytes_);
   }
 
   // Sends an error response, and closes the connection after the client has.
@@ -165,7 +218,7 @@ class Connection : public Poco::Net::TCPServerConnection {
     send(answer += '\n');
     socket().shutdownSend();
     const Deadline deadline = deadline_in_ms(kDrainTimeoutMs);
-    char chunk[kChunkBytes];
+    char chunk[MemoryBudget::kOwnBytes];
     while (const auto left = microseconds_until(deadline)) {
       socket().setReceiveTimeout(Poco::Timespan(left));
       if (socket().receiveBytes(chunk, sizeof chunk) <= 0) return;
@@ -174,6 +227,9 @@ class Connection : public Poco::Net::TCPServerConnection {
 
   const LineServerOptions& options_;
   Connections& connections_;
+  MemoryBudget::Claim input_claim_;
+  MemoryBudget::Claim output_claim_;
+  std::uint64_t moved_bytes_ = 0;  // sent and received
 };
 
 }  // namespace
@@ -182,10 +238,14 @@ class LineServer::Impl {
  public:
   explicit Impl(LineServerOptions options)
       : options_(std::move(options)),
-        threads_(1, options_.connections_max + kSpareThreads),
+        limits_(connection_limits(
+            {.served = options_.connections_max, .refused = kSpareThreads})),
+        connections_(limits_.served),
+        threads_(1, open_max()),
         listening_(listen_or_die(options_.address)),
         port_(listening_.address().port()),
         server_(new Factory(*this), threads_, listening_, parameters()) {
+    server_.setConnectionFilter(new Filter(*this));
     server_.start();
   }
 
@@ -218,10 +278,27 @@ class LineServer::Impl {
     Impl& impl_;
   };
 
+  // Poco would queue as many connections again, each with a descriptor.
+  class Filter : public Poco::Net::TCPServerConnectionFilter {
+   public:
+    explicit Filter(Impl& impl) : impl_(impl) {}
+
+    bool accept(const Poco::Net::StreamSocket& /*socket*/) override {
+      const Poco::Net::TCPServer& server = impl_.server_;
+      return server.queuedConnections() + server.currentConnections() <
+             impl_.open_max();
+    }
+
+   private:
+    Impl& impl_;
+  };
+
+  int open_max() const { return limits_.served + limits_.refused; }
+
   Poco::Net::TCPServerParams::Ptr parameters() const {
     Poco::Net::TCPServerParams::Ptr result(new Poco::Net::TCPServerParams);
-    result->setMaxThreads(options_.connections_max + kSpareThreads);
-    result->setMaxQueued(options_.connections_max + kSpareThreads);
+    result->setMaxThreads(open_max());
+    result->setMaxQueued(open_max());
     // An idle thread can miss the stop, and then ends only after this time.
     // Poco's default is 10 s.
     result->setThreadIdleTime(Poco::Timespan(kThreadIdleMs * 1000));
@@ -229,6 +306,7 @@ class LineServer::Impl {
   }
 
   const LineServerOptions options_;
+  const ConnectionLimits limits_;
   Connections connections_;
   Poco::ThreadPool threads_;
   Poco::Net::ServerSocket listening_;

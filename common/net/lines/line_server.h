@@ -6,7 +6,8 @@
 //
 // No client can harm another one. It may stay silent, send a byte a second,
 // send a line without end, never read, half-close, or vanish. After a
-// half-close the complete lines are still answered.
+// half-close the complete lines are still answered. A MemoryBudget bounds what
+// all clients together make the server hold.
 #pragma once
 
 #include <cstdint>
@@ -15,6 +16,8 @@
 #include <string>
 #include <string_view>
 
+#include "common/net/socket/memory_budget.h"
+
 namespace raft {
 
 struct LineServerOptions {
@@ -22,16 +25,21 @@ struct LineServerOptions {
   // Turns a line into the response, both without newline. Called by many
   // threads at once; must not throw. A trailing \r is part of the line.
   std::function<std::string(std::string_view)> handler = {};
+  // How large the response to a line may be, if that is more than a few
+  // kilobytes; else 0. The handler is called when there is room for it.
+  std::function<std::size_t(std::string_view)> response_bytes = {};
   // A longer line gets too_long_answer, and the connection is closed.
   std::size_t line_bytes_max = 2 * 1024 * 1024;
   std::string too_long_answer = {};
-  // Further connections get too_many_answer, and are closed.
+  // Further connections get too_many_answer, and are closed. Fewer are served
+  // if the process may open only a few files: see open_files.h.
   int connections_max = 1024;
   std::string too_many_answer = {};
   // Closes a connection that sends no line, or does not read its responses.
   int idle_timeout_ms = 300'000;
   // How long stop() waits for clients to read their responses.
   int stop_timeout_ms = 8'000;
+  std::shared_ptr<MemoryBudget> budget = std::make_shared<MemoryBudget>();
 };
 
 class LineServer {

@@ -4,11 +4,13 @@
 #include <atomic>
 #include <deque>
 #include <future>
+#include <sys/resource.h>
 #include <thread>
 
 #include "common/deadline.h"
 #include "tests/support/raw_connection.h"
 #include "tests/support/test.h"
+#include "tests/support/wait_until.h"
 
 namespace raft::line_server_test {
 
@@ -281,6 +283,50 @@ TEST(stop_gives_up_a_client_that_never_reads) {
   client.send("a\nb\n");
 
   server.stop();
+}
+
+// The disk needs descriptors, too. Here the clients' own ones count as well.
+TEST(silent_clients_get_only_a_part_of_the_descriptors) {
+  const rlimit few = {.rlim_cur = 160, .rlim_max = 160};
+  CPPUNIT_ASSERT_EQUAL(0, setrlimit(RLIMIT_NOFILE, &few));
+  const LineServer server(on_any_port());
+  std::deque<Client> served;
+  while (served.size() < 40) {
+    CPPUNIT_ASSERT_EQUAL("<a>"s,
+                         served.emplace_back(server.port()).ask_line("a"));
+  }
+
+  std::deque<Client> refused;
+  while (refused.size() < 10) {
+    CPPUNIT_ASSERT_EQUAL("too many"s,
+                         refused.emplace_back(server.port()).receive_line());
+  }
+
+  CPPUNIT_ASSERT_EQUAL(""s, Client(server.port()).rest());
+  CPPUNIT_ASSERT_EQUAL("<a>"s, served.front().ask_line("a"));
+}
+
+TEST(clients_that_stop_sending_or_reading_make_room_for_another) {
+  constexpr std::size_t kLarge = std::size_t{32} << 20;
+  LineServerOptions options = on_any_port();
+  options.handler = [](std::string_view line) {
+    return line == "large" ? std::string(kLarge, 'x') : "ok";
+  };
+  options.response_bytes = [](auto) { return 1; };
+  options.budget =
+      std::make_shared<MemoryBudget>(MemoryLimits{{1, 1, 1, 1, 1}, 100});
+  const LineServer server(options);
+  Client half(server.port());
+  Client deaf(server.port());
+  half.send(std::string(30'000, 'x'));
+  deaf.send("large\n");
+  wait_until("they hold all memory", [&] {
+    return options.budget->used_bytes(MemoryBudget::kInput) > 0 &&
+           options.budget->used_bytes(MemoryBudget::kResponses) > 0;
+  });
+
+  CPPUNIT_ASSERT_EQUAL(
+      "ok"s, Client(server.port()).ask_line(std::string(30'000, 'x')));
 }
 
 }  // namespace raft::line_server_test

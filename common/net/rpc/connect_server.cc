@@ -85,6 +85,7 @@ HttpResponse connect_error_of(int status, const std::string& message) {
       {403, ConnectCode::kPermissionDenied},
       {408, ConnectCode::kDeadlineExceeded},
       {413, ConnectCode::kResourceExhausted},
+      {414, ConnectCode::kResourceExhausted},
       {426, ConnectCode::kFailedPrecondition},
       {431, ConnectCode::kResourceExhausted},
       {501, ConnectCode::kUnimplemented},

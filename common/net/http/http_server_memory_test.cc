@@ -1,0 +1,137 @@
+// Requests and responses beyond a connection's own bytes, with a small budget.
+// tests/greedy_clients_test.py measures real nodes.
+#include <memory>
+#include <string>
+#include <utility>
+
+#include "common/net/http/http_server.h"
+#include "tests/support/http_test_server.h"
+#include "tests/support/raw_connection.h"
+#include "tests/support/test.h"
+#include "tests/support/wait_until.h"
+
+namespace raft::http_server_memory_test {
+
+using namespace std::string_literals;
+
+constexpr std::size_t kMiB = std::size_t{1} << 20;
+
+// Each use has room for two large claims. "/wait/large" needs one.
+struct Fixture : Test {
+  HttpServerOptions options(std::int64_t patience_ms) {
+    HttpServerOptions made = http_on_any_port(held.handler());
+    made.may_overlap = [](const auto&) { return true; };
+    made.room_for = [](const HttpRequest& request) {
+      return ResponseRoom{.bytes = request.target == "/wait/large" ? kMiB : 0};
+    };
+    made.budget = budget = std::make_shared<MemoryBudget>(MemoryLimits{
+        {2 * kMiB, 2 * kMiB, 2 * kMiB, 2 * kMiB, 2 * kMiB}, patience_ms});
+    return made;
+  }
+
+  void wait_for_use(MemoryBudget::Use use, std::size_t bytes_min) const {
+    wait_until("memory is in use",
+               [&] { return budget->used_bytes(use) >= bytes_min; });
+  }
+
+  HeldRequests held;
+  std::shared_ptr<MemoryBudget> budget;
+};
+
+TEST(pipelined_requests_begin_only_with_room_for_their_responses) {
+  HttpServer server(options(50'000));
+  RawConnection client(server.port());
+  RawConnection other(server.port());
+  std::string requests;
+  for (int i = 0; i < 20; ++i) requests += http_put("/wait/large", "x");
+
+  client.send(requests);
+
+  for (int i = 0; i < 20; ++i) {
+    CPPUNIT_ASSERT_EQUAL("200 GET /a "s, other.ask(http_get("/a")));
+    CPPUNIT_ASSERT(budget->used_bytes(MemoryBudget::kResults) <= 2 * kMiB);
+    held.answer();
+    CPPUNIT_ASSERT_EQUAL("200 PUT /wait/large x"s, client.answer());
+  }
+}
+
+// Or a client could start requests without a limit, by reconnecting.
+TEST(a_request_keeps_its_room_when_its_client_has_gone) {
+  HttpServer server(options(50'000));
+  RawConnection client(server.port());
+  client.send(http_put("/wait/large", "x"));
+  auto request = held.take();
+
+  client.vanish();
+  RawConnection(server.port()).ask(http_get("/a"));
+
+  CPPUNIT_ASSERT_EQUAL(kMiB, budget->used_bytes(MemoryBudget::kResults));
+  std::exchange(request.second, {})({});
+  CPPUNIT_ASSERT_EQUAL(std::size_t{0},
+                       budget->used_bytes(MemoryBudget::kResults));
+}
+
+TEST(a_large_request_waits_for_room_and_a_small_one_does_not) {
+  HttpServer server(options(50'000));
+  MemoryBudget::Claim all(budget, MemoryBudget::kInput);
+  all.set(2 * kMiB);
+  RawConnection large(server.port());
+  const std::string body(30'000, 'x');
+
+  large.send(http_put("/b", body));
+  large.await_arrival();
+
+  CPPUNIT_ASSERT_EQUAL("200 PUT /a x"s,
+                       RawConnection(server.port()).ask(http_put("/a", "x")));
+  CPPUNIT_ASSERT(!large.has_something());
+  all.set(0);
+  CPPUNIT_ASSERT_EQUAL("200 PUT /b " + body, large.answer());
+}
+
+TEST(a_client_that_stops_sending_makes_room_for_another) {
+  HttpServer server(options(100));
+  RawConnection stalled(server.port());
+  stalled.send(http_put("/a", std::string(2 * kMiB, 'x')).substr(0, 100'000));
+  wait_for_use(MemoryBudget::kInput, 2 * kMiB);
+
+  MemoryBudget::Claim(budget, MemoryBudget::kInput).wait(1);
+
+  CPPUNIT_ASSERT_EQUAL("closed"s, stalled.answer());
+}
+
+// The kernel takes a few megabytes of the response.
+TEST(a_client_that_does_not_read_makes_room_for_another) {
+  HttpServer server(options(100));
+  RawConnection stalled(server.port());
+  stalled.send(http_get("/wait"));
+  held.take().second({.body = std::string(32 * kMiB, 'x')});
+  RawConnection other(server.port());
+
+  other.send(http_put("/wait/large", "x"));
+
+  held.answer();
+  CPPUNIT_ASSERT_EQUAL("200 PUT /wait/large x"s, other.answer());
+}
+
+TEST(an_idle_or_refused_connection_holds_nothing) {
+  HttpServer server(options(50'000));
+  RawConnection idle(server.port());
+  RawConnection refused(server.port());
+  const std::string body(kMiB, 'x');
+
+  CPPUNIT_ASSERT("200 PUT /a " + body == idle.ask(http_put("/a", body)));
+  CPPUNIT_ASSERT_EQUAL(
+      "400 bad_request"s,
+      refused.ask("PUT / HTTP/1.1\r\nHost: h\r\nTransfer-Encoding: "
+                  "chunked\r\n\r\nffff\r\n" +
+                  body));
+
+  wait_until("all is given back", [&] {
+    return budget->used_bytes(MemoryBudget::kInput) +
+               budget->used_bytes(MemoryBudget::kRequests) +
+               budget->used_bytes(MemoryBudget::kResponses) ==
+           0;
+  });
+}
+
+}  // namespace raft::http_server_memory_test

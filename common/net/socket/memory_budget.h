@@ -1,0 +1,133 @@
+// Accounts for all memory that the clients of one port make a server hold.
+//
+// A connection may hold kOwnBytes without asking. For more it needs a Claim,
+// and waits while the budget is used up: its bytes stay in the kernel, whose
+// flow control stops the client. A client that neither sends nor reads would
+// keep its claim forever, so it loses its connection when others wait.
+//
+//   MemoryBudget::Claim claim(budget, MemoryBudget::kResponses, socket);
+//   claim.wait(1024 * 1024);  // then make a response of that size
+//
+// Any thread may use a budget. A claim belongs to one thread at a time.
+#pragma once
+
+#include <array>
+#include <atomic>
+#include <condition_variable>
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <list>
+#include <memory>
+#include <mutex>
+#include <set>
+#include <thread>
+
+#include "common/deadline.h"
+
+namespace raft {
+
+struct MemoryLimits {
+  // In the order of MemoryBudget::Use. A single claim may exceed its limit.
+  std::array<std::size_t, 5> bytes = {
+      128 << 20, 80 << 20, 128 << 20, 128 << 20, 128 << 20};
+  // While others wait, a client must send or read 32 KiB in this time.
+  std::int64_t patience_ms = 500;
+};
+
+class MemoryBudget {
+ public:
+  static constexpr std::size_t kOwnBytes = std::size_t{16} * 1024;
+
+  // Each has its own limit. A request claims them in this order, and never
+  // waits for more of one that it holds. So there is no deadlock.
+  enum Use {
+    kInput,  // requests that are still arriving
+    kRequests,  // that are in progress
+    kSlowResults,  // room for results that may take seconds to make
+    kResults,  // room for the others
+    kResponses,  // that are being written out, or are not sent yet
+  };
+
+  class Claim {
+   public:
+    // `socket` is the client's, and must be open while this waits; -1 for none.
+    Claim(std::shared_ptr<MemoryBudget> budget, Use use, int socket = -1)
+        : budget_(std::move(budget)), use_(use), socket_(socket) {}
+    ~Claim() { set(0); }
+
+    // True if it holds `bytes`, or can take them now. Otherwise it joins the
+    // queue if there is a `wake`, which is called once the bytes are its own.
+    // That call may come from any thread, and must not use the budget.
+    // REQUIRES: it holds nothing, or `bytes` at least.
+    bool take(std::size_t bytes, const std::function<void()>& wake = {});
+
+    // The same, but sleeps until it holds them.
+    void wait(std::size_t bytes);
+
+    // Leaves the queue, and holds `bytes` whatever the limit: they exist.
+    void set(std::size_t bytes);
+
+    std::size_t bytes() const { return bytes_; }
+
+    // Says that the memory stays until the client makes the socket ready for
+    // these events of poll(); 0 if the client is not the cause. `moved_bytes`
+    // is all that was ever sent and received. REQUIRES: set(0) is called, or
+    // the claim is destroyed, before the socket is closed.
+    void await_client(int events, std::uint64_t moved_bytes);
+
+   private:
+    friend class MemoryBudget;
+
+    bool is_stalled(TimePoint now);
+
+    const std::shared_ptr<MemoryBudget> budget_;
+    const Use use_;
+    const int socket_;
+    std::atomic<std::size_t> bytes_ = 0;
+    std::atomic<int> awaited_ = 0;
+    std::atomic<std::uint64_t> moved_bytes_ = 0;
+    bool is_unused_ = true;  // neither holds nor waits
+    bool is_watched_ = false;
+    // The budget's mutex guards the rest.
+    std::size_t wanted_ = 0;  // while it is in the queue
+    bool is_behind_ = false;  // its client has unread responses
+    std::function<void()> wake_;
+    std::int64_t progress_bytes_ = 0;
+    TimePoint progress_at_ = {};
+  };
+
+  explicit MemoryBudget(MemoryLimits limits = {}) : limits_(limits) {}
+  ~MemoryBudget();
+
+  std::size_t used_bytes(Use use) const;
+
+ private:
+  struct Pool {
+    std::size_t used = 0;
+    std::list<Claim*> queue = {};
+  };
+
+  bool has_room(Use use, std::size_t bytes) const;
+  bool is_scarce(Use use) const;
+  void hold(Claim& claim, std::size_t bytes);
+  void enqueue(Claim& claim);
+  static void sort_queue(Pool& pool);
+  void serve_queue(Use use);
+  void run();
+  void drop_stalled_clients();
+  bool has_shrunk();
+
+  const MemoryLimits limits_;
+  mutable std::mutex mutex_;
+  std::condition_variable changed_;  // a queue has begun, or this ends
+  std::array<Pool, 5> pools_;
+  std::set<Claim*> watched_;  // that have waited for their clients
+  std::size_t used_ = 0;  // of all pools
+  std::size_t recent_peak_ = 0;  // in this second
+  std::size_t peak_ = 0;  // since memory was last given back
+  bool is_ending_ = false;
+  std::thread thread_;  // from the first claim on; last: it uses the rest
+};
+
+}  // namespace raft

@@ -1,0 +1,123 @@
+// Who gets memory, who waits for it, and who loses a connection.
+#include "common/net/socket/memory_budget.h"
+
+#include <array>
+#include <poll.h>
+#include <string>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include "common/check.h"
+#include "tests/support/test.h"
+
+namespace raft::memory_budget_test {
+
+using Claim = MemoryBudget::Claim;
+
+constexpr auto kUse = MemoryBudget::kResponses;
+
+// A connection whose client does nothing.
+struct Connection {
+  Connection() {
+    CHECK(::socketpair(AF_UNIX, SOCK_STREAM, 0, ends.data()) == 0);
+  }
+  ~Connection() {
+    for (const int end : ends) ::close(end);
+  }
+
+  int socket() const { return ends[0]; }
+
+  bool is_broken(int timeout_ms = 0) const {
+    pollfd wanted = {.fd = ends[1], .events = POLLIN, .revents = 0};
+    return ::poll(&wanted, 1, timeout_ms) == 1;
+  }
+
+  std::array<int, 2> ends = {};
+};
+
+struct Fixture : Test {
+  std::function<void()> note(char name) {
+    return [this, name] { woken += name; };
+  }
+
+  const std::shared_ptr<MemoryBudget> budget = std::make_shared<MemoryBudget>(
+      MemoryLimits{.bytes = {10, 10, 10, 10, 10}, .patience_ms = 10});
+  std::string woken;
+};
+
+// Otherwise small claims could keep a large one waiting forever.
+TEST(claims_get_their_bytes_in_the_order_of_asking) {
+  Claim first(budget, kUse);
+  Claim large(budget, kUse);
+  Claim small(budget, kUse);
+  CPPUNIT_ASSERT(first.take(6));
+  CPPUNIT_ASSERT(!large.take(10, note('l')));
+  CPPUNIT_ASSERT(!small.take(1, note('s')));
+
+  first.set(0);
+  CPPUNIT_ASSERT_EQUAL(std::string("l"), woken);
+  large.set(9);
+
+  CPPUNIT_ASSERT_EQUAL(std::string("ls"), woken);
+  CPPUNIT_ASSERT_EQUAL(std::size_t{10}, budget->used_bytes(kUse));
+}
+
+TEST(a_claim_that_ends_leaves_the_queue) {
+  Claim first(budget, kUse);
+  Claim last(budget, kUse);
+  first.set(6);
+  {
+    Claim gone(budget, kUse);
+    gone.take(10, note('g'));
+    last.take(4, note('l'));
+  }
+  CPPUNIT_ASSERT_EQUAL(std::string("l"), woken);
+}
+
+TEST(a_claim_above_the_limit_is_alone_and_leaves_other_uses_their_room) {
+  Claim huge(budget, kUse);
+  CPPUNIT_ASSERT(huge.take(99));
+  CPPUNIT_ASSERT(!Claim(budget, kUse).take(1));
+  CPPUNIT_ASSERT(Claim(budget, MemoryBudget::kInput).take(10));
+}
+
+TEST(a_client_with_unread_responses_waits_behind_the_others) {
+  const Connection unread;
+  const std::string response(50'000, 'x');
+  CHECK(::send(unread.socket(), response.data(), response.size(), 0) > 0);
+  Claim first(budget, kUse);
+  Claim behind(budget, kUse, unread.socket());
+  Claim later(budget, kUse);
+  first.set(10);
+  behind.take(5, note('b'));
+  later.take(5, note('l'));
+
+  first.set(0);
+
+  CPPUNIT_ASSERT_EQUAL(std::string("lb"), woken);
+}
+
+// The three have waited equally long when the first one is dropped.
+TEST(only_a_client_that_holds_up_others_loses_its_connection) {
+  const std::array<Connection, 4> clients;
+  Claim for_server(budget, kUse, clients[1].socket());
+  Claim is_ready(budget, kUse, clients[2].socket());
+  Claim is_alone(budget, MemoryBudget::kInput, clients[3].socket());
+  Claim stalled(budget, kUse, clients[0].socket());
+  for (Claim* claim : {&for_server, &is_ready, &is_alone, &stalled}) {
+    claim->set(3);
+    claim->await_client(claim == &is_ready ? POLLOUT : POLLIN, 0);
+  }
+  for_server.await_client(0, 0);
+  Claim waiting(budget, kUse);
+
+  waiting.take(5, [] {});
+
+  CPPUNIT_ASSERT(clients[0].is_broken(50'000));
+  budget->used_bytes(kUse);  // returns when the budget has looked at all
+  for (std::size_t i = 1; i < clients.size(); ++i) {
+    CPPUNIT_ASSERT(!clients[i].is_broken());
+  }
+}
+
+}  // namespace raft::memory_budget_test

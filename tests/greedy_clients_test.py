@@ -1,0 +1,185 @@
+#!/usr/bin/env python3
+"""No mix of clients takes a node past the memory that docs/api.md states, or keeps a
+well-behaved client from being served. A seed draws the mix; SEED=N replays it."""
+import contextlib
+import json
+import os
+import pathlib
+import random
+import resource
+import selectors
+import socket
+import subprocess
+import tempfile
+import threading
+import time
+import unittest
+
+MIB = 1 << 20
+BOUND_BYTES = 768 * MIB  # for 1,000 connections
+IDLE_BYTES = 160 * MIB  # that may stay afterwards
+SECONDS = 5
+LARGE = "x" * 1_000_000
+
+
+def line(op, **fields):
+    return json.dumps({"op": op, **fields}).encode() + b"\n"
+
+
+def http(method, target, headers="", **fields):
+    body = json.dumps(fields) if fields else ""
+    return (f"{method} {target} HTTP/1.1\r\nHost: localhost\r\n{headers}"
+            f"Content-Length: {len(body)}\r\n\r\n{body}").encode()
+
+
+class Lines:
+    stages = ["stage0_kv", "stage3_log_repl"]
+    half = line("put", key="k", value=LARGE)[:-100]
+    requests = [line("get", key="large"), line("cas", key="large", expected="no", value="v"),
+                line("put", key="k", value=LARGE), line("put", key="k", value="v")]
+
+
+class Http:
+    stages = ["stage4_cluster_client", "stage8_membership"]
+    half = http("PUT", "/v1/kv/k", value=LARGE)[:-100]
+    requests = [http("GET", "/v1/kv/large"), http("PUT", "/v1/kv/large", expected="no", value="v"),
+                http("PUT", "/v1/kv/k", value=LARGE), http("PUT", "/v1/kv/k", value="v"),
+                http("GET", "/v1/kv?prefix=large"),
+                http("PUT", "/v1/kv/large", "Raft-Client-Id: c\r\nRaft-Serial: 1\r\n", expected="no", value="v"),
+                http("PUT", "/v1/kv/large", "Raft-Client-Id: c\r\nRaft-Serial: 1\r\n", value=LARGE[:9])]
+
+
+class Greedy:
+    """Sends its requests without waiting, and reads or does not."""
+
+    def __init__(self, address, requests, reads):
+        self.socket = socket.create_connection(address)
+        self.socket.setblocking(False)
+        self.unsent = [memoryview(one) for one in requests]
+        self.reads = reads
+
+    def events(self):
+        return selectors.EVENT_READ * self.reads | selectors.EVENT_WRITE * bool(self.unsent)
+
+    def act(self, events):
+        try:
+            if events & selectors.EVENT_READ:
+                self.reads = bool(self.socket.recv(MIB))
+            while events & selectors.EVENT_WRITE and self.unsent:
+                self.unsent[-1] = self.unsent[-1][self.socket.send(self.unsent[-1]):]
+                if self.unsent[-1]:
+                    break
+                self.unsent.pop()
+        except BlockingIOError:
+            pass
+        except ConnectionError:
+            self.unsent, self.reads = [], False
+
+
+def drive(clients, is_over):
+    with selectors.DefaultSelector() as selector:
+        for client in clients:
+            selector.register(client.socket, client.events(), client)
+        while not is_over.is_set():
+            for key, events in selector.select(0.1):
+                key.data.act(events)
+                if not key.data.events():
+                    selector.unregister(key.fileobj)
+                elif key.data.events() != key.events:
+                    selector.modify(key.fileobj, key.data.events(), key.data)
+
+
+class Node:
+    def __init__(self, stage, directory):
+        with socket.create_server(("127.0.0.1", 0)) as one, socket.create_server(("127.0.0.1", 0)) as two:
+            self.address, self.peer = one.getsockname(), two.getsockname()
+        self.stage, self.directory = stage, directory
+        options = ["--base-port", str(self.address[1] - 1)]
+        if stage != "stage0_kv":
+            (directory / "cluster").write_text(json.dumps({"cluster_id": "greedy", "nodes": [
+                {"id": 1, "client": "%s:%d" % self.address, "peer": "%s:%d" % self.peer}]}))
+            options = ["--id=1", f"--cluster={directory}/cluster", f"--data-dir={directory}"]
+        if stage == "stage8_membership":
+            options.append(f"--snapshot-log-bytes={8 * MIB}")
+        self.process = subprocess.Popen([f"{stage}/server", "--log-level=none", *options],
+                                        stdout=subprocess.PIPE)
+        self.process.stdout.readline()
+
+    def client(self, *words, value=None):
+        limit = [] if self.stage == "stage0_kv" else ["--timeout-ms=30000"]
+        return subprocess.run([f"{self.stage}/client", "--server=%s:%d" % self.address, *limit, *words],
+                              input=value, text=True, stdout=subprocess.PIPE, check=True).stdout
+
+    def memory(self, field):
+        """Without the log, which a stage before 7 keeps in memory as well as on disk."""
+        status = pathlib.Path(f"/proc/{self.process.pid}/status").read_text()
+        log = 0 if self.stage == "stage8_membership" else sum(
+            file.stat().st_size for file in self.directory.glob("*/*.log"))
+        return int(status.split(field + ":")[1].split()[0]) * 1024 - log
+
+    def close(self):
+        self.process.kill()
+        self.process.communicate()
+
+
+def mix_of(protocol, node, count, draw):
+    """Most clients of one mix are alike: that is the worst case for one of the limits."""
+    kinds = draw.sample(protocol.requests, draw.choice([1, 1, 2, 4]))
+    readers, halves = draw.choice([0, 0, 0.5, 1]), draw.choice([0, 0, 0.3, 1])
+    depth = draw.choice([1, 40, 40])
+    for _ in range(count):
+        if count > 1 and draw.random() < halves:
+            is_peer = node.stage == "stage8_membership" and draw.random() < 0.5
+            yield Greedy(node.peer if is_peer else node.address, [protocol.half], False)
+        else:
+            yield Greedy(node.address, draw.choices(kinds, k=2000 if count == 1 else depth), draw.random() < readers)
+
+
+class GreedyClientsTest(unittest.TestCase):
+    def play(self, protocol, node, count, seed):
+        node.client("put", "large", "--file=-", value=LARGE)
+        if protocol is Http:  # Its conflict is the session's first result.
+            with socket.create_connection(node.address) as first:
+                first.sendall(Http.requests[-2])
+                first.recv(1)
+        before = node.memory("VmRSS")
+        clients = list(mix_of(protocol, node, count, random.Random(f"{seed} {node.stage} {count}")))
+        is_over = threading.Event()
+        thread = threading.Thread(target=drive, args=(clients, is_over))
+        thread.start()
+        try:
+            end = time.monotonic() + SECONDS
+            while time.monotonic() < end:
+                node.client("put", "good", str(end))
+                self.assertEqual(f"{end}\n", node.client("get", "good"))
+                self.assertTrue(node.client("get", "large") == LARGE + "\n")
+        finally:
+            is_over.set()
+            thread.join()
+            for client in clients:
+                client.socket.close()
+        peak = node.memory("VmHWM") - before
+        print(f"seed {seed}, {node.stage}, {count} clients: {peak // MIB} MiB at the peak", flush=True)
+        self.assertLess(peak, BOUND_BYTES)
+        end = time.monotonic() + 60
+        while node.memory("VmRSS") - before > IDLE_BYTES:
+            self.assertLess(time.monotonic(), end, f"{(node.memory('VmRSS') - before) // MIB} MiB stay")
+            time.sleep(0.2)
+
+    def test_a_node_stays_within_its_bound_and_serves_others(self):
+        files = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
+        if files < 5000:
+            self.skipTest("SKIPPED: 1,000 clients need a limit of 5,000 open files")
+        resource.setrlimit(resource.RLIMIT_NOFILE, (files, files))
+        for seed in [os.environ["SEED"]] if "SEED" in os.environ else range(1, 5):
+            for protocol in Lines, Http:
+                for stage in protocol.stages:
+                    for count in 1, 1000:
+                        with self.subTest(seed=seed, stage=stage, clients=count), \
+                                tempfile.TemporaryDirectory() as directory, \
+                                contextlib.closing(Node(stage, pathlib.Path(directory))) as node:
+                            self.play(protocol, node, count, seed)
+
+
+if __name__ == "__main__":
+    unittest.main()
