@@ -97,12 +97,15 @@ HttpResponse stale_serial() {
 }
 
 HttpResponse session_expired() {
-  return error_response(
+  return json(
       409,
-      "session_expired",
-      "the session of this Raft-Client-Id has expired, so this attempt changed "
-      "nothing. An earlier one may have been applied: read the key, and "
-      "continue with a new id");
+      error("session_expired",
+            "the session of this Raft-Client-Id has expired, so this attempt "
+            "changed "
+            "nothing. An earlier one may have been applied: read the key, and "
+            "continue with a new id")
+          .add("outcome", "unknown")
+          .add("attempt", "refused"));
 }
 
 HttpResponse overloaded() {
@@ -119,7 +122,8 @@ HttpResponse data_full(std::uint64_t bytes_max) {
       "the data would become larger than the servers allow, " +
           std::to_string(bytes_max) +
           " bytes (--max-data-bytes). Nothing was changed. Deletes and writes "
-          "that shrink the data still succeed");
+          "that shrink a key still succeed; a program's command needs a higher "
+          "limit");
 }
 
 HttpResponse old_member() {

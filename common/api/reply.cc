@@ -15,6 +15,8 @@ Outcome outcome_of(const JsonObject& answer, Outcome otherwise) {
   if (code == "not_found" || code == "conflict") {
     return Outcome::kNotFoundOrMismatch;
   }
+  // A client knows what became of its earlier attempts.
+  if (answer.string("attempt") == "refused") return Outcome::kNotExecuted;
   const auto outcome = answer.string("outcome");
   if (outcome == "not_executed") return Outcome::kNotExecuted;
   return outcome == "unknown" ? Outcome::kUnknown : otherwise;

@@ -62,4 +62,13 @@ TEST(a_page_adds_its_entries_unless_it_is_cut_off) {
   CPPUNIT_ASSERT(expected == entries);
 }
 
+// Only the client knows whether it has tried before.
+TEST(
+    an_expired_session_leaves_the_write_unknown_and_this_attempt_not_executed) {
+  const HttpResponse response = session_expired();
+  CPPUNIT_ASSERT(JsonObject::parse(response.body)->string("outcome") ==
+                 "unknown");
+  CPPUNIT_ASSERT(reply_to(response).outcome == Outcome::kNotExecuted);
+}
+
 }  // namespace raft::reply_test

@@ -81,6 +81,10 @@ class KvStore {
   // not remembered: the repeat has the key's present value instead.
   ApplyResult apply(const Command& command, Index index = 0, Term term = 0);
 
+  // What apply() would return for a command whose session has had its serial,
+  // or a later one. Nothing for any other command. Changes nothing.
+  std::optional<ApplyResult> known_result(const Command& command) const;
+
   // The value of `key`; nothing if it is absent.
   std::optional<std::string> get(const std::string& key) const;
 

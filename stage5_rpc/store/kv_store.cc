@@ -109,6 +109,18 @@ ApplyResult KvStore::execute_once(const Command& command,
   return result;
 }
 
+std::optional<ApplyResult> KvStore::known_result(const Command& command) const {
+  const std::lock_guard lock(mutex_);
+  const auto found = sessions_.find(command.client_id);
+  if (found == sessions_.end() || command.serial > found->second.serial) {
+    return std::nullopt;
+  }
+  if (command.serial < found->second.serial) {
+    return ApplyResult{.status = ApplyStatus::kStaleSerial};
+  }
+  return result_for(command, repeat(found->second, command.key));
+}
+
 ApplyResult KvStore::repeat(const Session& session,
                             const std::string& key) const {
   ApplyResult result = session.result;

@@ -78,8 +78,12 @@ void Replica::run_missed_ticks() {
 }
 
 void Replica::handle(Proposal proposal) {
+  // A retry of a write that was applied must not hear "not executed" (§8).
   const auto reject = [&](WriteStatus status) {
-    answer(std::move(proposal.done), WriteResult{.status = status});
+    const auto known = store_.known_result(proposal.command);
+    answer(
+        std::move(proposal.done),
+        known ? WriteResult{.applied = *known} : WriteResult{.status = status});
   };
   // The client has given up. Such writes would pile up while the server is held
   // up.

@@ -101,6 +101,10 @@ class KvStore {
   // The entry at `index` is applied, too, and holds no command.
   void skip(Index index);
 
+  // What apply() would return for a command whose session has had its serial,
+  // or a later one. Nothing for any other command. Changes nothing.
+  std::optional<ApplyResult> known_result(const Command& command) const;
+
   // The value of `key`; nothing if it is absent.
   std::optional<std::string> get(const std::string& key) const;
 

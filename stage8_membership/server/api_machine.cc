@@ -54,12 +54,16 @@ HttpResponse response_of(const ProgramAnswer& answer, Index index = 0) {
 void Api::handle_run(const HttpRequest& request, const Respond& respond) {
   auto write = command_in(request);
   if (!write) return respond(bad_request(write.error().message));
+  Command command = {.value = MachineState::entry_of(write->value),
+                     .client_id = std::move(write->client_id),
+                     .serial = write->serial};
   const auto objection = server_.machine().objection_to(write->value, false);
-  if (objection) return respond(response_of(*objection));
+  // A retry must not hear "not executed" if its command is in the log.
+  if (objection && !server_.store().known_result(command)) {
+    return respond(response_of(*objection));
+  }
   server_.write(
-      {.value = MachineState::entry_of(write->value),
-       .client_id = std::move(write->client_id),
-       .serial = write->serial},
+      std::move(command),
       [this, respond, target = request.target](const WriteResult& result) {
         if (result.status != WriteStatus::kApplied ||
             result.applied.status != ApplyStatus::kDone) {

@@ -102,4 +102,28 @@ TEST(long_log_is_applied_in_pieces) {
                        leader.node().last_applied());
 }
 
+#if RAFT_HAS_SESSIONS
+// A follower refuses every write, and all refusals take the same way.
+TEST(retry_of_an_applied_write_gets_its_result_in_place_of_a_refusal_8) {
+  DrivenReplica follower(2);
+  Command write = {.key = "k", .value = "v", .client_id = "c", .serial = 1};
+  follower.hear(AppendEntries{
+      .term = 1,
+      .leader_id = 1,
+      .entries = {{.term = 1, .index = 1, .command = encode(write)}},
+      .leader_commit = 1});
+  const auto told = [&](std::uint64_t serial) {
+    Proposal proposal = follower.proposal("v");
+    write.serial = serial;
+    proposal.command = write;
+    follower.run(follower.one(std::move(proposal)));
+    follower.run_after(2);
+    return follower.told();
+  };
+
+  CPPUNIT_ASSERT_EQUAL(std::string("applied"), told(1));
+  CPPUNIT_ASSERT_EQUAL(std::string("not leader"), told(2));
+}
+#endif
+
 }  // namespace raft::replica_test

@@ -20,7 +20,7 @@ struct Fixture : Test {
 // kv_store_session_test.cc has more of both.
 TEST(a_forgotten_client_and_a_serial_that_is_behind_are_refused) {
   http_.start();
-  http_.expect("409 session_expired not_executed",
+  http_.expect("409 session_expired unknown",
                in_session(put_request("k", "v"), "c", 2));
   http_.expect("200 ok", in_session(put_request("k", "1"), "c", 1));
   http_.expect("200 ok", in_session(put_request("k", "5"), "c", 5));  // a gap
