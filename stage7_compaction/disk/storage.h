@@ -52,6 +52,13 @@ class Storage : public Journal {
   // Moves out what was recovered. To be called once.
   PersistentState take_state() { return std::move(state_); }
 
+  // Deletes the files that a crash has left beside the recovered log. If its
+  // snapshot is damaged, they may hold the only copy of the data.
+  // REQUIRES: that snapshot has been loaded, and nothing has been stored since.
+  void remove_obsolete_files() {
+    raft::remove_obsolete_files(*directory_, files_);
+  }
+
   // Makes `hard_state`, if there is one, and `entries` durable before it
   // returns, after deleting any stored entry at or past the first: one write,
   // one sync. REQUIRES: no entry is of a later term than the last hard state.
@@ -96,6 +103,7 @@ class Storage : public Journal {
   const LogOwner owner_;
 
   PersistentState state_;  // what was recovered
+  const LogFiles files_;  // in which it was
   EntryId base_;  // of the log
   HardState hard_state_;  // the last one that was stored
   GuardMemory memory_;  // stands behind it

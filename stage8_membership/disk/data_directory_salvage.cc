@@ -1,7 +1,9 @@
 #include "data_directory_salvage.h"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
+#include <optional>
 #include <system_error>
 #include <utility>
 #include <vector>
@@ -14,6 +16,11 @@
 
 namespace raft {
 namespace {
+
+struct SnapshotFound {
+  StoredSnapshot stored = {};
+  bool is_whole = false;
+};
 
 class Salvage {
  public:
@@ -31,6 +38,10 @@ class Salvage {
   void read_log(const std::string& name);
   void take(const Entry& entry);
   void read_snapshot();
+  SnapshotFound read_over(const std::string& name, KvSnapshot older = {}) const;
+  SnapshotFound instead_of(const std::string& name,
+                           const std::vector<std::string>& names) const;
+  bool has_log_after(EntryId last) const;
   void note_missing(const std::string& what) {
     missing_ += (missing_.empty() ? "" : ", ") + what;
   }
@@ -69,28 +80,76 @@ void Salvage::take(const Entry& entry) {
 void Salvage::read_snapshot() {
   if (base_ && base_->index == 0) return;
   const std::string wanted = snapshot_name(base_.value_or(EntryId{}).index);
-  std::string name;
   std::error_code error;
-  for (const std::string& file : files_in(directory_, error)) {
-    if (file.ends_with(".snapshot") && name != wanted) name = file;
-  }
-  if (name.empty()) return;  // entries are missing, too
+  std::vector<std::string> names = files_in(directory_, error);
+  std::erase_if(names, [](auto& file) { return !file.ends_with(".snapshot"); });
+  if (names.empty()) return;  // entries are missing, too
+  const std::string name =
+      std::ranges::count(names, wanted) > 0 ? wanted : names.back();
   if (!base_ && log_.empty()) {
     log_warning(directory_ + " has no readable log, so all writes after " +
                 name + " are missing");
   }
-  StoredSnapshot stored;
-  bool is_complete = false;
+  SnapshotFound best = read_over(name);
+  if (!best.is_whole) best = instead_of(name, names);
+  if (!best.is_whole) note_missing("keys of " + name);
+  if (found_.cluster_id.empty()) found_.cluster_id = best.stored.cluster_id;
+  found_.last = best.stored.last;
+  found_.snapshot = std::move(best.stored.snapshot);
+  found_.snapshot.last_applied = found_.last.index;
+  std::erase_if(log_, [&](const auto& one) {
+    return one.first > found_.last.index && one.second.term < found_.last.term;
+  });
+}
+
+// The keys in that file replace those of `older`.
+SnapshotFound Salvage::read_over(const std::string& name,
+                                 KvSnapshot older) const {
+  SnapshotFound found;
+  found.stored.snapshot.values = std::move(older.values);
   const bool lacks_record =
       salvage_records(directory_ + "/" + name, 0, [&](const Record& record) {
-        take_record(record, stored);
-        is_complete |= record.type == RecordType::kEnd;
+        take_record(record, found.stored);
+        found.is_whole |= record.type == RecordType::kEnd;
       });
-  if (lacks_record || !is_complete) note_missing("keys of " + name);
-  if (found_.cluster_id.empty()) found_.cluster_id = stored.cluster_id;
-  found_.last = stored.last;
-  found_.snapshot = std::move(stored.snapshot);
-  found_.snapshot.last_applied = found_.last.index;
+  found.is_whole &= !lacks_record;
+  return found;
+}
+
+// A crash may have left a whole snapshot beside the damaged one. If the log
+// does not continue it, an older one still has earlier values of the missing
+// keys.
+SnapshotFound Salvage::instead_of(const std::string& name,
+                                  const std::vector<std::string>& names) const {
+  std::optional<KvSnapshot> older;
+  for (auto other = names.rbegin(); other != names.rend(); ++other) {
+    if (*other == name) continue;
+    SnapshotFound found = read_over(*other);
+    if (!found.is_whole) continue;
+    if (has_log_after(found.stored.last)) return found;
+    if (!older && *other < name) older = std::move(found.stored.snapshot);
+  }
+  if (has_log_after({})) return {.is_whole = true};
+  if (older) {
+    log_warning("an older snapshot fills the gaps of " + name +
+                ", so keys that were deleted in between are back");
+  }
+  return read_over(name, older ? std::move(*older) : KvSnapshot());
+}
+
+// Whether the log continues a snapshot up to that entry, without a gap. Entries
+// with the same index and term have the same history (Log Matching, Fig. 3).
+bool Salvage::has_log_after(EntryId last) const {
+  if (!base_) return false;
+  const bool is_newer = last.index >= base_->index;
+  const EntryId shared = is_newer ? last : *base_;
+  const auto entry = log_.find(shared.index);
+  if (entry == log_.end()) return is_newer;
+  // The leader's snapshot replaces entries of earlier terms.
+  if (is_newer) return entry->second.term <= shared.term;
+  return entry->second.term == shared.term &&
+         std::distance(log_.upper_bound(last.index), entry) + 1 ==
+             static_cast<std::ptrdiff_t>(shared.index - last.index);
 }
 
 Result<StoredSnapshot> Salvage::result() {

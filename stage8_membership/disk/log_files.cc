@@ -50,14 +50,6 @@ Result<void> check_snapshot(Directory& directory, const LogFiles& log) {
                  advice_on_last_copy(directory.path()));
 }
 
-// Whether the file is a row of valid records.
-bool is_whole(File& file) {
-  const std::string bytes = file.read(0, file.size());
-  FilePosition end;
-  while (const auto record = record_at(bytes, end)) end.offset += record->bytes;
-  return !bytes.empty() && end.offset == bytes.size();
-}
-
 }  // namespace
 
 std::string advice_on_last_copy(const std::string& directory) {
@@ -126,15 +118,11 @@ Result<LogFiles> find_log_files(Directory& directory) {
 
 void remove_obsolete_files(Directory& directory, const LogFiles& log) {
   const std::string snapshot = snapshot_name(log.base.index);
-  std::vector<std::string> obsolete = directory.list();
-  std::erase_if(obsolete, [&](const std::string& name) {
+  for (const std::string& name : directory.list()) {
     const std::uint64_t number = number_of(name);
-    return number == 0 ? name == snapshot : number >= log.first;
-  });
-  if (obsolete.empty()) return;
-  // If the snapshot is damaged, they may hold the only copy of its data.
-  if (log.base.index != 0 && !is_whole(*directory.open(snapshot))) return;
-  for (const std::string& name : obsolete) directory.remove(name);
+    const bool is_needed = number == 0 ? name == snapshot : number >= log.first;
+    if (!is_needed) directory.remove(name);
+  }
 }
 
 }  // namespace raft

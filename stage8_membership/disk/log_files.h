@@ -43,7 +43,6 @@ Result<LogFiles> find_log_files(Directory& directory);
 std::string advice_on_last_copy(const std::string& directory);
 
 // Deletes what the snapshot has replaced, and snapshots that never counted.
-// Deletes nothing if the snapshot is damaged.
 // REQUIRES: the log's files are durable.
 void remove_obsolete_files(Directory& directory, const LogFiles& log);
 

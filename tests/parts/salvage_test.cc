@@ -178,6 +178,44 @@ TEST(of_several_snapshots_the_one_before_the_log_counts) {
   expect_all_keys();
 }
 
+// The node crashed before it deleted what the damaged snapshot replaces.
+TEST(an_older_snapshot_with_its_log_replaces_a_damaged_one) {
+  for (const int older : {0, 300}) {
+    std::filesystem::remove_all(path_);
+    write(older);
+    const std::string before =
+        directory_.file("before-" + std::to_string(older));
+    std::filesystem::copy(path_, before);
+    const EntryId base = take_snapshot(600);
+    open()->compact({.base = base}, {}, put_all(601, kKeys));
+    std::filesystem::copy(before,
+                          path_,
+                          std::filesystem::copy_options::skip_existing |
+                              std::filesystem::copy_options::recursive);
+    damage(snapshot_name(600), 0.5);
+    expect_all_keys();
+  }
+}
+
+TEST(a_newer_snapshot_replaces_a_damaged_one) {
+  write(600);
+  take_snapshot(900);
+  damage(snapshot_name(600), 0.5);
+  expect_all_keys();
+}
+
+TEST(an_older_snapshot_without_its_log_fills_the_gaps_of_a_damaged_one) {
+  write(600);
+  take_snapshot(300);
+  damage(snapshot_name(600), 0.01);
+
+  const auto found = salvage(path_);
+
+  CPPUNIT_ASSERT(found.value().snapshot.values.find("k1"));
+  CPPUNIT_ASSERT(found->snapshot.values.find("k1000"));
+  expect_part("Missing: keys of " + snapshot_name(600), log_.take());
+}
+
 TEST(without_a_log_the_newest_snapshot_counts_and_names_the_cluster) {
   for (const int keys : {300, 900, 600}) take_snapshot(keys);
 

@@ -60,8 +60,11 @@ void receive_snapshot(Storage& storage, EntryId last) {
   }
 }
 
+// As a server starts, if its snapshot loads.
 std::unique_ptr<Storage> open_log(SimDisk& disk) {
-  return must_open(disk, kOwner, kFileBytes);
+  auto storage = must_open(disk, kOwner, kFileBytes);
+  storage->remove_obsolete_files();
+  return storage;
 }
 
 // What a node finds that starts now. The snapshot is the one that belongs to
@@ -314,7 +317,7 @@ TEST(nothing_is_deleted_beside_a_damaged_snapshot_C_15) {
     if (is_emptied) disk.directory()->create(snapshot_name(4));
     const std::vector<std::string> before = names_on(disk);
 
-    open_log(disk);
+    must_open(disk, kOwner, kFileBytes);
 
     CPPUNIT_ASSERT_EQUAL(std::size_t{5}, before.size());
     CPPUNIT_ASSERT(before == names_on(disk));

@@ -115,6 +115,17 @@ TEST(a_node_does_not_start_with_a_damaged_snapshot) {
   expect_part("Restore the file, or replace the node", error);
   CPPUNIT_ASSERT(bytes == text_of_file(file));
   CPPUNIT_ASSERT(std::filesystem::exists(newer));
+
+  // Without its last record, all others are valid.
+  bytes.at(bytes.find("qrecious")) ^= 1;
+  std::ofstream(file, std::ios::binary) << bytes.substr(0, bytes.size() - 9);
+  expect_part(".snapshot is damaged", expect_refusal(command(data)));
+  CPPUNIT_ASSERT(std::filesystem::exists(newer));
+
+  std::ofstream(file, std::ios::binary) << bytes;
+  Program server(command(data));
+  server.wait_for_output("serves clients");
+  CPPUNIT_ASSERT(!std::filesystem::exists(newer));
 }
 #endif
 

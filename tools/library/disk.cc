@@ -33,6 +33,7 @@ Result<Disk> Disk::open(const std::string& directory, const LogOwner& owner) {
       if (!snapshot) fail(disk.snapshots_->path_of(last) + " is damaged");
       disk.snapshot_ = std::move(snapshot->state);
     }
+    disk.storage_->remove_obsolete_files();
     disk.storage_->write_marker();
     return disk;
   });
