@@ -48,27 +48,27 @@ struct GuardFields {
 // Sets those that `message`, one of raft.proto, has.
 template <typename Message>
 void set_guard_fields(const GuardFields& fields, Message& message) {
-#define ONE(name) \
+#define RAFT_ONE_FIELD(name) \
   if constexpr (requires { message.name(); }) message.set_##name(fields.name);
-#define MAP(name)                             \
+#define RAFT_MAP_FIELD(name)                  \
   if constexpr (requires { message.name(); }) \
     message.mutable_##name()->insert(fields.name.begin(), fields.name.end());
-  RAFT_GUARD_FIELDS(ONE, MAP)
-#undef ONE
-#undef MAP
+  RAFT_GUARD_FIELDS(RAFT_ONE_FIELD, RAFT_MAP_FIELD)
+#undef RAFT_ONE_FIELD
+#undef RAFT_MAP_FIELD
 }
 
 template <typename Message>
 GuardFields guard_fields_in(const Message& message) {
   GuardFields fields;
-#define ONE(name) \
+#define RAFT_ONE_FIELD(name) \
   if constexpr (requires { message.name(); }) fields.name = message.name();
-#define MAP(name)                             \
+#define RAFT_MAP_FIELD(name)                  \
   if constexpr (requires { message.name(); }) \
     fields.name.insert(message.name().begin(), message.name().end());
-  RAFT_GUARD_FIELDS(ONE, MAP)
-#undef ONE
-#undef MAP
+  RAFT_GUARD_FIELDS(RAFT_ONE_FIELD, RAFT_MAP_FIELD)
+#undef RAFT_ONE_FIELD
+#undef RAFT_MAP_FIELD
   return fields;
 }
 

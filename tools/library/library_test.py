@@ -30,6 +30,12 @@ class LibraryTest(unittest.TestCase):
                     ./promise_test
                     {DISK[compiler]}""", shell=True, cwd=directory, check=True)
 
+    def test_every_macro_begins_with_raft(self):
+        with tempfile.TemporaryDirectory() as directory:
+            amalgamate.amalgamate(pathlib.Path(directory))
+            for file in pathlib.Path(directory).iterdir():
+                self.assertNotRegex(file.read_text(encoding="utf-8"), r"#(define|undef) (?!RAFT_)")
+
     def test_no_text_names_an_option_of_the_server(self):
         with tempfile.TemporaryDirectory() as directory:
             amalgamate.amalgamate(pathlib.Path(directory))
