@@ -267,6 +267,9 @@ std::optional<ExitStatus> ChildProcess::wait(Deadline deadline) {
   if (leads_session_) kill(-pid_, SIGKILL);
   int status = 0;
   CHECK(waitpid(pid_, &status, 0) == pid_);
+  // As process 1 of a container, we have adopted what it had started.
+  while (leads_session_ && waitpid(-pid_, nullptr, 0) > 0) {
+  }
   status_ = WIFSIGNALED(status)
                 ? ExitStatus{.code = 0, .signal = WTERMSIG(status)}
                 : ExitStatus{.code = WEXITSTATUS(status)};
