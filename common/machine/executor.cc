@@ -19,11 +19,13 @@ constexpr int kMishapsMax = 3;
 // answers depend on chance.
 constexpr std::size_t kDifferencesMax = 3;
 
-std::string name_of(const MachineCommand& command) {
-  return excerpt(command.text) +
-         (command.index == 0
-              ? ""
-              : " (entry " + std::to_string(command.index) + ")");
+constexpr const char* kWayBack =
+    " If no node is healthy, restore a backup with --accept-responses";
+
+CommandTurn turn_of(const MachineCommand& command) {
+  if (command.outcome.empty()) return CommandTurn::kAhead;
+  return command.outcome == kAssumedOutcome ? CommandTurn::kAssumed
+                                            : CommandTurn::kReplay;
 }
 
 }  // namespace
@@ -31,8 +33,17 @@ std::string name_of(const MachineCommand& command) {
 Executor::Executor(ProgramKind kind, MachineState& state, OnDone on_done)
     : kind_(std::move(kind)), state_(state), on_done_(std::move(on_done)) {}
 
+Result<void> Executor::catch_up_and_confirm() {
+  while (true) {
+    if (auto ran = run(UINT64_MAX, false); !ran) return ran;
+    const Result<bool> has_ended = blame_hidden_end(next_);
+    if (!has_ended) return tl::make_unexpected(has_ended.error());
+    if (!*has_ended) return {};
+  }
+}
+
 void Executor::settle() {
-  if (std::exchange(state_.is_revised, false)) start_over();
+  if (state_.votes.take_revision()) start_over();
   auto own = tentative_.begin();
   for (; own != tentative_.end(); ++own) {
     MachineCommand& command = *state_.find(own->index);
@@ -52,7 +63,7 @@ void Executor::start_over() {
 void Executor::reset() {
   start_over();
   suspects_.clear();
-  left_out_.clear();
+  hidden_end_.reset();
 }
 
 Response Executor::query(const std::string& text, std::uint64_t last) {
@@ -61,7 +72,7 @@ Response Executor::query(const std::string& text, std::uint64_t last) {
 
 Result<void> Executor::compact(std::uint64_t last) {
   if (!kind_.has_dump) {
-    state_.forget_outcomes(next_);
+    state_.forget_indexes(next_);
     return {};
   }
   // Nothing was applied since the last dump.
@@ -73,10 +84,17 @@ Result<void> Executor::compact(std::uint64_t last) {
   };
   Response dump = request(snapshot, last);
   if (!dump) return failure(dump.error().why);
+  // LineProgram::snapshot() has a stricter test.
+  if (!kind_.is_plain && !has_loaded_dump_) {
+    const Response loaded = kind_.start()->restore(*dump, true);
+    if (!loaded) {
+      return failure("a new process can't load it: " + loaded.error().why);
+    }
+    has_loaded_dump_ = true;
+  }
   state_.fold(next_, std::move(*dump), kind_.is_plain);
   next_ = kind_.is_plain ? 1 : 0;
   suspects_.clear();
-  left_out_.clear();
   return {};
 }
 
@@ -87,6 +105,10 @@ Result<void> Executor::run(std::uint64_t last, bool is_ahead) {
   mishaps_ = 0;
   if (!tentative_.empty() && next_ > state_.position_of(tentative_[0].index)) {
     program_.reset();  // it is ahead of the log
+  }
+  if (const auto at = std::exchange(hidden_end_, {})) {
+    const Result<bool> blamed = blame_hidden_end(*at);
+    if (!blamed) return tl::make_unexpected(blamed.error());
   }
   while (!is_ahead || tentative_.empty()) {
     if (!program_) {
@@ -100,9 +122,13 @@ Result<void> Executor::run(std::uint64_t last, bool is_ahead) {
     for (const std::size_t at : batch) {
       texts.emplace_back(state_.commands[at].text);
     }
-    const std::string& outcome = state_.commands[batch.front()].outcome;
     const auto responses =
-        program_->apply(texts, !outcome.empty() && outcome != kAssumedOutcome);
+        program_->apply(texts, turn_of(state_.commands[batch.front()]));
+    const Response& final = responses.back();
+    if (!final && final.error().cause == ProgramFailure::kOvertaken) {
+      start_over();
+      break;
+    }
     for (std::size_t i = 0; i < responses.size() && program_; ++i) {
       auto taken = responses[i] ? take_answer(batch[i], *responses[i])
                                 : take_failure(batch[i], responses[i].error());
@@ -118,12 +144,13 @@ Result<void> Executor::start() {
   is_fresh_ = true;
   next_ = 0;
   const Response loaded =
-      state_.dump ? program_->restore(*state_.dump) : Response();
+      state_.dump ? program_->restore(*state_.dump, false) : Response();
   if (loaded) return {};
   program_.reset();
   const ProgramFailure::Cause cause = loaded.error().cause;
-  const bool was_killed =
-      cause == ProgramFailure::kOutside || cause == ProgramFailure::kUnclear;
+  const bool was_killed = cause == ProgramFailure::kOutside ||
+                          cause == ProgramFailure::kUnclear ||
+                          cause == ProgramFailure::kAfter;
   if (was_killed && ++mishaps_ < kMishapsMax) return {};
   return failure("cannot load the program's state: " + loaded.error().why);
 }
@@ -158,8 +185,7 @@ std::vector<std::size_t> Executor::next_batch(std::uint64_t last,
 }
 
 bool Executor::is_skipped(std::size_t at) const {
-  return state_.commands[at].outcome == kRefusedOutcome ||
-         left_out_.contains(at);
+  return state_.commands[at].outcome == kRefusedOutcome;
 }
 
 Result<void> Executor::take_answer(std::size_t at, const std::string& answer) {
@@ -186,7 +212,7 @@ Result<void> Executor::take_difference(const MachineCommand& command,
       "the program's response to " + name_of(command) + " is " +
       excerpt(std::string_view(reply).substr(1)) + ", but the log says " +
       excerpt(std::string_view(command.outcome).substr(1));
-  if (!kind_.has_dump && command.index <= last_old_) {
+  if (command.index == 0 || (!kind_.has_dump && command.index <= last_old_)) {
     if (!std::exchange(has_changed_the_past_, true)) {
       log_warning(difference +
                   ". Without --dump-query, a new version of the program "
@@ -202,7 +228,8 @@ Result<void> Executor::take_difference(const MachineCommand& command,
       return failure(
           "this replica has diverged: " + difference +
           ". Is it another version of the program? Does it use a clock, a "
-          "random number or a file? Did a query change the leader's state?");
+          "random number or a file? Did a query change the leader's state?" +
+          kWayBack);
     }
     nondeterminism_ =
         "the program is not deterministic: " + difference +
@@ -218,50 +245,108 @@ Result<void> Executor::take_difference(const MachineCommand& command,
 // without a response. In doubt, a new process shows whether it fails there too.
 Result<void> Executor::take_failure(std::size_t at, ProgramFailure failed) {
   const bool was_fresh = is_fresh_;
+  const ProgramFailure::Cause cause = failed.cause;
   program_.reset();
-  if (failed.cause == ProgramFailure::kStop) return failure(failed.why);
-  const bool is_certain = failed.cause == ProgramFailure::kRequest ||
-                          (failed.cause != ProgramFailure::kOutside &&
+  if (cause == ProgramFailure::kStop) return failure(failed.why);
+  // A program that declines a command may have changed its state before.
+  const bool is_certain = cause == ProgramFailure::kRequest ||
+                          cause == ProgramFailure::kDeclined ||
+                          (cause != ProgramFailure::kOutside &&
                            !suspects_.insert(at).second && was_fresh);
   if (!is_certain) {
     if (state_.commands[at].outcome.empty()) tentative_.clear();
-    if (failed.cause == ProgramFailure::kOutside && ++mishaps_ == kMishapsMax) {
+    if (cause == ProgramFailure::kOutside && ++mishaps_ == kMishapsMax) {
       return failure(failed.why + " before it read a command");
     }
     return {};
   }
-  if (failed.cause == ProgramFailure::kEarlier) {
-    return leave_out_command_before(at, failed.why);
+  if (cause == ProgramFailure::kEarlier) {
+    return blame_command_before(at, failed.why);
   }
+  if (cause == ProgramFailure::kRequest &&
+      turn_of(state_.commands[at]) != CommandTurn::kReplay) {
+    const Result<bool> blamed = blame_hidden_end(at);
+    if (!blamed) return tl::make_unexpected(blamed.error());
+    if (*blamed) return {};
+  }
+  return blame(at, failed.why);
+}
+
+// Rejects the command, if the log has not accepted it.
+Result<void> Executor::blame(std::size_t at, const std::string& why) {
   MachineCommand& command = state_.commands[at];
-  if (!command.outcome.empty() && command.outcome != kAssumedOutcome) {
-    return failure("cannot replay " + name_of(command) + ": " + failed.why +
-                   ". Is it another version of the program?");
+  const CommandTurn turn = turn_of(command);
+  if (turn == CommandTurn::kReplay) {
+    tentative_.clear();
+    return failure("cannot replay " + name_of(command) + ": " + why +
+                   ". Is it another version of the program?" + kWayBack);
   }
-  log_error("rejecting " + name_of(command) + ": " + failed.why);
-  if (command.outcome == kAssumedOutcome) {
+  log_error("rejecting " + name_of(command) + ": " + why);
+  program_.reset();
+  std::erase_if(tentative_, [&](const OwnReply& own) {
+    return own.index >= command.index;
+  });
+  if (turn == CommandTurn::kAssumed) {
     command.outcome = kRefusedOutcome;
   } else {
     tentative_.push_back(
         {command.index,
-         "!" + failed.why +
-             " (the command is rejected; see the leader's log)"});
+         "!" + why + " (the command is rejected; see the leader's log)"});
   }
   return {};
 }
 
-// The program answers a command such as "quit", and ends after it. No process
-// can get past that command, so each replica leaves it out.
-Result<void> Executor::leave_out_command_before(std::size_t at,
-                                                const std::string& why) {
+Result<void> Executor::blame_command_before(std::size_t at,
+                                            const std::string& why) {
   while (at > 0 && is_skipped(at - 1)) --at;
-  const bool is_dump = at == 1 && kind_.is_plain && kind_.has_dump &&
-                       state_.commands[0].index == 0;
-  if (at == 0 || is_dump) return failure(why + " after loading its state");
-  log_error("leaving out " + name_of(state_.commands[at - 1]) + ": " + why +
-            " after its response");
-  left_out_.insert(at - 1);
-  return {};
+  if (at == 0) return failure(why + " after loading its state");
+  return blame(at - 1, why + " after its response");
+}
+
+// A wrapper such as `docker run -i` reads a request even if its program has
+// ended. So before the request at `at` gets the blame, a new process shows
+// whether it ends without that. True if so.
+Result<bool> Executor::blame_hidden_end(std::size_t at) {
+  const auto end = rehearse(at);
+  if (!end) return false;
+  const auto& [position, failed] = *end;
+  if (failed.cause == ProgramFailure::kStop) return failure(failed.why);
+  if (failed.cause == ProgramFailure::kOutside ||
+      failed.cause == ProgramFailure::kUnclear) {
+    return false;
+  }
+  const Result<void> blamed = failed.cause == ProgramFailure::kEarlier
+                                  ? blame_command_before(position, failed.why)
+                                  : blame(position, failed.why);
+  if (blamed) return true;
+  hidden_end_ = at;
+  return tl::make_unexpected(blamed.error());
+}
+
+// Gives a new process the commands before `end`, and then nothing. Returns
+// where it fails, and how.
+std::optional<std::pair<std::size_t, ProgramFailure>> Executor::rehearse(
+    std::size_t end) const {
+  const std::unique_ptr<UserProgram> program = kind_.start();
+  // The next start() reports this failure, if it lasts.
+  if (state_.dump && !program->restore(*state_.dump, false)) return {};
+  for (std::size_t next = 0; next < end;) {
+    std::vector<std::size_t> batch;
+    std::vector<std::string_view> texts;
+    for (; next < end && batch.size() < kBatchCommandsMax; ++next) {
+      if (is_skipped(next)) continue;
+      batch.push_back(next);
+      texts.emplace_back(state_.commands[next].text);
+    }
+    if (batch.empty()) break;
+    const auto responses = program->apply(texts, CommandTurn::kReplay);
+    const std::size_t last = batch[responses.size() - 1];
+    if (!responses.back()) return std::pair(last, responses.back().error());
+    next = last + 1;
+  }
+  const auto failed = program->end_without_request();
+  if (!failed) return {};
+  return std::pair(end, *failed);
 }
 
 // Sends a query, or asks for a dump. It is repeated in a new process unless it
@@ -276,13 +361,17 @@ Response Executor::request(const std::function<Response()>& send,
     if (response || response.error().cause == ProgramFailure::kDeclined) {
       return response;
     }
-    const ProgramFailure& failed = response.error();
+    const ProgramFailure::Cause cause = response.error().cause;
     program_.reset();
-    if (failed.cause == ProgramFailure::kEarlier && is_fresh_) {
-      if (leave_out_command_before(next_, failed.why)) continue;
+    if (cause == ProgramFailure::kRequest ||
+        (cause == ProgramFailure::kEarlier && is_fresh_)) {
+      const Result<bool> blamed = blame_hidden_end(next_);
+      if (!blamed)
+        return failed(ProgramFailure::kOutside, blamed.error().message);
+      if (*blamed) continue;
     }
-    const bool is_final = failed.cause == ProgramFailure::kRequest ||
-                          failed.cause == ProgramFailure::kStop ||
+    const bool is_final = cause == ProgramFailure::kRequest ||
+                          cause == ProgramFailure::kStop ||
                           tries >= kMishapsMax;
     if (is_final) return response;
   }

@@ -1,6 +1,7 @@
 // Keeps a process of the program in step with the replicated state. A process
 // is disposable: whenever one has ended or gone wrong, a new one loads the dump
-// and replays the commands.
+// and replays the commands. No accepted command is ever left out: if the
+// program can't get past one, the replica is sick.
 //
 // Belongs to one thread, and waits for the program.
 #pragma once
@@ -12,6 +13,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "common/machine/machine_state.h"
@@ -36,8 +38,12 @@ class Executor {
   // replaced.
   Result<void> catch_up(std::uint64_t last) { return run(last, false); }
 
-  // The same, and then applies open commands, as a leader does. Their replies
-  // are tentative(). REQUIRES: there are none yet.
+  // The same for all decided commands. Then confirms that the program is still
+  // alive, which a wrapper around it may hide.
+  Result<void> catch_up_and_confirm();
+
+  // The same as catch_up(), and then applies open commands, as a leader does.
+  // Their replies are tentative(). REQUIRES: there are none yet.
   Result<void> run_ahead() { return run(UINT64_MAX, true); }
 
   // Replies to commands that the log has not decided yet.
@@ -53,12 +59,16 @@ class Executor {
   Response query(const std::string& text, std::uint64_t last);
 
   // Puts a dump, if the program has one, in the place of the applied commands.
+  // The first dump must load in a new process.
   // REQUIRES: catch_up(last) has succeeded.
   Result<void> compact(std::uint64_t last);
 
   // Without a dump, commands up to this entry may get other answers than
   // before: a new version of the program replays them in its own way.
   void set_last_old(std::uint64_t index) { last_old_ = index; }
+
+  // Whether a query or a dump has shown that the next catch_up() will fail.
+  bool has_ended() const { return hidden_end_.has_value(); }
 
   // Why answers are not compared any more; empty while they are.
   const std::string& nondeterminism() const { return nondeterminism_; }
@@ -72,7 +82,11 @@ class Executor {
   Result<void> take_difference(const MachineCommand& command,
                                const std::string& reply);
   Result<void> take_failure(std::size_t at, ProgramFailure failure);
-  Result<void> leave_out_command_before(std::size_t at, const std::string& why);
+  Result<void> blame(std::size_t at, const std::string& why);
+  Result<void> blame_command_before(std::size_t at, const std::string& why);
+  Result<bool> blame_hidden_end(std::size_t at);
+  std::optional<std::pair<std::size_t, ProgramFailure>> rehearse(
+      std::size_t end) const;
   bool is_skipped(std::size_t at) const;
   Response request(const std::function<Response()>& send, std::uint64_t last);
 
@@ -84,7 +98,10 @@ class Executor {
   std::size_t next_ = 0;  // the position of its next command
   std::vector<OwnReply> tentative_;
   std::set<std::size_t> suspects_;  // positions at which a process has failed
-  std::set<std::size_t> left_out_;  // positions after which each process ends
+  // The program has ended unnoticed before this position. A replay alone would
+  // not show that again.
+  std::optional<std::size_t> hidden_end_;
+  bool has_loaded_dump_ = false;  // one of its own, in a new process
   int mishaps_ = 0;  // failures without a suspect, in this run
   std::set<std::string> differences_;  // of fresh processes from the log
   std::uint64_t last_old_ = UINT64_MAX;

@@ -47,42 +47,43 @@ std::optional<std::pair<std::uint64_t, std::string_view>> usual_response_in(
   return std::pair(*id, line.substr(0, line.size() - 2));
 }
 
-// Output without a line end may stand before the object.
-Result<JsonObject> object_in(std::string_view line) {
-  auto object = JsonObject::parse(line);
-  const std::size_t at = object ? line.npos : line.rfind("{\"id\"");
-  return at == line.npos ? object : JsonObject::parse(line.substr(at));
-}
-
 }  // namespace
 
 JsonProgram::JsonProgram(std::unique_ptr<LineChannel> channel,
                          std::string file,
-                         std::int64_t query_ms)
+                         std::int64_t query_ms,
+                         std::uint64_t first_id)
     : channel_(std::move(channel)),
       file_(std::move(file)),
-      query_ms_(query_ms) {}
+      query_ms_(query_ms),
+      last_id_(first_id - 1) {}
 
 std::vector<Response> JsonProgram::apply(
-    const std::vector<std::string_view>& commands, bool /*is_replay*/) {
+    const std::vector<std::string_view>& commands, CommandTurn turn) {
   const std::uint64_t first_id = last_id_ + 1;
   std::string requests;
   for (const std::string_view command : commands) {
     requests += request("apply", "text", command);
   }
   channel_->send(requests);
+  Wait wait = {.what = "a command", .is_ahead = turn == CommandTurn::kAhead};
   std::vector<Response> responses;
   for (std::uint64_t id = first_id; id <= last_id_; ++id) {
-    responses.push_back(response_to(
-        id, {.what = "a command", .expects_many = last_id_ - id >= kMany}));
+    wait.expects_many = last_id_ - id >= kMany;
+    responses.push_back(response_to(id, wait));
     if (responses.back()) continue;
-    ProgramFailure::Cause& cause = responses.back().error().cause;
-    if (cause == ProgramFailure::kDeclined) {
-      cause = ProgramFailure::kRequest;  // it may have changed the state before
-    } else if (commands.size() > 1 && cause == ProgramFailure::kRequest) {
-      cause = ProgramFailure::kUnclear;
+    ProgramFailure failure = responses.back().error();
+    if (failure.cause == ProgramFailure::kDeclined) return responses;
+    // The program reads ahead, so it may have ended after the response before.
+    if (responses.size() > 1) responses.pop_back();
+    if (commands.size() > 1 && failure.cause == ProgramFailure::kRequest) {
+      failure.cause = ProgramFailure::kUnclear;
     }
-    break;
+    responses.back() = tl::make_unexpected(std::move(failure));
+    return responses;
+  }
+  if (auto failure = channel_->wait_until_idle(wait)) {
+    responses.back() = tl::make_unexpected(std::move(*failure));
   }
   return responses;
 }
@@ -102,7 +103,7 @@ Response JsonProgram::snapshot(std::string_view /*earlier*/) {
   return response;
 }
 
-Response JsonProgram::restore(const std::string& dump) {
+Response JsonProgram::restore(const std::string& dump, bool is_trial) {
   std::ofstream file(file_, std::ios::binary);
   file.write(dump.data(), std::ssize(dump));
   file.close();
@@ -110,7 +111,11 @@ Response JsonProgram::restore(const std::string& dump) {
       failed(ProgramFailure::kDeclined, "cannot write " + file_);
   if (file) {
     channel_->send(request("restore", "file", file_));
-    response = response_to(last_id_, {.what = "loading its state"});
+    const Wait wait = {.what = "loading its state", .outlasts_stop = is_trial};
+    response = response_to(last_id_, wait);
+    const auto failure =
+        response ? channel_->wait_until_idle(wait) : std::nullopt;
+    if (failure) response = tl::make_unexpected(*failure);
   }
   std::remove(file_.c_str());
   return response;
@@ -128,10 +133,14 @@ Response JsonProgram::response_to(std::uint64_t id, const Wait& wait) {
   while (!responses_.contains(id)) {
     const Response line = channel_->receive(wait);
     if (!line) return line;
-    if (!take_response(*line, id) && line->find(kJsonProtocol) == line->npos) {
-      log_information("ignoring output of the program: " + excerpt(*line, 200));
+    if (take_response(*line, id) || line->find(kJsonProtocol) != line->npos) {
+      continue;
     }
+    const bool has_id = line->find(std::to_string(id)) != line->npos;
+    log_information("ignoring output of the program: " + excerpt(*line, 200) +
+                    (has_id ? ". A response must be a whole line" : ""));
   }
+  channel_->note_response();
   return std::move(responses_.extract(id).mapped());
 }
 
@@ -142,7 +151,7 @@ bool JsonProgram::take_response(std::string_view line, std::uint64_t first_id) {
     return first_id <= id && id <= last_id_ &&
            responses_.emplace(id, std::string(result)).second;
   }
-  const auto object = object_in(line);
+  const auto object = JsonObject::parse(line);
   const std::uint64_t id = object ? object->number("id").value_or(0) : 0;
   if (id < first_id || id > last_id_) return false;
   if (object->has("error")) {

@@ -7,18 +7,19 @@
 //   <- {"id":2,"result":"ada"}
 //
 // A response repeats the id of its request, so requests are pipelined, and any
-// other output does no harm. Only a query has a time limit.
+// other line does no harm. Only a query has a time limit.
 #pragma once
 
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "common/json_writer.h"
-#include "common/machine/process.h"
+#include "common/machine/line_channel.h"
 #include "common/machine/program.h"
 
 namespace raft {
@@ -28,16 +29,21 @@ inline constexpr std::string_view kJsonProtocol = "\"raft-state-machine/1\"";
 
 class JsonProgram : public UserProgram {
  public:
-  // Dumps pass through `file`, which exists only during a call.
+  // Dumps pass through `file`, which exists only during a call. The ids count
+  // up from `first_id`.
   JsonProgram(std::unique_ptr<LineChannel> channel,
               std::string file,
-              std::int64_t query_ms);
+              std::int64_t query_ms,
+              std::uint64_t first_id = 1);
 
   std::vector<Response> apply(const std::vector<std::string_view>& commands,
-                              bool is_replay) override;
+                              CommandTurn turn) override;
   Response query(const std::string& text) override;
   Response snapshot(std::string_view earlier) override;
-  Response restore(const std::string& dump) override;
+  Response restore(const std::string& dump, bool is_trial) override;
+  std::optional<ProgramFailure> end_without_request() override {
+    return channel_->end_without_request();
+  }
 
  private:
   std::string request(const char* kind,
@@ -49,7 +55,7 @@ class JsonProgram : public UserProgram {
   const std::unique_ptr<LineChannel> channel_;
   const std::string file_;
   const std::int64_t query_ms_;
-  std::uint64_t last_id_ = 0;
+  std::uint64_t last_id_;
   std::map<std::uint64_t, Response> responses_;  // that have come, by id
 };
 

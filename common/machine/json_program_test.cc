@@ -20,6 +20,11 @@ class OneLine : public LineChannel {
                          failed(ProgramFailure::kRequest, "no response"));
   }
 
+  std::optional<ProgramFailure> wait_until_idle(const Wait& /*wait*/) override {
+    return {};
+  }
+  std::optional<ProgramFailure> end_without_request() override { return {}; }
+
  private:
   Response line_;
 };
@@ -65,6 +70,8 @@ TEST(a_line_without_the_id_of_the_request_or_a_result_is_no_response) {
                            R"({"id":"1","result":"a"})",
                            R"({"id":1,"error":null})",
                            R"({"id":1,"result":"a)",
+                           R"(INFO applying {"id":1,"result":"a"})",
+                           R"({"id":1,"result":"a"} was the command)",
                            R"({"id":1)"}) {
     const Response response = response_in(line);
     CPPUNIT_ASSERT_MESSAGE(line, !response);

@@ -11,6 +11,9 @@ namespace {
 // Of silence, then the program gets a terminal.
 constexpr std::int64_t kTerminalMs = 800;
 
+// For a new process to wait for input, beyond the time of its start.
+constexpr std::int64_t kIdleMs = 2000;
+
 // The first answers of a batch do not wait longer for the others.
 constexpr std::int64_t kBatchMs = 20;
 
@@ -21,8 +24,9 @@ constexpr Wait kForDump = {.what = "its dump", .outlasts_stop = true};
 
 Process::Spec spec_for(const LineSetup& setup, bool has_terminal) {
   Process::Spec spec = setup.spec;
-  spec.input =
-      has_terminal ? Process::Input::kTerminal : Process::Input::kSmallPipe;
+  spec.input = has_terminal ? PipedChild::Input::kTerminal
+                            : PipedChild::Input::kSmallPipe;
+  spec.manners = setup.on_terminal.value_or(setup.on_pipe);
   return spec;
 }
 
@@ -32,7 +36,10 @@ std::string after_last_line(const std::string& text) {
 
 }  // namespace
 
-tl::expected<Manners, ProgramFailure> manners_of(Process& process) {
+tl::expected<Manners, ProgramFailure> manners_of(
+    PlainChannel& process,
+    const std::function<std::unique_ptr<PlainChannel>()>& another) {
+  const TimePoint start = Clock::now();
   const auto give = [&](std::string_view text) {
     process.send(text);
     return process.wait_until_read({.what = "its start"});
@@ -42,15 +49,20 @@ tl::expected<Manners, ProgramFailure> manners_of(Process& process) {
   // When it reads the third part, it is done with the second.
   const bool reads_on = !give("qz") && !give("q");
   const std::string reaction = process.output().substr(greeting.size());
+  // A program may sleep in read() within a line, and poll between two lines.
+  const auto start_ms = (Clock::now() - start) / std::chrono::milliseconds(1);
+  const bool shows_waiting = !another()->wait_until_idle(
+      {.what = "its start", .limit_ms = kIdleMs + 2 * start_ms});
   return Manners{.greeting = greeting == " " ? "" : greeting,
                  .waits_for_line = reads_on && reaction.empty(),
-                 .echoes = reaction.find("qz") != reaction.npos};
+                 .echoes = reaction.find("qz") != reaction.npos,
+                 .shows_waiting = shows_waiting};
 }
 
 LineProgram::LineProgram(LineSetup& setup)
     : setup_(setup),
       manners_(setup.on_terminal.value_or(setup.on_pipe)),
-      process_(spec_for(setup, setup.on_terminal.has_value())),
+      process_(setup.start(spec_for(setup, setup.on_terminal.has_value()))),
       preface_(manners_.greeting) {}
 
 std::optional<ProgramFailure> LineProgram::start_witness(LineSetup& setup) {
@@ -72,15 +84,36 @@ std::optional<ProgramFailure> LineProgram::start_witness(LineSetup& setup) {
 }
 
 std::vector<Response> LineProgram::apply(
-    const std::vector<std::string_view>& commands, bool is_replay) {
-  const Wait wait = {.what = is_replay ? "an old command" : "a command",
-                     .limit_ms = is_replay ? 0 : setup_.command_ms};
+    const std::vector<std::string_view>& commands, CommandTurn turn) {
+  const bool is_replay = turn == CommandTurn::kReplay;
+  Wait wait = {.what = is_replay ? "an old command" : "a command",
+               .limit_ms = is_replay ? 0 : setup_.command_ms,
+               .is_ahead = turn == CommandTurn::kAhead};
   const Deadline end = deadline_in_ms(kBatchMs);
   std::vector<Response> responses;
   for (const std::string_view command : commands) {
     responses.push_back(ask(command, wait));
     if (!responses.back() || Clock::now() >= end) break;
+    wait.follows_response = true;
   }
+  wait.follows_response = false;
+  if (responses.back()) {
+    const auto failure = process_->wait_until_idle(wait);
+    if (failure) responses.back() = tl::make_unexpected(*failure);
+    return responses;
+  }
+  // A program that has not read a command may not have survived the one before.
+  ProgramFailure failure = responses.back().error();
+  if (responses.size() == 1 || failure.cause == ProgramFailure::kRequest) {
+    return responses;
+  }
+  if (failure.cause == ProgramFailure::kEarlier) {
+    failure = {ProgramFailure::kAfter, failure.why + " after its response"};
+  } else if (failure.cause == ProgramFailure::kOutside) {
+    failure.cause = ProgramFailure::kUnclear;
+  }
+  responses.pop_back();
+  responses.back() = tl::make_unexpected(std::move(failure));
   return responses;
 }
 
@@ -111,7 +144,7 @@ Response LineProgram::snapshot(std::string_view earlier) {
                            : again.error().why));
 }
 
-Response LineProgram::restore(const std::string& /*dump*/) {
+Response LineProgram::restore(const std::string& /*dump*/, bool /*is_trial*/) {
   return failed(ProgramFailure::kDeclined,
                 "the state is that of a program with JSON lines, and this one "
                 "has plain lines");
@@ -136,10 +169,11 @@ Response LineProgram::check_dump(std::string_view dump) {
 Response LineProgram::ask(std::string_view line, const Wait& wait) {
   if (auto failure = send(line, wait)) return tl::make_unexpected(*failure);
   Response answer = receive(wait);
+  if (answer) process_->note_response();
   // scanf() in a loop prints forever at a word in place of a number.
-  const bool has_more = process_.output().find('\n') != std::string::npos;
+  const bool has_more = process_->output().find('\n') != std::string::npos;
   const bool may_refuse = answer && wait.limit_ms > 0;
-  if (may_refuse && has_more && process_.prints_without_end()) {
+  if (may_refuse && has_more && process_->prints_without_end()) {
     return failed(ProgramFailure::kRequest, "the program prints without end");
   }
   return answer;
@@ -152,24 +186,24 @@ std::optional<ProgramFailure> LineProgram::send(std::string_view line,
   const bool is_split = manners_.waits_for_line && line.size() > 1 &&
                         (!setup_.on_terminal || setup_.has_printed_more);
   if (is_split) {
-    process_.send(line.substr(0, 1));
-    if (auto failure = process_.wait_until_read(wait)) return failure;
+    process_->send(line.substr(0, 1));
+    if (auto failure = process_->wait_until_read(wait)) return failure;
     drop_surplus();
-    process_.output().clear();
+    process_->output().clear();
     preface_.clear();
-    process_.send_more(std::string(line.substr(1)) + "\n");
+    process_->send_more(std::string(line.substr(1)) + "\n");
     return std::nullopt;
   }
-  process_.send("");
-  if (auto failure = process_.wait_until_read(wait)) return failure;
+  process_->send("");
+  if (auto failure = process_->wait_until_read(wait)) return failure;
   drop_surplus();
-  process_.send_more(std::string(line) + "\n");
-  return process_.wait_until_read(wait);
+  process_->send_more(std::string(line) + "\n");
+  return process_->wait_until_read(wait);
 }
 
 // Drops the lines that the program has printed beyond its answers.
 void LineProgram::drop_surplus() {
-  std::string& output = process_.output();
+  std::string& output = process_->output();
   if (preface_.starts_with(output) || output.find('\n') == output.npos) return;
   if (!std::exchange(setup_.has_printed_more, true)) {
     log_warning("ignoring output of the program that belongs to no command: " +
@@ -195,7 +229,7 @@ Response LineProgram::receive(const Wait& wait) {
   preface_ = after_last_line(manners_.greeting);
   // A greeting, or a buffer that was full, does not show that it prints at
   // once.
-  if (line && process_.printed_bytes() % kBufferBytes != 0) {
+  if (line && process_->printed_bytes() % kBufferBytes != 0) {
     setup_.is_settled = true;
   }
   return line;
@@ -207,25 +241,26 @@ Response LineProgram::receive_or_switch(const Wait& wait) {
   if (!setup_.is_settled && !setup_.on_terminal) {
     Wait briefly = wait;
     briefly.limit_ms = kTerminalMs;
-    Response line = process_.receive(briefly);
-    if (!process_.is_silent()) return line;
+    Response line = process_->receive(briefly);
+    if (!process_->is_silent()) return line;
     Process::Spec spec = spec_for(setup_, true);
     spec.keeps_errors = true;
-    Process trial(spec);
-    const auto manners = manners_of(trial);
+    spec.manners = {};
+    const auto manners =
+        manners_of(*setup_.start(spec), [&] { return setup_.start(spec); });
     if (manners && !manners->echoes) {
       setup_.on_terminal = *manners;
       return failed(ProgramFailure::kOutside, "the program needs a terminal");
     }
     setup_.is_settled = manners.has_value();
   }
-  Response line = process_.receive(wait);
-  if (!process_.is_silent()) return line;
+  Response line = process_->receive(wait);
+  if (!process_->is_silent()) return line;
   if (!setup_.is_settled) setup_.on_terminal.reset();
   line.error().why += ": it must print a line for each command at once";
-  if (!process_.output().empty()) {
+  if (!process_->output().empty()) {
     line.error().why +=
-        ". There is no end to the line " + excerpt(process_.output());
+        ". There is no end to the line " + excerpt(process_->output());
   }
   return line;
 }

@@ -11,6 +11,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -22,21 +23,19 @@
 
 namespace raft {
 
-// What a new process does before it has a whole line.
-struct Manners {
-  std::string greeting = {};  // that it prints before it reads
-  bool waits_for_line = false;  // it does not react to a part of one
-  bool echoes = false;
-};
-
 // Gives the process a part of a line. Fails if it ends before it reads.
-tl::expected<Manners, ProgramFailure> manners_of(Process& process);
+// `another` starts a second process, which gets nothing.
+tl::expected<Manners, ProgramFailure> manners_of(
+    PlainChannel& process,
+    const std::function<std::unique_ptr<PlainChannel>()>& another);
 
 class LineProgram;
 
 // What the processes of one program share, and learn for the next ones.
 struct LineSetup {
   Process::Spec spec = {};
+  std::function<std::unique_ptr<PlainChannel>(const Process::Spec&)> start =
+      [](const Process::Spec& one) { return std::make_unique<Process>(one); };
   std::string dump_query = {};
   std::int64_t command_ms = 0;  // for a command that has no outcome yet
   std::int64_t query_ms = 0;
@@ -59,10 +58,13 @@ class LineProgram : public UserProgram {
   static std::optional<ProgramFailure> start_witness(LineSetup& setup);
 
   std::vector<Response> apply(const std::vector<std::string_view>& commands,
-                              bool is_replay) override;
+                              CommandTurn turn) override;
   Response query(const std::string& text) override;
   Response snapshot(std::string_view earlier) override;
-  Response restore(const std::string& dump) override;
+  Response restore(const std::string& dump, bool is_trial) override;
+  std::optional<ProgramFailure> end_without_request() override {
+    return process_->end_without_request();
+  }
 
  private:
   Response ask(std::string_view line, const Wait& wait);
@@ -74,7 +76,7 @@ class LineProgram : public UserProgram {
 
   LineSetup& setup_;
   const Manners manners_;
-  Process process_;
+  const std::unique_ptr<PlainChannel> process_;
   std::string preface_;  // that precedes the next answer: greeting or prompt
   std::string empty_dump_;  // of a witness
 };

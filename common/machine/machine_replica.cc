@@ -91,9 +91,6 @@ TimePoint MachineReplica::step(TimePoint now) {
     pause_ = worked ? std::chrono::seconds(0)
                     : std::clamp(2 * pause_, kPauseMin, kPauseMax);
     next_try_ = worked ? TimePoint() : now + pause_;
-    const bool has_open =
-        !state_.commands.empty() && state_.commands.back().outcome.empty();
-    if (!worked && has_open && standing_.leads_in_term != 0) host_.hand_over();
   }
   if (!sickness_.empty()) {
     turn_away();
@@ -122,6 +119,7 @@ Result<void> MachineReplica::work(TimePoint now) {
     has_caught_up_ = was_ready_;
     answer_clients();
     answer_queries(now);
+    if (executor_->has_ended()) return executor_->catch_up(UINT64_MAX);
     if (leads) {
       if (auto ran = executor_->run_ahead(); !ran) return ran;
       next_proposal_ = {};

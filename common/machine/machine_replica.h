@@ -56,7 +56,8 @@ struct MachineHost {
   std::uint64_t data_bytes_max = UINT64_MAX;
   // Appends a note to the log if the node still leads in `term`.
   std::function<void(std::string note, std::uint64_t term)> propose = {};
-  std::function<void()> hand_over = [] {};  // its leadership
+  // Passes the leadership to the next member: see OwnMachine::set_standing().
+  std::function<void()> hand_over = [] {};
   std::function<void()> take_snapshot = [] {};
   // Shows this replica's reply to a command.
   std::function<void(const MachineCommand&, const std::string& reply)> trace =

@@ -1,14 +1,14 @@
 // Replicas of a program under random faults, repeatable by a seed. There is no
-// process and no thread: the program is a function behind the real protocol.
+// process and no thread: the program is a function behind the real protocols.
 #include "common/machine/machine_replica.h"
 
 #include <array>
-#include <fstream>
 #include <random>
 
-#include "common/json.h"
 #include "common/logging.h"
+#include "common/machine/fake_process_test.h"
 #include "common/machine/json_program.h"
+#include "common/machine/line_program.h"
 #include "common/store/state_machine.h"
 #include "tests/support/seeds.h"
 #include "tests/support/temporary_directory.h"
@@ -16,83 +16,14 @@
 
 namespace raft::machine_replica_test {
 
-struct Dice {
-  std::uint64_t below(std::uint64_t end) { return random() % end; }
-  bool one_in(std::uint64_t count) { return is_rough && below(count) == 0; }
-
-  std::mt19937_64 random;
-  bool is_rough = true;
-};
-
-// The program. Its state depends on each command, on their order, and on the
-// version that applied them. It ends at "crash".
-struct Account {
-  std::string apply(const std::string& command, std::uint64_t version) {
-    for (const char c : command) sum = sum * 31 + static_cast<std::uint8_t>(c);
-    sum += version;
-    return std::to_string(sum) + command;
-  }
-
-  std::uint64_t sum = 0;
-};
-
-// Its process, which is killed now and then, and prints more than responses.
-class FakeProcess : public LineChannel {
- public:
-  FakeProcess(Dice& dice, std::uint64_t version)
-      : dice_(dice), version_(version) {}
-
-  void send(std::string_view text) override {
-    if (!end_ && dice_.one_in(60)) end_ = {ProgramFailure::kOutside, "killed"};
-    while (!end_ && !text.empty()) {
-      const std::string line(text.substr(0, text.find('\n')));
-      text.remove_prefix(line.size() + 1);
-      if (dice_.one_in(9)) output_.push_back(line);
-      respond(*JsonObject::parse(line));
-    }
-  }
-
-  Response receive(const Wait& /*wait*/) override {
-    if (output_.empty()) return tl::make_unexpected(end_.value());
-    const std::string line = output_.front();
-    output_.pop_front();
-    return line;
-  }
-
- private:
-  void respond(const JsonObject& request) {
-    const std::string kind = *request.string("kind");
-    const std::string text = request.string("text").value_or("");
-    const std::string file = request.string("file").value_or("");
-    if (dice_.one_in(80)) end_ = {ProgramFailure::kUnclear, "killed"};
-    // Also on one node alone, as when that has no memory.
-    if (text == "crash" || (kind == "apply" && dice_.one_in(30)))
-      end_ = {ProgramFailure::kRequest, "crashed"};
-    if (end_) return;
-    if (kind == "snapshot") std::ofstream(file) << account_.sum;
-    if (kind == "restore") std::ifstream(file) >> account_.sum;
-    const std::string result = kind == "apply" ? account_.apply(text, version_)
-                                               : std::to_string(account_.sum);
-    JsonWriter response;
-    response.add("id", *request.number("id"));
-    const bool declines = kind == "snapshot" && dice_.one_in(5);
-    response.add(declines ? "error" : "result", result);
-    if (dice_.one_in(9)) output_.emplace_back("the stock is low");
-    output_.push_back((dice_.one_in(9) ? "working... " : "") + response.text());
-    if (dice_.one_in(9)) output_.push_back(response.text());
-  }
-
-  Dice& dice_;
-  const std::uint64_t version_;
-  Account account_;
-  std::deque<std::string> output_;
-  std::optional<ProgramFailure> end_;
-};
-
 class Simulation {
  public:
-  Simulation(std::uint64_t seed, const TemporaryDirectory& directory)
-      : dice_{std::mt19937_64(seed)}, file_(directory.file("dump")) {
+  Simulation(std::uint64_t seed,
+             bool is_plain,
+             const TemporaryDirectory& directory)
+      : dice_{std::mt19937_64(seed)},
+        is_plain_(is_plain),
+        file_(directory.file("dump")) {
     for (Node& node : nodes_) restart(node, version_);
     elect();
   }
@@ -132,6 +63,7 @@ class Simulation {
     for (const auto& [index, command] : commands_) {
       // Without an answer it is forgotten, and the notes tell.
       const bool is_refused = refused_.contains(index);
+      if (is_fatal(command.text)) CPPUNIT_ASSERT(is_refused);
       const std::string expected =
           is_refused ? "" : single.apply(command.text, command.version);
       for (const ProgramAnswer& answer : command.answers) {
@@ -169,9 +101,15 @@ class Simulation {
   };
 
   void run_command() {
-    const std::array<std::string, 6> texts = {
-        "a", "b", "\nc\\n", "d\n\ne", std::string(70, 'f'), "crash"};
-    log_.push_back(MachineState::entry_of(texts.at(dice_.below(6))));
+    const std::array<std::string, 5> texts = {"a",
+                                              "bb",
+                                              is_plain_ ? "c\\n" : "\nc\\n",
+                                              is_plain_ ? "%d" : "d\n\ne",
+                                              std::string(70, 'f')};
+    log_.push_back(MachineState::entry_of(
+        dice_.below(5) == 0
+            ? kFatalCommands.at(dice_.below(kFatalCommands.size()))
+            : texts.at(dice_.below(texts.size()))));
     const std::string& entry = log_.back();
     commands_[log_.size()] = {.text = entry.substr(entry[0] == '\n' ? 1 : 0),
                               .version = version_};
@@ -256,13 +194,30 @@ class Simulation {
         MachineHost{.id = 1, .propose = [this](auto note, auto term) {
                       notes_.emplace_back(note, term);
                     }});
-    node.replica->set_program({.start = [this, version] {
-      return std::make_unique<JsonProgram>(
-          std::make_unique<FakeProcess>(dice_, version), file_, 0);
-    }});
+    node.replica->set_program(kind_of(version));
     node.replica->restore(node.snapshot.first, node.snapshot.second);
     node.applied = node.snapshot.first;
     if (&node == leader_) elect();
+  }
+
+  ProgramKind kind_of(std::uint64_t version) {
+    const auto start = [this, version](const auto&...) {
+      return std::make_unique<FakeProcess>(dice_, version, is_plain_);
+    };
+    if (!is_plain_) {
+      return {.start = [=, this] {
+        return std::make_unique<JsonProgram>(start(), file_, 0);
+      }};
+    }
+    const auto setup = std::make_shared<LineSetup>(
+        LineSetup{.start = start,
+                  .dump_query = "dump",
+                  .command_ms = 1,
+                  .query_ms = 1,
+                  .on_pipe = {.waits_for_line = true},
+                  .is_settled = true});
+    return {.start = [setup] { return std::make_unique<LineProgram>(*setup); },
+            .is_plain = true};
   }
 
   void install_snapshot(Node& node) {
@@ -309,10 +264,12 @@ class Simulation {
       is_calm = notes_.empty();
       while (!notes_.empty()) commit_note();
     }
-    CPPUNIT_ASSERT_EQUAL(commands_.size(), decided_.size());
+    CPPUNIT_ASSERT_EQUAL_MESSAGE(
+        leader_->replica->health().problem, commands_.size(), decided_.size());
   }
 
   Dice dice_;
+  const bool is_plain_;
   const std::string file_;
   TimePoint now_ = {};
   std::vector<std::string> log_;  // what is committed
@@ -328,15 +285,24 @@ class Simulation {
   Node* leader_ = nullptr;
 };
 
-// Through crashes, slow replicas, extra output, upgrades, restores and retries.
-TEST(every_answer_is_that_of_a_single_process_and_stays_so) {
+void simulate(bool is_plain) {
   CPPUNIT_ASSERT(init_logging("none"));
   const TemporaryDirectory directory;
   for_each_seed(100, [&](std::uint64_t seed) {
-    Simulation simulation(seed, directory);
+    Simulation simulation(seed, is_plain, directory);
     for (int i = 0; i < 500; ++i) simulation.act();
     CPPUNIT_ASSERT(simulation.check() > 100);
   });
+}
+
+// Through programs that end or hang before, during and after a response, slow
+// replicas, extra output, upgrades, restores and retries.
+TEST(every_answer_is_that_of_a_single_process_and_stays_so) {
+  simulate(false);
+}
+
+TEST(the_same_holds_with_plain_lines) {
+  simulate(true);
 }
 
 }  // namespace raft::machine_replica_test

@@ -1,7 +1,9 @@
 #include "common/machine/machine_state.h"
 
 #include <algorithm>
+#include <vector>
 
+#include "common/machine/excerpt.h"
 #include "common/machine/outcomes.h"
 #include "common/number.h"
 #include "common/store/state_machine.h"
@@ -62,19 +64,26 @@ std::pair<std::string_view, std::string_view> split_off_line(
   return {line.substr(0, space), line.substr(std::min(space + 1, line.size()))};
 }
 
+std::string name_of(const MachineCommand& command) {
+  return excerpt(command.text) +
+         (command.index == 0
+              ? ""
+              : " (entry " + std::to_string(command.index) + ")");
+}
+
 // A note begins with one line feed, so such a command gets a second one.
 std::string MachineState::entry_of(const std::string& command) {
   return command.starts_with('\n') ? "\n" + command : command;
 }
 
+bool MachineState::is_note(std::string_view entry) {
+  return entry.starts_with('\n') && !entry.starts_with("\n\n");
+}
+
 void MachineState::apply(std::uint64_t index, std::string_view entry) {
-  if (entry.starts_with("\n\n")) {
-    add({.index = index, .text = std::string(entry.substr(1))});
-  } else if (entry.starts_with('\n')) {
-    take_note(entry, *this);
-  } else {
-    add({.index = index, .text = std::string(entry)});
-  }
+  if (is_note(entry)) return take_note(entry, *this);
+  if (entry.starts_with('\n')) entry.remove_prefix(1);
+  add({.index = index, .text = std::string(entry)});
 }
 
 MachineState MachineState::decode(std::string_view text) {
@@ -87,10 +96,19 @@ MachineState MachineState::decode(std::string_view text) {
     at += line.size() + 1;
   }
   text.remove_prefix(end);
+  const std::size_t unindexed = state.commands.size();
+  std::vector<std::string> outcomes;
   while (!text.empty()) {
     const auto [word, rest] = split_off_line(text);
     const auto index = number_in(word, 1);
     if (index && !rest.empty()) take_indexed(state, *index, unescaped(rest));
+    if (word == "0" && rest.starts_with('=')) outcomes.emplace_back(rest);
+    if (word == "0" && rest == kAppliedOutcome) outcomes.emplace_back(rest);
+  }
+  // An earlier release may have passed on only some of them.
+  for (std::size_t at = 0; outcomes.size() == unindexed && at < unindexed;
+       ++at) {
+    state.commands[at].outcome = std::move(outcomes[at]);
   }
   state.count_bytes();
   return state;
@@ -104,11 +122,16 @@ std::string MachineState::encode(std::uint64_t last) const {
   if (dump) text.append(kDumpMark + std::to_string(dump->size()) + "\n");
   if (dump) text.append(*dump);
   auto command = commands.begin();
+  std::string outcomes;
+  bool has_response = false;
   for (; command != commands.end() && command->index == 0; ++command) {
-    if (command->outcome != kRefusedOutcome)
-      text.append(command->text).append("\n");
+    if (command->outcome == kRefusedOutcome) continue;
+    text.append(command->text).append("\n");
+    add_line(outcomes, 0, command->outcome);
+    has_response |= command->outcome != kAppliedOutcome;
   }
   text += "\n";
+  if (has_response) text += outcomes;
   for (const auto& [index, reply] : replies) {
     if (command != commands.end() && index >= command->index) break;
     if (reply.size() <= kStoredReplyBytesMax) add_line(text, index, reply);
@@ -154,7 +177,7 @@ void MachineState::forget(std::uint64_t index) {
 void MachineState::fold(std::size_t count,
                         std::string new_dump,
                         bool is_command) {
-  forget_outcomes(count);
+  forget_indexes(count);
   commands.erase(commands.begin(),
                  commands.begin() + static_cast<std::ptrdiff_t>(count));
   if (is_command) {
@@ -166,11 +189,11 @@ void MachineState::fold(std::size_t count,
   count_bytes();
 }
 
-void MachineState::forget_outcomes(std::size_t count) {
+void MachineState::forget_indexes(std::size_t count) {
   for (std::size_t at = 0; at < count; ++at) {
     MachineCommand& command = commands[at];
-    votes.erase(std::exchange(command.index, 0));
-    if (command.outcome != kRefusedOutcome) command.outcome = kAppliedOutcome;
+    votes.forget(std::exchange(command.index, 0));
+    if (command.outcome == kAssumedOutcome) command.outcome = kAppliedOutcome;
   }
   count_bytes();
 }

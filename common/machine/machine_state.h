@@ -7,6 +7,8 @@
 //   load {"5": "ada"}     commands without index; with plain lines, the dump
 //   book 6 bob
 //                         an empty line
+//   0 =ada                without a dump, an outcome for each command above
+//   0 =bob
 //   17 =bob               an answer, for a client that retries
 //   18 !the program …     a refusal
 //   19 ?book 7 cy         a log entry, see common/store/state_machine.h
@@ -27,6 +29,8 @@
 #include <string_view>
 #include <utility>
 
+#include "common/machine/earlier_votes.h"
+
 namespace raft {
 
 // Removes the first line from `text`. Returns its first word, and the rest.
@@ -40,9 +44,14 @@ struct MachineCommand {
   std::string outcome = {};
 };
 
+// For a message: its text, and its entry.
+std::string name_of(const MachineCommand& command);
+
 struct MachineState {
   // The text of the log entry for a client's command.
   static std::string entry_of(const std::string& command);
+
+  static bool is_note(std::string_view entry);
 
   // Takes a committed entry: a command, or a note with outcomes.
   void apply(std::uint64_t index, std::string_view entry);
@@ -68,8 +77,8 @@ struct MachineState {
   // A dump takes the place of the first `count` commands.
   void fold(std::size_t count, std::string new_dump, bool is_command);
 
-  // The first `count` commands stay, without their indexes and outcomes.
-  void forget_outcomes(std::size_t count);
+  // The first `count` commands stay, without their indexes.
+  void forget_indexes(std::size_t count);
 
   void add(MachineCommand command);
   void count_bytes();
@@ -77,14 +86,11 @@ struct MachineState {
   std::optional<std::string> dump = {};
   std::deque<MachineCommand> commands = {};
   std::map<std::uint64_t, std::string> replies = {};  // the latest, by index
-  // What each node has said of a command, see outcomes.h.
-  std::map<std::uint64_t, std::map<std::uint64_t, std::string>> votes = {};
+  EarlierVotes votes = {};
   std::size_t base_bytes = 0;  // of the dump, and of commands without index
   std::size_t log_bytes = 0;  // of the other commands
   std::size_t reply_bytes = 0;
   std::uint64_t refusals = 0;  // since this was decoded
-  // An outcome was changed, so a process may have applied the wrong commands.
-  bool is_revised = false;
 };
 
 }  // namespace raft

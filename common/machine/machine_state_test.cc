@@ -46,7 +46,7 @@ TEST(in_the_notes_of_release_15384488_a_majority_decides) {
   state.apply(6, "\n3 3\n2 !");
 
   CPPUNIT_ASSERT_EQUAL(std::string("a:=x b:! "), text_of(state));
-  CPPUNIT_ASSERT(state.is_revised);
+  CPPUNIT_ASSERT(state.votes.take_revision());
 }
 
 // That release may have stopped before it reported an answer.
@@ -59,7 +59,7 @@ TEST(a_command_before_a_decided_one_does_not_stay_open) {
 TEST(a_later_outcome_replaces_an_assumed_one) {
   const auto state = after({"a", "b", note_of(1, 2, {}), "\n1 2\n2 !"});
   CPPUNIT_ASSERT_EQUAL(std::string("a:~ b:! "), text_of(state));
-  CPPUNIT_ASSERT(state.is_revised);
+  CPPUNIT_ASSERT(EarlierVotes(state.votes).take_revision());
 }
 
 TEST(a_malformed_note_decides_nothing) {

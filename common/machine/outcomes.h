@@ -1,17 +1,16 @@
 // How replicas agree on what became of a command, and compare their answers.
 //
-// The leader applies a command first, and appends a note with its outcome to
-// the log. A client is answered only when that note is committed. So what it is
-// told stays true, whatever happens to a process. The other replicas apply the
-// command after the note, and compare their answer with it.
+// The leader applies a command first. If the program survives it, the leader
+// appends a note with its outcome to the log. A client is answered only when
+// that note is committed. So what it is told stays true, whatever happens to a
+// process. The other replicas apply the command after the note, and compare
+// their answer with it.
 //
 //   \n1 2\n15 =ada\n16 !     node 2: entry 15 has the answer "ada", and entry
 //                            16 is refused. The first note on an entry counts.
 //   \n1 2\nthrough 16        all entries up to 16 are decided
 //
-// The first number is how many nodes vote. It is 1, except in the notes of
-// release 15384488: there, each node reported its answer after the client had
-// one, and a majority could refuse a command afterwards.
+// The first number is how many nodes vote: 1, except in earlier_votes.h.
 #pragma once
 
 #include <cstdint>
@@ -24,12 +23,10 @@
 
 namespace raft {
 
-// An outcome is one of these, or "=" and the digest of the answer.
+// An outcome is one of these, kAssumedOutcome, or "=" and the digest of the
+// answer.
 inline constexpr std::string_view kRefusedOutcome = "!";
 inline constexpr std::string_view kAppliedOutcome = "+";  // with any answer
-// A later command has an outcome, and this one has none: release 15384488 did
-// not report all. It is applied, unless the program fails at it.
-inline constexpr std::string_view kAssumedOutcome = "~";
 
 // What this replica says to a command: see MachineState::remember().
 struct OwnReply {

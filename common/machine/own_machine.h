@@ -1,14 +1,20 @@
 // A user's program as a replicated state machine, in any language:
 // docs/own_machine.md. The files of this folder, from the ground up:
 //
-//   process           a process of the program, and its input and output
+//   piped_child       a process of the program, and its input and output
+//   input_watch       sees when it waits for input
+//   process           waits for its lines, and says why it has ended
 //   program           the requests to it; json_program and line_program are the
 //                     two protocols, and try_out finds out which one it has
 //   machine_state     its replicated state, in memory and in a snapshot
-//   outcomes          how replicas agree on answers, and compare them
+//   outcomes          how replicas agree on answers, and compare them;
+//                     earlier_votes is how release 15384488 did
 //   executor          keeps a process in step with that state
+//   present_responses changes the outcomes in a backup, as the last resort
 //   machine_replica   answers clients, proposes outcomes, and knows its health
-//   own_machine       the thread for all that, and the clients' time limit
+//   kept_state        the state for a snapshot that can't wait for the program
+//   own_machine       the thread for all that, and what a node does when the
+//                     program fails or takes too long
 //
 // Any thread may call, and no call waits for the program.
 #pragma once
@@ -24,7 +30,9 @@
 #include <variant>
 #include <vector>
 
+#include "common/machine/kept_state.h"
 #include "common/machine/machine_replica.h"
+#include "common/machine/process.h"
 #include "common/server/server_options.h"
 #include "common/store/state_machine.h"
 #include "common/threads/inbox.h"
@@ -50,7 +58,9 @@ class OwnMachine : public StateMachine {
   void restore(std::uint64_t index, const std::string& state) override;
   std::size_t bytes() const override { return bytes_; }
 
-  // To be called after the entries that the node has applied by then.
+  // To be called after the entries that the node has applied by then, and again
+  // and again. A leader whose program is sick, stuck or missing hands over,
+  // once. So the leadership goes round, and rests if no node is better.
   void set_standing(Standing standing);
 
   // Why a command or a query with this text is not taken; nothing if it is.
@@ -61,8 +71,12 @@ class OwnMachine : public StateMachine {
   void await(std::uint64_t index, AnswerDone done);
   void query(std::string text, bool is_stale, AnswerDone done);
 
-  // For a snapshot: the state after all entries so far.
+  // For a snapshot: the state after all entries so far. Unless the node stops,
+  // it waits half a request timeout for a new dump, and else has the commands.
   std::future<std::string> state();
+
+  // Whether the last state() has not waited for its dump.
+  bool has_skipped_dump() const { return has_skipped_dump_; }
 
   MachineHealth health() const;
 
@@ -73,6 +87,12 @@ class OwnMachine : public StateMachine {
   using Task = std::function<void()>;
 
   void start_program(const ServerOptions& options);
+  // REQUIRES, for these four: mutex_ is locked.
+  bool is_stuck() const;
+  bool is_missing() const { return !has_program_ && !kept_.is_empty(); }
+  bool must_hand_over();
+  void post(Task task, std::unique_lock<std::mutex>& lock);
+
   void post(Task task);
   void run();
   TimePoint step();
@@ -80,17 +100,22 @@ class OwnMachine : public StateMachine {
   const bool has_program_;
   const std::int64_t timeout_ms_;
   const std::function<void()> hand_over_;
-  std::atomic<Deadline> stop_ = Deadline::max();
+  Supervision supervision_;
+  std::atomic<bool> has_skipped_dump_ = false;
   std::atomic<std::size_t> bytes_ = 0;
   WriteTimer<ProgramAnswer> timer_;
   MachineReplica replica_;  // belongs to the thread
-  mutable std::mutex mutex_;  // guards the next six
+  mutable std::mutex mutex_;  // guards the next eight
   std::vector<Task> tasks_;
   std::optional<ProgramKind> kind_;  // once it is known; without `start`
   Standing standing_;
   MachineHealth health_;  // after the last iteration
   TimePoint busy_since_ = TimePoint::max();
-  TimePoint next_hand_over_ = {};
+  KeptState kept_;
+  // In which this node has handed over for its present failure; 0 if it has
+  // not.
+  std::uint64_t handed_over_in_term_ = 0;
+  TimePoint next_hand_over_ = {};  // in that term
   Inbox<std::monostate> bell_;  // there are tasks
   std::thread thread_;  // last: it uses the rest
 };

@@ -6,8 +6,15 @@
 #include <filesystem>
 #include <future>
 #include <mutex>
+#include <sys/prctl.h>
+#include <sys/resource.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
+#include "common/logging.h"
+#include "common/net/socket/open_files.h"
+#include "common/threads/together.h"
+#include "tests/support/captured_stderr.h"
 #include "tests/support/death.h"
 #include "tests/support/expect_part.h"
 #include "tests/support/temporary_directory.h"
@@ -170,24 +177,71 @@ TEST(among_pipelined_commands_only_the_one_at_fault_is_refused) {
   CPPUNIT_ASSERT(cluster.await(4).kind == ProgramAnswer::kRejected);
 }
 
-TEST(a_command_that_is_answered_and_ends_the_program_is_left_out) {
-  for (const std::string& program : {counter(), json_counter()}) {
+TEST(a_command_that_is_answered_and_ends_the_program_is_rejected) {
+  for (const std::string& program : {counter(),
+                                     json_counter(),
+                                     "cat | (" + counter() + ") | cat",
+                                     "cat | (" + json_counter() + ")"}) {
     Cluster one;
     one.add(program);
     OwnMachine& follower = one.add(program);
-    for (const char* text : {"a", "quit", "quit"}) one.run(text);
-    CPPUNIT_ASSERT(one.run("b").starts_with("2"));
-    CPPUNIT_ASSERT(ask(follower, "dump").ends_with("2"));
+    one.run("a");
+    expect_part("after its response", one.run("quit"));
+    // Also in the middle of a batch.
+    for (const char* text : {"b", "quit", "quit"}) one.append(text);
+    CPPUNIT_ASSERT(one.run("c").starts_with("3"));
+    CPPUNIT_ASSERT(ask(follower, "dump").ends_with("3"));
   }
 }
 
-TEST(a_query_or_dump_right_after_such_a_command_has_the_state_without_it) {
-  OwnMachine& machine = cluster.add(counter(), "dump");
-  expect("1 a", "a");
+TEST(a_plain_command_after_which_the_program_hangs_is_rejected) {
+  cluster.timeout_ms = 500;
+  cluster.add(changed(counter(), "quit)", "nap) echo ok; sleep 99;; "));
+  wait_until("it is shown", [&] {
+    return cluster.run("nap").find("has not read on") != std::string::npos;
+  });
+  // Also in the middle of a batch.
+  std::uint64_t index = 0;
+  {
+    const Together together;
+    index = cluster.append("nap");
+    cluster.append("a");
+  }
+  cluster.run("b");
+  CPPUNIT_ASSERT(cluster.await(index).kind == ProgramAnswer::kRejected);
+}
+
+// It blocks in read() only within a line, so it is never seen waiting.
+TEST(a_program_that_polls_its_input_works) {
+  cluster.add(
+      "exec bash -c 'while :; do until read -t 0; do sleep 0.01; done; "
+      "read -r x || exit; echo $x; done'");
+  expect("a", "a");
+  expect("bc", "bc");
+}
+
+// As a program that finishes its request when it gets SIGTERM.
+TEST(a_single_exit_after_a_response_rejects_nothing) {
+  const std::string once = "! mkdir " + cluster.directory.file("once") + " || ";
+  cluster.add(changed(counter(), "exit;; silent", once));
   expect("bye", "quit");
-  CPPUNIT_ASSERT_EQUAL(std::string("set 1"), ask(machine, "dump"));
-  expect("bye", "quit");
-  CPPUNIT_ASSERT(machine.state().get().starts_with("set 1\n\n"));
+}
+
+// The wrapper reads on, as `docker run -i` does, so the leader can't see that
+// the program has ended.
+TEST(an_accepted_command_that_ends_a_wrapped_program_makes_a_replica_sick) {
+  cluster.timeout_ms = 1000;
+  cluster.append("quit");
+  cluster.append("\n1 2\n1 =bye");
+  OwnMachine& machine =
+      cluster.add("tee /dev/fd/3 3>&1 >/dev/null | (" + counter() + ")");
+
+  wait_until("it is sick", [&] {
+    answer_of(machine, "dump");
+    return machine.health().is_sick;
+  });
+
+  expect_part("cannot replay \"quit\"", machine.health().problem);
 }
 
 // To leave out the dump, like a "quit", would lose the whole state.
@@ -206,7 +260,7 @@ TEST(a_program_that_ends_after_loading_its_dump_makes_a_replica_sick) {
                    ProgramAnswer::kUnavailable);
     one.run("b");
 
-    expect_part("after loading its state", problem_of(other));
+    expect_part("after its response", problem_of(other));
     const std::string state = other.state().get();
     other.stop();  // all nodes here have the same directory
     OwnMachine& repaired = one.add(program, "dump", state);
@@ -429,11 +483,15 @@ TEST(a_command_after_which_the_program_prints_for_ever_has_no_effect) {
 }
 
 // The leader has seen only the first line, so the log has accepted the command.
-TEST(an_accepted_command_with_endless_output_is_left_out) {
-  cluster.append("flood");
-  cluster.append("\n1 2\n1 =y");
-  cluster.add(changed(counter(), "quit)", "flood) yes;; "));
-  expect("1 a", "a");
+TEST(an_accepted_command_that_the_program_does_not_survive_is_never_left_out) {
+  for (const char* command : {"flood", "quit"}) {
+    Cluster one;
+    one.append(command);
+    one.append("\n1 2\n1 =bye");
+    OwnMachine& machine =
+        one.add(changed(counter(), "quit)", "flood) yes bye;; "));
+    expect_part("cannot replay", problem_of(machine));
+  }
 }
 
 TEST(only_the_explicit_protocol_takes_several_lines) {
@@ -535,7 +593,8 @@ TEST(each_snapshot_keeps_the_commands_while_the_dump_fails) {
   const std::pair<std::string, std::string> programs[] = {
       {counter(), changed(counter(), "n=$rest", "exit 3; ")},
       {counter(), changed(counter(), "echo set", "[ $n = 0 ] || exit 3; ")},
-      {json_counter(), changed(json_counter(), "echo $n >", "true || ")}};
+      {json_counter(), changed(json_counter(), "echo $n >", "true || ")},
+      {json_counter(), changed(json_counter(), "n=$(cat", "exit 3; ")}};
   for (const auto& [program, broken] : programs) {
     Cluster one;
     OwnMachine& machine = one.add(broken, "dump");
@@ -617,14 +676,104 @@ TEST(without_a_dump_a_new_version_replays_in_its_own_way) {
   expect_part("diverged", problem_of(other));
 }
 
-TEST(a_sick_leader_takes_no_command_and_hands_over) {
+TEST(a_sick_leader_takes_no_command_and_hands_over_once) {
   cluster.append("crash");
   cluster.append("\n1 2\n1 =ok");
   OwnMachine& machine = cluster.add(counter());
   expect_part("cannot replay \"crash\"", problem_of(machine));
   CPPUNIT_ASSERT(machine.objection_to("a", false)->kind ==
                  ProgramAnswer::kUnavailable);
+
+  for (const std::uint64_t term : {1U, 0U, 4U})
+    machine.set_standing({true, term});
   CPPUNIT_ASSERT_EQUAL(1, cluster.hand_overs.load());
+
+  // Since then, another leader's program has worked.
+  machine.set_standing({true, 0});
+  cluster.append("\n1 2\nthrough 2");
+  machine.set_standing({true, 6});
+  CPPUNIT_ASSERT_EQUAL(2, cluster.hand_overs.load());
+}
+
+TEST(a_leader_without_a_program_hands_over_if_the_log_has_commands) {
+  OwnMachine& machine = cluster.add("");
+  CPPUNIT_ASSERT_EQUAL(0, cluster.hand_overs.load());
+
+  cluster.append("a");
+  machine.set_standing({true, 1});
+
+  CPPUNIT_ASSERT_EQUAL(1, cluster.hand_overs.load());
+  CPPUNIT_ASSERT(machine.objection_to("b", false)->kind ==
+                 ProgramAnswer::kUnavailable);
+}
+
+TEST(a_stuck_leader_hands_over_and_gives_up_what_the_next_one_rejects) {
+  cluster.timeout_ms = 100;
+  OwnMachine& machine = cluster.add(json_counter("/never"));
+  expect("1", "a");
+  const std::uint64_t index = cluster.append("wait");
+  wait_until("it hands over", [&] {
+    machine.set_standing({true, 1});
+    return cluster.hand_overs > 0;
+  });
+
+  machine.set_standing({true, 0});
+  cluster.append("\n1 2\n" + std::to_string(index) + " !");
+
+  wait_until("it works again", [&] { return ask(machine, "n") == "1"; });
+}
+
+TEST(a_snapshot_does_not_wait_for_a_stuck_program) {
+  const std::string gate = cluster.directory.file("gate");
+  cluster.timeout_ms = 100;
+  OwnMachine& machine = cluster.add(json_counter(gate));
+  expect("1", "a");
+  machine.state().get();
+  cluster.append("wait");
+  cluster.append("b");
+
+  const std::string state = machine.state().get();
+
+  cluster.directory.write("gate", "");
+  expect("4", "c");
+  machine.stop();  // all nodes here have the same directory
+  cluster.timeout_ms = 100'000;
+  OwnMachine& next = cluster.add(json_counter(gate), "", state);
+  next.set_standing({true, 2});
+  CPPUNIT_ASSERT_EQUAL(std::string("3"), ask(next, "n"));
+}
+
+// As in a restored backup of a leader whose state a query had changed.
+TEST(a_snapshot_without_a_dump_keeps_the_responses_to_compare_with) {
+  OwnMachine& machine = cluster.add(counter());
+  ask(machine, "set 50");
+  expect("51 a", "a");
+  const std::string state = machine.state().get();
+  const CapturedStderr log;
+  CPPUNIT_ASSERT(init_logging("warning"));
+
+  ask(cluster.add(counter(), "", state), "dump");
+
+  expect_part(R"(is "1 a", but the log says "51 a")", log.text());
+}
+
+TEST(a_program_has_the_limit_of_open_files_that_its_node_was_started_with) {
+  const rlimit limit = {.rlim_cur = 200, .rlim_max = 300};
+  CPPUNIT_ASSERT_EQUAL(0, setrlimit(RLIMIT_NOFILE, &limit));
+  CPPUNIT_ASSERT_EQUAL(300, lift_limit_of_open_files());
+  cluster.add("while read x; do ulimit -Sn; done");
+  expect("200", "a");
+}
+
+// As process 1 of a container, the node adopts the orphans of its program.
+TEST(a_process_that_has_ended_leaves_no_zombie) {
+  CPPUNIT_ASSERT_EQUAL(0, prctl(PR_SET_CHILD_SUBREAPER, 1));
+  {
+    Cluster one;
+    one.add(counter());
+    one.run("crash");
+  }
+  CPPUNIT_ASSERT_EQUAL(-1, waitpid(-1, nullptr, WNOHANG));
 }
 
 // A query has changed its state.

@@ -21,10 +21,12 @@ struct ProgramFailure {
   enum Cause {
     kRequest,  // the program has failed at this request
     kUnclear,  // perhaps: it was killed, or had several requests
+    kAfter,  // it has responded to this request, and then ended
     kEarlier,  // it has ended after the response before
     kOutside,  // no request is at fault, and a new process may do better
     kDeclined,  // the program says that it cannot do this, and goes on
     kStop,  // the node stops, and waits no longer
+    kOvertaken,  // another leader has decided these commands
   };
 
   Cause cause = kRequest;
@@ -38,15 +40,22 @@ inline tl::unexpected<ProgramFailure> failed(ProgramFailure::Cause cause,
   return tl::make_unexpected(ProgramFailure{cause, std::move(why)});
 }
 
+// What the log says of the commands that a program gets.
+enum class CommandTurn {
+  kReplay,  // they are accepted, so they may take any time
+  kAssumed,  // see kAssumedOutcome
+  kAhead,  // nothing yet
+};
+
 class UserProgram {
  public:
   virtual ~UserProgram() = default;
 
   // The responses to the first commands, at least to one. Only the last
-  // response can be a failure. `is_replay`: their outcome is decided, so they
-  // may take any time.
+  // response can be a failure. The program has survived each command that has a
+  // response, as far as that can be seen: it has gone on to the next request.
   virtual std::vector<Response> apply(
-      const std::vector<std::string_view>& commands, bool is_replay) = 0;
+      const std::vector<std::string_view>& commands, CommandTurn turn) = 0;
 
   virtual Response query(const std::string& text) = 0;
 
@@ -54,8 +63,13 @@ class UserProgram {
   // that this process got as its first command; empty if there was none.
   virtual Response snapshot(std::string_view earlier) = 0;
 
-  // Loads a dump. REQUIRES: this is the first request.
-  virtual Response restore(const std::string& dump) = 0;
+  // Loads a dump. `is_trial`: to test the dump, also while the node stops.
+  // REQUIRES: this is the first request.
+  virtual Response restore(const std::string& dump, bool is_trial) = 0;
+
+  // Watches the program for a moment, and gives it no request. The failure is
+  // kEarlier if it ends by itself. Afterwards the process is of no further use.
+  virtual std::optional<ProgramFailure> end_without_request() = 0;
 };
 
 // What all processes of a program have in common.

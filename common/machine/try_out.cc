@@ -2,8 +2,10 @@
 
 #include <filesystem>
 #include <memory>
+#include <random>
 #include <string>
 
+#include "common/logging.h"
 #include "common/machine/json_program.h"
 #include "common/machine/line_program.h"
 
@@ -13,6 +15,14 @@ namespace {
 // For a program that does not end with its input.
 constexpr std::int64_t kEndMs = 2'000;
 
+// A program may log a command that looks like a response. So no client must be
+// able to guess an id. From a million on, some programs would print it as
+// 1e+06.
+std::uint64_t random_first_id() {
+  std::random_device random;
+  return std::uniform_int_distribution<std::uint64_t>(10'000, 199'999)(random);
+}
+
 ProgramKind json_kind(const ServerOptions& options, const Process::Spec& spec) {
   // The node removes a file of such a name at its start.
   const std::string file = std::filesystem::absolute(
@@ -20,20 +30,19 @@ ProgramKind json_kind(const ServerOptions& options, const Process::Spec& spec) {
       "/program.part");
   return {.start = [spec, file, query_ms = options.request_timeout_ms] {
     return std::make_unique<JsonProgram>(
-        std::make_unique<Process>(spec), file, query_ms);
+        std::make_unique<Process>(spec), file, query_ms, random_first_id());
   }};
 }
 
 Result<ProgramKind> plain_kind(const ServerOptions& options,
-                               const Process::Spec& spec,
-                               const Manners& manners) {
+                               const Process::Spec& spec) {
   // A client asks the next node soon, and would never hear why a query failed.
   const auto setup = std::make_shared<LineSetup>(
       LineSetup{.spec = spec,
                 .dump_query = options.dump_query,
                 .command_ms = options.request_timeout_ms * 4 / 5,
                 .query_ms = options.request_timeout_ms * 3 / 10,
-                .on_pipe = manners});
+                .on_pipe = spec.manners});
   const bool has_dump = !options.dump_query.empty();
   const auto failed_dump =
       has_dump ? LineProgram::start_witness(*setup) : std::nullopt;
@@ -50,16 +59,17 @@ Result<ProgramKind> plain_kind(const ServerOptions& options,
 }  // namespace
 
 Result<ProgramKind> try_out(const ServerOptions& options,
-                            const std::atomic<Deadline>& stop) {
-  const Process::Spec spec = {.command = options.state_machine, .stop = &stop};
+                            Supervision& supervision) {
+  Process::Spec spec = {.command = options.state_machine,
+                        .supervision = &supervision};
   std::optional<Process> trial;
   tl::expected<Manners, ProgramFailure> manners;
   for (int tries = 0; tries < 2; ++tries) {
-    trial.emplace(Process::Spec{.command = spec.command,
-                                .stop = spec.stop,
-                                .input = Process::Input::kSmallPipe,
-                                .keeps_errors = true});
-    manners = manners_of(*trial);
+    Process::Spec quiet = spec;
+    quiet.input = PipedChild::Input::kSmallPipe;
+    quiet.keeps_errors = true;
+    manners = manners_of(trial.emplace(quiet),
+                         [&] { return std::make_unique<Process>(quiet); });
     if (manners || manners.error().cause != ProgramFailure::kOutside) break;
   }
   if (!manners) {
@@ -68,6 +78,12 @@ Result<ProgramKind> try_out(const ServerOptions& options,
         " before it had read a line; nothing was changed. It says: " +
         trial->last_errors());
   }
+  spec.manners = *manners;
+  if (!manners->shows_waiting) {
+    log_warning(
+        "this node can't see when the program waits for input. So it accepts a "
+        "command at its response, even if the program ends right after that");
+  }
   const auto is_json = [&] {
     return trial->output().find(kJsonProtocol) != std::string::npos;
   };
@@ -75,7 +91,7 @@ Result<ProgramKind> try_out(const ServerOptions& options,
   if (!is_json()) trial->wait_for_end(deadline_in_ms(kEndMs));
   if (is_json()) return json_kind(options, spec);
   trial.reset();
-  return plain_kind(options, spec, *manners);
+  return plain_kind(options, spec);
 }
 
 }  // namespace raft

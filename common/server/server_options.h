@@ -45,6 +45,7 @@ struct ServerOptions {
   // That option is in the file of --config. So it outlives the first start, and
   // the next ones go on with the data.
   bool restore_stays = false;
+  bool accepts_responses = false;  // of the program, in place of the backup's
   std::string trace_file = {};  // empty: no trace
   bool enable_faults = false;  // serve /v1/faults
   std::string state_machine = {};  // a program of one's own, see OwnMachine

@@ -18,7 +18,8 @@ ConsoleOptions console_options(const ServerOptions& options,
   ConsoleOptions console{.stage = options.stage,
                          .cluster = options.cluster,
                          .command = without_options(local.command,
-                                                    {"console",
+                                                    {"accept-responses",
+                                                     "console",
                                                      "data-dir",
                                                      "election-timeout-ms",
                                                      "enable-faults",
@@ -33,6 +34,9 @@ ConsoleOptions console_options(const ServerOptions& options,
   }
   if (!options.restore_file.empty()) {
     console.first_options = {"--restore", options.restore_file};
+  }
+  if (options.accepts_responses) {
+    console.first_options.emplace_back("--accept-responses");
   }
   const TimeoutRange& timeout = options.election_timeout;
   console.election_timeout_ms =

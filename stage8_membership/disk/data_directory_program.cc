@@ -91,6 +91,16 @@ std::optional<ProgramFile> read_program_file(
     const auto command = decode(command_at(index));
     if (!command || format_of(*command) != 2) return std::nullopt;
   }
+  // The file lists a command that its node took for undecided, but not the
+  // votes on it. Those are in entries that the file will replace: the ones that
+  // begin with a line feed.
+  for (Index index = base + 1; index <= file.index; ++index) {
+    const auto command = decode(command_at(index));
+    const bool is_note = command && format_of(*command) == 2 &&
+                         command->value.starts_with('\n') &&
+                         !command->value.starts_with("\n\n");
+    if (is_note) add_entry(file.state, index, command->value);
+  }
   return file;
 }
 

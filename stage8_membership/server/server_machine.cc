@@ -1,10 +1,11 @@
 // What a server does for a user's program: docs/own_machine.md.
 #include <algorithm>
 #include <future>
-#include <random>
+#include <set>
 #include <thread>
 #include <utility>
 
+#include "common/logging.h"
 #include "common/machine/excerpt.h"
 #include "server.h"
 
@@ -22,7 +23,7 @@ MachineHost Server::machine_host() {
             loop_.post(Note{
                 .text = std::move(note), .term = term, .clients = lines - 1});
           },
-      .hand_over = [this] { hand_over_to_any(); },
+      .hand_over = [this] { hand_over_to_next(); },
       .take_snapshot = [this] { take_snapshot(false, [](auto) {}); },
       .trace =
           [this](const MachineCommand& command, const std::string& reply) {
@@ -36,15 +37,23 @@ MachineHost Server::machine_host() {
           }};
 }
 
-// The next leader's program may be sick, too. So chance chooses it.
-void Server::hand_over_to_any() {
-  std::vector<PeerStatus> peers = status().peers;
-  std::erase_if(peers, [&](const PeerStatus& peer) {
-    return peer.last_contact_ms > options_.election_timeout.max_ms;
-  });
-  if (peers.empty()) return;
-  transfer_leadership(peers[std::random_device{}() % peers.size()].id,
-                      [](bool) {});
+// The next leader's program may fail, too. If each hands over to the next id,
+// the leadership reaches any member whose program works.
+void Server::hand_over_to_next() {
+  const ServerStatus now = status();
+  std::set<NodeId> alive;
+  for (const PeerStatus& peer : now.peers) {
+    if (now.configuration.contains(peer.id) &&
+        peer.last_contact_ms <= options_.election_timeout.max_ms) {
+      alive.insert(peer.id);
+    }
+  }
+  if (alive.empty()) return;
+  const auto next = alive.upper_bound(now.id);
+  const NodeId to = next == alive.end() ? *alive.begin() : *next;
+  log_warning("the program does not work here; handing over to node " +
+              std::to_string(to));
+  transfer_leadership(to, [](bool) {});
 }
 
 void Server::update_machine() {
@@ -72,9 +81,18 @@ void Server::settle_machine() {
 // in its own way. So it begins with a dump of this one.
 void Server::save_machine() {
   if (!machine_.has_dump()) return;
-  std::promise<std::optional<Index>> taken;
-  take_snapshot(false, [&](auto index) { taken.set_value(index); });
-  const Index index = taken.get_future().get().value_or(0);
+  const auto take = [this] {
+    std::promise<std::optional<Index>> taken;
+    take_snapshot(false, [&](auto index) { taken.set_value(index); });
+    return taken.get_future().get().value_or(0);
+  };
+  const Index index = take();
+  // That snapshot was there already, with commands. A new one replaces its
+  // file.
+  if (machine_.has_skipped_dump()) {
+    loop_.post(SnapshotDamaged{.index = index});
+    take();
+  }
   // A start uses the snapshot only if the stored log begins after it.
   while (stored_snapshot_ < index) {
     std::this_thread::sleep_for(std::chrono::milliseconds(1));

@@ -48,15 +48,16 @@ HttpRequest run_request(const std::string& command) {
 // A cluster of one node, whose options may differ from start to start.
 struct Fixture : Test {
   void start(const std::string& step, const std::vector<std::string>& more) {
-    std::vector<std::string> command = {RAFT_STAGE "/server",
-                                        "--nodes=1",
-                                        "--id=1",
-                                        "--base-port",
-                                        std::to_string(ports.base()),
-                                        "--data-dir",
-                                        data.path(),
-                                        "--state-machine",
-                                        counter(step)};
+    std::vector<std::string> command = {
+        RAFT_STAGE "/server",
+        "--nodes=1",
+        "--id=1",
+        "--base-port",
+        std::to_string(ports.base()),
+        "--data-dir",
+        data.path(),
+        "--state-machine",
+        program.empty() ? counter(step) : program};
     command.insert(command.end(), more.begin(), more.end());
     server.emplace(command);
     server->wait_for_output("serves clients");
@@ -77,13 +78,14 @@ struct Fixture : Test {
     return connection->receive(patience())->body;
   }
 
-  // A directory that release 15384488 has left, as that of node 1 in `parent`.
-  // It had "add", "crash", "add", a put, a snapshot, "crash", "add" and a stop.
+  // A directory that an earlier release has left, as that of node 1 in
+  // `parent`. It had "add", "crash", "add", a put, a snapshot, "crash", "add"
+  // and a stop.
   static void lay_out(const std::string& name,
                       const TemporaryDirectory& parent) {
     const std::string stored = "tests/parts/stored/" + name;
     std::filesystem::create_directories(parent.file("node-1"));
-    const std::string index = name.ends_with("dump") ? "11" : "08";
+    const std::string index = name == "stage8_program_dump" ? "11" : "08";
     parent.write("node-1/000000000000000000" + index + ".snapshot",
                  text_of_file(stored + ".snapshot"));
     std::filesystem::resize_file(
@@ -95,6 +97,7 @@ struct Fixture : Test {
 
   const TemporaryDirectory data;
   const PortBlock ports{1};
+  std::string program;  // in place of the counter
   std::optional<Program> server;
 };
 
@@ -190,6 +193,79 @@ TEST(an_unhealthy_leader_hands_over_and_its_open_command_is_applied_once) {
   CPPUNIT_ASSERT_EQUAL(std::string("200 ok 3"), run(3));
   expect_part("cannot replay",
               http.ask(leader, get_request("/v1/status")).body);
+}
+
+// Only this node's program hangs.
+TEST(a_stuck_leader_hands_over_and_still_takes_a_backup) {
+  const TemporaryDirectory directory;
+  TestClusterOptions options = {
+      .nodes = 3,
+      .server_options = {"--state-machine",
+                         json_counter(directory.file("$NODE")),
+                         "--request-timeout-ms=1000"}};
+  for (NodeId id = 1; id <= 3; ++id) {
+    options.places[id] = {{"/usr/bin/env", "NODE=" + std::to_string(id)}};
+  }
+  TestCluster cluster(RAFT_STAGE, options);
+  const HttpCluster http(cluster);
+  http.start();
+  const NodeId stuck = http.leader();
+  for (const NodeId id : http.others(stuck))
+    directory.write(std::to_string(id), "");
+
+  wait_until("the command is applied", [&] {
+    return http.ask_leader(in_session(run_request("wait"), "c", 1)).status ==
+           200;
+  });
+
+  wait_until("it has a snapshot", [&] {
+    return http.ask(stuck, {.method = "POST", .target = "/v1/snapshot"})
+               .status == 200;
+  });
+  directory.write(std::to_string(stuck), "");
+}
+
+// A query has changed the state, and a crash has ended the only process with
+// it.
+TEST(a_restore_that_accepts_responses_lists_the_differences_and_is_healthy) {
+  const TemporaryDirectory other;
+  start("1", {"--dump-query=state"});
+  client({"ask", "set 50"});
+  CPPUNIT_ASSERT_EQUAL(printed("set 51\n"), client({"run", "add"}));
+  client({"run", "crash"});
+  client({"snapshot", "--output", other.file("backup")});
+  expect_part("diverged", get("/readyz"));
+  server.reset();
+  std::filesystem::remove_all(data.file("node-1"));
+
+  start("1",
+        {"--dump-query=state",
+         "--restore",
+         other.file("backup"),
+         "--accept-responses"});
+
+  expect_count("1");
+  end(*server);
+  expect_part(R"(was "set 51", and is now "set 1")", server->error());
+  start("1", {"--dump-query=state"});
+  CPPUNIT_ASSERT_EQUAL(printed("set 2\n"), client({"run", "add"}));
+}
+
+TEST(a_retry_gets_its_response_at_the_data_limit) {
+  TestCluster cluster(
+      RAFT_STAGE,
+      {.server_options = {
+           "--state-machine", counter("1"), "--max-data-bytes=1000"}});
+  const HttpCluster http(cluster);
+  http.start();
+  const HttpRequest large = run_request("add " + std::string(600, 'x'));
+  http.expect("200 ok set 1", in_session(large, "c", 1));
+  wait_until("the command counts as data", [&] {
+    return http.ask(1, put_request("k", std::string(600, 'x'))).status == 507;
+  });
+
+  http.expect("200 ok set 1", in_session(large, "c", 1));
+  http.expect("507 data_full not_executed", in_session(large, "c", 2));
 }
 
 TEST(a_retry_gets_the_response_that_came_too_late) {
@@ -393,6 +469,21 @@ TEST(a_hidden_file_counts_only_if_the_log_has_its_commands) {
   }
 }
 
+// The node of that release still took the command for undecided when it
+// stopped.
+TEST(a_command_in_the_hidden_file_keeps_the_outcome_that_the_log_has) {
+  start("1", {});
+  expect_part("\"index\":2", client({"--json", "run", "add"}).output);
+  expect_part("rejected", ask(ports.address(1), run_request("crash")).body);
+  expect_part("\"index\":6", ask(ports.address(1), run_request("add")).body);
+  server.reset();
+  data.write("node-1/.program", "6 local\nadd\n\n4 ?add\n6 ?add\n");
+
+  start("1", {});
+
+  expect_count("2");
+}
+
 // The operator may have a good copy of the snapshot.
 TEST(the_hidden_file_stays_if_the_snapshot_before_it_is_damaged) {
   lay_out("stage8_program_dump", data);
@@ -406,6 +497,34 @@ TEST(the_hidden_file_stays_if_the_snapshot_before_it_is_damaged) {
                               "--data-dir=" + data.path(),
                               "--state-machine=cat"}));
   CPPUNIT_ASSERT(std::filesystem::exists(data.file("node-1/.program")));
+}
+
+// Each had "add", "crash", "add", a put, a snapshot, "crash", "add" and a kill.
+TEST(the_directories_and_backups_of_release_d6116505_open_whole) {
+  const std::pair<std::string, std::vector<std::string>> rows[] = {
+      {"stage8_outcomes", {}},
+      {"stage8_outcomes_dump", {"--dump-query=state"}},
+      {"stage8_outcomes_json", {}}};
+  for (auto [name, options] : rows) {
+    program = name.ends_with("json") ? json_counter() : "";
+    const std::string prefix = program.empty() ? "set " : "";
+    std::filesystem::remove_all(data.file("node-1"));
+    lay_out(name, data);
+    start("1", options);
+    // The explicit program does not know "crash", and counts it.
+    CPPUNIT_ASSERT_EQUAL(printed(prefix + (program.empty() ? "3\n" : "5\n")),
+                         client({"ask", "state"}));
+    CPPUNIT_ASSERT_EQUAL(printed("v\n"), client({"get", "k"}));
+    server.reset();
+
+    std::filesystem::remove_all(data.file("node-1"));
+    options.push_back("--restore=tests/parts/stored/" + name + ".snapshot");
+    start("1", options);
+    CPPUNIT_ASSERT_EQUAL(printed(prefix + (program.empty() ? "2\n" : "3\n")),
+                         client({"ask", "state"}));
+    CPPUNIT_ASSERT_EQUAL(printed("v\n"), client({"get", "k"}));
+    server.reset();
+  }
 }
 
 // A backup is the file of a snapshot.

@@ -23,6 +23,8 @@ class CapturedStderr {
   CapturedStderr(const CapturedStderr&) = delete;
   CapturedStderr& operator=(const CapturedStderr&) = delete;
 
+  std::string text() const { return text_.str(); }
+
   // The lines without the time, which is checked.
   std::vector<std::string> lines() const {
     const std::string form = "dddd-dd-dd dd:dd:dd.ddd ";  // d: a digit
