@@ -2,8 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <cerrno>
-#include <cstring>
 #include <fcntl.h>
 #include <poll.h>
 #include <sys/ioctl.h>
@@ -20,21 +18,8 @@
 namespace raft {
 namespace {
 
-struct Ends {
-  int read = -1;
-  int write = -1;
-};
-
-Ends open_pipe() {
-  std::array<int, 2> ends = {};
-  if (pipe2(ends.data(), O_CLOEXEC) != 0) {
-    fatal("cannot open a pipe: " + std::string(std::strerror(errno)));
-  }
-  return {.read = ends[0], .write = ends[1]};
-}
-
 // The program's end reads, and changes no byte.
-std::optional<Ends> open_terminal() {
+std::optional<Pipe> open_terminal() {
   constexpr int kFlags = O_RDWR | O_NOCTTY | O_CLOEXEC;
   const int ours = posix_openpt(kFlags);
   if (ours < 0) return std::nullopt;
@@ -50,7 +35,7 @@ std::optional<Ends> open_terminal() {
   CHECK(tcgetattr(its, &mode) == 0);
   cfmakeraw(&mode);
   CHECK(tcsetattr(its, TCSANOW, &mode) == 0);
-  return Ends{.read = its, .write = ours};
+  return Pipe{.read = its, .write = ours};
 }
 
 // A shell in the background waits for the end of descriptor 3, and then kills
@@ -72,11 +57,11 @@ PipedChild::PipedChild(const std::string& command,
   const auto terminal =
       input == Input::kTerminal ? open_terminal() : std::nullopt;
   is_terminal_ = terminal.has_value();
-  const Ends in = terminal ? *terminal : open_pipe();
-  const Ends out = terminal ? Ends{.read = fcntl(in.write, F_DUPFD_CLOEXEC, 0),
+  const Pipe in = terminal ? *terminal : make_pipe();
+  const Pipe out = terminal ? Pipe{.read = fcntl(in.write, F_DUPFD_CLOEXEC, 0),
                                    .write = fcntl(in.read, F_DUPFD_CLOEXEC, 0)}
-                            : open_pipe();
-  const Ends lifeline = open_pipe();
+                            : make_pipe();
+  const Pipe lifeline = make_pipe();
   // A pipe of one page is writable only when it is empty, which poll() tells.
   if (!terminal && input != Input::kPipe) fcntl(in.write, F_SETPIPE_SZ, 1);
   if (keeps_errors) errors_ = memfd_create("stderr", MFD_CLOEXEC);

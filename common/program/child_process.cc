@@ -18,14 +18,7 @@
 extern char** environ;
 
 namespace raft {
-namespace {
 
-struct Pipe {
-  int read = -1;
-  int write = -1;
-};
-
-// Both ends close on exec, so that no other child keeps them open.
 Pipe make_pipe() {
   int ends[2];
   if (pipe2(ends, O_CLOEXEC) != 0) {
@@ -33,6 +26,8 @@ Pipe make_pipe() {
   }
   return {.read = ends[0], .write = ends[1]};
 }
+
+namespace {
 
 // For the child's own use; stdin, stdout and stderr come before it.
 constexpr int kPipeDescriptor = 3;

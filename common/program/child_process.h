@@ -27,6 +27,14 @@ struct ExitStatus {
 // "exited with status 1", "was killed by signal 9 (Killed)".
 std::string describe(const ExitStatus& status);
 
+struct Pipe {
+  int read = -1;
+  int write = -1;
+};
+
+// Both ends close on exec, so that no other child keeps them open.
+Pipe make_pipe();
+
 class ChildProcess {
  public:
   struct Spec {
