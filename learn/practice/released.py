@@ -10,7 +10,7 @@ import sys
 import tempfile
 
 # Add each release of the course.
-RELEASES = ("57fbc27", "4283934", "a0948d2", "80f3ba4", "8dbc316", "1538448")
+RELEASES = ("57fbc27", "4283934", "a0948d2", "80f3ba4", "8dbc316", "1538448", "d611650")
 
 _SOLUTIONS = """
 import json, pathlib, sys
