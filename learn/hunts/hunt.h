@@ -2,11 +2,13 @@
 // core of stage 6 runs inside. No message arrives and no time passes unless the
 // test says so. A copy of a Follower or a Cluster drives the same nodes.
 //
-// Learners' files include this one, so later releases only add to it.
+// Learners' files include this one, so later releases only add to it, and only
+// inside its classes: any other name may be a learner's.
 #pragma once
 
 #include <cppunit/TestAssert.h>
 #include <cstddef>
+#include <cstdint>
 #include <map>
 #include <memory>
 #include <optional>
@@ -90,6 +92,14 @@ enum class Packet : std::size_t {};
 // a heartbeat of a follower, does nothing, unless it has a REQUIRES.
 class Cluster {
  public:
+  // A message in the network: the oldest from one node to another, or the next
+  // after so many are `skipped`.
+  struct Waiting {
+    NodeId from = kNoNode;
+    NodeId to = kNoNode;
+    std::size_t skipped = 0;
+  };
+
   explicit Cluster(NodeId size);
 
   // The election timeout of a node passes: it asks for votes in its next term.
@@ -123,6 +133,11 @@ class Cluster {
   Packet take(NodeId from, NodeId to);
   void deliver(Packet packet);
   bool has(NodeId from, NodeId to) const;
+  // The moves of a level, for a message that may not exist on every core. Of
+  // an AppendEntries, only the entries up to `last` arrive.
+  void deliver(const Waiting& message, Index last = UINT64_MAX);
+  void lose(const Waiting& message);
+  void duplicate(const Waiting& message);
   // Loses all messages that wait.
   void drop_all();
   // Until heal(), messages between these nodes and the others are lost.
@@ -141,6 +156,9 @@ class Cluster {
   NodeState state(NodeId id) const;
   // Prints all nodes, and the messages that wait. A failure does so, too.
   void show() const;
+
+  // True if `log` has all of `prefix` at its start.
+  static bool has_prefix(const Log& log, const Log& prefix);
 
  private:
   std::shared_ptr<Nodes> nodes_;
