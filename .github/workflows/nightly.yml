@@ -13,6 +13,7 @@ jobs:
       - run: >-
           CI=true ./check //... //tests:mutants //tests:practice //tests:examples
           //tests:seeds //book:scenes_test //book:write_all_test //tools:conda_test
+          //learn/levels:proofs_test
       - run: python3 tests/chapters.py --nightly
       - run: examples/patroni/demo.sh
       - run: |

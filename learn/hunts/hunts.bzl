@@ -231,6 +231,19 @@ HUNTS = [
     ),
 ]
 
+# The bugs of the levels that print a test for a hunt. Each hunt also has others.
+LEVEL_BUGS = [
+    "answers_leave_before_the_write",
+    "commit_without_own_term",
+    "consistency_check_skipped",
+    "read_without_a_round",
+    "repeated_vote_counted",
+    "two_votes_in_a_term",
+    "vote_for_a_shorter_log",
+    "vote_forgotten_at_restart",
+    "vote_of_another_term_counted",
+]
+
 # Where others have found the same bug in a real project: its name, and the report.
 SHIPPED = {
     "answers_leave_before_the_write": ("Zeebe", "camunda/camunda/issues/4160"),

@@ -1,6 +1,6 @@
 """What the hunts link, in the stage whose core they use: see //tests:suites.bzl."""
 
-load("//learn/hunts:hunts.bzl", "HUNTS")
+load("//learn/hunts:hunts.bzl", "HUNTS", "LEVEL_BUGS")
 load("//learn/practice:kit.bzl", "practice_variants")
 load("//tools:cc.bzl", "combined_library", "each_stage", "raft_cc_test", "stage_number")
 
@@ -32,6 +32,10 @@ def hunt_suites():
         for core in hunt["right"] + hunt["bugs"].keys():
             variants[core] = [":mutant_" + core] + deps
         practice_variants("hunt_" + hunt["name"], variants)
+
+    # For the tests that the levels print: see //learn/levels:proofs_test.
+    variants = {core: [":mutant_" + core, ":hunt_runner"] for core in LEVEL_BUGS}
+    practice_variants("levels", dict(variants, course = [":hunt_runner"]))
 
 def _library(name, srcs, deps, **kwargs):
     each_stage(

@@ -1,0 +1,46 @@
+# ./play levels, see README.md. No target here compiles the C++: cores.py does, for browsers.
+load("@rules_shell//shell:sh_test.bzl", "sh_test")
+load("//tools:python.bzl", "python_test")
+load("//tools:stages.bzl", "needs_stage")
+
+python_test(
+    name = "table_test",
+    program = "tests/table_test.py",
+    reads_tree = True,
+    tags = needs_stage(8),
+)
+
+sh_test(
+    name = "levels_test",
+    size = "large",
+    srcs = ["tests/levels_test.sh"],
+    args = [
+        "lost-message",
+        "election",
+        "two-votes",
+        "amnesia",
+        "empty-leader",
+        "repair",
+        "figure-8",
+        "raft",
+    ],
+    tags = needs_stage(8) + [
+        "browser",
+        "external",
+        "local",
+        "slow",
+    ],
+)
+
+sh_test(
+    name = "proofs_test",
+    size = "enormous",
+    srcs = ["tests/levels_test.sh"],
+    data = ["//stage6_election:practice_levels"],
+    env = {"NIGHTLY": "1"},
+    tags = needs_stage(8) + [
+        "external",
+        "local",
+        "manual",
+    ],
+)

@@ -1,0 +1,71 @@
+// Plays on after a win, until a client suffers. It tries a few ways in which a real cluster
+// could go on, and takes the one with the worst end.
+import {outcomesOf, winText} from "./effects.js";
+import {leaderOf, listed, playText} from "./game.js";
+import {GOALS} from "./goals.js";
+import {nodesText} from "./words.js";
+
+// A step is a sentence, and the moves that it stands for.
+
+const talk = (leader, side) => Array(2).fill(`beat ${leader} ${side.join(" ")}`).join(", ");
+
+const split = (leader, side) => [
+  `From now on, only ${nodesText([leader, ...side].sort())} reach each other.`, `clear, ${talk(leader, side)}`];
+
+const read = (id, leader, side) => [`Client C reads at node ${id}.`, `read ${id}, ${talk(leader, side)}`];
+
+// Two leaders of one term use the same followers in turn. Those remember only in memory who leads.
+function* betweenRivals({nodes, won: {ids}}) {
+  const side = nodes.map(({id}) => id).filter((id) => !ids.includes(id));
+  if (ids.some((id) => nodes[id - 1].role !== "leader")) return;
+  const restart = [`The power fails for a moment at ${nodesText(side)}. A node that restarts forgets who leads.`,
+    side.map((id) => `restart ${id}`).join(", ")];
+  for (const [first, second] of [ids, [...ids].reverse()]) {
+    const write = [`Client A writes x = 1 at node ${first}.`, `write ${first}, ${talk(first, side)}`];
+    yield [split(first, side), write, restart, split(second, side), read(second, second, side)];
+  }
+  yield [["From now on, all messages arrive. This code stops rather than serve two leaders.", [...ids, ...ids].map((id) => `beat ${id}`).join(", ")]];
+}
+
+// The new leader serves a read, perhaps after one of its followers has.
+function* atTheLeader(s) {
+  const {id} = leaderOf(s), others = s.nodes.map((node) => node.id).filter((other) => other !== id);
+  for (const side of [...others.map((other) => [other]), others]) {
+    yield [split(id, side)];
+    yield [split(id, side), read(id, id, side)];
+    for (const other of side) yield [split(id, side), read(other, id, side), read(id, id, side)];
+  }
+}
+
+function follow(start, steps) {
+  let s = start;
+  const told = steps.map(([sentence, moves]) => {
+    const before = s;
+    s = listed(moves).reduce(playText, s);
+    return {before, after: s, sentences: [sentence, ...outcomesOf(before, s)]};
+  });
+  return {told, end: s};
+}
+
+// The worst comes first. Each returns a sentence if a state shows it.
+const HARMS = [
+  (s) => GOALS.stale(s) && winText({...GOALS.stale(s), goal: "stale"}),
+  ({nodes}) => 2 * nodes.filter(({role}) => role !== "down").length < nodes.length &&
+    "No majority of the nodes is left, so no client can be served.",
+  (s) => GOALS.stopped(s) && "The cluster has lost a node.",
+];
+
+/**
+ * The steps that were `told`, the state at their `end`, and a sentence about the `harm`. Null if
+ * the win itself is the harm, or if none was found.
+ */
+export function damageAfter(s) {
+  const {goal} = s.won;
+  if (!["leaders", "lost", "undone", "differ"].includes(goal) || !leaderOf(s)) return null;
+  const tried = [...goal === "leaders" ? betweenRivals(s) : atTheLeader(s)].map((steps) => follow(s, steps));
+  for (const harmOf of HARMS) {
+    const worst = tried.find(({end}) => harmOf(end));
+    if (worst) return {...worst, harm: harmOf(worst.end)};
+  }
+  return null;
+}

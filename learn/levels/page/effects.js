@@ -1,0 +1,257 @@
+// What a move has done, and why, in sentences. Each is derived from the states before and after
+// the move, so it holds on any core. ../sentences_test.mjs checks them all.
+import {pathTo} from "./game.js";
+import {holds, isHopeless, isSameEntry} from "./goals.js";
+import {savedIn} from "./past.js";
+import {capital, entriesText, entryText, majorityOf, moveText, nodesText, valueText} from "./words.js";
+
+// Each function below gets the node before the move (`old`) and after it (`now`), the message
+// that it got, and those that it has `sent`. It returns sentences, or false in place of one.
+
+// Why the voter's log is more up-to-date than the candidate's was; false if it is not.
+function whyAhead({log}, {last_log_index, last_log_term}) {
+  const lastTerm = log.at(-1)?.term ?? 0;
+  if (!last_log_term) return lastTerm > 0 && "the candidate’s log was empty, and its own is not";
+  if (lastTerm > last_log_term) return `its log ends in term ${lastTerm}, and the candidate’s ended in term ${last_log_term}`;
+  return lastTerm === last_log_term && log.length > last_log_index &&
+    `its log ends with entry ${log.length}, and the candidate’s ended with entry ${last_log_index}`;
+}
+
+function whyNoVote({old, now, message, sent}) {
+  const {from, term, pre_vote} = message;
+  // Stage 8's guard asks back, to rule out a copied machine.
+  if (sent.some(({kind}) => kind === "ask")) return `it first checks that this really is node ${from}`;
+  if (old.members && old.role === "leader") return "it is the leader itself";
+  if (old.members && old.leader) return `it still trusts node ${old.leader} as its leader`;
+  if (term < old.term) return `it is already in term ${old.term}`;
+  if (!pre_vote && now.vote && now.vote !== from) {
+    return `in term ${now.term} it has already voted for ${now.vote === now.id ? "itself" : `node ${now.vote}`}`;
+  }
+  return whyAhead(now, message) || "its guard objects";
+}
+
+function onRequestForVote(step) {
+  const {old, message, sent} = step, {from, term, pre_vote} = message;
+  const response = sent.find(({kind}) => kind === "vote");
+  if (!response) return [];
+  if (!response.vote_granted) return [`It says no: ${whyNoVote(step)}.`];
+  if (pre_vote) return [`It would vote for node ${from}.`];
+  const although = old.term === term && old.vote && old.vote !== from ? `it has voted for node ${old.vote} in this term`
+    : whyAhead(old, message);
+  return [`It votes for node ${from}${although ? `, although ${although}` : ""}.`];
+}
+
+function onVote({s, old, now, message: {term, vote_granted}}) {
+  if (old.role === "leader" && now.role === "leader") return ["It already leads, so that changes nothing."];
+  if (now.role === "follower") return [old.role === "follower" && "It is no candidate, so it counts no votes."];
+  if (now.term > old.term) return [`Enough nodes would vote for it, so it starts term ${now.term}.`];
+  if (now.is_writing && now.role === "candidate") return ["It counts no votes until its own is on its disk."];
+  const isCounted = now.role === "leader" || now.votes > old.votes;
+  const tally = now.role !== "leader" && !now.next?.length &&
+    `It has ${now.votes} of the ${majorityOf(s, now)} votes that it needs.`;
+  if (!vote_granted) return [tally];
+  if (term < now.term) {
+    return [`It ${isCounted ? "counts" : "ignores"} this vote, which is from term ${term}.`, tally];
+  }
+  return [!isCounted && "It has already counted this voter.", tally];
+}
+
+function whyRejected({old, message: {term, prev_log_index: index, prev_log_term}}) {
+  if (term < old.term) return `it is already in term ${old.term}`;
+  if (index > old.log.length) return `it has no entry ${index}`;
+  // Stage 8's guard remembers that, too.
+  if (!index || old.log[index - 1].term === prev_log_term) return "the sender lacks an entry that is committed";
+  return `its entry ${index} is from term ${old.log[index - 1].term}, not from term ${prev_log_term}`;
+}
+
+function onEntries(step) {
+  const {s, old, now, message: {prev_log_index: previous, prev_log_term, term}, sent} = step;
+  if (!now.log) return [];
+  if (sent.some(({success}) => success === false)) return [`It rejects it: ${whyRejected(step)}.`];
+  const added = now.log.filter((entry, i) => !isSameEntry(entry, old.log[i])), first = added[0]?.index;
+  const isUnchecked = sent.length > 0 && term === now.term && previous > 0 && old.log[previous - 1].term !== prev_log_term;
+  return [
+    isUnchecked && `It accepts it, although its entry ${previous} is not from term ${prev_log_term}.`,
+    first <= old.log.length && `It deletes its ${entriesText(first, old.log.length)}.`,
+    first > 0 && `It adds ${added.map(entryText).join(", ")} to its log.`,
+    s.level.details && now.commit > old.commit && `It learns that its log is committed up to entry ${now.commit}.`,
+  ];
+}
+
+function whyNotCommitted({s, now, message: {match_index: index}}) {
+  const entry = now.log[index - 1], copies = s.nodes.filter(({log}) => isSameEntry(log[index - 1], entry));
+  if (now.next?.length) return "It needs a majority of the old members and a majority of the new members.";
+  return entry.term < now.term && copies.length >= majorityOf(s, now)
+    ? `A majority has entry ${index}, but it is from an earlier term. So it is not committed yet.`
+    : `It doesn’t know yet that a majority has stored entry ${index}.`;
+}
+
+function onResult(step) {
+  const {old, now, message: {from, term, success, match_index}, sent} = step;
+  if (!now.log || old.role === "leader" && now.role !== "leader") return [];
+  if (now.role !== "leader") return ["It doesn’t lead, so it needs no response."];
+  if (term < now.term) return [`It ignores this response, which is from term ${term}.`];
+  const next = sent.find(({to, entries}) => to === from && entries?.length)?.entries;
+  return [
+    success && match_index > now.commit && now.commit === old.commit && whyNotCommitted(step),
+    !success && !next && match_index < now.snapshot && `Node ${from} needs entries that the snapshot has replaced.`,
+    next && `It ${success ? "now" : "goes back, and"} sends node ${from} ${entriesText(next[0].index, next.at(-1).index)}.`,
+  ];
+}
+
+function onSnapshot({old, now}) {
+  if (now.snapshot === old.snapshot) return ["It doesn’t install it."];
+  const later = old.log.length > now.snapshot && entriesText(now.snapshot + 1, old.log.length);
+  return [`It installs it in place of ${entriesText(1, now.snapshot)}.`,
+    later && `It ${now.log.length > now.snapshot ? "keeps" : "discards"} its ${later}.`];
+}
+
+function onWrite({s, old, now, sent}) {
+  if (!now.log || now.log.length === old.log.length || s.level.holds) return [];
+  const isSent = (id) => sent.some(({to, entries}) => to === id && entries?.length);
+  const owing = s.nodes.map(({id}) => id).filter((id) => id !== now.id && !isSent(id));
+  return [`The leader adds it to its log as entry ${now.log.length}.`,
+    owing.length > 0 && `It holds the entry back from ${nodesText(owing)}, whose last response is still missing.`];
+}
+
+const onRetry = ({s, old, now}) => [now.commit > old.commit &&
+  s.nodes.every(({x}, i) => x === s.before.nodes[i].x) && "The retry enters the log, but changes no value."];
+
+function onRead({s, now, sent}) {
+  if (s.past.calls.at(-1).status !== "waits") return [];
+  if (!sent.length) return ["The read has to wait."];
+  return [now.role === "leader" ? "The leader first checks that it still leads."
+    : `The follower first asks node ${now.leader} what is committed.`];
+}
+
+const onTimeout = ({now}) => [now.role === "pre-candidate" ? "It asks whether the others would vote for it."
+  : `It starts term ${now.term}, and votes for itself.`];
+
+function onRestart({s, old, now}) {
+  if (s.level.holds) return [old.snapshot > 0 && "It loads its snapshot."];
+  return [old.vote > 0 && now.term === old.term && `It ${now.vote ? "remembers" : "has forgotten"} its vote.`,
+    now.log.length < old.log.length && `It loses ${entriesText(now.log.length + 1, old.log.length)}, ` +
+      "which its disk had not finished writing."];
+}
+
+const REASONS = {ask: onRequestForVote, vote: onVote, append: onEntries, result: onResult, snapshot: onSnapshot};
+const OWN_REASONS = {write: onWrite, retry: onRetry, read: onRead, timeout: onTimeout, restart: onRestart,
+  snapshot: ({now}) => [`It stands for ${entriesText(1, now.snapshot)}.`]};
+
+// Why the node that got the move acts as it does.
+function reasonsOf(s) {
+  const {verb, id, packet} = s.move, message = verb === "deliver" ? packet.message : null, at = message?.to ?? id;
+  const old = s.before.nodes[at - 1], now = s.nodes[at - 1];
+  if (!now || now.role === "down") return [message && old?.role === "down" && "It is down."];
+  const sent = s.flight.filter((one) => !s.before.flight.includes(one) && one.message.from === at)
+    .map((one) => one.message);
+  const isDeposed = message && old.role !== "follower" && now.role === "follower";
+  const snapshotTo = sent.filter(({kind}) => kind === "snapshot").map(({to}) => to);
+  return [
+    isDeposed && (now.term > old.term ? `It sees the later term ${now.term}, and becomes a follower.`
+      : `Node ${message.from} has won this term, so it becomes a follower.`),
+    now.role === "leader" && old.role === "leader" && !s.level.holds && now.commit > old.commit &&
+      `Its log is now committed up to entry ${now.commit}.`,
+    ...(message ? REASONS[message.kind] : OWN_REASONS[verb])?.({s, old, now, message, sent}) ?? [],
+    snapshotTo.length > 0 && `It sends its snapshot to ${nodesText(snapshotTo)}.`,
+    message && now.is_writing && (sent.length ? "It responds while its disk is still writing." : "It waits for its disk."),
+  ];
+}
+
+function whyStopped({stopped}) {
+  if (stopped.includes("voted twice")) return "it has found two leaders of one term";
+  return stopped.includes("entry.index > commit_index_") ? "it is told to delete a committed entry"
+    : "one of its own checks has failed";
+}
+
+const changedIn = (before, s, test) => s.nodes.filter((now, i) => test(now, before.nodes[i]));
+
+/** What has happened between any two states, and stays so: nodes have stopped, clients have heard. */
+export const outcomesOf = (before, s) => [
+  ...changedIn(before, s, ({stopped}, old) => stopped && !old.stopped)
+    .map((node) => `Node ${node.id} stops itself: ${whyStopped(node)}.`),
+  ...s.past.calls.filter((call, i) => call.status !== "waits" && call.status !== before.past.calls[i]?.status)
+    .map(({client, reads, status, x}) => `Client ${client} ${
+      status === "failed" ? "gets an error" : reads ? `gets ${valueText(x)}` : "hears “saved”"}.`)];
+
+function changesOf(s) {
+  const idsWith = (value) => changedIn(s.before, s, ({x}, old) => x === value && old.x !== value).map(({id}) => id);
+  return [
+    ...changedIn(s.before, s, ({role, term}, old) => role === "leader" && (old.role !== role || old.term !== term))
+      .map(({id, term}) => `Node ${id} now leads term ${term}.`),
+    ...["1", "2"].filter((x) => idsWith(x).length).map((x) => `x is now ${x} on ${nodesText(idsWith(x))}.`),
+    ...outcomesOf(s.before, s)];
+}
+
+// A state that looks like the goal, and why it is not.
+const NEAR_MISSES = {
+  leaders(s) {
+    const ids = s.nodes.filter(({role}) => role === "leader").map(({id}) => id);
+    return ids.length > 1 && `${capital(nodesText(ids))} lead different terms, which is legal.`;
+  },
+  stale(s) {
+    const read = s.past.calls.find(({reads, status}, i) =>
+      reads && status === "done" && s.before?.past.calls[i]?.status !== "done");
+    const isOld = read && s.nodes.some(({x}) => x === "2") && read.x === "1" && !s.level.holds;
+    return isOld && "The old value is legal: when this read began, no client knew of x = 2 yet.";
+  },
+  lost(s) {
+    const leader = s.nodes.filter(({role}) => role === "leader").sort((a, b) => b.term - a.term)[0];
+    if (!(leader?.term > 1) || !s.past.calls.length) return false;
+    if (holds(leader, "1")) return `Node ${leader.id} has x = 1, so its election loses nothing.`;
+    return !savedIn(s.past).length && `Node ${leader.id} lacks x = 1, but client A has not heard “saved”.`;
+  },
+  undone(s) {
+    const leader = s.nodes.find((node) => node.role === "leader" && node.term > 2 && !holds(node, "1"));
+    return leader && !s.past.applied[1] && `Node ${leader.id} lacks x = 1, but no node has applied it.`;
+  },
+  behind: (s) => s.move?.verb === "run" && (s.past.calls[0].retried
+    ? "No follower got the write, so client A retried it, and now every node has it." : "Every node has the write."),
+  stuck: (s) => s.move?.verb === "run" && "The leader is up, and so is a majority.",
+};
+
+function nearMissOf(s) {
+  const missOf = NEAR_MISSES[s.level.goals[0]], text = !s.won && s.level.solution && missOf?.(s);
+  return text && text !== missOf(s.before) && text;
+}
+
+/** The sentences about the move that led to `s`. */
+export const effectsOf = (s) =>
+  [moveText(s.before, s.move), ...reasonsOf(s), ...changesOf(s)].filter(Boolean);
+
+/** The same for the player, who also hears of a near miss. */
+export const reportOf = (s) => [...effectsOf(s), nearMissOf(s)].filter(Boolean);
+
+const HOPELESS = {
+  leaders: "No two nodes can win the same term any more.",
+  stale: "No read is left that could return an old value.",
+  lost: "No timeout is left, and nobody who leads or campaigns lacks the write.",
+  undone: "No timeout is left, and nobody who leads or campaigns lacks the write.",
+};
+const MISTAKES = {drop: "You needed that message.", deliver: "That message arrived too early.",
+  copy: "That was the wrong message to copy.", run: "Nothing can happen after that run.", store: "That disk finished too early."};
+
+/** Why no moves win from `s`, if the search says that they last did after `back` moves. */
+export function deadEndText(s, back) {
+  const {before, move} = pathTo(s)[back + 1];
+  if (before !== s.before) return `Dead end since move ${back + 1}: ${moveText(before, move)}`;
+  if (move.verb !== "drop" && isHopeless(s)) return `Dead end. ${HOPELESS[s.level.goals[0]]}`;
+  return `Dead end. ${MISTAKES[move.verb] ?? `That ${move.verb} came at the wrong node, or at the wrong time.`}`;
+}
+
+const WINS = {
+  behind: ({id}) => `Client A heard “saved”, but node ${id} will never get x = 1.`,
+  stuck: () => "Four of five nodes are up, but none of them leads, and client A waits forever.",
+  stale: ({x, at}) => `Client C read ${valueText(x)} at node ${at}, after a client had learned that ${
+    x ? `x = ${3 - x} replaced it` : "x has one"}.`,
+  replaced: ({id, term}) => `Node ${id} leads term ${term}, and node 1 is a follower.`,
+  repaired: () => "All nodes have the same entries, in their logs or in their snapshots.",
+  leaders: ({ids, term}) => `${capital(nodesText([...ids].sort()))} were both elected in term ${term}.`,
+  lost: ({x, id}) => `x = ${x} was saved, but node ${id} leads without it.`,
+  undone: ({x, id}) => `x = ${x} was applied, but node ${id} leads without it.`,
+  differ: ({ids, index}) => `${capital(nodesText(ids))} have committed different entries at position ${index}.`,
+  stopped: (node) => `Node ${node.id} has stopped itself: ${whyStopped(node)}.`,
+};
+
+/** How a goal was met. `win` is what goals.js returns. */
+export const winText = (win) => WINS[win.goal](win);

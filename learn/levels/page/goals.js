@@ -1,0 +1,77 @@
+// When a level is won. A goal looks at a state, and returns the facts that meet it, or nothing.
+import {savedIn} from "./past.js";
+
+export const isSameEntry = (a, b) => a?.term === b?.term && a?.x === b?.x;
+export const holds = (node, x) => node.log.some((entry) => entry.x === x);
+
+// A leader that lacks one of the values, although its term is not before the value's commit.
+function lacking(s, values) {
+  for (const x of values) {
+    const leader = s.nodes.find((node) => node.role === "leader" && node.term >= s.past.applied[x].term &&
+      !holds(node, x));
+    if (leader) return {x, id: leader.id};
+  }
+  return null;
+}
+
+export const GOALS = {
+  behind(s) {
+    const node = s.move.verb === "run" && savedIn(s.past).length && s.nodes.find(({x}) => !x);
+    return node && {id: node.id};
+  },
+  stuck: (s) => s.move.verb === "run" && !savedIn(s.past).length && {},
+  stale: (s) => s.past.calls.find(({reads, status, outdated, x}) => reads && status === "done" && outdated.includes(x)),
+  replaced: (s) => s.nodes[0].role === "follower" && s.nodes.find(({role}) => role === "leader"),
+  repaired: (s) => s.nodes.every(({log}) => log.length === s.nodes[0].log.length &&
+    log.every((entry, i) => isSameEntry(entry, s.nodes[0].log[i]))) && {},
+  leaders(s) {
+    const term = s.past.leaders.findIndex((ids) => ids?.length > 1);
+    return term > 0 && {term, ids: s.past.leaders[term]};
+  },
+  lost: (s) => lacking(s, savedIn(s.past)),
+  undone: (s) => lacking(s, Object.keys(s.past.applied)),
+  differ(s) {
+    for (const a of s.nodes) {
+      for (const b of s.nodes) {
+        const entry = a.log.slice(0, Math.min(a.commit, b.commit) || 0)
+          .find((one, i) => !isSameEntry(one, b.log[i]));
+        if (entry) return {index: entry.index, ids: [a.id, b.id]};
+      }
+    }
+    return null;
+  },
+  stopped: (s) => s.nodes.find(({stopped}) => stopped),
+};
+
+const mayLead = ({role}) => role !== "follower" && role !== "down";
+
+// A node keeps its log while it campaigns or leads. So without a timeout, one of these lacks a write.
+const hasLeaderWithout = ({left, nodes, past}) => left.timeout > 0 || nodes.some((node) => mayLead(node) &&
+  (left.write > 0 || past.calls.some(({x}) => !holds(node, x))));
+
+// What a goal needs in every state on the way to it. The search skips the states without that.
+const NEEDS = {
+  // Two nodes that have won one term or may win it: as candidates, or after a timeout.
+  leaders({left, nodes, past}) {
+    const rivals = (term, id) => nodes.some((other) => other.id !== id &&
+      (other.term < term ? left.timeout > 0 : other.term === term && other.role === "candidate"));
+    return left.timeout > 1 || past.leaders.some((ids, term) => ids && rivals(term, ids[0])) ||
+      nodes.some(({id, role, term}) => role === "candidate" && rivals(term, id));
+  },
+  // A read at a node whose value was known to be overwritten when the read began.
+  stale: ({left, nodes, past}) => left.read > 0 ||
+    past.calls.some(({reads, status, outdated, at}) => reads && status === "waits" && outdated.includes(nodes[at - 1].x)),
+  lost: hasLeaderWithout,
+  undone: hasLeaderWithout,
+};
+
+export const isHopeless = (s) => s.level.goals.every((goal) => NEEDS[goal] && !NEEDS[goal](s));
+
+/** The first of the level's goals that is met, with its facts; null if none is. */
+export function winOf(s) {
+  for (const goal of s.level.goals) {
+    const facts = GOALS[goal](s);
+    if (facts) return {...facts, goal};
+  }
+  return null;
+}

@@ -1,0 +1,27 @@
+// Plays the moves of a win on the correct code, too.
+import {begin, listed, moveIn, pathTo, play, playText, textsTo} from "./game.js";
+import {serversOf} from "./servers.js";
+
+/** What the board shows of a node. Two stages differ in all but their values, so only those count. */
+export function factsOf({fixed_in}, {role, term, vote, votes, log, commit, x}) {
+  const entries = log?.map((entry) => [entry.term, entry.x, entry.next?.length]);
+  return JSON.stringify(fixed_in ? [x] : [role, term, vote, votes, entries, commit, x]);
+}
+
+const pictureOf = (s) => JSON.stringify([
+  s.nodes.map((node) => factsOf(s.level, node)), s.past.calls.map(({status, x}) => [status, x]),
+  s.level.fixed_in ? [] : s.flight.map(({message: {kind, to, vote_granted, success}}) => [kind, to, vote_granted, success])]);
+
+/**
+ * The states of both runs, from the start on. A move that is not possible on the correct code
+ * leaves its state as it is. `first` is the step at which they first differ.
+ */
+export function replay(won, correctCore) {
+  const {level} = won, wrong = pathTo(won), right = [begin(level, serversOf(level, correctCore))];
+  for (const text of textsTo(won)) {
+    const s = right.at(-1), move = moveIn(s, text);
+    right.push(move ? play(s, move) : s);
+  }
+  for (const run of [wrong, right]) for (const text of listed(level.then)) run.push(playText(run.at(-1), text));
+  return {wrong, right, first: wrong.findIndex((s, i) => pictureOf(s) !== pictureOf(right[i]))};
+}

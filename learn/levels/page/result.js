@@ -1,0 +1,87 @@
+// What follows a win: the damage, the rule, the replay on the correct code, and the ways on.
+import {asTest} from "./as_test.js";
+import {drawBoard} from "./board.js";
+import {damageAfter} from "./damage.js";
+import {drawDiagram} from "./diagram.js";
+import {$, tag} from "./dom.js";
+import {effectsOf, winText} from "./effects.js";
+import {correctCoreOf} from "./game.js";
+import {factsOf, replay} from "./replay.js";
+import {fetchCore} from "./servers.js";
+
+// What make.py has looked up for each level: its rule, the saving code, and links.
+const leads = await (await fetch("leads.json")).json();
+
+function drawDamage(won) {
+  const damage = damageAfter(won);
+  $("damage").hidden = !damage;
+  if (!damage) return;
+  $("told").replaceChildren(...damage.told.map(({sentences}) => tag("li", sentences.join(" "))));
+  $("harm").textContent = damage.harm;
+  drawBoard($("damaged"), {...damage.end, flight: [], before: null});
+}
+
+function drawReplay({level, count}, runs) {
+  const {wrong, right, first} = runs;
+  const show = (step) => {
+    const remark = step !== first ? "" : step ? ": here the two runs first differ" : ": the two runs already differ";
+    $("step").textContent = (step > count ? "Afterwards" : step ? `Move ${step} of ${count}` : "The start") + remark;
+    for (const side of ["wrong", "right"]) {
+      const s = runs[side][step], isSkipped = s === runs[side][step - 1];
+      $(`${side}-said`).textContent = !step ? "" : isSkipped ? "This move is not possible here." : effectsOf(s).join(" ");
+      drawBoard($(side), s, {hasLogs: !level.fixed_in});
+      s.nodes.forEach((_, i) => $(side).children[i].classList.toggle("differs",
+        factsOf(level, wrong[step].nodes[i]) !== factsOf(level, right[step].nodes[i])));
+      drawDiagram($(`${side}-diagram`), runs[side], step);
+    }
+    for (const [id, to] of [["earlier", step - 1], ["later", step + 1]]) {
+      $(id).setAttribute("aria-disabled", !wrong[to]);
+      $(id).onclick = () => wrong[to] && show(Number(to));
+    }
+  };
+  $("wrong-name").textContent = level.mutant ? "With the bug" : `Stage ${level.stage}`;
+  $("right-name").textContent = level.mutant ? "The correct code" : `Stage ${level.fixed_in}`;
+  show(Math.max(first, 0));
+}
+
+// A link where the site has the page, and otherwise what to open or type in a checkout.
+function drawLead(words, {name, href}) {
+  const item = tag("li", `${words} `, "", $("leads"));
+  if (href) tag("a", name, "", item).href = href;
+  else tag("code", name, "", item);
+}
+
+function drawLeads(won) {
+  const {level} = won, {rule, code, paper, chapter, exercise, hunt} = leads[level.id];
+  $("leads").replaceChildren();
+  drawLead("Read the rule in", paper);
+  if (rule) tag("p", rule, "", $("leads").lastChild);
+  drawLead("See how the course builds it:", chapter);
+  drawLead("Write it in C++:", exercise);
+  if (hunt) drawLead("Write tests that find such bugs:", hunt);
+  $("saving").open = $("as-test").open = false;
+  $("saving").hidden = !code;
+  $("saving").firstElementChild.textContent = `Show the C++ that prevents this. This gives away exercise ${level.exercise}.`;
+  $("file").textContent = code?.file;
+  $("code").replaceChildren(...(code?.lines ?? []).map((line) => tag("div", line, {"+": "right", "-": "wrong"}[line[0]])));
+  $("as-test").hidden = !hunt;
+  if (!hunt) return;
+  $("test-place").textContent = `Add it to your file of hunt ${level.hunt}, beside the other tests. ` +
+    "It passes on the course’s code, and fails with this level’s bug.";
+  $("test").textContent = asTest(won);
+}
+
+/** Fills the result's sections. */
+export async function drawResult(won) {
+  const {level} = won, hasReplay = Boolean(level.mutant ?? level.fixed_in);
+  const runs = hasReplay && replay(won, await fetchCore(correctCoreOf(level)));
+  $("how").textContent = winText(won.won);
+  drawDamage(won);
+  $("bug").hidden = !level.flaw;
+  $("bug").lastChild.textContent = level.flaw;
+  $("why").textContent = hasReplay ? "Why Raft has a rule for this" : "What you have seen";
+  $("lesson").textContent = level.lesson;
+  $("replay").hidden = !hasReplay;
+  if (hasReplay) drawReplay(won, runs);
+  drawLeads(won);
+}

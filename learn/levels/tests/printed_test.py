@@ -1,0 +1,47 @@
+#!/usr/bin/env python3
+"""The C++ tests that the levels print pass on the course's core, and fail on the level's.
+
+It reads them from print_tests.mjs. Each goes into its hunt's file, as the page says, and is linked
+with the cores that Bazel has built, as ./practice links it.
+"""
+import json
+import pathlib
+import sys
+import tempfile
+import unittest
+
+ROOT = pathlib.Path(__file__).resolve().parents[3]
+sys.path += [str(ROOT / "learn/practice"), str(ROOT / "learn/hunts")]
+
+import kits
+from course import Course
+from ladder import HUNTS, STAGE
+from trials import Program
+
+LEVELS = {one["id"]: one for one in json.loads((ROOT / "learn/levels/page/levels.json").read_bytes())}
+
+
+class PrintedTest(unittest.TestCase):
+    def test_each_passes_on_the_correct_core_and_fails_its_assertion_on_the_mutant(self):
+        printed = json.load(sys.stdin)
+        self.assertEqual({name for name, level in LEVELS.items() if "hunt" in level}, set(printed))
+        cores = kits.load_kits(pathlib.Path(f"{STAGE}/practice_levels.json").resolve(), STAGE)
+        for name, tests in printed.items():
+            with self.subTest(name), tempfile.TemporaryDirectory() as scratch:
+                work, hunt = pathlib.Path(scratch).resolve(), HUNTS[LEVELS[name]["hunt"] - 1]
+                source, bench = work / "tests.cc", kits.Workbench(Course(ROOT), work)
+                numbered = "".join(text.replace("TEST(level_", f"TEST(level_{i}_") for i, text in enumerate(tests))
+                source.write_text(hunt.start.replace("}  // namespace", numbered + "}  // namespace"))
+                bench.compile(cores, source, work / "tests.o")
+                for core in ("course", LEVELS[name]["mutant"]):
+                    [kit] = [one for one in cores.kits if one.suites[0] == core]
+                    program = Program(bench, cores, kit, source, work / "tests.o", {})
+                    trials = program.run([test for test in program.tests() if "::level_" in test])
+                    self.assertEqual(len(tests), len(trials))
+                    for trial in trials:
+                        self.assertTrue(trial.has_passed if core == "course" else trial.is_assertion,
+                                        f"{core}: {trial.said}\n{tests[int(trial.title.split('_')[1])]}")
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,70 @@
+// Each level is a puzzle, only its bug makes it winnable, and the search tells the truth about it.
+import assert from "node:assert/strict";
+import {describe, it} from "node:test";
+import {coreOf, correctCoreOf, listed, pathTo, playAll, textsTo} from "./game.js";
+import {IS_NIGHTLY, LEVELS, below, generateWins, open, startOn, wander} from "./games.mjs";
+import {replay} from "./replay.js";
+import {adviserOf, beginSearch, shortestWin, usefulMoves} from "./search.js";
+
+const GAMES = IS_NIGHTLY ? 2000 : 200;
+
+// A player who loses messages at random wins less often, so these games lose one only where that is useful.
+const blindWins = (start, games) => Array.from({length: games}, () => wander(start, 30, usefulMoves)).filter(({won}) => won);
+
+for (const level of LEVELS.filter(({solution}) => solution)) {
+  describe(level.id, () => {
+    const solution = listed(level.solution), hasBug = Boolean(level.mutant ?? level.fixed_in);
+
+    it("is won by its solution, and by no shorter one", async () => {
+      assert.ok(playAll(await startOn(level), solution)?.won);
+      assert.equal(shortestWin(beginSearch(level, await open(coreOf(level)))).count, solution.length);
+    });
+
+    it("is won by at most one in five games of 30 random moves", {skip: level.kind === "tutorial"}, async (test) => {
+      // The first levels are close to the limit, and their games are short.
+      const games = level.stage < 6 ? 10000 : 1000, wins = blindWins(await startOn(level), games).length;
+      test.diagnostic(`${level.id}: ${wins} of ${games}`);
+      assert.ok(5 * wins <= games);
+    });
+
+    it("is not won on the correct code by the moves of a win, or at random", {skip: !hasBug}, async () => {
+      for (const won of await generateWins(level, IS_NIGHTLY ? 10 : 1)) {
+        const {right, first} = replay(won, await open(correctCoreOf(level)));
+        assert.ok(right.every((s) => !s.won && !s.nodes.some(({stopped}) => stopped)), `${textsTo(won)}`);
+        assert.ok(first >= 0, `the replay shows no difference: ${textsTo(won)}`);
+      }
+      assert.deepEqual(blindWins(await startOn(level, correctCoreOf(level)), GAMES / 4).map(textsTo), []);
+    });
+
+    it("is not won on the correct code by any moves", {skip: !hasBug || !IS_NIGHTLY}, async () => {
+      const win = shortestWin(beginSearch(level, await open(correctCoreOf(level))));
+      assert.equal(win && textsTo(win).join(", "), null);
+    });
+
+    // The search merges states and skips hopeless ones. These games do neither.
+    it("has no dead end from which the game can be won, and no hint that misleads", async () => {
+      const start = await startOn(level), advise = adviserOf(level, await open(coreOf(level)));
+      for (const s of blindWins(start, GAMES).slice(0, GAMES / 100).flatMap((won) => pathTo(won.before))) {
+        assert.ok(advise(textsTo(s)).next, `${textsTo(s)}`);
+      }
+      for (let game = 0; game < GAMES / 100; ++game) {
+        const s = wander(start, 1 + below(6)), moves = textsTo(s);
+        if (s.won) continue;
+        const {back = moves.length} = advise(moves);
+        if (back < moves.length) assert.deepEqual(blindWins(pathTo(s)[back + 1], 50).map(textsTo), []);
+        moves.length = back;
+        while (!playAll(start, moves).won) moves.push(advise(moves).next);
+      }
+    });
+  });
+}
+
+for (const level of LEVELS.filter(({solution}) => !solution)) {
+  it("the sandbox is not won at random", async () => {
+    const start = await startOn(level);
+    for (let game = 0; game < GAMES / 10; ++game) {
+      const s = wander(start, 80);
+      assert.equal(s.won, null, `${textsTo(s)}`);
+    }
+  });
+}

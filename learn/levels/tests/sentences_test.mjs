@@ -1,0 +1,221 @@
+// Every sentence that the game derives from a board is true of that board. The table below says
+// what each claims. A sentence that it lacks fails the test, and so does, at night, a claim that no
+// game has made.
+import assert from "node:assert/strict";
+import {it} from "node:test";
+import {damageAfter} from "./damage.js";
+import {effectsOf, reportOf, winText} from "./effects.js";
+import {correctCoreOf, movesFrom, pathTo, play, playText, textsTo} from "./game.js";
+import {IS_NIGHTLY, LEVELS, generateWins, open, startOn, wander} from "./games.mjs";
+import {replay} from "./replay.js";
+import {usefulMoves} from "./search.js";
+import {moveText} from "./words.js";
+
+const ids = (text) => text.match(/\d/g).map(Number);
+const range = (text) => text.match(/\d+/g).map(Number);
+const [first, last] = [(text) => range(text)[0], (text) => range(text).at(-1)];
+const has = ({log}, x) => log.some((entry) => entry.x === String(x));
+const callOf = (s, client) => s.past.calls.findLast((call) => call.client === client);
+const isUp = ({role}) => role !== "down";
+const same = (a, b) => a?.term === b?.term && a?.x === b?.x;
+const said = (sent, field, value) => sent.some((message) => message[field] === value);
+const majority = (s, node) => Math.floor((node.members ?? s.nodes).length / 2) + 1;
+const copies = (s, node, index) => s.nodes.filter(({log}) => same(log[index - 1], node.log[index - 1])).length;
+const ledTerm = (s, id, term) => Boolean(s) && (s.nodes[id - 1].role === "leader" && s.nodes[id - 1].term === term ||
+  (s.before ? ledTerm(s.before, id, term) : s.past.leaders[term]?.includes(id)));
+
+// In a pattern, # is a number, and @ any text. A claim gets these after the step: the state `s`,
+// the state `before`, the node that the sentence is about as it was (`old`) and is (`now`), the
+// message `m` that it got, and those that it `sent`.
+const no = (claim) => (step, ...rest) => said(step.sent, "vote_granted", false) && claim(step, ...rest);
+const rejects = (claim) => (step, ...rest) => said(step.sent, "success", false) && claim(step, ...rest);
+const CLAIMS = {
+  "It says no: it is the leader itself.": no(({now}) => now.role === "leader"),
+  "It says no: it still trusts node # as its leader.": no(({now}, id) => now.leader === id),
+  "It says no: it is already in term #.": no(({now, m}, term) => now.term === term && m.term < term),
+  "It says no: in term # it has already voted for itself.": no(({old, m}, term) =>
+    old.term === term && m.term === term && old.vote === old.id),
+  "It says no: in term # it has already voted for node #.": no(({old, m}, term, id) =>
+    old.term === term && m.term === term && old.vote === id && id !== m.from),
+  "It says no: its log ends in term #, and the candidate’s ended in term #.": no(({now, m}, own, other) =>
+    now.log.at(-1).term === own && m.last_log_term === other && own > other),
+  "It says no: the candidate’s log was empty, and its own is not.": no(({now, m}) => !m.last_log_index && now.log.length),
+  "It says no: its log ends with entry #, and the candidate’s ended with entry #.": no(({now, m}, own, other) =>
+    now.log.length === own && m.last_log_index === other && own > other),
+  "It says no: it first checks that this really is node #.": no(({sent}, id) =>
+    sent.some(({kind, to}) => kind === "ask" && to === id)),
+  "It votes for node #, although its log ends with entry #, and the candidate’s ended with entry #.":
+    ({now, m}, id, own, other) => now.vote === id && now.log.length === own && m.last_log_index === other && own > other,
+  "It rejects it: the sender lacks an entry that is committed.": rejects(({s, now, m}) => now.log.some((entry, i) =>
+    !same(entry, s.nodes[m.from - 1].log[i]) && s.nodes.some(({log, commit}) => commit > i && same(entry, log[i])))),
+  "It would vote for node #.": ({m, sent}, id) => m.pre_vote && m.from === id && said(sent, "vote_granted", true),
+  "It votes for node #.": ({now, sent}, id) => now.vote === id && said(sent, "vote_granted", true),
+  "It votes for node #, although it has voted for node # in this term.": ({old, now}, id, other) =>
+    now.vote === id && old.vote === other && id !== other && old.term === now.term,
+  "It already leads, so that changes nothing.": ({old, now}) => now.role === "leader" && old.term === now.term,
+  "It is no candidate, so it counts no votes.": ({now}) => now.role === "follower",
+  "Enough nodes would vote for it, so it starts term #.": ({old, now}, term) =>
+    old.role === "pre-candidate" && now.role === "candidate" && now.term === term,
+  "It has # of the # votes that it needs.": ({s, now}, votes, needed) =>
+    now.votes === votes && needed === majority(s, now) && votes < needed,
+  "It counts this vote, which is from term #.": ({old, now, m}, term) =>
+    m.term === term && term < now.term && (now.role === "leader" || now.votes > old.votes),
+  "It ignores this vote, which is from term #.": ({old, now, m}, term) =>
+    m.term === term && old.role === now.role && old.votes === now.votes,
+  "It counts no votes until its own is on its disk.": ({now}) => now.role === "candidate" && now.is_writing,
+  "It has already counted this voter.": ({s, m}) => pathTo(s.before).some(({move, nodes}) => move?.verb === "deliver" &&
+    move.packet.message.vote_granted && move.packet.message.from === m.from && nodes[m.to - 1].term === m.term),
+  "It rejects it: it is already in term #.": rejects(({now, m}, term) => now.term === term && m.term < term),
+  "It rejects it: it has no entry #.": rejects(({now, m}, index) => m.prev_log_index === index && now.log.length < index),
+  "It rejects it: its entry # is from term #, not from term #.": rejects(({now, m}, index, own, other) =>
+    now.log[index - 1].term === own && m.prev_log_index === index && m.prev_log_term === other && own !== other),
+  "It accepts it, although its entry # is not from term #.": ({now, m, sent}, index, term) =>
+    said(sent, "success", true) && m.prev_log_term === term && now.log[index - 1].term !== term,
+  "It deletes its entr@.": ({old, now}, text) => last(text) === old.log.length &&
+    !same(old.log[first(text) - 1], now.log[first(text) - 1]),
+  "It adds @ to its log.": ({old, now}, text) => now.log.slice(-text.split(", ").length).every((entry, i) =>
+    !same(entry, old.log[entry.index - 1]) && /^x=/.test(text.split(", ")[i]) === Boolean(entry.x)),
+  "It learns that its log is committed up to entry #.": ({old, now}, index) => now.commit === index && old.commit < index,
+  "Its log is now committed up to entry #.": ({old, now}, index) => now.commit === index && old.commit < index,
+  "It needs a majority of the old members and a majority of the new members.": ({now}) => now.next.length,
+  "A majority has entry #, but it is from an earlier term. So it is not committed yet.": ({s, now}, index) =>
+    copies(s, now, index) >= majority(s, now) && now.log[index - 1].term < now.term && now.commit < index,
+  "It doesn’t know yet that a majority has stored entry #.": ({now}, index) => now.commit < index,
+  "It doesn’t lead, so it needs no response.": ({now}) => now.role !== "leader",
+  "It ignores this response, which is from term #.": ({old, now, m, sent}, term) =>
+    m.term === term && term < now.term && !sent.length && old.commit === now.commit,
+  "Node # needs entries that the snapshot has replaced.": ({now, m}, id) => m.from === id && m.match_index < now.snapshot,
+  "It @ sends node # entr@.": ({m, sent}, how, id, text) => (how === "now") === m.success && sent.some(({to, entries}) =>
+    to === id && entries?.[0]?.index === first(text) && entries.at(-1).index === last(text)),
+  "It doesn’t install it.": ({old, now}) => old.snapshot === now.snapshot,
+  "It installs it in place of entr@.": ({old, now}, text) => now.snapshot === last(text) && old.snapshot < now.snapshot,
+  "It keeps its entr@.": ({old, now}, text) => same(old.log[last(text) - 1], now.log[last(text) - 1]),
+  "It discards its entr@.": ({old, now}, text) => old.log.length === last(text) && now.log.length < first(text),
+  "It sends its snapshot to node@.": ({sent}, text) => ids(text).every((id) =>
+    sent.some(({kind, to}) => kind === "snapshot" && to === id)),
+  "It stands for entr@.": ({now}, text) => now.snapshot === last(text),
+  "It loads its snapshot.": ({now}) => now.snapshot > 0,
+  "The leader adds it to its log as entry #.": ({s, now}, index) => now.log[index - 1].x === s.past.calls.at(-1).x,
+  "It holds the entry back from node@, whose last response is still missing.": ({sent}, text) =>
+    !sent.some(({to, entries}) => ids(text).includes(to) && entries?.length),
+  "The retry enters the log, but changes no value.": ({s, before, old, now}) =>
+    now.log.length > old.log.length && s.nodes.every(({x}, i) => x === before.nodes[i].x),
+  "The read has to wait.": ({s}) => callOf(s, "C").status === "waits",
+  "The leader first checks that it still leads.": ({now, sent}) => now.role === "leader" && said(sent, "kind", "append"),
+  "The follower first asks node # what is committed.": ({sent}, id) => sent.some(({kind, to}) => kind === "read" && to === id),
+  "It asks whether the others would vote for it.": ({sent}) => said(sent, "pre_vote", true),
+  "It starts term #, and votes for itself.": ({old, now}, term) => now.term === term && old.term < term && now.vote === now.id,
+  "It remembers its vote.": ({old, now}) => now.vote > 0 && now.vote === old.vote,
+  "It has forgotten its vote.": ({old, now}) => old.vote > 0 && !now.vote,
+  "It loses entr@, which its disk had not finished writing.": ({old, now}, text) =>
+    old.is_writing && old.log.length === last(text) && now.log.length === first(text) - 1,
+  "It responds while its disk is still writing.": ({now, m, sent}) => now.is_writing && said(sent, "to", m.from),
+  "It waits for its disk.": ({now}) => now.is_writing,
+  "It sees the later term #, and becomes a follower.": ({old, now, m}, term) =>
+    m.term === term && old.term < term && now.role === "follower",
+  "Node # has won this term, so it becomes a follower.": ({s, now}, id) => now.role === "follower" && ledTerm(s, id, now.term),
+  "It is down.": ({now}) => !isUp(now),
+  "Node # stops itself: it has found two leaders of one term.": ({s}, id) =>
+    !isUp(s.nodes[id - 1]) && s.past.leaders.some((all) => all?.length > 1),
+  "Node # stops itself: it is told to delete a committed entry.": ({s, before}, id) => !isUp(s.nodes[id - 1]) &&
+    before.nodes[id - 1].log.slice(0, before.nodes[id - 1].commit).some((entry, i) =>
+      s.nodes.some(({log}) => log[i] && !same(entry, log[i]))),
+  "Node # now leads term #.": ({s}, id, term) => s.nodes[id - 1].role === "leader" && s.nodes[id - 1].term === term,
+  "x is now # on node@.": ({s}, x, text) => ids(text).every((id) => s.nodes[id - 1].x === String(x)),
+  "Client @ hears “saved”.": ({s}, client) => callOf(s, client).status === "done",
+  "Client @ gets an error.": ({s}, name) => s.past.calls.some(({client, status}) => client === name && status === "failed"),
+  "Client C gets x = #.": ({s}, value) => s.past.calls.some(({reads, x}) => reads && x === String(value)),
+  "Client C gets no value.": ({s}) => s.past.calls.some(({reads, status, x}) => reads && status === "done" && !x),
+  // Near misses.
+  "Nodes @ lead different terms, which is legal.": ({s}, text) =>
+    new Set(ids(text).map((id) => s.nodes[id - 1].role === "leader" && s.nodes[id - 1].term).filter(Boolean)).size ===
+      ids(text).length,
+  "The old value is legal: when this read began, no client knew of x = 2 yet.": ({s, before}) => callOf(s, "C").x === "1" &&
+    callOf(before, "C")?.status !== "done" &&
+    pathTo(s).every((one) => callOf(one, "C") || callOf(one, "B")?.status !== "done"),
+  "Node # has x = 1, so its election loses nothing.": ({s}, id) => s.nodes[id - 1].role === "leader" && has(s.nodes[id - 1], 1),
+  "Node # lacks x = 1, but client A has not heard “saved”.": ({s}, id) =>
+    !has(s.nodes[id - 1], 1) && callOf(s, "A").status !== "done",
+  "Node # lacks x = 1, but no node has applied it.": ({s}, id) => !has(s.nodes[id - 1], 1) && s.nodes.every(({x}) => !x),
+  "Every node has the write.": ({s}) => s.nodes.every(({x}) => x),
+  "No follower got the write, so client A retried it, and now every node has it.": ({s, before}) =>
+    before.nodes.every(({x}) => !x) && !before.flight.length && s.nodes.every(({x}) => x),
+  "The leader is up, and so is a majority.": ({s}) => s.nodes[0].role === "leader" && s.nodes.filter(isUp).length > 2,
+  // Wins, and their damage.
+  "Client A heard “saved”, but node # will never get x = 1.": ({s}, id) =>
+    callOf(s, "A").status === "done" && !["run", "run"].reduce(playText, s).nodes[id - 1].x,
+  "Four of five nodes are up, but none of them leads, and client A waits forever.": ({s}) =>
+    s.nodes.filter(({role}) => role === "follower").length === 4 && callOf(playText(s, "run"), "A").status === "waits",
+  "Client C read x = # at node #, after a client had learned that x = # replaced it.": ({s}, x, id, newer) =>
+    isStale(s, id, String(x), (calls) => calls.some((call) => call.status === "done" && call.x === String(newer))),
+  "Client C read no value at node #, after a client had learned that x has one.": ({s}, id) =>
+    isStale(s, id, null, (calls) => calls.some(({status, x}) => status === "done" && x)),
+  "Node # leads term #, and node 1 is a follower.": ({s}, id, term) => ledTerm(s, id, term) && s.nodes[0].role === "follower",
+  "All nodes have the same entries, in their logs or in their snapshots.": ({s}) =>
+    new Set(s.nodes.map(({log}) => JSON.stringify(log))).size === 1,
+  "Nodes # and # were both elected in term #.": ({s}, a, b, term) => a !== b && ledTerm(s, a, term) && ledTerm(s, b, term),
+  "x = # was saved, but node # leads without it.": ({s}, x, id) => s.nodes[id - 1].role === "leader" &&
+    !has(s.nodes[id - 1], x) && callOf(s, "AB"[x - 1]).status === "done",
+  "x = # was applied, but node # leads without it.": ({s}, x, id) => s.nodes[id - 1].role === "leader" &&
+    !has(s.nodes[id - 1], x) && pathTo(s).some(({nodes}) => nodes.some((node) => node.x === String(x))),
+  "Nodes # and # have committed different entries at position #.": ({s}, a, b, index) =>
+    [a, b].every((id) => s.nodes[id - 1].commit >= index) && !same(s.nodes[a - 1].log[index - 1], s.nodes[b - 1].log[index - 1]),
+  "No majority of the nodes is left, so no client can be served.": ({s}) => s.nodes.filter(isUp).length < majority(s, {}),
+  "The cluster has lost a node.": ({s}) => s.nodes.filter(isUp).length === s.nodes.length - 1,
+};
+
+// Whether a read returned `x`, although `knewBetter` held for the calls before it began.
+const isStale = (s, id, x, knewBetter) => s.past.calls.some((call, i) => call.reads && call.at === id &&
+  call.status === "done" && call.x === x && knewBetter(pathTo(s).findLast(({past}) => past.calls.length <= i)?.past.calls ?? []));
+
+const unused = new Set(Object.keys(CLAIMS));
+const PATTERNS = [...unused].map((text) => [text, new RegExp(
+  `^${text.replaceAll(".", "\\.").replaceAll("#", "(\\d+)").replaceAll("@", "(.*)")}$`)]);
+
+function check(sentences, s, before = s.before) {
+  const m = s.move.packet?.message, at = (m?.to ?? s.move.id) - 1;
+  const sent = s.flight.filter((one) => !before.flight.includes(one) && one.message.from === at + 1).map(({message}) => message);
+  const step = {s, before, m, sent, old: before.nodes[at], now: s.nodes[at]};
+  for (const sentence of sentences) {
+    const [text, pattern] = PATTERNS.find(([, one]) => one.test(sentence)) ?? assert.fail(`unknown after ${textsTo(s)}: ${sentence}`);
+    const parts = sentence.match(pattern).slice(1).map((part) => (/^\d+$/.test(part) ? Number(part) : part));
+    unused.delete(text);
+    if (!CLAIMS[text](step, ...parts)) assert.fail(`false after ${textsTo(s).join(", ")}: ${sentence}`);
+  }
+}
+
+// The first sentence only names the move.
+function checkMove(s, sentences) {
+  assert.doesNotMatch(sentences[0], /undefined|NaN/);
+  assert.equal(sentences[0], moveText(s.before, s.move));
+  check(sentences.slice(1), s);
+}
+
+const checkGame = (end) => pathTo(end).slice(1).forEach((s) => checkMove(s, reportOf(s)));
+
+for (const level of LEVELS) {
+  it(`${level.id}: in games of random moves, and one move beside them`, async () => {
+    const start = await startOn(level);
+    for (let game = 0; game < (IS_NIGHTLY ? 300 : 20); ++game) {
+      const end = wander(start, 40, game % 2 ? movesFrom : usefulMoves), before = end.before ?? end;
+      checkGame(end);
+      for (const s of movesFrom(before).map((move) => play(before, move))) checkMove(s, reportOf(s));
+    }
+  });
+
+  it(`${level.id}: in generated wins, their damage and their replay`, {skip: !level.solution}, async (test) => {
+    const wins = await generateWins(level, IS_NIGHTLY ? 25 : 2), harms = [];
+    for (const won of wins) {
+      checkGame(won);
+      check([winText(won.won)], won);
+      const damage = damageAfter(won);
+      for (const {before, after, sentences} of damage?.told ?? []) check(sentences.slice(1), after, before);
+      if (damage) check([harms[harms.push(damage.harm) - 1]], damage.end);
+      const runs = (level.mutant ?? level.fixed_in) && replay(won, await open(correctCoreOf(level)));
+      for (const s of runs ? [...runs.wrong, ...runs.right].filter(({before}) => before) : []) checkMove(s, effectsOf(s));
+    }
+    test.diagnostic(`${level.id}: ${harms.length} of ${wins.length} wins play on`);
+  });
+}
+
+it("each claim has been checked", {skip: !IS_NIGHTLY}, () => assert.deepEqual([...unused], []));

@@ -1,0 +1,54 @@
+#!/usr/bin/env python3
+"""The table of levels fits the mutants, the hunts, the exercises and the pages."""
+import json
+import pathlib
+import re
+import runpy
+import unittest
+
+ROOT = pathlib.Path(__file__).resolve().parents[3]
+LEVELS = [one for one in json.loads((ROOT / "learn/levels/page/levels.json").read_bytes()) if "solution" in one]
+BUGS = {level["mutant"] for level in LEVELS if "mutant" in level}
+
+
+def table(file):
+    return runpy.run_path(str(ROOT / file))
+
+
+def text_of(file):
+    return (ROOT / file).read_text(encoding="utf-8")
+
+
+class TableTest(unittest.TestCase):
+    def test_each_bug_is_a_mutant_of_its_stage(self):
+        mutants_of = table("tests/sim/mutants.py")["mutants_of"]
+        for level in (one for one in LEVELS if "mutant" in one):
+            self.assertIn(level["mutant"], [one["name"] for one in mutants_of(
+                ROOT / "tests/sim/mutants.bzl", f"stage{level['stage']}")])
+
+    def test_each_hunt_keeps_a_bug_that_no_level_reveals(self):
+        for hunt in table("learn/hunts/hunts.bzl")["HUNTS"]:
+            self.assertTrue(not hunt["bugs"] or set(hunt["bugs"]) - BUGS, hunt["name"])
+
+    def test_each_bug_of_stage_6_leads_to_a_hunt_and_has_a_core_for_its_printed_test(self):
+        levels = [one for one in LEVELS if one["stage"] == 6 and "mutant" in one]
+        self.assertEqual(levels, [one for one in LEVELS if "hunt" in one])
+        self.assertCountEqual([one["mutant"] for one in levels], table("learn/hunts/hunts.bzl")["LEVEL_BUGS"])
+
+    def test_each_level_leads_to_an_exercise(self):
+        exercises = {one["id"] for one in table("learn/practice/exercises.bzl")["EXERCISES"]}
+        self.assertEqual(set(), {level["exercise"] for level in LEVELS} - exercises)
+
+    def test_the_page_about_the_levels_lists_them_in_order(self):
+        self.assertEqual([(str(number), level["title"], str(level["stage"]), level["paper"])
+                          for number, level in enumerate(LEVELS, 1)],
+                         re.findall(r"^\| (\d+) \| (.*?) \| (\d) \| (.*?) \|", text_of("docs/levels.md"), re.MULTILINE))
+
+    def test_the_chapters_link_to_each_level(self):
+        chapters = "".join(map(text_of, ROOT.glob("stage*/README.md")))
+        self.assertEqual({level["title"] for level in LEVELS},
+                         set(re.findall(r"\[([^]]+)\]\(\.\./docs/levels\.md\)", chapters)))
+
+
+if __name__ == "__main__":
+    unittest.main()
