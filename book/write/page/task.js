@@ -26,7 +26,7 @@ export function claim({tests, elsewhere}, all, passed, failed) {
 
 /** An exercise. `takeAway` gets a rule that is to be missed. */
 export function describe({id, title, paper, task, contract, helpers, places, hint, solution, given,
-  answers}, takeAway) {
+  answers, levels}, takeAway) {
   $("title").textContent = `${id} ${title}`;
   $("paper").textContent = `The Raft paper, ${paper}`;
   $("words").replaceChildren(...[task, ...contract, ...helpers.map(([head, comment]) =>
@@ -43,7 +43,9 @@ export function describe({id, title, paper, task, contract, helpers, places, hin
   $("hint").open = $("solution").open = false;
   // The first stages have no cluster.
   const wrong = answers.filter(({isRight, scene}) => !isRight && scene);
-  $("rules").hidden = !wrong.length;
+  $("rules").hidden = !wrong.length && !levels.length;
   $("rules").querySelector("div").replaceChildren(
+    ...levels.map(([level, name]) => Object.assign(tag("a", `Play the level “${name}”`, "button"),
+      {href: `../levels/#${level}`})),
     ...wrong.map((one) => button(one.rule, () => takeAway(one))));
 }
