@@ -19,7 +19,8 @@ export function drawDiagram(box, run, now) {
     "aria-label": "The moves as a space-time diagram. The text above tells each of them."}, box);
   draw("rect", {class: "now", x: 0, y: yOf(now) - STEP / 2, width: WIDTH, height: STEP}, svg);
   const lines = draw("g", {}, svg), arrows = draw("g", {}, svg), notes = draw("g", {}, svg);
-  const note = (id, step, text, below = 0) => draw("text", {x: xOf(id), y: yOf(step) - 8 + 13 * below}, notes, text);
+  const note = (id, step, text, below = 0) => draw("text",
+    {x: Math.max(45, Math.min(WIDTH - 45, xOf(id))), y: yOf(step) - 8 + 13 * below}, notes, text);
 
   function arrow(from, born, to, step, isLost = false) {
     const [x1, y1, y2] = [xOf(from), yOf(born), yOf(step)],

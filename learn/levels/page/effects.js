@@ -65,7 +65,7 @@ function whyRejected({old, message: {term, prev_log_index: index, prev_log_term}
 }
 
 function onEntries(step) {
-  const {s, old, now, message: {prev_log_index: previous, prev_log_term, term}, sent} = step;
+  const {s, old, now, message: {prev_log_index: previous, prev_log_term, term, leader_commit, entries}, sent} = step;
   if (!now.log) return [];
   if (sent.some(({success}) => success === false)) return [`It rejects it: ${whyRejected(step)}.`];
   const added = now.log.filter((entry, i) => !isSameEntry(entry, old.log[i])), first = added[0]?.index;
@@ -75,6 +75,9 @@ function onEntries(step) {
     first <= old.log.length && `It deletes its ${entriesText(first, old.log.length)}.`,
     first > 0 && `It adds ${added.map(entryText).join(", ")} to its log.`,
     s.level.details && now.commit > old.commit && `It learns that its log is committed up to entry ${now.commit}.`,
+    s.level.details && leader_commit > now.commit && now.log.length > previous + entries.length &&
+      now.commit <= previous + entries.length &&
+      `It commits no entry after ${previous + entries.length}: this message says nothing about their terms.`,
   ];
 }
 
@@ -111,7 +114,7 @@ function onWrite({s, old, now, sent}) {
   const isSent = (id) => sent.some(({to, entries}) => to === id && entries?.length);
   const owing = s.nodes.map(({id}) => id).filter((id) => id !== now.id && !isSent(id));
   return [`The leader adds it to its log as entry ${now.log.length}.`,
-    owing.length > 0 && `It holds the entry back from ${nodesText(owing)}, whose last response is still missing.`];
+    owing.length > 0 && `It sends nothing to ${nodesText(owing)} for now: its last message there has had no response.`];
 }
 
 const onRetry = ({s, old, now}) => [now.commit > old.commit &&
@@ -206,8 +209,8 @@ const NEAR_MISSES = {
     return leader && !s.past.applied[1] && `Node ${leader.id} lacks x = 1, but no node has applied it.`;
   },
   behind: (s) => s.move?.verb === "run" && (s.past.calls[0].retried
-    ? "No follower got the write, so client A retried it, and now every node has it." : "Every node has the write."),
-  stuck: (s) => s.move?.verb === "run" && "The leader is up, and so is a majority.",
+    ? "No follower’s response reached the leader, so client A retried it, and now every node has it." : "Every node has the write."),
+  stuck: (s) => s.move?.verb === "run" && "A leader is up, and so is a majority.",
 };
 
 function nearMissOf(s) {
@@ -216,11 +219,8 @@ function nearMissOf(s) {
 }
 
 /** The sentences about the move that led to `s`. */
-export const effectsOf = (s) =>
-  [moveText(s.before, s.move), ...reasonsOf(s), ...changesOf(s)].filter(Boolean);
-
-/** The same for the player, who also hears of a near miss. */
-export const reportOf = (s) => [...effectsOf(s), nearMissOf(s)].filter(Boolean);
+export const reportOf = (s) =>
+  [moveText(s.before, s.move), ...reasonsOf(s), ...changesOf(s), nearMissOf(s)].filter(Boolean);
 
 const HOPELESS = {
   leaders: "No two nodes can win the same term any more.",
@@ -236,6 +236,7 @@ export function deadEndText(s, back) {
   const {before, move} = pathTo(s)[back + 1];
   if (before !== s.before) return `Dead end since move ${back + 1}: ${moveText(before, move)}`;
   if (move.verb !== "drop" && isHopeless(s)) return `Dead end. ${HOPELESS[s.level.goals[0]]}`;
+  if (move.verb !== "drop" && s.level.needs) return `Dead end. To win: ${s.level.needs}`;
   return `Dead end. ${MISTAKES[move.verb] ?? `That ${move.verb} came at the wrong node, or at the wrong time.`}`;
 }
 
@@ -245,7 +246,8 @@ const WINS = {
   stale: ({x, at}) => `Client C read ${valueText(x)} at node ${at}, after a client had learned that ${
     x ? `x = ${3 - x} replaced it` : "x has one"}.`,
   replaced: ({id, term}) => `Node ${id} leads term ${term}, and node 1 is a follower.`,
-  repaired: () => "All nodes have the same entries, in their logs or in their snapshots.",
+  repaired: ({snapshot}) => (snapshot ? "All nodes have the same entries, in their logs or in their snapshots."
+    : "All logs are equal."),
   leaders: ({ids, term}) => `${capital(nodesText([...ids].sort()))} were both elected in term ${term}.`,
   lost: ({x, id}) => `x = ${x} was saved, but node ${id} leads without it.`,
   undone: ({x, id}) => `x = ${x} was applied, but node ${id} leads without it.`,

@@ -23,7 +23,7 @@ export const GOALS = {
   stale: (s) => s.past.calls.find(({reads, status, outdated, x}) => reads && status === "done" && outdated.includes(x)),
   replaced: (s) => s.nodes[0].role === "follower" && s.nodes.find(({role}) => role === "leader"),
   repaired: (s) => s.nodes.every(({log}) => log.length === s.nodes[0].log.length &&
-    log.every((entry, i) => isSameEntry(entry, s.nodes[0].log[i]))) && {},
+    log.every((entry, i) => isSameEntry(entry, s.nodes[0].log[i]))) && {snapshot: s.nodes[0].snapshot},
   leaders(s) {
     const term = s.past.leaders.findIndex((ids) => ids?.length > 1);
     return term > 0 && {term, ids: s.past.leaders[term]};

@@ -4,7 +4,7 @@ import {drawBoard} from "./board.js";
 import {damageAfter} from "./damage.js";
 import {drawDiagram} from "./diagram.js";
 import {$, tag} from "./dom.js";
-import {effectsOf, winText} from "./effects.js";
+import {reportOf, winText} from "./effects.js";
 import {correctCoreOf} from "./game.js";
 import {factsOf, replay} from "./replay.js";
 import {fetchCore} from "./servers.js";
@@ -28,7 +28,7 @@ function drawReplay({level, count}, runs) {
     $("step").textContent = (step > count ? "Afterwards" : step ? `Move ${step} of ${count}` : "The start") + remark;
     for (const side of ["wrong", "right"]) {
       const s = runs[side][step], isSkipped = s === runs[side][step - 1];
-      $(`${side}-said`).textContent = !step ? "" : isSkipped ? "This move is not possible here." : effectsOf(s).join(" ");
+      $(`${side}-said`).textContent = !step ? "" : isSkipped ? "This move is not possible here." : reportOf(s).join(" ");
       drawBoard($(side), s, {hasLogs: !level.fixed_in});
       s.nodes.forEach((_, i) => $(side).children[i].classList.toggle("differs",
         factsOf(level, wrong[step].nodes[i]) !== factsOf(level, right[step].nodes[i])));
@@ -39,9 +39,11 @@ function drawReplay({level, count}, runs) {
       $(id).onclick = () => wrong[to] && show(Number(to));
     }
   };
-  $("wrong-name").textContent = level.mutant ? "With the bug" : `Stage ${level.stage}`;
-  $("right-name").textContent = level.mutant ? "The correct code" : `Stage ${level.fixed_in}`;
-  show(Math.max(first, 0));
+  $("wrong").dataset.name = $("wrong-name").textContent = level.mutant ? "With the bug" : `Stage ${level.stage}`;
+  $("right").dataset.name = $("right-name").textContent = level.mutant ? "The correct code" : `Stage ${level.fixed_in}`;
+  // If the runs differ from the start, it opens where a client first notices that.
+  const heard = ({past}) => `${past.calls.map(({status}) => status)}`;
+  show(Math.max(0, first || wrong.findIndex((s, step) => heard(s) !== heard(right[step]))));
 }
 
 // A link where the site has the page, and otherwise what to open or type in a checkout.

@@ -77,7 +77,7 @@ export function serversOf(level, core) {
   }
 
   function compute(node, input) {
-    const [name, ...numbers] = input, {id, log} = node;
+    const [name, ...numbers] = input, {id, log, commit, snapshot} = node;
     revive(node);
     core.live[id] = null;
     try {
@@ -85,7 +85,7 @@ export function serversOf(level, core) {
       return {node: nodeAfter(node, input, core.call("describe", id)[0]), sent};
     } catch (error) {
       if (!(error.cause instanceof WebAssembly.RuntimeError)) throw error;
-      return {node: {id, log, role: "down", stopped: error.message || "abort", key: count++}, sent: []};
+      return {node: {id, log, commit, snapshot, role: "down", stopped: error.message || "abort", key: count++}, sent: []};
     }
   }
 

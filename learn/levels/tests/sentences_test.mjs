@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import {it} from "node:test";
 import {damageAfter} from "./damage.js";
-import {effectsOf, reportOf, winText} from "./effects.js";
+import {reportOf, winText} from "./effects.js";
 import {correctCoreOf, movesFrom, pathTo, play, playText, textsTo} from "./game.js";
 import {IS_NIGHTLY, LEVELS, generateWins, open, startOn, wander} from "./games.mjs";
 import {replay} from "./replay.js";
@@ -76,6 +76,8 @@ const CLAIMS = {
   "It adds @ to its log.": ({old, now}, text) => now.log.slice(-text.split(", ").length).every((entry, i) =>
     !same(entry, old.log[entry.index - 1]) && /^x=/.test(text.split(", ")[i]) === Boolean(entry.x)),
   "It learns that its log is committed up to entry #.": ({old, now}, index) => now.commit === index && old.commit < index,
+  "It commits no entry after #: this message says nothing about their terms.": ({now, m}, index) =>
+    now.commit <= index && index === m.prev_log_index + m.entries.length && index < now.log.length,
   "Its log is now committed up to entry #.": ({old, now}, index) => now.commit === index && old.commit < index,
   "It needs a majority of the old members and a majority of the new members.": ({now}) => now.next.length,
   "A majority has entry #, but it is from an earlier term. So it is not committed yet.": ({s, now}, index) =>
@@ -96,7 +98,7 @@ const CLAIMS = {
   "It stands for entr@.": ({now}, text) => now.snapshot === last(text),
   "It loads its snapshot.": ({now}) => now.snapshot > 0,
   "The leader adds it to its log as entry #.": ({s, now}, index) => now.log[index - 1].x === s.past.calls.at(-1).x,
-  "It holds the entry back from node@, whose last response is still missing.": ({sent}, text) =>
+  "It sends nothing to node@ for now: its last message there has had no response.": ({sent}, text) =>
     !sent.some(({to, entries}) => ids(text).includes(to) && entries?.length),
   "The retry enters the log, but changes no value.": ({s, before, old, now}) =>
     now.log.length > old.log.length && s.nodes.every(({x}, i) => x === before.nodes[i].x),
@@ -138,9 +140,9 @@ const CLAIMS = {
     !has(s.nodes[id - 1], 1) && callOf(s, "A").status !== "done",
   "Node # lacks x = 1, but no node has applied it.": ({s}, id) => !has(s.nodes[id - 1], 1) && s.nodes.every(({x}) => !x),
   "Every node has the write.": ({s}) => s.nodes.every(({x}) => x),
-  "No follower got the write, so client A retried it, and now every node has it.": ({s, before}) =>
-    before.nodes.every(({x}) => !x) && !before.flight.length && s.nodes.every(({x}) => x),
-  "The leader is up, and so is a majority.": ({s}) => s.nodes[0].role === "leader" && s.nodes.filter(isUp).length > 2,
+  "No follower’s response reached the leader, so client A retried it, and now every node has it.": ({s, before}) =>
+    !before.nodes[0].x && !before.flight.length && s.nodes.every(({x}) => x),
+  "A leader is up, and so is a majority.": ({s}) => s.nodes.some(({role}) => role === "leader") && s.nodes.filter(isUp).length > 2,
   // Wins, and their damage.
   "Client A heard “saved”, but node # will never get x = 1.": ({s}, id) =>
     callOf(s, "A").status === "done" && !["run", "run"].reduce(playText, s).nodes[id - 1].x,
@@ -151,8 +153,8 @@ const CLAIMS = {
   "Client C read no value at node #, after a client had learned that x has one.": ({s}, id) =>
     isStale(s, id, null, (calls) => calls.some(({status, x}) => status === "done" && x)),
   "Node # leads term #, and node 1 is a follower.": ({s}, id, term) => ledTerm(s, id, term) && s.nodes[0].role === "follower",
-  "All nodes have the same entries, in their logs or in their snapshots.": ({s}) =>
-    new Set(s.nodes.map(({log}) => JSON.stringify(log))).size === 1,
+  "All logs are equal.": ({s}) => new Set(s.nodes.map(({log}) => JSON.stringify(log))).size === 1,
+  "All nodes have the same entries, in their logs or in their snapshots.": (step) => CLAIMS["All logs are equal."](step),
   "Nodes # and # were both elected in term #.": ({s}, a, b, term) => a !== b && ledTerm(s, a, term) && ledTerm(s, b, term),
   "x = # was saved, but node # leads without it.": ({s}, x, id) => s.nodes[id - 1].role === "leader" &&
     !has(s.nodes[id - 1], x) && callOf(s, "AB"[x - 1]).status === "done",
@@ -212,7 +214,7 @@ for (const level of LEVELS) {
       for (const {before, after, sentences} of damage?.told ?? []) check(sentences.slice(1), after, before);
       if (damage) check([harms[harms.push(damage.harm) - 1]], damage.end);
       const runs = (level.mutant ?? level.fixed_in) && replay(won, await open(correctCoreOf(level)));
-      for (const s of runs ? [...runs.wrong, ...runs.right].filter(({before}) => before) : []) checkMove(s, effectsOf(s));
+      for (const s of runs ? [...runs.wrong, ...runs.right].filter(({before}) => before) : []) checkMove(s, reportOf(s));
     }
     test.diagnostic(`${level.id}: ${harms.length} of ${wins.length} wins play on`);
   });
