@@ -11,9 +11,9 @@ void Replica::handle(MembersRequest request) {
   if (request.config_index != node_.log().configuration().index) {
     return reject(ChangeResult::kConfigChanged);
   }
-  if (!node_.change_members(request.members, request.have_moved)) {
-    return reject(ChangeResult::kInProgress);
-  }
+  const bool has_begun = node_.change_members(request.members,  // C_new
+                                              request.have_moved);
+  if (!has_begun) return reject(ChangeResult::kInProgress);
   change_done_ = std::move(request.done);
 }
 

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "common/result.h"
-#include "snapshot_file.h"
+#include "disk/snapshot_file.h"
 
 namespace raft {
 

@@ -2,7 +2,7 @@
 // know better, or the data would become too large.
 #include <algorithm>
 
-#include "replica.h"
+#include "replica/replica.h"
 
 namespace raft {
 
@@ -22,9 +22,10 @@ void Replica::update_unheard_member() {
   }
 }
 
-// Why this leader must not append the command. Only a leader asks this: all
-// nodes execute what is in the log, so they stay the same.
+// Why this node must not append the command. A committed one is never refused:
+// all nodes execute what is in the log, so they stay the same.
 std::optional<WriteStatus> Replica::refusal_of(const Command& command) const {
+  if (may_be_outdated()) return WriteStatus::kUnheardMember;
   if (node_.role() != Role::kLeader) return {};
   const std::uint32_t format = std::max(node_.common_format(), store_.format());
   if (format_of(command) > format) return WriteStatus::kOldMember;

@@ -11,8 +11,8 @@
 #include "common/journal/record_file.h"
 #include "common/logging.h"
 #include "data_directory_program.h"
-#include "log_files.h"
-#include "log_record.h"
+#include "disk/log_files.h"
+#include "disk/log_record.h"
 
 namespace raft {
 namespace {
@@ -168,7 +168,7 @@ Result<StoredSnapshot> Salvage::result() {
     }
     const bool is_command =
         entry.type == EntryType::kCommand && !entry.command.empty();
-    auto command = is_command ? decode(entry.command) : std::nullopt;
+    auto command = is_command ? raft::decode(entry.command) : std::nullopt;
     // The store would refuse a session whose beginning is missing (§8).
     if (command && !missing_.empty()) command->client_id.clear();
     if (command) store.apply(*command, index, entry.term);

@@ -7,7 +7,7 @@
 #include <optional>
 #include <string>
 
-#include "storage.h"
+#include "disk/storage.h"
 #include "store/kv_store.h"
 
 namespace raft {

@@ -4,7 +4,7 @@
 #include <set>
 #include <utility>
 
-#include "replica.h"
+#include "replica/replica.h"
 
 namespace raft {
 namespace {

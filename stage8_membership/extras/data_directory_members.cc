@@ -11,7 +11,7 @@
 #include "common/files/files.h"
 #include "common/logging.h"
 #include "common/number.h"
-#include "data_directory.h"
+#include "data_directory_restore.h"
 
 namespace raft {
 namespace {

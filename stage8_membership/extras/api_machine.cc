@@ -1,11 +1,11 @@
 // Commands and queries for a user's program: docs/own_machine.md.
 #include <utility>
 
-#include "api.h"
 #include "common/api/api_request.h"
 #include "common/api/api_response.h"
 #include "common/check.h"
-#include "server.h"
+#include "server/api.h"
+#include "server/server.h"
 
 namespace raft {
 namespace {

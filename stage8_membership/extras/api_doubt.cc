@@ -1,9 +1,9 @@
 // Two of three new nodes may be old ones that have lost their disks. Then the
 // third one has the keys that they don't find. So whatever says that a key is
 // absent, or that these are all keys, asks here whether that is known.
-#include "api.h"
 #include "common/api/api_response.h"
-#include "server.h"
+#include "server/api.h"
+#include "server/server.h"
 
 namespace raft {
 

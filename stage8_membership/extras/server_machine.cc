@@ -7,7 +7,7 @@
 
 #include "common/logging.h"
 #include "common/machine/excerpt.h"
-#include "server.h"
+#include "server/server.h"
 
 namespace raft {
 

@@ -3,11 +3,11 @@
 #include <chrono>
 #include <fstream>
 
-#include "api.h"
 #include "common/api/api_request.h"
 #include "common/api/api_response.h"
 #include "disk/log_record.h"
-#include "server.h"
+#include "server/api.h"
+#include "server/server.h"
 
 namespace raft {
 namespace {
@@ -36,11 +36,8 @@ std::string part_at(std::ifstream& file, std::uint64_t offset) {
 void Api::handle_download(const HttpRequest& request, const Respond& respond) {
   const auto part = snapshot_part_in(request);
   if (!part) return respond(bad_request(part.error().message));
-  const bool is_backup = part->index == 0 && part->has_rest;
-  worker_.post(when_there_is_room([=, this] {
-    const auto unknown = doubt(!is_backup);
-    respond(unknown ? *unknown : snapshot_part(*part));
-  }));
+  worker_.post(
+      when_there_is_room([=, this] { respond(snapshot_part(*part)); }));
 }
 
 void Api::handle_snapshot(const HttpRequest& request, const Respond& respond) {
@@ -48,7 +45,6 @@ void Api::handle_snapshot(const HttpRequest& request, const Respond& respond) {
                         Consistency::kStale;
   // As a read does, a backup sees all writes that were acknowledged before.
   read(request, respond, [this, is_stale, respond] {
-    if (const auto unknown = doubt(is_stale)) return respond(*unknown);
     server_.take_snapshot(is_stale, [this, respond](auto index) {
       if (!index) {
         return respond(unavailable(
@@ -57,10 +53,8 @@ void Api::handle_snapshot(const HttpRequest& request, const Respond& respond) {
       }
       JsonWriter body;
       body.add("ok", true).add("snapshot_index", *index);
-      const ServerStatus status = server_.status();
-      const Index committed = status.commit_index;
+      const Index committed = server_.status().commit_index;
       if (committed < *index) body.add("commit_index", committed);
-      if (status.unheard_member != kNoNode) body.add("doubt", doubt_in(status));
       respond(json(200, body));
     });
   });

@@ -1,5 +1,5 @@
 // A backup counts once it was read, and this stage can do that.
-#include "client.h"
+#include "client/client.h"
 #include "disk/snapshot_file.h"
 
 namespace raft {

@@ -7,7 +7,7 @@
 
 #include "common/logging.h"
 #include "common/program/service.h"
-#include "snapshot_file.h"
+#include "disk/snapshot_file.h"
 
 namespace raft {
 namespace {
@@ -38,7 +38,7 @@ void write_as_snapshot(const ProgramFile& file,
   // The program has applied the file's last entry, so all these are committed.
   for (Index index = log.first_index(); index <= file.index; ++index) {
     const Entry entry = log.at(index);
-    const auto command = decode(entry.command);
+    const auto command = raft::decode(entry.command);
     if (entry.type == EntryType::kCommand && command) {
       store.apply(*command, index, entry.term);
     }

@@ -1,0 +1,172 @@
+#include "data_directory_restore.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <string>
+#include <system_error>
+#include <utility>
+#include <vector>
+
+#include "common/check.h"
+#include "common/cluster/cluster.h"
+#include "common/logging.h"
+#include "common/program/service.h"
+#include "common/program/usable_memory.h"
+#include "data_directory_salvage.h"
+#include "disk/log_files.h"
+#include "disk/snapshot_file.h"
+
+namespace raft {
+namespace {
+
+bool is_built_in(const std::string& cluster_id) {
+  return cluster_id == kBuiltInClusterId;
+}
+
+// A restored cluster with the built-in addresses has an id that only its data
+// directories know.
+bool is_restored_built_in(const std::string& cluster_id) {
+  return cluster_id.starts_with(std::string(kBuiltInClusterId) + "-");
+}
+
+// The backup that `options` name. It may also be the directory of a node.
+Result<StoredSnapshot> read_restored(const ServerOptions& options) {
+  const std::string& path = options.restore_file;
+  std::error_code error;  // then it is none
+  return std::filesystem::is_directory(path, error) ? salvage(path)
+                                                    : read_backup(path);
+}
+
+// Reads the backup, and gives its cluster the new id.
+StoredSnapshot backup_for(const ServerOptions& options) {
+  refuse_beyond_memory(options.restore_file);
+  auto backup = read_restored(options);
+  if (!backup) {
+    std::error_code error;
+    const bool is_file =  // and not the last disk
+        std::filesystem::is_regular_file(options.restore_file, error);
+    refuse("cannot restore: " + backup.error().message +
+           "; nothing was changed" + (is_file ? ". Take another backup" : ""));
+  }
+  std::string cluster_id = options.cluster.cluster_id;
+  if (is_built_in(cluster_id)) {
+    cluster_id += "-" + std::to_string(backup->checksum);
+  }
+  std::vector<std::string>& former = backup->snapshot.former_clusters;
+  former.push_back(backup->cluster_id);
+  if (std::ranges::count(former, cluster_id) > 0) {
+    refuse("cannot restore: the backup is that of cluster " + cluster_id +
+           ", and a restored cluster needs another id, or nodes of the old one "
+           "could join it; nothing was changed. Choose another cluster_id in "
+           "the file of --cluster");
+  }
+  backup->cluster_id = std::move(cluster_id);
+  return std::move(*backup);
+}
+
+// Whether a node has begun its log there.
+bool has_log(Directory& directory) {
+  return std::ranges::any_of(directory.list(), [&](const std::string& name) {
+    const std::uint64_t number = number_of(name);
+    return number != 0 && !read_header(directory, number).is_unfinished;
+  });
+}
+
+bool has_log_in(const std::string& path) {
+  std::error_code error;  // then there is none
+  if (!std::filesystem::is_directory(path, error)) return false;
+  PosixDirectory directory(path);
+  return has_log(directory);
+}
+
+// A restore of the same backup that was cut short counts for nothing.
+void check_empty(Directory& directory, EntryId last) {
+  const std::vector<std::string> names = directory.list();
+  const bool is_empty = std::ranges::all_of(names, [&](const auto& name) {
+    return number_of(name) != 0 || name.ends_with(".part") ||
+           name == snapshot_name(last.index);
+  });
+  if (is_empty && !has_log(directory)) return;
+  refuse(
+      "cannot restore: the data directory " + directory.path() +
+      " is not empty; nothing was changed. To create a new cluster, give "
+      "another --data-dir. To continue with this one, start without --restore");
+}
+
+}  // namespace
+
+// The owner that the log in `directory` should have.
+LogOwner owner_in(Directory& directory,
+                  const ServerOptions& options,
+                  NodeId id) {
+  LogOwner owner = owner_of(options, id);
+  std::string stored_id = stored_cluster_id(directory);
+  if (is_built_in(owner.cluster_id) && is_restored_built_in(stored_id)) {
+    owner.cluster_id = std::move(stored_id);
+  }
+  return owner;
+}
+
+void restore(const ServerOptions& options) {
+  const NodeId id = *options.id;
+  const std::string path = path_of(options, id);
+  if (options.restore_stays && has_log_in(path)) {
+    return log_information("restoring nothing: " + path +
+                           " has data, and the cluster continues with it");
+  }
+  if (options.join) {
+    refuse("cannot restore: the file of --cluster has no node " +
+           std::to_string(id) +
+           ", and a restored cluster begins with the nodes there; nothing was "
+           "changed. Leave out --join or --restore");
+  }
+  const StoredSnapshot backup = backup_for(options);
+  auto directory = std::make_unique<PosixDirectory>(path);
+  check_empty(*directory, backup.last);
+  for (const std::string& name : directory->list()) directory->remove(name);
+  LogOwner owner = owner_of(options, id);
+  owner.cluster_id = backup.cluster_id;
+  const auto bytes =
+      write_snapshot(*directory, owner, backup.last, backup.snapshot);
+  if (!bytes) fatal("cannot restore: " + bytes.error().message);
+  Storage::found(std::move(directory), owner, backup.last, backup.checksum);
+  log_information("restored " + std::to_string(backup.snapshot.values.size()) +
+                  " keys, up to entry " + std::to_string(backup.last.index) +
+                  ", for the new cluster " + owner.cluster_id);
+}
+
+void check_restorable(const ServerOptions& options) {
+  if (options.restore_file.empty()) return;
+  const StoredSnapshot backup = backup_for(options);
+  for (const NodeAddress& node : options.cluster.nodes) {
+    const std::string path = path_of(options, node.id);
+    std::error_code error;  // then the node itself will say what is wrong
+    if (!std::filesystem::is_directory(path, error)) continue;
+    PosixDirectory directory(path);
+    check_empty(directory, backup.last);
+  }
+}
+
+void check_restored_majority(const ServerOptions& options) {
+  std::size_t nodes_with_data = 0;
+  bool has_restored = false;
+  for (const NodeAddress& node : options.cluster.nodes) {
+    const std::string path = path_of(options, node.id);
+    std::error_code error;  // then it has no data
+    if (!std::filesystem::is_directory(path, error)) continue;
+    PosixDirectory directory(path);
+    const std::string cluster_id = stored_cluster_id(directory);
+    if (!cluster_id.empty()) ++nodes_with_data;
+    has_restored |= is_restored_built_in(cluster_id);
+  }
+  // The other nodes would be a majority, and found a cluster without the data
+  // of the backup.
+  if (has_restored && 2 * nodes_with_data < options.cluster.nodes.size()) {
+    fatal("most nodes of the restored cluster have no data in " +
+          options.data_dir +
+          "; nothing was changed. If --restore was interrupted, delete the "
+          "directory, and restore again");
+  }
+}
+
+}  // namespace raft

@@ -1,0 +1,34 @@
+// How a new cluster is founded from a backup (--restore FILE).
+//
+// A restored cluster has another id than the one in the backup. Nodes with
+// different cluster ids reject each other's messages. So a node of the old
+// cluster can't join the new one, whose log has another history.
+//
+// With --cluster FILE the operator chooses the new id. The built-in cluster
+// always has the id "local", so a restored one gets another id from the backup:
+// "local-" and its checksum. Nodes that were restored from different backups
+// reject each other, too. Only the data directory remembers this id, and a
+// later start without --restore takes it from there. So a node that has lost
+// its directory must be restored from the same backup.
+#pragma once
+
+#include "common/files/files.h"
+#include "disk/data_directory.h"
+
+namespace raft {
+
+// The owner that the log in `directory` should have.
+LogOwner owner_in(Directory& directory,
+                  const ServerOptions& options,
+                  NodeId id);
+
+// Founds the node's log after the backup.
+void restore(const ServerOptions& options,
+             const IsAlive& is_alive,
+             const ReviseBackup& revise);
+
+// Ends the process if the options name a backup that not all nodes of a local
+// cluster can restore.
+void check_restorable(const ServerOptions& options);
+
+}  // namespace raft

@@ -1,0 +1,35 @@
+// A cluster whose members have all moved to new addresses.
+#include <utility>
+#include <vector>
+
+#include "common/server/moved_members.h"
+#include "disk/data_directory.h"
+#include "server/server.h"
+
+namespace raft {
+
+void Server::check_members() const {
+  const std::vector<NodeAddress> members =
+      replica_.node().log().configuration().all();
+  check_old_addresses(members, cluster_id());
+  if (options_.join) return;
+  log_other_members(options_, {.members = after_moves(members)});
+}
+
+// After all members have moved, their old addresses are in the log until a
+// leader proposes the new ones, as an operator would.
+void Server::propose_moves(std::vector<Event>& events) const {
+  if (!has_moves()) return;
+  const RaftNode& node = replica_.node();
+  const Configuration& latest = node.log().configuration();
+  if (latest.is_joint()) return;
+  if (node.commit_index() >= latest.index) end_moves(latest.members);
+  std::vector<NodeAddress> members = after_moves(latest.members);
+  if (node.role() != Role::kLeader || members == latest.members) return;
+  events.emplace_back(MembersRequest{.members = std::move(members),
+                                     .config_index = latest.index,
+                                     .have_moved = true,
+                                     .done = [](ChangeResult) {}});
+}
+
+}  // namespace raft
