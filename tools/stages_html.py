@@ -127,8 +127,9 @@ def page(before, after, groups, same):
     `same` has the names of the files that do not change.
     """
     contents, parts = [], []
-    for n, (part, files) in enumerate(groups):
+    for part, files in groups:
         if part or len(groups) > 1:
+            n = part.number - 1 if part else "-none"
             name, about = map(escape, stages_parts.heading(part))
             contents.append(f'<a href="#part{n}">{name}</a><br>')
             parts.append(f'<h2 id="part{n}">{name}</h2>\n<p>{about}</p>')
