@@ -14,7 +14,8 @@ The text must stand in one line of the file only. Where a line has moved, run
 this with --write. Where the text has changed, correct the page by hand, and
 look whether what it says is still true.
 
-All pages of the tree are read: README.md, docs/*.md and the chapters.
+All pages of the tree are read: README.md, docs/*.md, and the chapters with
+their extras.
 """
 import argparse
 import pathlib
@@ -28,7 +29,7 @@ LINK = re.compile(r'\]\((?P<file>[\w./-]+)#L(?P<line>\d+) "(?P<text>[^"]+)"\)')
 
 
 def pages() -> Iterator[pathlib.Path]:
-    for pattern in ("*.md", "docs/*.md", "stage*/README.md"):
+    for pattern in ("*.md", "docs/*.md", "stage*/*.md"):
         yield from sorted(ROOT.glob(pattern))
 
 
