@@ -3,7 +3,7 @@
 // could elect a leader that never had it.
 #include <string>
 
-#include "tests/paper/guarded.h"
+#include "tests/guard/guarded.h"
 #include "tests/support/expect_part.h"
 #include "tests/support/test.h"
 

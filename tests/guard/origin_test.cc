@@ -5,7 +5,7 @@
 #include <variant>
 #include <vector>
 
-#include "tests/paper/guarded.h"
+#include "tests/guard/guarded.h"
 #include "tests/support/expect_part.h"
 #include "tests/support/test.h"
 

@@ -1,6 +1,6 @@
-// Each node of the helpers here behind its guard: so a suite about the guard
-// drives a cluster as the suites of the core do. It must include no header of
-// this folder before this one.
+// Puts each node of the helpers in tests/paper behind its guard, so a suite
+// about the guard drives a cluster as the suites of the core do. Include this
+// header before any header of tests/paper.
 #pragma once
 
 #define RAFT_GUARDED 1

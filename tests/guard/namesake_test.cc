@@ -1,6 +1,6 @@
 // Two machines run as node 3: process 30 at its address, and process 31, which
 // is a copy. Or process 31 is node 3 after a restart.
-#include "tests/paper/guarded.h"
+#include "tests/guard/guarded.h"
 #include "tests/support/test.h"
 
 namespace raft::namesake_test {
