@@ -1,5 +1,6 @@
-// Two machines run as node 3: process 30 at its address, and process 31, which
-// is a copy. Or process 31 is node 3 after a restart.
+// When two processes run as one node, only the one at the member's address gets
+// votes, and the copy stops. Here process 30 is node 3 at its address. Process
+// 31 is a copy, or node 3 after a restart.
 #include "tests/guard/guarded.h"
 #include "tests/support/test.h"
 

@@ -1,5 +1,6 @@
-// Nodes with the data of another cluster that has the same name, and nodes that
-// only look like that. Number 17, for example, is that of the first cluster.
+// A node with the data of another cluster of the same name can't take part, and
+// a node that only looks like that can. A number tells the clusters apart: 17,
+// for example, is that of the first one.
 #include <string>
 #include <utility>
 #include <variant>

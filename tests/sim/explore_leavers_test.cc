@@ -1,4 +1,5 @@
-// The largest explorations: two of three servers leave.
+// The largest explorations: the invariants hold while two of three servers
+// leave.
 #include "tests/sim/explore_safe.h"
 #include "tests/support/test.h"
 
