@@ -1,0 +1,194 @@
+#!/usr/bin/env python3
+"""Keeps each stage's TESTS.md true, and its chapter's links to the tests.
+
+  tests_page.py [STAGE ...]          prints what is wrong; status 1 if anything is
+  tests_page.py --write [STAGE ...]  writes TESTS.md, and the chapter's links
+
+TESTS.md takes the suites from the suites.bzl files, what each proves from its
+opening comment, and the parts from lesson.parts. Later stages have no effect on
+it, so it also holds in the stage's git tag.
+
+A paragraph that begins with **The test.** or **The tests.**, in README.md or
+EXTRAS.md, links to the source of each suite that it names, and of each suite that
+the block of commands below it runs. README.md links to TESTS.md once.
+"""
+import argparse
+import pathlib
+import re
+import sys
+from collections.abc import Iterator
+
+# The tools leave no __pycache__ in the tree.
+sys.dont_write_bytecode = True
+import stages  # noqa: E402
+import stages_parts  # noqa: E402
+from suites import Suite, suites_of  # noqa: E402
+
+PAGE = "TESTS.md"
+WRITE = "python3 tools/tests_page.py --write"
+
+INTRODUCTION = """\
+# The tests of stage {number}
+
+<!-- Generated: do not edit. To update it, run {write} -->
+
+[This stage](README.md) runs {count} CppUnit suites. A *suite* is one file of tests. The stages
+[share the sources](../tests/README.md), and Bazel compiles them against this stage's code.
+Each name below links to its source. "Part" is the part of the chapter that names the suite, or
+one of its tests, in [lesson.parts](lesson.parts).
+
+```sh
+bazel test //{stage}:{example}  # one suite
+./check {stage}  # all of them
+```
+
+To run only the tests whose names contain TEXT, add `--test_filter=TEXT`.
+"""
+TABLE = "\n## {title}\n\n| Suite | What it proves | Part |\n|---|---|---|\n"
+
+# A paragraph, and the block of commands below it, if there is one.
+TEST_PARAGRAPH = re.compile(
+    r"^(?P<prose>\*\*The tests?\.\*\*.*(?:\n(?!```).+)*)"
+    r"(?P<commands>\n+```(?s:.*?)\n```)?", re.MULTILINE)
+SOURCE_LINK = re.compile(r"\[(`\w+`)\]\(\.\./[\w/]+_test\.cc\)")
+SOURCE_LIST = re.compile(rf"\s\((?:{SOURCE_LINK.pattern}(?:,\s)?)+\)(?=[.:]?\Z)")
+ANY_TEST_LINK = re.compile(r"\]\([\w./]+_test\.\w+")
+SUMMARY_TABLE = re.compile(r"^\| \| \|\n(?:\|.*\n)+", re.MULTILINE)
+PAGE_ROW = f"| Tests | [This stage's suites]({PAGE}), and what each one proves |\n"
+
+
+def link(suite: Suite) -> str:
+    return f"[`{suite.name}`](../{suite.path})"
+
+
+# --- TESTS.md ---------------------------------------------------------------
+
+
+def cell(comment: str) -> str:
+    """A comment as a cell of a table, with its options and files marked as code."""
+    code = re.sub(r"`[^`]*`|(--\w[\w-]*|\b[\w/]+\.(?:cc|h|md|py)\b)",
+                  lambda one: f"`{one[1]}`" if one[1] else one[0], comment)
+    return code.replace("|", r"\|")
+
+
+def page_of(stage: pathlib.Path, suites: list[Suite]) -> str:
+    """The text of TESTS.md. In each table, the suites of parts come first."""
+    number = stages.number_of(stage)
+    older = {suite.name for other in stages.find_stages()
+             if stages.number_of(other) == number - 1
+             for suite in suites_of(stages.ROOT, other.name)}
+    parts, _ = stages_parts.parse((stage / "lesson.parts").read_text("utf-8"))
+    numbers = {suite: [part.number for part in parts
+                       if any(map(suite.is_named_by, part.tests))] for suite in suites}
+    ordered = sorted(suites, key=lambda suite: (
+        suite.name in older, min(numbers[suite], default=len(parts) + 1)))
+
+    text = INTRODUCTION.format(number=number, write=WRITE, count=len(suites),
+                               stage=stage.name, example=ordered[0].name)
+    for title, is_older in (("New in this stage", False), ("From earlier stages", True)):
+        rows = [f"| {link(suite)} | {cell(suite.summary())} "
+                f"| {', '.join(map(str, numbers[suite]))} |\n"
+                for suite in ordered if (suite.name in older) == is_older]
+        if rows:
+            text += TABLE.format(title=title) + "".join(rows)
+    return text
+
+
+# --- A chapter's links ------------------------------------------------------
+
+
+def with_source_links(paragraph: re.Match[str], suites: dict[str, Suite]) -> str:
+    """Links the suites that the prose names in place, and lists the others at its end.
+    Old links go first, so that they follow a changed command or a moved source."""
+    commands = paragraph["commands"] or ""
+    prose = SOURCE_LINK.sub(r"\1", SOURCE_LIST.sub("", paragraph["prose"]))
+    others = [link(suites[name])
+              for name in dict.fromkeys(re.findall(r"//stage\w+:(\w+)", commands))
+              if name in suites and f"`{name}`" not in prose]
+    prose = re.sub(r"(?<!\[)`(\w+)`", lambda name:
+                   link(suites[name[1]]) if name[1] in suites else name[0], prose)
+    if others:
+        sentence = prose.rstrip(".:")
+        prose = sentence + "\n(" + ",\n".join(others) + ")" + prose[len(sentence):]
+    return prose + commands
+
+
+def with_links(name: str, text: str, suites: list[Suite]) -> str:
+    """The text of README.md or EXTRAS.md, with all links that can be derived."""
+    by_name = {suite.name: suite for suite in suites}
+    text = TEST_PARAGRAPH.sub(lambda one: with_source_links(one, by_name), text)
+    if name == "README.md" and f"]({PAGE})" not in text:
+        text = SUMMARY_TABLE.sub(lambda table: table[0] + PAGE_ROW, text, count=1)
+    return text
+
+
+def link_complaints(path: pathlib.Path, text: str, suites: list[Suite]) -> Iterator[str]:
+    """The mistakes that --write can't correct."""
+    where = path.relative_to(stages.ROOT)
+    names = {suite.name for suite in suites}
+    for paragraph in TEST_PARAGRAPH.finditer(text):
+        opening = paragraph["prose"].partition("\n")[0]
+        for name in re.findall(rf"//{path.parent.name}:(\w+_test)\b", paragraph[0]):
+            if name not in names:
+                yield f'{where}: "{opening}" runs {name}, which is no suite of this stage'
+        if not ANY_TEST_LINK.search(paragraph["prose"]):
+            yield (f'{where}: "{opening}" links to no test: name a suite of this '
+                   "stage in it, or run one in a block below it")
+    count = text.count(f"]({PAGE})")
+    if path.name == "README.md" and count != 1:
+        yield f"{where} has {count} links to {PAGE}: it needs exactly one"
+
+
+# --- Everything -------------------------------------------------------------
+
+
+def complaints(stage: pathlib.Path, may_write: bool, declared: list[str]) -> Iterator[str]:
+    suites = suites_of(stages.ROOT, stage.name)
+    for name in sorted(set(declared) ^ {suite.name for suite in suites}) if declared else ():
+        who = "Bazel" if name in declared else "tools/suites.py"
+        yield (f"{stage.name}: only {who} finds the suite {name}: declare it with suite() "
+               "or each_stage() in a suites.bzl, or adapt tools/suites.py")
+    for suite in suites:
+        if not suite.summary():
+            yield f"{suite.path} has no opening comment: say there what the suite proves"
+
+    wanted = {stage / PAGE: page_of(stage, suites)}
+    for path in (stage / "README.md", stage / "EXTRAS.md"):
+        if path.is_file():
+            wanted[path] = with_links(path.name, path.read_text("utf-8"), suites)
+            yield from link_complaints(path, wanted[path], suites)
+    for path, text in wanted.items():
+        if stages.read(path) == text.encode():
+            continue
+        if may_write:
+            path.write_text(text, "utf-8")
+        else:
+            what = "is out of date" if path.name == PAGE else "has missing or outdated links to tests"
+            yield f"{stage.name}/{path.name} {what}: run {WRITE}"
+
+
+def main(arguments: list[str]) -> int:
+    parser = argparse.ArgumentParser(
+        description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("names", nargs="*", metavar="STAGE",
+                        help="stage3_log_repl, stage3 or 3; by default all")
+    parser.add_argument("--write", action="store_true", help="update the files")
+    parser.add_argument("--declared", nargs="+", default=[], metavar="SUITE",
+                        help="the suites that Bazel declares in the stage, to compare with")
+    options = parser.parse_args(arguments)
+    known = stages.find_stages()
+    try:
+        chosen = [stages.must_pick(known, name) for name in options.names] or known
+        found = [text for stage in chosen
+                 for text in complaints(stage, options.write, options.declared)]
+    except stages.Usage as usage:
+        parser.error(str(usage))
+    except OSError as error:
+        found = [f"{error.filename}: {error.strerror}: fix that and run the command again"]
+    for text in dict.fromkeys(found):
+        print(text, file=sys.stderr)
+    return 1 if found else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main(sys.argv[1:]))

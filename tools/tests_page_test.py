@@ -1,0 +1,113 @@
+#!/usr/bin/env python3
+"""tests_page.py, on two stages that are made up for it."""
+import contextlib
+import io
+import pathlib
+import shutil
+import tempfile
+import unittest
+
+import stages
+import tests_page
+
+A, B = "stage0_a", "stage1_b"
+SUITES = """
+load("//tools:cc.bzl", "combined_library", "each_stage")
+load("//tools:suites.bzl", "suite", "test_program")
+
+def stage_suites():
+    each_stage(name = "helpers", folder = "//tests", rule = combined_library)
+    test_program(name = "all_test", folder = "//tests", suites = [
+        suite("old_test"),
+        suite("gone_test", until = 0),
+    ])
+    each_stage(name = "new_test", folder = "//tests", since = 1)
+"""
+SUMMARY = "| | |\n|---|---|\n| Time | 1 hour |\n"
+RUN = f"\n\n```sh\nbazel test //{B}:new_test //{B}:old_test\n```\n"
+NEW, OLD = (f"[`{name}_test`](../tests/{name}_test.cc)" for name in ("new", "old"))
+
+
+class TestsPageTest(unittest.TestCase):
+    def setUp(self):
+        scratch = tempfile.TemporaryDirectory()
+        self.addCleanup(scratch.cleanup)
+        self.addCleanup(setattr, stages, "ROOT", stages.ROOT)
+        stages.ROOT = self.root = pathlib.Path(scratch.name)
+        self.put("tools/stages.bzl", "def what_has(stage):\n    return {}\n")
+        self.put("tests/suites.bzl", SUITES)
+        self.put("tests/old_test.cc", "// It adds\n// a | b.\n//\n// More.\nTEST(it_adds) {}\n")
+        self.put("tests/gone_test.cc", "// It goes.\n")
+        self.put("tests/new_test.cc", "// It has --id. Run it so:\n")
+        for stage in (A, B):
+            self.put(f"{stage}/README.md", SUMMARY)
+            self.put(f"{stage}/lesson.parts", "Part 1: One\nTests: it_adds\n")
+        self.run_main("--write")
+
+    def put(self, path, text):
+        (self.root / path).parent.mkdir(exist_ok=True)
+        (self.root / path).write_text(text, encoding="utf-8")
+
+    def get(self, path):
+        return (self.root / path).read_text(encoding="utf-8")
+
+    def run_main(self, *arguments, status=0):
+        said = io.StringIO()
+        with contextlib.redirect_stderr(said):
+            self.assertEqual(status, tests_page.main(arguments), said.getvalue())
+        return said.getvalue()
+
+    def test_the_page_lists_new_suites_first(self):
+        self.assertEqual(
+            ["## New in this stage", f"| {NEW} | It has `--id`. |  |",
+             "## From earlier stages", rf"| {OLD} | It adds a \| b. | 1 |"],
+            [line for line in self.get(f"{B}/TESTS.md").split("\n")
+             if line.startswith(("## ", "| ["))])
+
+    def test_a_stale_page_fails_and_names_the_command(self):
+        self.put("tests/new_test.cc", "// It has changed.\n")
+        self.assertEqual(f"{B}/TESTS.md is out of date: run {tests_page.WRITE}\n",
+                         self.run_main(status=1))
+
+    def test_a_page_holds_without_the_later_stages(self):
+        shutil.rmtree(self.root / B)
+        self.run_main()
+
+    def test_the_list_must_be_that_of_bazel(self):
+        self.run_main(B, "--declared", "old_test", "new_test")
+        said = self.run_main(B, "--declared", "old_test", "other_test", status=1)
+        self.assertIn("only Bazel finds the suite other_test", said)
+        self.assertIn("only tools/suites.py finds the suite new_test", said)
+
+    def test_a_paragraph_links_to_what_it_names_and_runs(self):
+        for before, after in (
+                ("They run:" + RUN, f"They run\n({NEW},\n{OLD}):" + RUN),
+                ("`old_test` runs." + RUN, f"{OLD} runs\n({NEW})." + RUN),
+                ("`new_test` again.\n", f"{NEW} again.\n"),
+                ("[`new_test`](../moved/new_test.cc).\n", f"{NEW}.\n"),
+                (f"{NEW} runs\n([`gone_test`](../tests/gone_test.cc)):" + RUN,
+                 f"{NEW} runs\n({OLD}):" + RUN)):
+            with self.subTest(before):
+                self.put(f"{B}/EXTRAS.md", "**The tests.** " + before)
+                self.assertIn(tests_page.WRITE, self.run_main(status=1))
+                self.run_main("--write")
+                self.assertEqual("**The tests.** " + after, self.get(f"{B}/EXTRAS.md"))
+                self.run_main()
+
+    def test_a_chapter_links_to_its_page(self):
+        self.assertEqual(SUMMARY + tests_page.PAGE_ROW, self.get(f"{B}/README.md"))
+
+    def test_write_reports_what_it_cannot_correct(self):
+        for path, text, complaint in (
+                (f"{B}/README.md", "No table.\n", "0 links to TESTS.md"),
+                (f"{B}/README.md", "[a](TESTS.md) [b](TESTS.md)\n", "2 links to TESTS.md"),
+                (f"{B}/EXTRAS.md", "**The test.** None.\n", "links to no test"),
+                (f"{B}/EXTRAS.md", "**The test.** It:" + RUN.replace("old", "gone"), "runs gone_test"),
+                ("tests/new_test.cc", "int n;\n", "no opening comment")):
+            with self.subTest(complaint):
+                self.put(path, text)
+                self.assertIn(complaint, self.run_main("--write", status=1))
+
+
+if __name__ == "__main__":
+    unittest.main()
