@@ -6,15 +6,15 @@ project(raft CXX)
 find_package(Python3 3.9 REQUIRED COMPONENTS Interpreter)
 set(files "${PROJECT_BINARY_DIR}/library")
 execute_process(
-  COMMAND "${Python3_EXECUTABLE}" -B "${PROJECT_SOURCE_DIR}/tools/library/amalgamate.py" "${files}"
+  COMMAND "${Python3_EXECUTABLE}" -B "${PROJECT_SOURCE_DIR}/library/amalgamate.py" "${files}"
   RESULT_VARIABLE status)
 if(NOT status EQUAL 0)
-  message(FATAL_ERROR "tools/library/amalgamate.py has failed: ${status}")
+  message(FATAL_ERROR "library/amalgamate.py has failed: ${status}")
 endif()
 
 # After an update of the checkout, the next build makes the files again.
 file(GLOB sources
-  tools/library/* stage8_membership/raft/* stage8_membership/disk/* stage8_membership/guard/*
+  library/* stage8_membership/raft/* stage8_membership/disk/* stage8_membership/guard/*
   common/*.h common/*.cc common/files/* common/guard/* common/journal/*)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${sources})
 

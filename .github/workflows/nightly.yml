@@ -18,7 +18,7 @@ jobs:
       - run: examples/patroni/demo.sh
       - run: |
           mkdir ../disk && sudo mount -t tmpfs -o size=100m,mode=777 tmpfs ../disk
-          python3 tools/library/queue_test.py 600 ../disk
+          python3 library/queue_test.py 600 ../disk
   # Each stage is built by clang here, too.
   coverage:
     runs-on: ubuntu-24.04

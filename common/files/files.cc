@@ -36,7 +36,7 @@ constexpr char kLockName[] = "lock";
                              "the disk and start it again"));
 }
 
-// Closes a descriptor, unless it was released. In the library (tools/library),
+// Closes a descriptor, unless it was released. In the library (see library/),
 // an error does not end the process, and must leave nothing open.
 class Closer {
  public:

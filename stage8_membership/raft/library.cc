@@ -2,5 +2,5 @@
 #include "library.h"
 
 #ifdef RAFT_AS_LIBRARY
-#include "../../tools/library/built_in_guard.cc"
+#include "../../library/built_in_guard.cc"
 #endif

@@ -11,7 +11,7 @@
 #endif
 
 #ifdef RAFT_AS_LIBRARY
-#include "../../tools/library/built_in_guard.h"
+#include "../../library/built_in_guard.h"
 #define RAFT_LIBRARY_MEMBERS(Type) RAFT_MEMBERS_OF_##Type
 #define RAFT_LIBRARY_ONLY(statement) statement
 #else

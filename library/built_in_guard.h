@@ -11,9 +11,9 @@
 #include <utility>
 #include <vector>
 
-#include "../../common/cluster/cluster.h"
-#include "../../common/guard/guard_fields.h"
-#include "../../stage8_membership/guard/origin.h"
+#include "../common/cluster/cluster.h"
+#include "../common/guard/guard_fields.h"
+#include "../stage8_membership/guard/origin.h"
 #include "bindings.h"
 
 namespace raft {

@@ -10,7 +10,7 @@ import re
 import sys
 
 HERE = pathlib.Path(__file__).resolve().parent
-ROOT = HERE.parents[1]
+ROOT = HERE.parent
 STAGE = ROOT / "stage8_membership"
 STAND_INS = {"common/result.h": "stand_ins.h", "common/logging.h": "stand_ins.h",
              "Poco/Checksum.h": "file_stand_ins.h", "library.h": "cluster_id.h"}
@@ -57,7 +57,7 @@ EDITS = [
 COMMENT = f"""\
 /* Raft in your own program: docs/library.md says how. Begin with `class %s`.
 
-tools/library/amalgamate.py has made this file from the course's sources.
+library/amalgamate.py has made this file from the course's sources.
 
 {(ROOT / "LICENSE").read_text(encoding="utf-8")}*/
 """
