@@ -19,5 +19,5 @@ filegroup(
         reads_tree = True,
         tags = needs_stage(8) + (["nightly"] if name == "cmake_test" else []),
     )
-    for name in ("cmake_test", "library_test", "queue_test", "released_test")
+    for name in ("cmake_test", "earlier_paths_test", "library_test", "queue_test", "released_test")
 ]

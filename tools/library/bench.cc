@@ -1,0 +1,2 @@
+// The earlier path of library/bench.cc.
+#include "../../library/bench.cc"
