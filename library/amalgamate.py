@@ -2,7 +2,8 @@
 """Raft's core as files for any build: amalgamate.py DIRECTORY
 
 raft.h and raft.cc are the core of the last stage. raft_disk.h and raft_disk.cc are its log on
-the disk, for Linux. All are the course's code but for EDITS, and need C++20 and nothing else.
+the disk, for Linux. All are the course's code but for STAND_INS, EDITS and
+without_operator_text(). They need C++20 and nothing else.
 """
 import os
 import pathlib
@@ -13,13 +14,11 @@ HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parent
 STAGE = ROOT / "stage8_membership"
 STAND_INS = {"common/result.h": "stand_ins.h", "common/logging.h": "stand_ins.h",
+             "common/files/for_operator.h": "stand_ins.h",
              "Poco/Checksum.h": "file_stand_ins.h", "library.h": "cluster_id.h"}
 
 # In which files, what is found there, and what takes its place. Each must be found somewhere.
 EDITS = [
-    # The end of an error, which tells the operator of the course's server what to do.
-    ("*", r'(?s)(; nothing[\s"]*was[\s"]*changed|; the node stops|\. If no other).*?(\)?;\n)',
-     r'"\2'),
     # A node knows its cluster, and a message names that of its sender.
     ("raft_message.h", r"  RAFT_LIBRARY_MEMBERS\(Envelope\);",
      "  std::string cluster_id = {};  // of the sender; empty if unknown\n"
@@ -63,6 +62,20 @@ library/amalgamate.py has made this file from the course's sources.
 """
 
 
+def without_operator_text(text: str) -> str:
+    """Replaces each call of for_operator() by "": see common/files/for_operator.h."""
+    before, call, rest = text.partition("for_operator(")
+    if not call:
+        return text
+    depth = 1
+    # Literals are tokens, so that a parenthesis in one does not count.
+    for token in re.finditer(r"""[()]|"(\\.|[^"\\])*"|'(\\.|[^'\\])'""", rest):
+        depth += {"(": 1, ")": -1}.get(token[0], 0)
+        if depth == 0:
+            return before + '""' + without_operator_text(rest[token.end():])
+    raise ValueError(f"this call has no closing parenthesis: {call}{rest[:80]}")
+
+
 def amalgamate(directory: pathlib.Path) -> None:
     done = {STAGE / "raft/library.cc"}  # need not be included any more
     sources = sorted(STAGE.glob("raft/*.cc"))
@@ -73,7 +86,7 @@ def amalgamate(directory: pathlib.Path) -> None:
             text, count = re.subn(*edit[1:], text) if file.match(edit[0]) else (text, 0)
             if count:
                 unused.discard(edit)
-        return text
+        return without_operator_text(text)
 
     def write(name: str, begin: str, first: str, files: list[pathlib.Path]) -> None:
         """Writes the files, each after what it includes. They may become more meanwhile."""

@@ -42,6 +42,11 @@ class LibraryTest(unittest.TestCase):
             for file in pathlib.Path(directory).iterdir():
                 self.assertNotRegex(file.read_text(encoding="utf-8"), r'"[^"\n]*--[a-z]')
 
+    def test_text_for_the_operator_is_cut_whatever_it_says(self):
+        source = r"""fail(a + for_operator("1) \");" + f(')', '"')) + b, for_operator(c));"""
+
+        self.assertEqual('fail(a + "" + b, "");', amalgamate.without_operator_text(source))
+
 
 if __name__ == "__main__":
     unittest.main()

@@ -17,6 +17,7 @@
 #include "common/check.h"
 #include "common/deadline.h"
 #include "common/files/file_error.h"
+#include "common/files/for_operator.h"
 
 namespace raft {
 namespace {
@@ -29,11 +30,12 @@ constexpr char kLockName[] = "lock";
                               const std::string& path,
                               int error) {
   fatal("cannot " + what + " " + path + ": " + file_error(path, error) +
-        "; the node stops" +
-        (error == EACCES || error == EFBIG ? ""
-         : error == ENOSPC                 ? ". Make room and start it again"
-                           : ", because it can't know what the disk holds. Fix "
-                             "the disk and start it again"));
+        for_operator(std::string("; the node stops") +
+                     (error == EACCES || error == EFBIG ? ""
+                      : error == ENOSPC
+                          ? ". Make room and start it again"
+                          : ", because it can't know what the disk holds. Fix "
+                            "the disk and start it again")));
 }
 
 // Closes a descriptor, unless it was released. In the library (see library/),
@@ -192,8 +194,8 @@ class PosixFile : public File {
     if (index == 0 && start == last_at_) return;
     char* const to = bytes() + index * kBlockBytes;
     if (read_into(to, start, kBlockBytes) == kBlockBytes) return;
-    fatal(path_ +
-          " is shorter than it was; the node stops. Who else writes it?");
+    fatal(path_ + " is shorter than it was" +
+          for_operator("; the node stops. Who else writes it?"));
   }
 
   // False if the device needs other blocks.
@@ -298,10 +300,12 @@ void sync_parents(const std::string& path) {
 PosixDirectory::PosixDirectory(const std::string& path) : path_(path) {
   const auto refuse = [&](int error) {
     fatal("cannot use the data directory " + path + ": " +
-          file_error(path, error) + "; nothing was changed" +
-          (error == EACCES ? ""
-                           : ". Only a node that never had data may have "
-                             "another --data-dir"));
+          file_error(path, error) +
+          for_operator(std::string("; nothing was changed") +
+                       (error == EACCES
+                            ? ""
+                            : ". Only a node that never had data may have "
+                              "another --data-dir")));
   };
   std::error_code error;
   std::filesystem::create_directories(path, error);
@@ -315,9 +319,9 @@ PosixDirectory::PosixDirectory(const std::string& path) : path_(path) {
     if (errno != EWOULDBLOCK) {
       disk_failed("lock", path + "/" + kLockName, errno);
     }
-    fatal("the data directory " + path +
-          " is in use by another process; nothing was changed. Stop that "
-          "process. Another node needs another --data-dir");
+    fatal("the data directory " + path + " is in use by another process" +
+          for_operator("; nothing was changed. Stop that process. Another node "
+                       "needs another --data-dir"));
   }
   sync_files(path, PosixDirectory::list());
   PosixDirectory::sync();

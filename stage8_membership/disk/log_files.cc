@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/files/for_operator.h"
 #include "common/journal/journal.h"
 #include "log_record.h"
 
@@ -36,25 +37,27 @@ Result<void> check_snapshot(Directory& directory, const LogFiles& log) {
   });
   if (log.first == log.end && has_any) {
     return failure("the data directory " + directory.path() +
-                   " has a snapshot, but no log that begins after it; nothing "
-                   "was changed. If a --restore was interrupted, delete the "
-                   "directory, and restore again. Otherwise replace the node");
+                   " has a snapshot, but no log that begins after it" +
+                   for_operator("; nothing was changed. If a --restore was "
+                                "interrupted, delete the directory, and "
+                                "restore again. Otherwise replace the node"));
   }
   if (log.base.index == 0 || std::ranges::binary_search(names, expected)) {
     return {};
   }
   return failure("the data directory " + directory.path() + " lacks " +
-                 expected +
-                 ", which its log depends on; nothing was "
-                 "changed. Restore the file, or replace the node" +
-                 advice_on_last_copy(directory.path()));
+                 expected + ", which its log depends on" +
+                 for_operator("; nothing was changed. Restore the file, or "
+                              "replace the node" +
+                              advice_on_last_copy(directory.path())));
 }
 
 }  // namespace
 
 std::string advice_on_last_copy(const std::string& directory) {
-  return ". If no other node has the data, --restore " + directory +
-         " starts a new cluster from the readable data";
+  return for_operator(". If no other node has the data, --restore " +
+                      directory +
+                      " starts a new cluster from the readable data");
 }
 
 FileHeader read_header(Directory& directory, std::uint64_t number) {
