@@ -134,10 +134,11 @@ void test_checksum() {
   EXPECT(crc32(std::string(32, '\xFF')) == 0xFF6CAB0B);
 }
 
-// Release 15384488 has written it: a snapshot after "a" and "b", then "c" and
+// A release has written `stored`: a snapshot after "a" and "b", then "c" and
 // "d". The zeros at the end of its log are cut off. Never write it anew.
 void test_directory_of_an_earlier_release(const fs::path& stored) {
-  fs::copy(stored / "15384488", "stored1");
+  fs::remove_all("stored1");
+  fs::copy(stored, "stored1");
   fs::resize_file("stored1/00000002.log", 16 * 1024 * 1024);
   Nodes cluster("stored", 1);
   Node& node = cluster.nodes.at(1);
@@ -147,8 +148,7 @@ void test_directory_of_an_earlier_release(const fs::path& stored) {
   // A follower of that release can read today's snapshot: it is the same file.
   const std::string snapshot = "00000000000000000003.snapshot";
   EXPECT(node.disk.save_snapshot(node.raft, "ab"));
-  EXPECT(text_of("stored1/" + snapshot) ==
-         text_of(stored / "15384488" / snapshot));
+  EXPECT(text_of("stored1/" + snapshot) == text_of(stored / snapshot));
 
   cluster.commit("e");
   cluster.start(1, "stored");
@@ -285,7 +285,9 @@ void test_node_of_another_cluster_is_refused() {
 int main(int, char** argv) {
   log_warning = [](const std::string& line) { warnings += line; };
   test_checksum();
-  test_directory_of_an_earlier_release(argv[1]);
+  for (const char* release : {"15384488", "d6116505"}) {
+    test_directory_of_an_earlier_release(fs::path(argv[1]) / release);
+  }
   test_damaged_last_write_is_refused();
   test_failed_open_leaves_nothing_open();
   test_snapshot_of_a_named_entry_on_another_thread();
