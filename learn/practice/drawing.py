@@ -13,8 +13,8 @@ from typing import Any
 
 from tapes import Difference, Event
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "tools"))
-import timeline_words  # noqa: E402
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2]))
+from learn.timeline import timeline_words  # noqa: E402
 
 BEFORE = 6         # events that are shown before the difference
 _COLUMN_MAX = 30

@@ -18,8 +18,8 @@ def make(root: pathlib.Path, work: pathlib.Path, exercise: Exercise,
         for event in difference.mine:
             file.write(json.dumps(event) + "\n")
     done = subprocess.run(
-        [sys.executable, "-B", str(root / "tools" / "timeline.py"), str(tape),
-         "--output", str(page)], capture_output=True, text=True, check=False)
+        [sys.executable, "-B", "-m", "learn.timeline.timeline", str(tape),
+         "--output", str(page)], cwd=root, capture_output=True, text=True, check=False)
     if done.returncode != 0:
         raise Failure(done.stderr.strip())
     return page

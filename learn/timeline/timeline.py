@@ -17,9 +17,7 @@ import pathlib
 import signal
 import sys
 
-import timeline_svg
-import timeline_trace
-import timeline_words
+from learn.timeline import timeline_svg, timeline_trace, timeline_words
 
 EVENTS_MAX = 20000  # More make the page slow.
 

@@ -10,8 +10,7 @@ import unittest
 import unittest.mock
 import xml.etree.ElementTree
 
-import timeline
-import timeline_words
+from learn.timeline import timeline, timeline_words
 
 VOTE = {"type": "request_vote", "term": 2, "candidate_id": 2,
         "last_log_index": 1, "last_log_term": 1}

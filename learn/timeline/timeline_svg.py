@@ -7,8 +7,7 @@ and on a dark one. All words come from timeline_words, and are escaped.
 """
 import html
 
-import timeline_trace
-import timeline_words
+from learn.timeline import timeline_trace, timeline_words
 
 WIDTH_MIN, LANE_MIN, GUTTER, MARGIN, ROW, TOP = 720, 175, 92, 12, 42, 78
 PAUSE_US = 60000     # A longer silence gets a row of its own.

@@ -8,7 +8,7 @@ sends AppendEntries leads.
 import collections
 import json
 
-import timeline_trace
+from learn.timeline import timeline_trace
 
 TEXT_MAX = 160  # Longer values are cut where they are shown.
 

@@ -1,0 +1,19 @@
+# Traces as a space-time diagram in the browser. Learners run it as //tools:timeline.
+load("//tools:python.bzl", "python_test")
+
+package(default_visibility = ["//:__subpackages__"])
+
+exports_files(["timeline.py"])
+
+filegroup(
+    name = "sources",
+    srcs = ["//learn:sources"] + glob(
+        ["*.py"],
+        exclude = ["*_test.py"],
+    ),
+)
+
+python_test(
+    name = "timeline_test",
+    data = [":sources"],
+)

@@ -1,0 +1,1 @@
+"""Traces as a space-time diagram: docs/traces.md. timeline.py is the program."""
