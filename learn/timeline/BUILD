@@ -3,8 +3,6 @@ load("//tools:python.bzl", "python_test")
 
 package(default_visibility = ["//:__subpackages__"])
 
-exports_files(["timeline.py"])
-
 filegroup(
     name = "sources",
     srcs = ["//learn:sources"] + glob(

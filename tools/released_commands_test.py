@@ -1,0 +1,29 @@
+"""The scripts that a release has named by their paths still run, from any directory."""
+import pathlib
+import subprocess
+import sys
+import tempfile
+import unittest
+
+ROOT = pathlib.Path(__file__).resolve().parents[1]
+
+
+class ReleasedCommandsTest(unittest.TestCase):
+    def setUp(self):
+        directory = tempfile.TemporaryDirectory()
+        self.addCleanup(directory.cleanup)
+        self.directory = pathlib.Path(directory.name)
+
+    def python(self, script, *words):
+        return subprocess.run([sys.executable, "-B", script, *words], cwd=self.directory,
+                              text=True, stdout=subprocess.PIPE, check=True).stdout
+
+    def test_the_timeline_draws_a_trace(self):
+        (self.directory / "trace.jsonl").write_text(
+            '{"event": "role", "node": 1, "clock": 1, "term": 1, "role": "leader"}\n')
+        self.python(ROOT / "tools/timeline.py", "trace.jsonl")
+        self.assertIn("<svg", (self.directory / "timeline.html").read_text("utf-8"))
+
+
+if __name__ == "__main__":
+    unittest.main()
