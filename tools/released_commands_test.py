@@ -24,6 +24,14 @@ class ReleasedCommandsTest(unittest.TestCase):
         self.python(ROOT / "tools/timeline.py", "trace.jsonl")
         self.assertIn("<svg", (self.directory / "timeline.html").read_text("utf-8"))
 
+    def test_prove_starts(self):
+        for script in "learn/practice/prove.py", "tools/practice/prove.py":
+            self.assertIn("usage: prove.py", self.python(ROOT / script, "--help"))
+
+    def test_practice_starts(self):
+        self.assertIn("./practice hunt", subprocess.check_output(
+            [ROOT / "practice", "--help"], cwd=self.directory, text=True))
+
 
 if __name__ == "__main__":
     unittest.main()

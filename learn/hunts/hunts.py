@@ -15,18 +15,16 @@ import pathlib
 import re
 import time
 
-import editor
-import ladder
-import record
-import recordings
-from contracts import relative
-from course import Failure
-from judge import Verdict, judge
-from kits import Bazel, BuildError, Kits, Workbench
-from ladder import HUNTS, STAGE, Hunt, Work
-from mine import Mine, Source, stamp, write_atomically
-from progress import State
-from terminal import Terminal
+from learn.hunts import ladder, record, recordings
+from learn.hunts.judge import Verdict, judge
+from learn.hunts.ladder import HUNTS, STAGE, Hunt, Work
+from learn.practice import editor
+from learn.practice.contracts import relative
+from learn.practice.course import Failure
+from learn.practice.kits import Bazel, BuildError, Kits, Workbench
+from learn.practice.mine import Mine, Source, stamp, write_atomically
+from learn.practice.progress import State
+from learn.practice.terminal import Terminal
 
 _POLL_SECONDS = 0.1
 _LOCAL_CLUSTER = ",".join(f"127.0.0.1:{port}" for port in range(7001, 7006))

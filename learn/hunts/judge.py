@@ -11,10 +11,10 @@ import pathlib
 import tempfile
 from collections.abc import Callable
 
-import claims
-from kits import BuildError, Kits, Workbench
-from ladder import Bug, Hunt
-from trials import EXAM, Program, Trial
+from learn.hunts.ladder import Bug, Hunt
+from learn.hunts.trials import EXAM, Program, Trial
+from learn.practice import claims
+from learn.practice.kits import BuildError, Kits, Workbench
 
 _LINES_MAX = 24  # of what a compiler or a test says
 _LINES_MIN = 3  # of each objection but the first: enough for its reason

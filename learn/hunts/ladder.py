@@ -4,9 +4,9 @@ import pathlib
 import re
 import runpy
 
-from course import Exercise, Failure
-from mine import Mine, write_atomically
-from progress import Progress
+from learn.practice.course import Exercise, Failure
+from learn.practice.mine import Mine, write_atomically
+from learn.practice.progress import Progress
 
 STAGE = "stage6_election"
 HERE = pathlib.Path(__file__).resolve().parent

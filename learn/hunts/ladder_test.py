@@ -3,18 +3,15 @@
 import contextlib
 import io
 import pathlib
-import sys
 import tempfile
 import unittest
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
-sys.path.append(str(ROOT / "learn/practice"))
+from learn.hunts import hunts, ladder
+from learn.practice.course import Course, Failure
+from learn.practice.mine import Mine
+from learn.practice.terminal import Terminal
 
-import hunts
-import ladder
-from course import Course, Failure
-from mine import Mine
-from terminal import Terminal
+ROOT = pathlib.Path(__file__).resolve().parents[2]
 
 FIRST, SECOND = ladder.HUNTS[:2]
 

@@ -12,8 +12,8 @@ import socket
 import time
 from typing import Any
 
-from course import Failure
-from recordings import ABSENT, Operation
+from learn.hunts.recordings import ABSENT, Operation
+from learn.practice.course import Failure
 
 _TIMEOUT_SECONDS = 2
 _NO_RESPONSE = (OSError, ValueError, http.client.HTTPException)

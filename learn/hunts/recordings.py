@@ -13,7 +13,7 @@ import codecs
 import dataclasses
 import pathlib
 
-from course import Failure
+from learn.practice.course import Failure
 
 ABSENT = "-"
 OPERATIONS_MAX = 12  # of a key: a learner's checker may try every order

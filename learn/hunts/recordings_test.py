@@ -2,15 +2,12 @@
 """The files of recordings, as they are written and as people save them."""
 import pathlib
 import random
-import sys
 import tempfile
 import unittest
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "practice"))
-
-import recordings
-from course import Failure
-from recordings import Operation
+from learn.hunts import recordings
+from learn.hunts.recordings import Operation
+from learn.practice.course import Failure
 
 
 def random_history(draw, key):

@@ -4,9 +4,8 @@ import pathlib
 import re
 import subprocess
 
-import faults
-import limits
-from kits import Kit, Kits, Workbench
+from learn.practice import faults, limits
+from learn.practice.kits import Kit, Kits, Workbench
 
 # Each test has a few seconds of processor time. The clock counts only for one that sleeps.
 _LIMITS = limits.Limits(seconds=90)

@@ -2,20 +2,16 @@
 """Is each hunt open at the start, and done by its solution? What are mistakes told?"""
 import pathlib
 import subprocess
-import sys
 import tempfile
 import unittest
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
-sys.path.append(str(ROOT / "learn/practice"))
+from learn.hunts import hunts, ladder
+from learn.hunts.ladder import HUNTS, STAGE
+from learn.practice import kits, released
+from learn.practice.course import Course
+from learn.practice.mine import Mine
 
-import hunts
-import kits
-import ladder
-import released
-from course import Course
-from ladder import HUNTS, STAGE
-from mine import Mine
+ROOT = pathlib.Path(__file__).resolve().parents[2]
 
 A_VOTE = "node.grants({.term = 5, .candidate_id = 2})"
 

@@ -3,8 +3,8 @@ import concurrent.futures
 import threading
 import time
 
-from course import Course, Exercise
-from kits import Bazel, BuildError, Kits, Workbench
+from learn.practice.course import Course, Exercise
+from learn.practice.kits import Bazel, BuildError, Kits, Workbench
 
 _CORE = "core"
 _POLL_SECONDS = 0.05

@@ -13,17 +13,14 @@ import threading
 import time
 from collections.abc import Iterator
 
-import editor
-import limits
-import questions
-import tapes
-from builds import Builds
-from course import Course, Exercise, Failure
-from kits import BuildError, Workbench
-from mine import Mine, stamp
-from progress import Progress
-from rest import Rest
-from verdicts import Checker, Verdict
+from learn.practice import editor, limits, questions, tapes
+from learn.practice.builds import Builds
+from learn.practice.course import Course, Exercise, Failure
+from learn.practice.kits import BuildError, Workbench
+from learn.practice.mine import Mine, stamp
+from learn.practice.progress import Progress
+from learn.practice.rest import Rest
+from learn.practice.verdicts import Checker, Verdict
 
 _POLL_SECONDS = 0.05
 _END_SECONDS = 2.0

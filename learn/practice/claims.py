@@ -3,7 +3,7 @@ import dataclasses
 import pathlib
 import re
 
-import functions
+from learn.practice import functions
 
 _SCENARIO = re.compile(r"(^|_)[A-Zk]_\d\d(?=_|$)")
 _FIGURE = re.compile(r"_fig_(\d+)(_.*)?$")

@@ -2,7 +2,7 @@
 """Is what a failed test says told apart from what the function has printed?"""
 import unittest
 
-import claims
+from learn.practice import claims
 
 ENDED = ("raft::a_test::one_vote: its process ended by a signal: "
          "Segmentation fault")

@@ -14,8 +14,8 @@ import time
 from collections.abc import Callable, Sequence
 from typing import Any
 
-from course import Failure
-from link import Address, Link, ethernet_socket
+from learn.practice.course import Failure
+from learn.practice.link import Address, Link, ethernet_socket
 
 NODES = (1, 2, 3)
 LONGEST_SECONDS = 60  # A healthy cluster needs far less, also on a busy machine.

@@ -8,8 +8,8 @@ import dataclasses
 import pathlib
 import re
 
-import functions
-from course import Course, Exercise, Shipped
+from learn.practice import functions
+from learn.practice.course import Course, Exercise, Shipped
 
 _HEADING = re.compile(r"\w+\.cc: ")  # above a group of declarations
 _KEYWORDS = set("""auto bool break case char const constexpr continue default

@@ -10,7 +10,7 @@ import re
 from collections.abc import Sequence
 from typing import Any
 
-import functions
+from learn.practice import functions
 
 TABLE = pathlib.Path(__file__).resolve().parent / "exercises.bzl"
 WHOLE = "all"  # 3.all is all of a file

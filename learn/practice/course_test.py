@@ -7,10 +7,8 @@ import pathlib
 import re
 import unittest
 
-import claims
-import functions
-import mistakes
-from course import Course
+from learn.practice import claims, functions, mistakes
+from learn.practice.course import Course
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
 COURSE = Course(ROOT)

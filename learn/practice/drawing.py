@@ -6,15 +6,11 @@
 
 In a window that is too narrow for columns, each event is a line of words.
 """
-import pathlib
-import sys
 import textwrap
 from typing import Any
 
-from tapes import Difference, Event
-
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2]))
-from learn.timeline import timeline_words  # noqa: E402
+from learn.practice.tapes import Difference, Event
+from learn.timeline import timeline_words
 
 BEFORE = 6         # events that are shown before the difference
 _COLUMN_MAX = 30

@@ -6,9 +6,7 @@ import tempfile
 import types
 import unittest
 
-import drawing
-import limits
-import tapes
+from learn.practice import drawing, limits, tapes
 
 EVENTS = [
     {"event": "send", "to": 2, "term": 7, "type": "append_entries",

@@ -6,7 +6,7 @@ add the old name here. prove.py fails without it.
 """
 import re
 
-import functions
+from learn.practice import functions
 
 # Functions of exercises: today's head, by the earlier one. The code says what the
 # body could use then: PARAMETER stands for the name of its last parameter, and ALL

@@ -2,9 +2,7 @@
 """What was written with an earlier release is read as if it had today's names."""
 import unittest
 
-import earlier
-import functions
-import written
+from learn.practice import earlier, functions, written
 
 HEAD = "void RaftNode::receive(const InstallSnapshot& chunk)"
 TODAY = "void RaftNode::store_chunk(const InstallSnapshot& args)"

@@ -7,8 +7,8 @@ import shutil
 import signal
 import subprocess
 
-from kits import Kits, Workbench
-from mine import Mine, write_atomically
+from learn.practice.kits import Kits, Workbench
+from learn.practice.mine import Mine, write_atomically
 
 _PLACES = {"code": ["--goto", "{file}:{line}"], "codium": ["--goto", "{file}:{line}"],
            "subl": ["{file}:{line}"], "zed": ["{file}:{line}"],

@@ -10,12 +10,9 @@ import pathlib
 import tempfile
 import unittest
 
-import breaking
-import given_kits
-import kits
-import play
-from course import Course
-from experiments import EXPERIMENTS, Effect
+from learn.practice import breaking, given_kits, kits, play
+from learn.practice.course import Course
+from learn.practice.experiments import EXPERIMENTS, Effect
 
 COURSE = Course(pathlib.Path(__file__).resolve().parent.parent.parent)
 

@@ -3,7 +3,7 @@
 import random
 import unittest
 
-import functions
+from learn.practice import functions
 
 SEEDS = 300
 

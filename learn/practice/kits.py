@@ -17,10 +17,10 @@ import tempfile
 import time
 from collections.abc import Callable, Collection, Iterator
 
-import limits
-from course import Course
-from mine import write_atomically
-from written import head_name
+from learn.practice import limits
+from learn.practice.course import Course
+from learn.practice.mine import write_atomically
+from learn.practice.written import head_name
 
 # As tools/cc.bzl has them, but for -Werror: an unused variable stops nobody.
 WARNINGS = ["-Wall", "-Wextra", "-Wno-unused-parameter", "-Wno-unused-function",

@@ -5,9 +5,9 @@ import shutil
 import tempfile
 import unittest
 
-import made_up_course
-from course import Course
-from kits import Kit, Kits, Workbench
+from learn.practice import made_up_course
+from learn.practice.course import Course
+from learn.practice.kits import Kit, Kits, Workbench
 
 
 class KitsTest(unittest.TestCase):

@@ -9,7 +9,7 @@ import tempfile
 import time
 import unittest
 
-import limits
+from learn.practice import limits
 
 SMALL = limits.Limits(cpu_seconds=1, seconds=20, memory_bytes=200 << 20,
                       output_bytes=1 << 20, file_bytes=1 << 20, processes=50)
@@ -44,10 +44,11 @@ class LimitsTest(unittest.TestCase):
         """Also when that has a time limit of its own."""
         with tempfile.TemporaryDirectory() as scratch:
             file = pathlib.Path(scratch, "id")
-            run = ("import limits; limits.end_with_all(); limits.watch = print; "
+            run = ("from learn.practice import limits; "
+                   "limits.end_with_all(); limits.watch = print; "
                    f"limits.run(['sh', '-c', 'echo $$ >{file}; exec sleep 60'])")
             with subprocess.Popen([sys.executable, "-uc", run], stdout=subprocess.PIPE,
-                                  cwd=pathlib.Path(limits.__file__).parent) as runner:
+                                  cwd=pathlib.Path(limits.__file__).parents[2]) as runner:
                 runner.stdout.readline()  # It knows of the program.
                 while not file.exists() or not file.read_text():
                     time.sleep(0.05)

@@ -1,7 +1,7 @@
 """A small course for the tests of ./practice, in a directory of its own."""
 import pathlib
 
-from course import Course
+from learn.practice.course import Course
 
 HEADER = """\
 #pragma once

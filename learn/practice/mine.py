@@ -18,11 +18,8 @@ import textwrap
 import time
 from collections.abc import Callable
 
-import contracts
-import earlier
-import functions
-import written
-from course import Course, Exercise, Failure
+from learn.practice import contracts, earlier, functions, written
+from learn.practice.course import Course, Exercise, Failure
 
 BUILD = ".build"  # What the tool can make again: below mine/, not committed.
 _UNFINISHED = ".practice-"  # begins the name of a file that is being written

@@ -11,10 +11,8 @@ import threading
 import unittest
 import warnings
 
-import functions
-import made_up_course
-import mine
-from course import Failure
+from learn.practice import functions, made_up_course, mine
+from learn.practice.course import Failure
 
 WRITTEN = """\
 #include "course/node_head.h"

@@ -8,8 +8,8 @@ import dataclasses
 from collections.abc import Sequence
 from typing import Any
 
-from course import Course, Exercise, Failure
-from written import head_name
+from learn.practice.course import Course, Exercise, Failure
+from learn.practice.written import head_name
 
 
 @dataclasses.dataclass(frozen=True)

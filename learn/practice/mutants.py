@@ -7,8 +7,8 @@ import collections
 import re
 from collections.abc import Iterator
 
-import functions
-from course import Course, Exercise
+from learn.practice import functions
+from learn.practice.course import Course, Exercise
 
 _ARGUMENTS = r"\((?:[^()]|\((?:[^()]|\((?:[^()]|\([^()]*\))*\))*\))*\)"
 _FIELDS = r"\{(?:[^;{}]|\{[^;{}]*\})*\}"

@@ -2,18 +2,15 @@
 import itertools
 import pathlib
 
-import claims
-import contracts
-import drawing
-import functions
-from course import BLANK, Course, Exercise
-from mine import Mine
-from progress import Progress, State
-from questions import Question
-from tapes import Difference
-from terminal import Terminal
-from verdicts import Failed, Verdict
-from written import find_in, is_unwritten
+from learn.practice import claims, contracts, drawing, functions
+from learn.practice.course import BLANK, Course, Exercise
+from learn.practice.mine import Mine
+from learn.practice.progress import Progress, State
+from learn.practice.questions import Question
+from learn.practice.tapes import Difference
+from learn.practice.terminal import Terminal
+from learn.practice.verdicts import Failed, Verdict
+from learn.practice.written import find_in, is_unwritten
 
 KEYS = [("h", "hint"), ("s", "solution"), ("t", "timeline"), ("c", "test's code"),
         ("e", "editor"), ("n", "next"), ("l", "list"), ("q", "quit")]

@@ -9,12 +9,9 @@ import tempfile
 import types
 import unittest
 
-import given_kits
-import kits
-import mistakes
-import play
-from course import Course
-from mine import Mine
+from learn.practice import given_kits, kits, mistakes, play
+from learn.practice.course import Course
+from learn.practice.mine import Mine
 
 COURSE = Course(pathlib.Path(__file__).resolve().parent.parent.parent)
 

@@ -25,19 +25,15 @@ import signal
 import sys
 
 signal.signal(signal.SIGINT, signal.SIG_DFL)  # until main() can handle Ctrl-C
-sys.path.append(str(pathlib.Path(__file__).resolve().parent.parent / "hunts"))
 
-import breaking
-import hunts
-import limits
-import play
-import verify
-from course import Course, Exercise, Failure
-from mine import Mine, write_atomically
-from pages import Pages
-from progress import Progress, State
-from session import Session
-from terminal import Terminal
+from learn.hunts import hunts
+from learn.practice import breaking, limits, play, verify
+from learn.practice.course import Course, Exercise, Failure
+from learn.practice.mine import Mine, write_atomically
+from learn.practice.pages import Pages
+from learn.practice.progress import Progress, State
+from learn.practice.session import Session
+from learn.practice.terminal import Terminal
 
 _LAST = "last.txt"  # in mine/.build: where the learner stopped
 

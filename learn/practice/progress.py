@@ -14,9 +14,9 @@ import hashlib
 import threading
 from collections.abc import Callable
 
-import functions
-from course import Exercise
-from mine import Mine, write_atomically
+from learn.practice import functions
+from learn.practice.course import Exercise
+from learn.practice.mine import Mine, write_atomically
 
 FILE = "progress.txt"
 

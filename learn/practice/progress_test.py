@@ -4,9 +4,8 @@ import pathlib
 import tempfile
 import unittest
 
-import made_up_course
-import mine
-from progress import Progress, State
+from learn.practice import made_up_course, mine
+from learn.practice.progress import Progress, State
 
 WRITTEN = """\
 #include "course/node_head.h"

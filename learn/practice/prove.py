@@ -21,15 +21,15 @@ import tempfile
 import time
 from collections.abc import Iterable
 
-import functions
-import mistakes
-import released
-import unnoticed
-from course import Course, Exercise, Failure
-from kits import BuildError, Workbench, load_kits
-from rest import Rest
-from verdicts import Checker
-from written import with_functions
+if not __package__:  # It was started by its path.
+    sys.path[0] = str(pathlib.Path(__file__).resolve().parents[2])
+
+from learn.practice import functions, mistakes, released, unnoticed
+from learn.practice.course import Course, Exercise, Failure
+from learn.practice.kits import BuildError, Workbench, load_kits
+from learn.practice.rest import Rest
+from learn.practice.verdicts import Checker
+from learn.practice.written import with_functions
 
 Bodies = dict[str, str]  # of an exercise's functions, by signature
 

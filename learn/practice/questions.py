@@ -8,11 +8,10 @@ import dataclasses
 import random
 import re
 
-import mistakes
-import tapes
-from course import Shipped
-from kits import BuildError
-from verdicts import Checker, Failed
+from learn.practice import mistakes, tapes
+from learn.practice.course import Shipped
+from learn.practice.kits import BuildError
+from learn.practice.verdicts import Checker, Failed
 
 
 @dataclasses.dataclass(frozen=True)

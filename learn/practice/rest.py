@@ -9,9 +9,10 @@ import pathlib
 import re
 from collections.abc import Callable, Collection
 
-import limits
-from kits import Kit, Kits
-from verdicts import TAPE_ENVIRONMENT, Checker, Failed, Verdict, failed_tests, run_test
+from learn.practice import limits
+from learn.practice.kits import Kit, Kits
+from learn.practice.verdicts import (TAPE_ENVIRONMENT, Checker, Failed, Verdict, failed_tests,
+                                     run_test)
 
 # The simulator's runs: so many have all kinds of faults, and as many only those that
 # concern the file.

@@ -7,7 +7,7 @@ import types
 import unittest
 import unittest.mock as mock
 
-from rest import Rest
+from learn.practice.rest import Rest
 
 # The first simulator finds something, and so does the one with fewer kinds of faults.
 SIMULATOR = """

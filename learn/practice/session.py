@@ -5,20 +5,17 @@ The file's time is polled: inotify does not see a Windows editor under WSL2.
 import contextlib
 import pathlib
 
-import editor
-import questions
-import tapes
-import timeline_page
-from builds import Builds
-from checking import Check, News, words_of
-from course import Course, Exercise, Failure
-from kits import Workbench
-from mine import Mine, Stamp, stamp
-from pages import Pages
-from progress import Progress, State
-from terminal import Terminal
-from verdicts import Verdict
-from written import is_at_start
+from learn.practice import editor, questions, tapes, timeline_page
+from learn.practice.builds import Builds
+from learn.practice.checking import Check, News, words_of
+from learn.practice.course import Course, Exercise, Failure
+from learn.practice.kits import Workbench
+from learn.practice.mine import Mine, Stamp, stamp
+from learn.practice.pages import Pages
+from learn.practice.progress import Progress, State
+from learn.practice.terminal import Terminal
+from learn.practice.verdicts import Verdict
+from learn.practice.written import is_at_start
 
 _POLL_SECONDS = 0.05
 _POLLS_UNTIL_GONE = 20

@@ -10,17 +10,11 @@ import types
 import unittest
 import unittest.mock as mock
 
-import checking
-import editor
-import limits
-import made_up_course
-import mine
-import tapes
-import timeline_page
-from kits import BuildError
-from session import Session
-from terminal import Terminal
-from verdicts import Verdict
+from learn.practice import checking, editor, limits, made_up_course, mine, tapes, timeline_page
+from learn.practice.kits import BuildError
+from learn.practice.session import Session
+from learn.practice.terminal import Terminal
+from learn.practice.verdicts import Verdict
 
 
 class MadeUpTerminal(Terminal):
@@ -197,7 +191,7 @@ class SessionTest(unittest.TestCase):
     def test_the_timeline_is_named_though_a_browser_says_that_it_shows_it(self):
         page = self.mine.build / "timeline.html"
         with mock.patch.dict(os.environ, BROWSER="true"), \
-                mock.patch("timeline_page.make", return_value=page):
+                mock.patch.object(timeline_page, "make", return_value=page):
             self.assertIn(str(page), timeline_page.show(
                 None, None, None, tapes.Difference([], [], 0)))
 

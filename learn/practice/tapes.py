@@ -10,10 +10,9 @@ import json
 import pathlib
 from typing import Any
 
-import claims
-import limits
-from kits import BuildError
-from verdicts import Checker, Failed
+from learn.practice import claims, limits
+from learn.practice.kits import BuildError
+from learn.practice.verdicts import Checker, Failed
 
 Event = dict[str, Any]
 _LIMITS = limits.Limits(cpu_seconds=10, seconds=20.0)

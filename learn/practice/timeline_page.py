@@ -6,8 +6,8 @@ import subprocess
 import sys
 import webbrowser
 
-from course import Exercise, Failure
-from tapes import Difference
+from learn.practice.course import Exercise, Failure
+from learn.practice.tapes import Difference
 
 
 def make(root: pathlib.Path, work: pathlib.Path, exercise: Exercise,

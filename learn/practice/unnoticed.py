@@ -8,12 +8,11 @@ import os
 import pathlib
 import re
 
-import mistakes
-import mutants
-from kits import BuildError, Kits
-from rest import Rest
-from verdicts import Checker
-from written import head_name
+from learn.practice import mistakes, mutants
+from learn.practice.kits import BuildError, Kits
+from learn.practice.rest import Rest
+from learn.practice.verdicts import Checker
+from learn.practice.written import head_name
 
 _CHOSEN = "PRACTICE_MUTANT"  # its number in the program; 0 is the course's function
 _NOT_COMPILED = re.compile(r"^mutant_(\d+):.*(?:error: (?!jump to case)|required from)", re.M)

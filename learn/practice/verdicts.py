@@ -8,14 +8,10 @@ import pathlib
 import re
 from collections.abc import Collection
 
-import claims
-import earlier
-import faults
-import limits
-import written
-from course import Course, Exercise
-from kits import BuildError, Kit, Kits, Workbench
-from mine import Source
+from learn.practice import claims, earlier, faults, limits, written
+from learn.practice.course import Course, Exercise
+from learn.practice.kits import BuildError, Kit, Kits, Workbench
+from learn.practice.mine import Source
 
 TAPE_ENVIRONMENT = "PRACTICE_TAPE"
 # A test that waits for something says where.

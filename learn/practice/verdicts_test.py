@@ -10,18 +10,10 @@ import pathlib
 import tempfile
 import unittest
 
-import claims
-import drawing
-import given_kits
-import kits
-import mistakes
-import questions
-import tapes
-import timeline_page
-import unnoticed
-import verdicts
-from course import BLANK, Course
-from rest import Rest
+from learn.practice import (claims, drawing, given_kits, kits, mistakes, questions, tapes,
+                            timeline_page, unnoticed, verdicts)
+from learn.practice.course import BLANK, Course
+from learn.practice.rest import Rest
 
 COURSE = Course(pathlib.Path(__file__).resolve().parent.parent.parent)
 EXERCISE = COURSE.get("6.4")

@@ -2,20 +2,15 @@
 import argparse
 import pathlib
 import re
-import sys
 
-import claims
-import functions
-import limits
-from course import Course, Exercise, Failure
-from kits import Bazel, BuildError, Workbench
-from mine import Mine, Source
-from rest import Rest
-from verdicts import Checker, Verdict
-from written import find_in
-
-sys.path.append(str(pathlib.Path(__file__).resolve().parent.parent / "own_node"))
-import junit  # noqa: E402
+from learn.own_node import junit
+from learn.practice import claims, functions, limits
+from learn.practice.course import Course, Exercise, Failure
+from learn.practice.kits import Bazel, BuildError, Workbench
+from learn.practice.mine import Mine, Source
+from learn.practice.rest import Rest
+from learn.practice.verdicts import Checker, Verdict
+from learn.practice.written import find_in
 
 _WORDS = {"missing": "not begun", "unwritten": "not written", "done": "done",
           "compiler": "does not compile", "failed": "wrong",

@@ -3,9 +3,8 @@ import pathlib
 import re
 from collections.abc import Iterable
 
-import earlier
-import functions
-from course import Course, Exercise
+from learn.practice import earlier, functions
+from learn.practice.course import Course, Exercise
 
 
 def head_name(file: str) -> str:

@@ -4,6 +4,5 @@ import pathlib
 import runpy
 import sys
 
-SCRIPT = pathlib.Path(__file__).resolve().parents[2] / "learn/practice/prove.py"
-sys.path[0] = str(SCRIPT.parent)
-runpy.run_path(str(SCRIPT), run_name="__main__")
+sys.path[0] = str(pathlib.Path(__file__).resolve().parents[2])
+runpy.run_module("learn.practice.prove", run_name="__main__", alter_sys=True)

@@ -11,12 +11,12 @@ import tempfile
 import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
-sys.path += [str(ROOT / "learn/practice"), str(ROOT / "learn/hunts")]
+sys.path.append(str(ROOT))
 
-import kits
-from course import Course
-from ladder import HUNTS, STAGE
-from trials import Program
+from learn.hunts.ladder import HUNTS, STAGE
+from learn.hunts.trials import Program
+from learn.practice import kits
+from learn.practice.course import Course
 
 LEVELS = {one["id"]: one for one in json.loads((ROOT / "learn/levels/page/levels.json").read_bytes())}
 

@@ -1,0 +1,1 @@
+"""./practice hunt: the learner writes the tests. hunts.py is the command."""
