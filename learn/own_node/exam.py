@@ -110,7 +110,7 @@ def events_of(file: pathlib.Path) -> List[Fields]:
 
 def begin(file: pathlib.Path) -> int:
     try:
-        text = read(f"learn/own_node/vote{file.suffix}")
+        text = read(f"learn/own_node/starters/vote{file.suffix}")
     except OSError:
         sys.exit(f"There is no starter for {file.suffix or 'this'} files, only for .py, .go, "
                  ".java, .js and .rs: docs/own_node.md says what a node reads and prints.")

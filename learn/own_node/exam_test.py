@@ -23,7 +23,7 @@ import wander
 from node import ANSWER, REQUESTS, NoAnswer, Node, parse_answer
 from wander import Talk, draw
 
-RIGHT = pathlib.Path(__file__).with_name("raft.py").read_text(encoding="utf-8")
+RIGHT = (pathlib.Path(__file__).parent / "solutions/raft.py").read_text(encoding="utf-8")
 
 # The rule, what stands in the right node, and what the wrong one has in its place.
 MISTAKES = [

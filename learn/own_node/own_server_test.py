@@ -48,12 +48,12 @@ class OwnServerTest(unittest.TestCase):
 
     def test_programs_in_another_language_elect_store_and_read(self) -> None:
         (self.directory / "signal.py").touch()  # It is not Python's.
-        self.start("all", TREE / "learn/own_node/raft.py")
+        self.start("all", TREE / "learn/own_node/solutions/raft.py")
         self.ask("put", "greeting", "hello")
         self.assertEqual("hello\n", self.ask("get", "greeting"))
 
     def test_nodes_talk_through_relays_and_only_through_them(self) -> None:
-        server = self.start("relay", TREE / "learn/own_node/relay.py")
+        server = self.start("relay", TREE / "learn/own_node/solutions/relay.py")
         self.ask("put", "greeting", "hello")
         server.terminate()
         self.assertEqual(0, server.wait())

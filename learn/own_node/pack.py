@@ -32,8 +32,8 @@ def pack(file: str, site: str = "") -> None:
         packed.writestr("docs/own_network.md", network)
         packed.write(ROOT / "docs/own_node.md", "docs/own_node.md")
         own = ROOT / "learn/own_node"
-        for source in [*(own / f"{module}.py" for module in MODULES), *sorted(own.glob("vote.*")),
-                       *sorted(own.glob("wire/*.py"))]:
+        for source in [*(own / f"{module}.py" for module in MODULES),
+                       *sorted(own.glob("starters/vote.*")), *sorted(own.glob("wire/*.py"))]:
             packed.write(source, source.relative_to(ROOT).as_posix())
 
 

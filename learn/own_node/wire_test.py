@@ -15,12 +15,13 @@ from wire import fuzz
 from wire.verdicts import KINDS, Examiner, read_rows
 
 HERE = pathlib.Path(__file__).parent
+SOLUTIONS = HERE / "solutions"
 PAGE = exam.read("docs/own_network.md")
 FIRST_SERVER = re.findall(r"```python\n(.*?)```", PAGE, re.DOTALL)[0]
 
 
 def source_of(program):
-    return (HERE / f"{program}.py").read_text(encoding="utf-8")
+    return (SOLUTIONS / f"{program}.py").read_text(encoding="utf-8")
 
 
 def reports(kind, command, *steps):
@@ -38,11 +39,11 @@ class CorrectProgramsTest(unittest.TestCase):
         self.assertEqual({}, reports("server", command))
 
     def test_the_client_of_stage_1_passes(self):
-        command = [sys.executable, str(HERE / "course_client.py"), "stage1_client/client"]
+        command = [sys.executable, str(SOLUTIONS / "course_client.py"), "stage1_client/client"]
         self.assertEqual({}, reports("client", command))
 
     def test_the_relay_of_the_page_passes(self):
-        self.assertEqual({}, reports("relay", [sys.executable, str(HERE / "relay.py")]))
+        self.assertEqual({}, reports("relay", [sys.executable, str(SOLUTIONS / "relay.py")]))
 
 
 class PackedTest(unittest.TestCase):
