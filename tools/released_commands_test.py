@@ -32,6 +32,19 @@ class ReleasedCommandsTest(unittest.TestCase):
         self.assertIn("./practice hunt", subprocess.check_output(
             [ROOT / "practice", "--help"], cwd=self.directory, text=True))
 
+    def test_pack_makes_an_examiner(self):
+        for folder in "learn", "tools":
+            self.python(ROOT / folder / "own_node/pack.py", f"{folder}.pyz")
+            self.python(f"{folder}.pyz", "--new", f"{folder}_node.py")
+            self.assertIn("request_vote", (self.directory / f"{folder}_node.py").read_text("utf-8"))
+
+    def test_practice_examines_a_node_in_the_current_directory(self):
+        subprocess.run([ROOT / "practice", "--node", "--new", "my_node.py"], cwd=self.directory,
+                       check=True)
+        done = subprocess.run([ROOT / "practice", "--node", sys.executable, "my_node.py"],
+                              cwd=self.directory, text=True, stdout=subprocess.PIPE, check=False)
+        self.assertIn("ok  2. RequestVote 2: ", done.stdout)
+
 
 if __name__ == "__main__":
     unittest.main()

@@ -14,14 +14,12 @@ import unittest
 import unittest.mock
 import xml.etree.ElementTree as xml
 
-import exam
-import examiner
-import pack
-import program
-import replay
-import wander
-from node import ANSWER, REQUESTS, NoAnswer, Node, parse_answer
-from wander import Talk, draw
+from learn.own_node import exam, pack, program
+from learn.own_node.raft import examiner, replay, wander
+from learn.own_node.raft.node import ANSWER, REQUESTS, Node, parse_answer
+from learn.own_node.raft.process import Process
+from learn.own_node.raft.wander import Talk, draw
+from learn.own_node.verdict import NoAnswer
 
 RIGHT = (pathlib.Path(__file__).parent / "solutions/raft.py").read_text(encoding="utf-8")
 
@@ -192,10 +190,10 @@ class AnswerTest(unittest.TestCase):
                  "keeps starting processes"),
                 ("input(); input()", "flushes its output")]:
             with self.subTest(source), tempfile.TemporaryDirectory() as directory:
-                process = program.Process([sys.executable, "-EX", "utf8", "-c", source],
-                                          pathlib.Path(directory, "files"))
+                process = Process([sys.executable, "-EX", "utf8", "-c", source],
+                                  pathlib.Path(directory, "files"))
                 node = Node(process)
-                program.Process.patience_s = 1 if "flushes" in sentence else 60
+                Process.patience_s = 1 if "flushes" in sentence else 60
                 with self.assertRaisesRegex(NoAnswer, sentence):
                     node.start()
                     for _ in range(9):

@@ -9,11 +9,11 @@ import sys
 import zipfile
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-MODULES = ["conversation", "exam", "examiner", "guest", "judge", "junit",
-           "known_log", "known_node", "node", "program", "replay", "rules", "wander"]
-MAIN = """import runpy, sys
-sys.path.insert(0, sys.path[0] + "/learn/own_node")
-runpy.run_module("exam", run_name="__main__")
+SOURCES = ["__init__.py", "junit.py", "own_node/__init__.py", "own_node/exam.py",
+           "own_node/guest.py", "own_node/program.py", "own_node/verdict.py",
+           "own_node/raft/*.py", "own_node/wire/*.py", "own_node/starters/vote.*"]  # in learn/
+MAIN = """import runpy
+runpy.run_module("learn.own_node.exam", run_name="__main__")
 """
 
 
@@ -31,10 +31,9 @@ def pack(file: str, site: str = "") -> None:
         packed.writestr("docs/paper.md", paper)
         packed.writestr("docs/own_network.md", network)
         packed.write(ROOT / "docs/own_node.md", "docs/own_node.md")
-        own = ROOT / "learn/own_node"
-        for source in [*(own / f"{module}.py" for module in MODULES),
-                       *sorted(own.glob("starters/vote.*")), *sorted(own.glob("wire/*.py"))]:
-            packed.write(source, source.relative_to(ROOT).as_posix())
+        for pattern in SOURCES:
+            for source in sorted(ROOT.glob(f"learn/{pattern}")):
+                packed.write(source, source.relative_to(ROOT).as_posix())
 
 
 if __name__ == "__main__":

@@ -9,13 +9,11 @@ import unittest
 import unittest.mock
 import xml.etree.ElementTree as xml
 
-import exam
-import pack
-from wire import fuzz
-from wire.verdicts import KINDS, Examiner, read_rows
+from learn.own_node import exam, pack
+from learn.own_node.wire import fuzz
+from learn.own_node.wire.verdicts import KINDS, Examiner, read_rows
 
-HERE = pathlib.Path(__file__).parent
-SOLUTIONS = HERE / "solutions"
+SOLUTIONS = pathlib.Path(__file__).parent / "solutions"
 PAGE = exam.read("docs/own_network.md")
 FIRST_SERVER = re.findall(r"```python\n(.*?)```", PAGE, re.DOTALL)[0]
 
@@ -107,12 +105,13 @@ class OtherSystemsTest(unittest.TestCase):
             failures.mkdir(parents=True)
             for step in "listening", "busy_waiting":
                 (failures / f"{step}.jsonl").touch()
-            pretend = "import sys, program; program.IS_LINUX = False; import exam; " \
+            pretend = "import sys; from learn.own_node import program; " \
+                "program.IS_LINUX = False; from learn.own_node import exam; " \
                 "sys.exit(exam.main(sys.argv[1:]))"
             output = subprocess.run(
                 [sys.executable, "-Bc", pretend, "--server", "--again", "--junit", "verdicts.xml",
                  sys.executable, "-c", source_of("kv_server")], cwd=directory, check=True,
-                env={"PYTHONPATH": str(HERE.absolute())}, text=True, stdout=subprocess.PIPE).stdout
+                env={"PYTHONPATH": str(exam.ROOT)}, text=True, stdout=subprocess.PIPE).stdout
             self.assertRegex(output, r"^ok  1\. .*\n--  \d+\. Busy waiting: .*\n    Skipped: ")
             self.assertEqual(1, len(xml.parse(f"{directory}/verdicts.xml").findall("*/skipped")))
 

@@ -3,7 +3,7 @@ import argparse
 import pathlib
 import re
 
-from learn.own_node import junit
+from learn import junit
 from learn.practice import claims, functions, limits
 from learn.practice.course import Course, Exercise, Failure
 from learn.practice.kits import Bazel, BuildError, Workbench

@@ -4,12 +4,14 @@ from __future__ import annotations
 import socket
 import time
 
-from node import Mistake
-from wire.connection import BUFFER_SIZES, ENDS, LARGE, NOT_FOUND, Connection, found, line_of
-from wire.process import Doubt
-from wire.scripted_server import (EARLY_S, LATE_S, NOT_EXECUTED, OUTAGE_S, PAUSE_MAX_S, RESPONSE,
-                                  SHORT_MS, UNKNOWN, Call, ScriptedServer, ignore)
-from wire.step import HOST, needs_linux
+from learn.own_node.verdict import Mistake
+from learn.own_node.wire.connection import (BUFFER_SIZES, ENDS, LARGE, NOT_FOUND, Connection, found,
+                                            line_of)
+from learn.own_node.wire.process import Doubt
+from learn.own_node.wire.scripted_server import (EARLY_S, LATE_S, NOT_EXECUTED, OUTAGE_S,
+                                                 PAUSE_MAX_S, RESPONSE, SHORT_MS, UNKNOWN, Call,
+                                                 ScriptedServer, ignore)
+from learn.own_node.wire.step import HOST, needs_linux
 
 
 class ClientStep(ScriptedServer):

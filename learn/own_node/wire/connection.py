@@ -11,10 +11,9 @@ import struct
 import time
 from typing import Callable, Deque, List, NoReturn
 
-from examiner import plain
-from node import Fields, Mistake
-from program import LINE_BYTES_MAX
-from wire.process import MIB, POLL_S, Program, Skip
+from learn.own_node.program import LINE_BYTES_MAX
+from learn.own_node.verdict import Fields, Mistake, plain
+from learn.own_node.wire.process import MIB, POLL_S, Program, Skip
 
 IDLE_TIMEOUT_S = 5  # the shortest that the page allows
 OK: Fields = {"ok": True}

@@ -9,13 +9,14 @@ import random
 import time
 from typing import Callable, Dict, List, Optional
 
-from node import Fields
-from wire.client import ClientStep
-from wire.connection import BAD_REQUEST, ENDS, NOT_FOUND, OK, Connection, found, get, put
-from wire.relay import Link, RelayStep
-from wire.scripted_server import RESPONSE, UNKNOWN, Act
-from wire.server import BAD_LINES, ServerStep, ask
-from wire.step import Step
+from learn.own_node.verdict import Fields
+from learn.own_node.wire.client import ClientStep
+from learn.own_node.wire.connection import (BAD_REQUEST, ENDS, NOT_FOUND, OK, Connection, found,
+                                            get, put)
+from learn.own_node.wire.relay import Link, RelayStep
+from learn.own_node.wire.scripted_server import RESPONSE, UNKNOWN, Act
+from learn.own_node.wire.server import BAD_LINES, ServerStep, ask
+from learn.own_node.wire.step import Step
 
 CONVERSATIONS = 3
 SHRINK_S = 10

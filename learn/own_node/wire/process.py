@@ -15,8 +15,8 @@ import threading
 import time
 from typing import IO, Callable, Deque, List, TypeVar
 
-from node import Mistake
-from program import IS_LINUX, Child, read_lines
+from learn.own_node.program import IS_LINUX, Child, read_lines
+from learn.own_node.verdict import Mistake
 
 MIB = 1 << 20
 POLL_S = 0.01

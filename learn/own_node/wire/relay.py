@@ -7,10 +7,10 @@ import select
 import time
 from typing import Callable, List, NamedTuple, Optional
 
-from node import Mistake
-from wire.connection import BUFFER_SIZES, ENDS, LARGE, Connection, show
-from wire.process import MIB, POLL_S
-from wire.step import FLOOD_BYTES, IDLE_S, UNREAD_MIB, ListenerStep, needs_linux
+from learn.own_node.verdict import Mistake
+from learn.own_node.wire.connection import BUFFER_SIZES, ENDS, LARGE, Connection, show
+from learn.own_node.wire.process import MIB, POLL_S
+from learn.own_node.wire.step import FLOOD_BYTES, IDLE_S, UNREAD_MIB, ListenerStep, needs_linux
 
 BLOCK = LARGE.encode()[1:]  # No buffer's size divides its size.
 

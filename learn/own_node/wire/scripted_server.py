@@ -9,10 +9,10 @@ import select
 import time
 from typing import Callable, Dict, List, Optional, Sequence, Tuple
 
-from node import Fields, Mistake
-from wire.connection import OK, Connection, compare, found, line_of, show
-from wire.process import CLOCK_S, START_S, Doubt
-from wire.step import Step
+from learn.own_node.verdict import Fields, Mistake
+from learn.own_node.wire.connection import OK, Connection, compare, found, line_of, show
+from learn.own_node.wire.process import CLOCK_S, START_S, Doubt
+from learn.own_node.wire.step import Step
 
 LONG_MS, SHORT_MS = 60_000, 500  # the timeout of a call that must succeed, and of one that can't
 EARLY_S, LATE_S = 0.25, 0.8  # A call that ends at SHORT_MS ends between these.

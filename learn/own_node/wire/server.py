@@ -3,11 +3,11 @@ from __future__ import annotations
 
 import time
 
-from node import Fields, Mistake
-from wire.connection import (BAD_REQUEST, BUFFER_SIZES, ENDS, LARGE, NOT_FOUND, OK, Connection,
-                             compare, found, get, put)
-from wire.process import MIB
-from wire.step import FLOOD_BYTES, IDLE_S, UNREAD_MIB, ListenerStep, needs_linux
+from learn.own_node.verdict import Fields, Mistake
+from learn.own_node.wire.connection import (BAD_REQUEST, BUFFER_SIZES, ENDS, LARGE, NOT_FOUND, OK,
+                                            Connection, compare, found, get, put)
+from learn.own_node.wire.process import MIB
+from learn.own_node.wire.step import FLOOD_BYTES, IDLE_S, UNREAD_MIB, ListenerStep, needs_linux
 
 BAD_LINES = [b"hello", b"", b"null", b"[]", b"42", b"{}", b'{"op":"get"}', b'{"op":"put"}',
              b'{"op":"put","key":"k"}', b'{"op":"x","key":"k"}', b"\xff\0"]

@@ -8,11 +8,10 @@ import socket
 import time
 from typing import Callable, Counter, List, Optional
 
-from examiner import plain
-from node import Mistake
-from program import IS_LINUX
-from wire.connection import Connection, Picture
-from wire.process import CLOCK_S, MIB, POLL_S, START_S, Doubt, Program, Skip
+from learn.own_node.program import IS_LINUX
+from learn.own_node.verdict import Mistake, plain
+from learn.own_node.wire.connection import Connection, Picture
+from learn.own_node.wire.process import CLOCK_S, MIB, POLL_S, START_S, Doubt, Program, Skip
 
 HOST = "127.0.0.1"
 IDLE_S = 3.2  # well below IDLE_TIMEOUT_S

@@ -6,10 +6,9 @@ import re
 import sys
 from typing import Dict, Iterator, List, NamedTuple, Optional, Type
 
-from examiner import Verdict
-from node import Fields, Mistake
-from wire.fuzz import ClientFuzz, Fuzz, RelayFuzz, ServerFuzz, shrink
-from wire.process import Doubt, Program, Skip
+from learn.own_node.verdict import Fields, Mistake, Verdict
+from learn.own_node.wire.fuzz import ClientFuzz, Fuzz, RelayFuzz, ServerFuzz, shrink
+from learn.own_node.wire.process import Doubt, Program, Skip
 
 KINDS: Dict[str, Type[Fuzz]] = {"server": ServerFuzz, "client": ClientFuzz, "relay": RelayFuzz}
 PATIENCE_S, SECOND_PATIENCE_S = 1.0, 4.0  # while the program sleeps

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from typing import Dict, Tuple
 
-from node import Fields, Log, Mistake
+from learn.own_node.raft.node import Log
+from learn.own_node.verdict import Fields, Mistake
 
 
 def expect(is_right: object, rule: str, otherwise: str, hint: str = "") -> None:

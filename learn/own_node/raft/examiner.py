@@ -6,21 +6,14 @@ import json
 import re
 from typing import Callable, Dict, Iterator, List, NamedTuple, Optional
 
-from node import Fields, Mistake, NoAnswer, Node, Program
-from replay import Found, replay
-from rules import STEPS, Rules
-from wander import STAGES, converse
+from learn.own_node.raft.node import Node, Program
+from learn.own_node.raft.replay import Found, replay
+from learn.own_node.raft.rules import STEPS, Rules
+from learn.own_node.raft.wander import STAGES, converse
+from learn.own_node.verdict import Fields, Mistake, NoAnswer, Verdict, plain
 
 STEPS_MAX = 12  # that are shown
 CHARACTERS_MAX = 1500  # of each line
-
-
-class Verdict(NamedTuple):
-    claim: str   # what a right node does
-    name: str    # of what was tried
-    report: str  # why the node is wrong, or nothing
-    events: List[Fields]  # that it was told
-    skipped: str = ""  # why it can't be judged on this system
 
 
 class Rule(NamedTuple):
@@ -112,9 +105,3 @@ def shorten(line: str) -> str:
     line = plain(line)
     return line if len(line) <= CHARACTERS_MAX else (
         f"{line[:CHARACTERS_MAX]}… ({len(line)} characters)")
-
-
-def plain(text: str) -> str:
-    """What a program prints may be a command for a terminal, and no XML."""
-    return "".join(letter if letter.isprintable() or letter == "\n" else
-                   letter.encode("unicode_escape").decode() for letter in text)

@@ -5,7 +5,8 @@ from __future__ import annotations
 import json
 from typing import Any, Dict, Iterable, List, Protocol, Tuple
 
-Fields = Dict[str, Any]
+from learn.own_node.verdict import Fields, Mistake, NoAnswer
+
 Entry = Tuple[int, str]  # term and command
 
 # As the course's nodes have them: a tick has 10 ms.
@@ -27,19 +28,6 @@ ENTRY = {"term": int, "command": str}
 SNAPSHOT = {"last_included_index": int, "last_included_term": int, "data": str}
 TYPES = {int: "a whole number", bool: "true or false", list: "a list", str: "a string",
          dict: "an object"}
-
-
-class Mistake(Exception):
-    """What the learner's program did wrong, for its author. `rule` is a name in docs/own_node.md.
-    `hint` goes on after "Perhaps your node"."""
-
-    def __init__(self, text: str, rule: str = "", hint: str = "") -> None:
-        super().__init__(text)
-        self.rule, self.hint = rule, hint
-
-
-class NoAnswer(Mistake):
-    """It did not even answer as docs/own_node.md says."""
 
 
 class Program(Protocol):

@@ -3,10 +3,11 @@ from __future__ import annotations
 
 from typing import Callable, List, Optional, Tuple
 
-from conversation import Conversation
-from judge import Judge
-from known_node import NEVER
-from node import Fields, Mistake, Node, Program, entries_of
+from learn.own_node.raft.conversation import Conversation
+from learn.own_node.raft.judge import Judge
+from learn.own_node.raft.known_node import NEVER
+from learn.own_node.raft.node import Node, Program, entries_of
+from learn.own_node.verdict import Fields, Mistake
 
 Found = Tuple[Node, Mistake]
 

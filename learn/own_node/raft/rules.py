@@ -5,9 +5,10 @@ import contextlib
 import re
 from typing import Any, List, Tuple
 
-from conversation import Conversation, append_entries, request_vote
-from known_log import expect
-from node import ELECTION_TICKS, Log, NoAnswer
+from learn.own_node.raft.conversation import Conversation, append_entries, request_vote
+from learn.own_node.raft.known_log import expect
+from learn.own_node.raft.node import ELECTION_TICKS, Log
+from learn.own_node.verdict import NoAnswer
 
 LONG_BYTES = 1_000_000
 

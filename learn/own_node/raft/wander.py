@@ -8,9 +8,10 @@ import concurrent.futures
 import random
 from typing import Callable, Dict, List, Optional, Tuple
 
-from conversation import Conversation, Peer, request_vote
-from node import Fields, Mistake, Node, Program
-from replay import Found
+from learn.own_node.raft.conversation import Conversation, Peer, request_vote
+from learn.own_node.raft.node import Node, Program
+from learn.own_node.raft.replay import Found
+from learn.own_node.verdict import Fields, Mistake
 
 # Small numbers, so that they are often equal.
 SIZES = 2, 3, 4, 5, 5, 5, 5, 6

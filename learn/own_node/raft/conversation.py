@@ -6,8 +6,9 @@ import contextlib
 import json
 from typing import Callable, Dict, List, Optional, Set, Tuple
 
-from judge import Judge
-from node import Entry, Fields, Log, Mistake, NoAnswer, Node, parse_answer
+from learn.own_node.raft.judge import Judge
+from learn.own_node.raft.node import Entry, Log, Node, parse_answer
+from learn.own_node.verdict import Fields, Mistake, NoAnswer
 
 TORN_BLOCKS = 200  # of a file, where a write ends
 

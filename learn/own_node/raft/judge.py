@@ -4,9 +4,10 @@ from __future__ import annotations
 import json
 from typing import List, Set, Tuple
 
-from known_log import expect
-from known_node import NEVER, Followers, KnownNode, who
-from node import REQUESTS, Entry, Fields
+from learn.own_node.raft.known_log import expect
+from learn.own_node.raft.known_node import NEVER, Followers, KnownNode, who
+from learn.own_node.raft.node import REQUESTS, Entry
+from learn.own_node.verdict import Fields
 
 
 class Judge(KnownNode):

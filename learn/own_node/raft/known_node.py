@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from typing import Dict, List, Sequence, Set, Tuple
 
-from known_log import KnownLog, expect
-from node import Entry, Fields
+from learn.own_node.raft.known_log import KnownLog, expect
+from learn.own_node.raft.node import Entry
+from learn.own_node.verdict import Fields
 
 NEVER = -10 ** 9
 

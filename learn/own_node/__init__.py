@@ -1,0 +1,9 @@
+"""A learner's programs in any language: docs/own_node.md and docs/own_network.md.
+
+exam         the command, which runs one of the two examiners; pack makes it one file
+raft/        the examiner of Raft nodes
+wire/        the examiner of servers, clients and relays
+program, verdict   shared by both: the learner's process, and the reports about it
+starters/    the nodes that --new writes
+solutions/   correct programs
+"""
