@@ -4,6 +4,7 @@ exam         the command, which runs one of the two examiners; pack makes it one
 raft/        the examiner of Raft nodes
 wire/        the examiner of servers, clients and relays
 program, verdict   shared by both: the learner's process, and the reports about it
+bridge/      C++ that puts a learner's node or relay into a real cluster
 starters/    the nodes that --new writes
 solutions/   correct programs
 """

@@ -7,7 +7,7 @@ import tempfile
 import time
 import unittest
 
-TREE = pathlib.Path(__file__).resolve().parents[2]
+TREE = pathlib.Path(__file__).resolve().parents[3]
 sys.path.insert(0, str(TREE / "tests/console"))
 import console_process  # noqa: E402 (The path comes first.)
 
