@@ -1,6 +1,15 @@
+load("//tools:cc.bzl", "string_of")
+
 # What all Python packages below this folder import.
 filegroup(
     name = "sources",
     srcs = glob(["*.py"]),
     visibility = ["//:__subpackages__"],
+)
+
+# For //learn/own_node/bridge, which runs it with python3 -c.
+string_of(
+    name = "processes",
+    src = "processes.py",
+    visibility = ["//stage6_election:__pkg__"],
 )

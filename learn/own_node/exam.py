@@ -25,12 +25,12 @@ if not __package__:  # It was started by its path, in the learner's directory.
     sys.path[0] = str(pathlib.Path(__file__).resolve().parents[2])
 
 from learn.junit import Verdicts
-from learn.own_node.guest import guard
 from learn.own_node.program import split
 from learn.own_node.raft.examiner import examine
 from learn.own_node.raft.process import Process
 from learn.own_node.verdict import Fields, Verdict
 from learn.own_node.wire.verdicts import KINDS, Examiner
+from learn.processes import guard
 
 ROOT = pathlib.Path(__file__).parents[2]  # It may be in a packed file, see pack.py.
 FAILURES = pathlib.Path("failures")

@@ -9,8 +9,8 @@ import sys
 import zipfile
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-SOURCES = ["__init__.py", "junit.py", "own_node/__init__.py", "own_node/exam.py",
-           "own_node/guest.py", "own_node/program.py", "own_node/verdict.py",
+SOURCES = ["__init__.py", "junit.py", "processes.py", "own_node/__init__.py",
+           "own_node/exam.py", "own_node/program.py", "own_node/verdict.py",
            "own_node/raft/*.py", "own_node/wire/*.py", "own_node/starters/vote.*"]  # in learn/
 MAIN = """import runpy
 runpy.run_module("learn.own_node.exam", run_name="__main__")

@@ -47,12 +47,12 @@ void demand(bool is_kept, const std::string& mistake) {
 }
 
 constexpr const char* kGuard =
-#include "learn/own_node/guest.inc"
+#include "learn/processes.inc"
     ;
 
 // The answer of the program, which starts with the first event.
 JsonObject ask_program(const JsonWriter& event) {
-  // Never destroyed: our end is its end, see guest.py.
+  // Never destroyed: our end is its end, see processes.py.
   static ChildProcess& program =
       *new ChildProcess({.command = {"/usr/bin/env", "python3", "-Ic", kGuard},
                          .captures_stdout = true,

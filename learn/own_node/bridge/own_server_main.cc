@@ -26,7 +26,7 @@
 namespace {
 
 constexpr const char* kGuard =
-#include "learn/own_node/guest.inc"
+#include "learn/processes.inc"
     ;
 
 [[noreturn]] void become_stage_server(std::vector<char*> arguments) {
@@ -45,7 +45,7 @@ std::string start_relay(const raft::NodeAddress& self) {
   setenv("RAFT_OWN_PROGRAM", (command + " " + port + " " + behind).c_str(), 1);
   setenv("RAFT_OWN_GUARD", kGuard, 1);
   // The pipe stays open across exec. When it closes, because the node has
-  // ended, guest.py kills the relay.
+  // ended, processes.py kills the relay.
   if (popen(R"(exec python3 -Ic "$RAFT_OWN_GUARD" >&2)", "w") == nullptr) {
     raft::fatal("cannot start the relay");
   }
