@@ -7,12 +7,12 @@ import os
 import pathlib
 import queue
 import shlex
-import signal
 import subprocess
 import sys
 import time
 from typing import IO, List, Optional
 
+from learn import processes
 from learn.own_node.verdict import NoAnswer
 
 IS_LINUX = sys.platform == "linux"
@@ -41,9 +41,8 @@ class Child:
 
     def spawn(self, words: List[str], errors: Optional[int]) -> subprocess.Popen[bytes]:
         try:
-            # A group of its own, for the command may start others.
-            self.process = subprocess.Popen(words, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
-                                            stderr=errors, start_new_session=True)
+            self.process = processes.start(words, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
+                                           stderr=errors)
         except OSError as error:
             raise NoAnswer(f"{self.command[0]} does not start: {error.strerror}") from None
         self.next_look = time.monotonic() + LOOK_S
@@ -51,40 +50,24 @@ class Child:
 
     def kill(self) -> None:
         if self.process:
-            self.end_all()
-            self.process.wait()
+            processes.end(self.process)
             with contextlib.suppress(OSError):  # What it has not read is lost.
                 self.process.stdin.close()  # type: ignore[union-attr]
             self.process = None
 
-    def end_all(self) -> None:
-        """kill -9, also for what the program has started."""
-        assert self.process
-        with contextlib.suppress(OSError):  # It has ended by itself.
-            if os.name == "nt":
-                subprocess.run(["taskkill", "/F", "/T", "/PID", str(self.process.pid)],
-                               capture_output=True, check=False)
-            else:
-                os.killpg(self.process.pid, signal.SIGKILL)
-
     def group(self) -> List[pathlib.Path]:
         """Its processes' directories in /proc, which only Linux has."""
-        entries = []
-        for name in os.listdir("/proc") if IS_LINUX and self.process else []:
-            with contextlib.suppress(OSError):
-                if name.isdigit() and self.process and os.getpgid(int(name)) == self.process.pid:
-                    entries.append(pathlib.Path("/proc", name))
-        return entries
+        return processes.group(self.process.pid) if IS_LINUX and self.process else []
 
     def look(self) -> None:
         """At what it uses, with those that it has started. Only Linux tells."""
         self.next_look = time.monotonic() + LOOK_S
-        processes, pages = self.group(), 0
-        for entry in processes:
+        members, pages = self.group(), 0
+        for entry in members:
             with contextlib.suppress(OSError):
                 _, resident, shared, *_ = (entry / "statm").read_text("ascii").split()
                 pages = max(pages, int(resident) - int(shared))
-        if len(processes) > self.processes_max:
+        if len(members) > self.processes_max:
             raise NoAnswer("the program keeps starting processes")
         if pages and pages * os.sysconf("SC_PAGE_SIZE") > MEMORY_BYTES_MAX:
             raise NoAnswer(f"the program uses more than {MEMORY_BYTES_MAX / 2**30:g} GiB of memory")

@@ -7,13 +7,13 @@ import contextlib
 import dataclasses
 import os
 import re
-import signal
 import subprocess
-import sys
 import tempfile
 import time
 from collections.abc import Callable
 from typing import IO
+
+from learn import processes
 
 _POLL_SECONDS = 0.05
 _CONTROL = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f]|[\ufffe\uffff]")
@@ -51,9 +51,9 @@ def run(command: list[str], limits: Limits = Limits(),
     reason = ""
     with tempfile.TemporaryFile() as output, tempfile.TemporaryFile() as errors, \
             tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as scratch:
-        process = subprocess.Popen(
+        process = processes.start(
             _with_limits(command, limits), cwd=scratch, stdin=subprocess.DEVNULL,
-            stdout=output, stderr=errors, start_new_session=True,
+            stdout=output, stderr=errors,
             env={**os.environ, "TMPDIR": scratch, "TEST_TMPDIR": scratch,
                  **(environment or {})})
         try:
@@ -71,22 +71,13 @@ def run(command: list[str], limits: Limits = Limits(),
                 elif time.monotonic() > deadline:
                     reason = (f"it did not end within {limits.seconds:.0f} s: a "
                               "deadlock, or an endless loop?")
-                elif group_size(process.pid) > limits.processes:
+                elif len(processes.group(process.pid)) > limits.processes:
                     reason = "it started processes without end"
         finally:
             # Also when Ctrl-C has come, and what the program has left behind.
-            with contextlib.suppress(ProcessLookupError, PermissionError):
-                os.killpg(process.pid, signal.SIGKILL)
-            process.wait()
+            processes.end(process)
         return Finished(None if reason else process.returncode,
                         _text(output, limits), _text(errors, limits), reason)
-
-
-def end_with_all() -> None:
-    """Makes a signal, as a time limit's, end what runs, too."""
-    for end in signal.SIGTERM, signal.SIGHUP:
-        if signal.getsignal(end) != signal.SIG_IGN:  # as by nohup
-            signal.signal(end, lambda number, _: sys.exit(128 + number))
 
 
 def _text(file: IO[bytes], limits: Limits) -> str:
@@ -109,13 +100,3 @@ def _with_limits(command: list[str], limits: Limits) -> list[str]:
 def plain(text: str) -> str:
     """Without what a terminal takes for a command, and XML refuses."""
     return _CONTROL.sub("", text)
-
-
-def group_size(group: int) -> int:
-    """How many processes belong to the group."""
-    size = 0
-    for entry in os.scandir("/proc"):
-        if entry.name.isdigit():
-            with contextlib.suppress(OSError):  # It has ended.
-                size += os.getpgid(int(entry.name)) == group
-    return size

@@ -9,6 +9,7 @@ import tempfile
 import time
 import unittest
 
+from learn import processes
 from learn.practice import limits
 
 SMALL = limits.Limits(cpu_seconds=1, seconds=20, memory_bytes=200 << 20,
@@ -44,8 +45,8 @@ class LimitsTest(unittest.TestCase):
         """Also when that has a time limit of its own."""
         with tempfile.TemporaryDirectory() as scratch:
             file = pathlib.Path(scratch, "id")
-            run = ("from learn.practice import limits; "
-                   "limits.end_with_all(); limits.watch = print; "
+            run = ("from learn import processes; from learn.practice import limits; "
+                   "processes.exit_on_signals(); limits.watch = print; "
                    f"limits.run(['sh', '-c', 'echo $$ >{file}; exec sleep 60'])")
             with subprocess.Popen([sys.executable, "-uc", run], stdout=subprocess.PIPE,
                                   cwd=pathlib.Path(limits.__file__).parents[2]) as runner:
@@ -89,9 +90,9 @@ class LimitsTest(unittest.TestCase):
         self.assertEqual(0, done.status)
         # Its parent may not have fetched its status yet.
         deadline = time.monotonic() + 30
-        while limits.group_size(int(done.output)) and time.monotonic() < deadline:
+        while processes.group(int(done.output)) and time.monotonic() < deadline:
             time.sleep(0.01)
-        self.assertEqual(0, limits.group_size(int(done.output)))
+        self.assertEqual([], processes.group(int(done.output)))
 
 
 if __name__ == "__main__":

@@ -26,8 +26,9 @@ import sys
 
 signal.signal(signal.SIGINT, signal.SIG_DFL)  # until main() can handle Ctrl-C
 
+from learn import processes
 from learn.hunts import hunts
-from learn.practice import breaking, limits, play, verify
+from learn.practice import breaking, play, verify
 from learn.practice.course import Course, Exercise, Failure
 from learn.practice.mine import Mine, write_atomically
 from learn.practice.pages import Pages
@@ -147,7 +148,7 @@ def main(words: list[str]) -> int:
         for name in ("TREE", "HOME", "DIRECTORY"))
     try:
         signal.signal(signal.SIGINT, signal.default_int_handler)
-        limits.end_with_all()
+        processes.exit_on_signals()
         return Practice(tree, home, directory).run(words)
     except Failure as failure:
         print(f"practice: {failure}", file=sys.stderr)

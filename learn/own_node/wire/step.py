@@ -8,6 +8,7 @@ import socket
 import time
 from typing import Callable, Counter, List, Optional
 
+from learn import processes
 from learn.own_node.program import IS_LINUX
 from learn.own_node.verdict import Mistake, plain
 from learn.own_node.wire.connection import Connection, Picture
@@ -181,7 +182,8 @@ class ListenerStep(Step):
         """The program's end closes first, so it is the one that stays in TIME_WAIT."""
         if os.name == "nt":
             raise Skip("Windows lets a program bind a port that is in TIME_WAIT")
-        self.program.end_all()
+        assert self.program.process
+        processes.kill(self.program.process)
         self.program.settle()
         self.program.kill()
         self.picture.draw("kill -9, and a restart")
