@@ -38,6 +38,13 @@ class ReleasedCommandsTest(unittest.TestCase):
             self.python(f"{folder}.pyz", "--new", f"{folder}_node.py")
             self.assertIn("request_vote", (self.directory / f"{folder}_node.py").read_text("utf-8"))
 
+    def test_the_examiner_starts_on_python_3_8(self):
+        if subprocess.run("python3.8 -V", shell=True, capture_output=True, check=False).returncode:
+            self.skipTest("python3.8 is not installed")
+        self.python(ROOT / "learn/own_node/pack.py", "raft-exam.pyz")
+        subprocess.run(["python3.8", "raft-exam.pyz", "--new", "my_node.py"], cwd=self.directory,
+                       check=True)
+
     def test_practice_examines_a_node_in_the_current_directory(self):
         subprocess.run([ROOT / "practice", "--node", "--new", "my_node.py"], cwd=self.directory,
                        check=True)

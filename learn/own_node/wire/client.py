@@ -56,7 +56,7 @@ class ClientStep(ScriptedServer):
 
     def lost_response(self) -> None:
         self.start("")
-        for act in *ENDS, self.cut_short(Connection.close):
+        for act in (*ENDS, self.cut_short(Connection.close)):
             self.hint = "does not expect that a read returns 0 bytes or fails before the newline"
             for _ in range(2):  # on a connection that has been used, and on a new one
                 self.call(act, put="budget").expect(UNKNOWN)

@@ -133,7 +133,7 @@ class RelayStep(ListenerStep):
                 stream.carry(data)
         self.hint = "is off by one, or expects more bytes whenever a read fills its buffer"
         for stream in link:
-            for size in *BUFFER_SIZES, MIB:
+            for size in (*BUFFER_SIZES, MIB):
                 stream.carry(BLOCK[:size])
         self.hint = "connects to the server only when the client has sent something"
         client = self.connect()
@@ -173,7 +173,7 @@ class RelayStep(ListenerStep):
             self.hint = ("blocks in a write while it holds a lock, or in a thread that another "
                          "connection or the opposite direction needs")
             stalled.flood()
-            for stream in *self.link(), opposite:
+            for stream in (*self.link(), opposite):
                 stream.carry(BLOCK[::-1][:MIB // 8])
             self.hint = "sends from a buffer that other bytes have overwritten"
             stalled.check()
