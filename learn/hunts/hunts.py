@@ -22,7 +22,7 @@ from learn.practice import editor
 from learn.practice.contracts import relative
 from learn.practice.course import Failure
 from learn.practice.kits import Bazel, BuildError, Kits, Workbench
-from learn.practice.mine import Mine, Source, stamp, write_atomically
+from learn.practice.mine import Mine, Source, Stamp, stamp, write_atomically
 from learn.practice.progress import State
 from learn.practice.terminal import Terminal
 
@@ -145,7 +145,7 @@ class Session:
                 STAGE, f"hunt_{hunt.name}", self.terminal.status)
         except BuildError as error:
             raise Failure(str(error)) from None
-        self.judged = None  # the file's stamp
+        self.judged: Stamp | None = None  # the file's stamp
 
     def judge_once(self) -> int:
         self.judge()

@@ -97,5 +97,5 @@ class Work(Mine):
 
     def next_open(self, last: Hunt | None = None) -> Hunt | None:
         exercises = [hunt.exercise for hunt in HUNTS]
-        found = self.progress.next_open(exercises, last and exercises[last.number - 1])
+        found = self.progress.next_open(exercises, exercises[last.number - 1] if last else None)
         return HUNTS[exercises.index(found)] if found else None
