@@ -21,5 +21,5 @@ echo '{"type": "module"}' >"$page/package.json"
 (cd "$page" && node --test ./*_test.mjs)
 PYTHONPATH=$root/tests/console /usr/bin/python3 "$tests/page_test.py" "$page"
 if [[ ${NIGHTLY:-} ]]; then
-  (cd "$page" && node print_tests.mjs) | /usr/bin/python3 "$tests/printed_test.py"
+  (cd "$page" && node print_tests.mjs) | PYTHONPATH=$root /usr/bin/python3 "$tests/printed_test.py"
 fi

@@ -11,7 +11,6 @@ import tempfile
 import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
-sys.path.append(str(ROOT))
 
 from learn.hunts.ladder import HUNTS, STAGE
 from learn.hunts.trials import Program
