@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Builds the levels into $LEVELS_CACHE, and serves them. `./play levels` runs it.
 
 The page is there at once. A request for a core waits until that is built, and the cores are
@@ -19,8 +18,8 @@ import threading
 import webbrowser
 from typing import Any
 
-from cores import LEVELS, ROOT, Builder, cores_of
-from make import make_page
+from learn.levels.cores import LEVELS, ROOT, Builder, cores_of
+from learn.levels.make import make_page
 
 # A container passes on one port only: see tools/setup.sh.
 _PORT = 7000 if " exec " in os.environ.get("RAFT_BAZEL", "") else 6999

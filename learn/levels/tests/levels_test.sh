@@ -10,7 +10,7 @@ type node >/dev/null || {
   echo "SKIPPED: Node.js is not installed, see tools/setup.sh"
   exit
 }
-"$tests/../make.py" "$page" "$@" || {
+(cd "$root" && python3 -m learn.levels.make "$page" "$@") || {
   (($? == 3)) || exit 1
   echo "SKIPPED: no clang for wasm32-wasi is installed, see tools/setup.sh"
   exit

@@ -1,0 +1,1 @@
+"""./play levels: see README.md. serve.py is the command."""
