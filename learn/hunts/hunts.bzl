@@ -101,7 +101,7 @@ HUNTS = [
         name = "4_crashes",
         title = "Crashes",
         hints = [
-            "Figure 2 names three things that are persistent. Change one of them alone: a write for another one may hide that it is forgotten.",
+            "Figure 2 names three things that are persistent. Change only one at a time: saving another may save this one too, and hide the bug.",
             "While the disk is held, a correct node may say nothing. So assert: if it has said yes, then it remembers.",
         ],
         right = ["vote_stored_again", "heartbeat_waits_for_the_disk"],
@@ -180,7 +180,7 @@ HUNTS = [
         right = ["commit_by_all"],
         bugs = {
             "minority_elects": [
-                "How many leaders may there be, and in what?",
+                "At most one leader per what?",
                 "Keep a map from each term to its leader.",
             ],
             "applied_before_it_is_committed": [
@@ -224,7 +224,7 @@ HUNTS = [
         hints = [
             "It is not enough to judge each get alone. Search for an order: which operation can come first?",
             "An operation can come first if no other one returned before it was invoked, and, for a get, if the key has its value.",
-            "Try each such operation, and recurse on the rest with the key's new value. An empty rest has an order.",
+            "Try each such operation, and recurse on the rest with the key's new value. If no operations remain, the history is linearizable.",
         ],
         right = [],
         bugs = {},

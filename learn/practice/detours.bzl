@@ -86,7 +86,7 @@ DETOURS = [
             "silence_test.signals_do_not_move_a_deadline",
         ],
         about = 6,
-        without = "A follower loses power, and the leader waits for its response forever, even when it is back.",
+        without = "A follower acknowledges a request and then loses power, and the leader waits for its response forever, even when it is back.",
         hint = "The other machine is switched off. Which packet tells you so?",
         stay_true = [4, 5],
         wrong = [
@@ -177,7 +177,7 @@ DETOURS = [
     ),
     dict(
         id = "4.7", title = "Detour: a write buffer, and backpressure",
-        task = "output_ is the write buffer; sent_ of its bytes have gone. send_output() calls ::send() on descriptor_ as in 0.3, but returns true at EAGAIN instead of waiting. When all has gone, it empties output_ and resets sent_. It returns false when the connection is broken. wanted_events() returns EPOLLIN, EPOLLOUT, both (joined by |) or 0. The server wants room only while it has output. It wants no input from a client that has half-closed (has_ended_), or is too far ahead of its responses (is_backlogged()).",
+        task = "output_ is the write buffer; sent_ of its bytes have gone. send_output() calls ::send() on descriptor_ as in 0.3, but returns true at EAGAIN instead of waiting. When all has gone, it empties output_ and resets sent_. It returns false when the connection is broken. wanted_events() returns EPOLLIN, EPOLLOUT, both (joined by |) or 0. Ask for EPOLLOUT only while output_ is not empty. Don't ask for EPOLLIN from a client that has half-closed (has_ended_), or is too far ahead of its responses (is_backlogged()).",
         paper = "send(2), epoll(7)", detour = "docs/detour_reactor.md", servers = [4, 5, 6, 7, 8],
         file = "http_server_connection.cc", home = "common/net/http/http_server_connection.cc",
         functions = [
@@ -209,7 +209,7 @@ DETOURS = [
     ),
     dict(
         id = "4.8", title = "Detour: framing by lengths and chunks",
-        task = "Each function returns true when it has read its part and has set part_ to the next one, and false while bytes are missing. rest() is the unread input; add to taken_ to consume it. read_data() moves up to data_bytes_ to request_.body, and counts data_bytes_ down. At 0 comes Part::kDataEnd if is_chunked_, or else Part::kWhole. In read_chunk_size(), take_chunk_line() returns an optional line. Its digits are the text before any ';', trimmed(); number_in(digits, 0, SIZE_MAX, 16) parses them. Return fail(400, \"why\") if that fails or the line starts with a space, and fail_too_large() if the body would exceed body_bytes_max_. Set data_bytes_; next comes Part::kData, or Part::kTrailers after size 0. Return count_extra(the line's length minus the digits'), which limits extensions.",
+        task = "Each function returns true when it has read its part and has set part_ to the next one, and false while bytes are missing. rest() is the unread input; add to taken_ to consume it. read_data() moves up to data_bytes_ to request_.body, and counts data_bytes_ down. When it reaches 0, set part_ to Part::kDataEnd for a chunked body, and otherwise to Part::kWhole. In read_chunk_size(), take_chunk_line() returns an optional line. Its digits are the text before any ';', trimmed(); number_in(digits, 0, SIZE_MAX, 16) parses them. Return fail(400, \"why\") if that fails or the line starts with a space, and fail_too_large() if the body would exceed body_bytes_max_. Set data_bytes_; next comes Part::kData, or Part::kTrailers after size 0. Return count_extra(the line's length minus the digits'), which limits extensions.",
         paper = "RFC 9112 §6, §7.1", detour = "docs/detour_reactor.md", servers = [4, 5, 6, 7, 8],
         file = "http_request_reader.cc", home = "common/net/http/http_request_reader.cc",
         functions = [
