@@ -95,6 +95,19 @@ def message(said: str) -> str:
                         "endless loop, or too many steps?")
 
 
+def is_trial(test: str) -> bool:
+    """Whether the simulated kernel judges it: see tests/kernel/trial.h."""
+    return test.split(".")[0].endswith("_trial_test")
+
+
+def broken_rule(said: str) -> list[str]:
+    """What a trial reports: the rule, the system calls, and why. Nothing after a crash."""
+    report = _ASSERTION.split(said)[0].strip()
+    if not report.startswith("error: This rule is broken"):
+        return []
+    return report.removeprefix("error: ").split("\n")
+
+
 def end_of_process(said: str) -> str:
     """Why a process has ended before its test did: the last CHECK that failed, or
     a signal. Nothing if it has not."""

@@ -48,6 +48,7 @@ class Exercise:
     is_drawn: bool = True
     evening: bool = False
     detour: str = ""                  # its page; see detours.bzl
+    plan: Sequence[str] = ()
     servers: Sequence[int] = ()
 
     def is_for(self, stage: str) -> bool:

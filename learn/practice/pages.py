@@ -131,7 +131,7 @@ class Pages:
         if warning:
             lines += ["", *terminal.wrap(self._with_names(exercise, warning))]
         part = self.about(exercise, verdict)
-        if part:
+        if part and part.about == verdict.failed.test:
             lines += ["", *terminal.wrap(f"What is at stake: {part.without}")]
         waiting = len(exercise.tests) - len(verdict.passed) - 1
         if waiting > 0 and verdict.failed.test in exercise.tests:
@@ -142,6 +142,8 @@ class Pages:
     def about(self, exercise: Exercise, verdict: Verdict | None) -> Exercise | None:
         """The exercise whose hint fits: this one, until another claim fails."""
         if not verdict or verdict.state != "failed" or not verdict.failed:
+            return exercise
+        if claims.is_trial(verdict.failed.test):  # it checks all claims
             return exercise
         return next((part for part in self.course.parts(exercise)
                      if part.about == verdict.failed.test), None)
@@ -213,8 +215,11 @@ class Pages:
         if source:
             lines.append(terminal.paint(
                 "dim", f"    {source.path}:{line or source.line}"))
-        if failed.test != "sim" and not (difference
-                                         and claims.is_wrong_answer(failed.said)):
+        if report := claims.broken_rule(failed.said):
+            for one in report:  # the calls are a table
+                lines += [f"    {one}"] if one.startswith(" ") else terminal.wrap(one, 4)
+        elif failed.test != "sim" and not (difference
+                                           and claims.is_wrong_answer(failed.said)):
             lines += terminal.wrap(self._with_names(
                 exercise, claims.message(failed.said)), 4)
         if failed.fault:
@@ -226,6 +231,8 @@ class Pages:
                       *terminal.wrap(claims.short(printed), 4)]
         if difference:
             return [*lines, "", *drawing.draw(difference, terminal.width)]
+        if claims.is_trial(failed.test):
+            return lines
         return [*lines, "", *self.test_code(failed, 8 if is_short else 24)]
 
     def test_code(self, failed: Failed, lines_max: int = 24) -> list[str]:
@@ -247,7 +254,7 @@ class Pages:
     def hint(self, exercise: Exercise, level: int,
              verdict: Verdict | None = None) -> list[str]:
         """A question first; then what the course's function uses; then its
-        comments."""
+        comments, or the exercise's plan."""
         part = self.about(exercise, verdict)
         lines = self.terminal.wrap(part.hint) if part else []
         solution = self.course.solution(exercise)
@@ -257,7 +264,11 @@ class Pages:
                 lines += ["", *self.terminal.wrap(
                     f"The course's {shipped.signature.split('(')[0].split()[-1]}"
                     f" uses: {names}.")]
-        if level >= 3:
+        if level >= 3 and exercise.plan:
+            lines.append("")
+            for number, step in enumerate(exercise.plan, 1):
+                lines += self._listed(str(number), step)
+        elif level >= 3:
             for shipped in solution.values():
                 lines += ["", f"  {shipped.signature} {{",
                           *[f"  {line}" for line in contracts.comments_of(

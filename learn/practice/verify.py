@@ -84,7 +84,8 @@ def _verdict(course: Course, mine: Mine, exercise: Exercise, bazel: Bazel,
 
 def _reason(verdict: Verdict) -> str:
     if verdict.state == "failed" and verdict.failed:
-        return claims.claim(verdict.failed.test)
+        report = claims.broken_rule(verdict.failed.said)
+        return report[-1] if report else claims.claim(verdict.failed.test)
     if verdict.state in ("compiler", "broken"):
         return re.sub(".*error: ", "", claims.errors(verdict.said)[0],
                       flags=re.IGNORECASE)

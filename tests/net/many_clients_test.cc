@@ -222,6 +222,13 @@ TEST(a_body_that_arrives_in_pieces_is_one_body) {
   CPPUNIT_ASSERT_EQUAL("[abc\r\nd]"s, served.after("d"));
 }
 
+// No byte follows the head, and the request is whole all the same.
+TEST(an_empty_body_needs_no_further_byte) {
+  Served served;
+
+  CPPUNIT_ASSERT_EQUAL("[]"s, served.after(kPut + "Content-Length: 0\r\n\r\n"));
+}
+
 TEST(the_bytes_behind_a_body_begin_the_next_request) {
   Served served;
   const std::string head = kPut + "Content-Length: 3\r\n\r\n";

@@ -1,0 +1,60 @@
+// bind_to(), for a first server and then for a second one on the same port.
+#include <cerrno>
+
+#include "common/net/socket/socket.h"
+#include "tests/kernel/world.h"
+#include "tests/support/test.h"
+
+namespace raft::bind_trial_test {
+
+using namespace simulated;
+
+Socket& add_socket(const std::string& address) {
+  return kernel.open[++kernel.descriptor] = {.state = Socket::kIdle,
+                                             .address = address};
+}
+
+// `why` says why the result must be `due`.
+void try_bind_to(const Socket& socket, int due, const std::string& why) {
+  enter("bind_to(" + std::to_string(kernel.descriptor) + ")");
+  const int result =
+      bind_to(kernel.descriptor,
+              reinterpret_cast<const sockaddr*>(socket.address.data()),
+              static_cast<socklen_t>(socket.address.size()));
+  leave(name_of(result));
+
+  if (result != due) {
+    broken(Rule::kTruth, why + ", so the result must be " + name_of(due) + ".");
+  }
+  if (result == 0 && !socket.is_bound) {
+    broken(Rule::kTruth, "The socket is not bound.");
+  }
+}
+
+void trial() {
+  boot();
+  Socket& first = add_socket(draw_address());
+  first.refusal = one_of({0, 0, EACCES, EADDRNOTAVAIL});
+  if (first.refusal != 0) {
+    return try_bind_to(first, first.refusal, "bind() has failed");
+  }
+  try_bind_to(first, 0, "The port is free");
+  if (one_in(2)) {
+    note("(the first server listens)");
+    first.state = Socket::kListening;
+    try_bind_to(add_socket(first.address),
+                EADDRINUSE,
+                "Two servers must not share a port");
+  } else {
+    note("(the first server crashes; TIME-WAIT keeps its port and options)");
+    try_bind_to(add_socket(first.address),
+                0,
+                "A server that restarts needs its port back");
+  }
+}
+
+TEST(binding_keeps_the_rules_in_a_thousand_simulated_worlds) {
+  run_trials(trial);
+}
+
+}  // namespace raft::bind_trial_test

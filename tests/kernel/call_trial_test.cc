@@ -1,0 +1,151 @@
+// ConnectClient::call(), several times. This file replaces exchange() by one
+// that draws its outcome, and takes simulated time.
+#include <google/protobuf/wrappers.pb.h>
+#include <memory>
+#include <vector>
+
+#include "common/net/rpc/connect_client.h"
+#include "tests/kernel/socket_stream.h"
+#include "tests/kernel/world.h"
+#include "tests/support/test.h"
+
+namespace raft::call_trial_test {
+
+using namespace simulated;
+
+using google::protobuf::StringValue;
+
+struct Exchange {
+  bool had_connection = false;
+  bool was_kept = false;  // one that owes a response is not used again
+  bool is_late = false;
+  int status = 0;  // 0: it has failed
+  std::string text = {};  // the response's value, or what the caller must learn
+};
+std::vector<Exchange> exchanges;  // of this call
+
+StringValue value_of(const std::string& text) {
+  StringValue message;
+  message.set_value(text);
+  return message;
+}
+
+void check_retry(const Exchange& last) {
+  if (last.status != 0) {
+    broken(
+        Rule::kRetry,
+        "The server has responded, but your function sends the request again.");
+  }
+  if (!last.had_connection) {
+    broken(Rule::kRetry,
+           "The call has failed on a new connection, but your function tries "
+           "again.");
+  }
+  if (last.is_late) {
+    broken(Rule::kDeadline, "Your function goes on with a later deadline.");
+  }
+}
+
+Result<HttpResponse> draw_outcome(Exchange& one, Time left) {
+  one.status = one_of({200, 0, 0, 200, 503, 404, 204});
+  const Time pause = draw_pause();
+  sleep_until([] { return 0; }, std::min(pause, left));
+  one.is_late = pause >= left;
+  if (one.is_late) one.status = 0;
+  if (one.status == 0) {
+    one.text = one.is_late ? "timed out"
+                           : one_of({"the connection was reset",
+                                     "the server closed the connection"});
+    note("  exchange() fails: " + one.text);
+    return failure(one.text);
+  }
+  one.text = "status " + std::to_string(one.status);
+  note("  exchange() = " + one.text);
+  if (one.status == 200) one.text = "response " + std::to_string(kernel.now);
+  return HttpResponse{
+      .status = one.status,
+      .headers = {{"Content-Type", content_type_of(ConnectEncoding::kProto)}},
+      .body = value_of(one.text).SerializeAsString()};
+}
+
+// `got` is the response's value, or the failure's message.
+void check_result(bool is_success, const std::string& got, bool is_connected) {
+  const Exchange& last = exchanges.back();
+  if (last.status == 0 && last.was_kept && !is_late()) {
+    broken(Rule::kRetry,
+           "A kept connection has broken, and there is time to try a new one.");
+  }
+  if (is_success != (last.status == 200)) {
+    broken(Rule::kTruth, "That is not the result of the last exchange.");
+  }
+  if (got.find(last.text) == std::string::npos && (is_success || !is_late())) {
+    broken(Rule::kTruth, "The caller does not get \"" + last.text + "\".");
+  }
+  if (last.status == 200 && !is_connected) {
+    broken(Rule::kLatency, "A connection that works must be kept.");
+  }
+  if (last.status > 200 && is_connected) {
+    broken(Rule::kRetry,
+           "After an error status, the next call must connect again.");
+  }
+}
+
+void trial() {
+  boot();
+  kernel.may_nap = true;
+  ConnectClient client("localhost:7001", "Service");
+  for (int calls = 0; calls < 4; ++calls) {
+    exchanges.clear();
+    const bool could_reuse = client.connection_ && !client.is_late_;
+    const Deadline deadline = draw_deadline();
+    StringValue response;
+
+    enter("call()");
+    const auto result =
+        client.call("Method", value_of("request"), response, deadline);
+    leave(result ? "success" : "the failure \"" + result.error().message + '"');
+
+    if (exchanges.empty() && !result && is_late()) continue;
+    if (exchanges.empty()) broken(Rule::kTruth, "The request was never sent.");
+    if (could_reuse && !exchanges[0].was_kept) {
+      broken(Rule::kLatency,
+             "Your function has dropped a connection that it could have used.");
+    }
+    check_result(result.has_value(),
+                 result ? response.value() : result.error().message,
+                 client.connection_.has_value());
+  }
+}
+
+TEST(calls_keep_the_rules_in_a_thousand_simulated_worlds) {
+  run_trials(trial);
+}
+
+}  // namespace raft::call_trial_test
+
+raft::Result<raft::HttpResponse> raft::ConnectClient::exchange(
+    const HttpRequest& request, Deadline deadline) {
+  using namespace call_trial_test;
+  spend_a_call();
+  if (request.target != "/Service/Method" ||
+      request.body != value_of("request").SerializeAsString()) {
+    broken(Rule::kBytes, "That is not the caller's request.");
+  }
+  const Time left = microseconds_until(deadline);
+  if (left == 0) {
+    note("  exchange() fails: timed out");
+    return failure("timed out");
+  }
+  if (!exchanges.empty()) check_retry(exchanges.back());
+  exchanges.push_back({.had_connection = connection_.has_value(),
+                       .was_kept = connection_ && !is_late_});
+  if (!exchanges.back().was_kept) {
+    connection_ = HttpConnection(std::make_unique<SocketStream>(), "host");
+  }
+  note(exchanges.back().was_kept ? "  exchange() on a kept connection"
+                                 : "  exchange() on a new connection");
+  auto response = draw_outcome(exchanges.back(), left);
+  is_late_ = exchanges.back().is_late;
+  if (!response && !is_late_) disconnect();
+  return response;
+}

@@ -1,0 +1,57 @@
+// connect_to(), with a handshake that succeeds, fails or gets no response, at
+// once or later.
+#include <cerrno>
+#include <poll.h>
+
+#include "common/net/socket/tcp.h"
+#include "tests/kernel/world.h"
+#include "tests/support/test.h"
+
+namespace raft::connect_trial_test {
+
+using namespace simulated;
+
+void draw_handshake(Socket& socket) {
+  constexpr int kSilence = -1;
+  const int outcome =
+      one_of({0, ECONNREFUSED, kSilence, EHOSTUNREACH, ETIMEDOUT});
+  const auto end = [&socket, outcome] {
+    if (outcome == kSilence) return;
+    if (outcome != 0) return socket.fail(outcome);
+    socket.state = Socket::kConnected;
+    socket.room = 1000;
+  };
+  socket.on_connect = end;
+  if (one_in(8)) return;
+  socket.on_connect = [end, pause = draw_pause()] {
+    at(kernel.now + pause, end);
+  };
+}
+
+void trial() {
+  Socket& socket = boot();
+  socket.state = Socket::kIdle;
+  socket.address = draw_address();
+  socket.refusal = one_of({0, 0, 0, 0, ENETUNREACH, EADDRNOTAVAIL});
+  draw_handshake(socket);
+  draw_signals();
+  const Deadline deadline = draw_deadline();
+  kernel.needed = POLLOUT;
+  const auto* address =
+      reinterpret_cast<const sockaddr*>(socket.address.data());
+  const auto size = static_cast<socklen_t>(socket.address.size());
+
+  enter(address->sa_family == AF_INET ? "connect_to(an IPv4 address)"
+                                      : "connect_to(an IPv6 address)");
+  const auto result = connect_to(kernel.descriptor, address, size, deadline);
+
+  leave(error_in(result),
+        socket.state == Socket::kConnected,
+        "the socket is not connected");
+}
+
+TEST(connecting_keeps_the_rules_in_a_thousand_simulated_worlds) {
+  run_trials(trial);
+}
+
+}  // namespace raft::connect_trial_test

@@ -1,0 +1,72 @@
+// The judge itself: it finds a broken rule and shrinks its trial, survives a
+// crash, and leaves alone what the model lacks.
+#include <poll.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include "tests/kernel/sandbox.h"
+#include "tests/kernel/world.h"
+#include "tests/support/test.h"
+
+namespace raft::judge_test {
+
+using namespace simulated;
+
+void send_once() {
+  Socket& socket = boot();
+  socket.to_send = "abcdefghij";
+  draw_reader(socket);
+  enter("send_once()");
+  ::send(kernel.descriptor, "abcdefghij", 10, MSG_NOSIGNAL);
+  leave(nullptr, socket.sent == 10, "bytes are missing");
+}
+
+TEST(a_failure_is_shrunk_and_names_its_rule) {
+  const Verdict verdict = judge(send_once);
+
+  CPPUNIT_ASSERT_EQUAL(Verdict::kBroken, verdict.kind);
+  const std::string& report = verdict.report;
+  CPPUNIT_ASSERT_MESSAGE(
+      report,
+      report.starts_with(
+          "This rule is broken: The result says what has happened.\n"));
+  CPPUNIT_ASSERT_EQUAL(
+      std::string("):\n"
+                  "     0.0 ms  send_once()\n"
+                  "     0.0 ms    send(5, 10 bytes) = -1 EAGAIN\n"
+                  "     0.0 ms  returns success\n"
+                  "That is no success: bytes are missing.\n"),
+      report.substr(report.find("):\n")));
+}
+
+TEST(a_sleep_past_the_deadline_takes_no_real_time) {
+  const Verdict verdict = judge([] {
+    boot();
+    kernel.deadline = kernel.now + 3600 * kSecond;
+    enter("wait()");
+    pollfd wanted = {kernel.descriptor, POLLIN, 0};
+    ::poll(&wanted, 1, -1);
+  });
+
+  CPPUNIT_ASSERT_MESSAGE(
+      verdict.report,
+      verdict.report.ends_with(
+          "The deadline has passed, but your function keeps sleeping.\n"));
+}
+
+TEST(a_crash_ends_only_the_sandbox) {
+  CPPUNIT_ASSERT_EQUAL(Verdict::kCrashed, judge([] { std::abort(); }).kind);
+}
+
+// The real dup() would fail, because the real kernel has no such socket.
+TEST(a_call_that_the_model_lacks_is_not_judged) {
+  const Verdict verdict = judge([] {
+    boot();
+    if (::dup(kernel.descriptor) < 0) broken(Rule::kTruth, "It has failed.");
+  });
+
+  CPPUNIT_ASSERT_EQUAL(can_confine() ? Verdict::kNotJudged : Verdict::kBroken,
+                       verdict.kind);
+}
+
+}  // namespace raft::judge_test

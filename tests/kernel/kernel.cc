@@ -1,0 +1,223 @@
+#include "tests/kernel/kernel.h"
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <cstdio>
+#include <cstring>
+#include <poll.h>
+#include <utility>
+
+#include "common/net/socket/tcp.h"
+#include "tests/kernel/sandbox.h"
+
+namespace raft::simulated {
+namespace {
+
+constexpr Time kBootTime = 86'400 * kSecond;
+constexpr Time kCallTime = 10;
+
+// The tolerances. A timeout that is rounded down ends a millisecond early, or
+// spins for that long: 100 calls.
+constexpr Time kEarlyMax = kMs;
+constexpr Time kLateMax = 20 * kMs;
+constexpr int kFruitlessCallsMax = 300;
+constexpr int kCallsMax = 5000;
+
+void advance_to(Time time) {
+  kernel.now = std::max(kernel.now, time);
+  while (!kernel.events.empty() && kernel.events.begin()->first <= kernel.now) {
+    kernel.events.extract(kernel.events.begin()).mapped()();
+  }
+}
+
+bool means(const Error& failure, int error) {
+  return failure.message == failure_of(error).value().message ||
+         failure.message == std::strerror(error);
+}
+
+// Words of the learner's own are fine, but not those of another error.
+void check_words(const Error& failure, int cause) {
+  if (means(failure, cause)) return;
+  for (int other = 0; other <= EHWPOISON; ++other) {
+    if (!means(failure, other)) continue;
+    broken(Rule::kTruth,
+           "The cause is " + name_of(cause) + ", but the failure names " +
+               name_of(other) + ".");
+  }
+}
+
+void check_failure(const Error& failure, bool is_done) {
+  const bool says_timeout = means(failure, ETIMEDOUT);
+  if (kernel.cause != 0) {
+    if (!says_timeout || !is_late()) check_words(failure, kernel.cause);
+    return;
+  }
+  if (is_done && (!is_late() || kernel.sent_at < kernel.now - kLateMax)) {
+    broken(Rule::kTruth, "Nothing has failed: the work is done.");
+  }
+  if (is_late()) return check_words(failure, ETIMEDOUT);
+  if (!says_timeout) {
+    broken(Rule::kTruth,
+           "No call has reported a real error, and there is time left.");
+  }
+  if (kernel.open[kernel.descriptor].error != 0) {
+    broken(Rule::kTruth, "The connection has failed: that is no timeout.");
+  }
+  broken(Rule::kDeadline, "Your function gives up before the deadline.");
+}
+
+// The function has decided to sleep until `next`.
+void check_sleep(Time began, Time next) {
+  if (kernel.is_reactor) {
+    broken(Rule::kReactor,
+           "Your function sleeps, and all other clients wait with it.");
+  }
+  if (kernel.needed != 0 && next - kernel.now > kMs &&
+      kernel.open[kernel.descriptor].ready() & (kernel.needed | POLLHUP)) {
+    broken(Rule::kWaiting,
+           std::string("The socket is ready for ") +
+               (kernel.needed & POLLOUT ? "POLLOUT" : "POLLIN") +
+               ", but your function keeps sleeping.");
+  }
+  if (next - kLateMax > std::max(kernel.deadline, began - kLateMax)) {
+    advance_to(kernel.deadline);
+    broken(Rule::kDeadline,
+           "The deadline has passed, but your function keeps sleeping.");
+  }
+  if (next == kNever) pass();  // without a deadline, that is right
+}
+
+}  // namespace
+
+Kernel kernel;
+
+void Socket::fail(int with) {
+  note("(the connection fails: " + name_of(with) + ")");
+  state = kBroken;
+  error = with;
+}
+
+int Socket::ready() const {
+  switch (state) {
+    case kConnected:
+      return (received < arrived.size() || has_fin ? POLLIN : 0) |
+             (has_fin ? POLLRDHUP : 0) | (room > 0 ? POLLOUT : 0);
+    case kBroken:
+      return POLLHUP | (error != 0 ? POLLERR : 0) |
+             (kernel.is_hangup_bare ? 0 : POLLIN | POLLOUT | POLLRDHUP);
+    case kListening:
+      return queue.empty() ? 0 : POLLIN;
+    case kIdle:
+      return POLLOUT | POLLHUP;
+    default:
+      return 0;
+  }
+}
+
+Socket& boot() {
+  kernel = {.now = kBootTime};
+  // A busy server's descriptors do not fit into the fd_set of select().
+  kernel.descriptor = one_of({5, 5, 5, 1030});
+  return kernel.open[kernel.descriptor];
+}
+
+void enter(const std::string& call) {
+  advance_to(kernel.now);
+  kernel.is_running = true;
+  kernel.cause = kernel.fruitless_calls = kernel.refused_calls = 0;
+  kernel.napped = 0;
+  // A call that succeeds leaves errno as it was.
+  const int stale = one_of({0, EAGAIN, EINTR, EINVAL, EINPROGRESS});
+  std::string line = call;
+  if (kernel.deadline != kNever) {
+    const Time ms = (kernel.deadline - kBootTime) / kMs;
+    line += ", deadline at " + std::to_string(ms) + " ms";
+  }
+  note(line + (stale != 0 ? "; errno is still " + name_of(stale) : ""));
+  errno = stale;
+}
+
+void leave(const std::string& result) {
+  note("returns " + result);
+  kernel.is_running = false;
+  for (const auto& [descriptor, socket] : kernel.open) {
+    const std::string name = "Socket " + std::to_string(descriptor);
+    // The function may keep it for its next call, but the next trial boots.
+    if (!socket.is_callers && socket.state == Socket::kEpoll) leave_the_model();
+    if (!socket.is_callers) {
+      broken(Rule::kOwnership, name + " leaks: nobody will close it.");
+    }
+    if (socket.is_blocking) broken(Rule::kOwnership, name + " stays blocking.");
+  }
+}
+
+void leave(const Error* error, bool is_done, const std::string& missing) {
+  leave(error ? "the failure \"" + error->message + '"' : "success");
+  if (error) return check_failure(*error, is_done);
+  if (kernel.cause != 0) {
+    broken(Rule::kTruth,
+           "Your function hides the error " + name_of(kernel.cause) + ".");
+  }
+  if (!is_done) broken(Rule::kTruth, "That is no success: " + missing + ".");
+}
+
+bool is_late() {
+  return kernel.now + kEarlyMax >= kernel.deadline;
+}
+
+void at(Time time, std::function<void()> event) {
+  kernel.events.emplace(time, std::move(event));
+}
+
+void note(const std::string& text) {
+  const auto tenths = static_cast<long long>(kernel.now - kBootTime) / 100;
+  std::array<char, 32> time = {};
+  std::snprintf(
+      time.data(), time.size(), "%6lld.%lld ms  ", tenths / 10, tenths % 10);
+  trace(time.data() + text);
+}
+
+std::string name_of(int error) {
+  const char* const name = error > 0 ? ::strerrorname_np(error) : nullptr;
+  return name ? name : std::to_string(error);
+}
+
+void spend_a_call() {
+  // A long job in very small steps is slow, but not wrong.
+  if (++kernel.calls > kCallsMax) pass();
+  if (++kernel.fruitless_calls <= kFruitlessCallsMax) {
+    return advance_to(kernel.now + kCallTime);
+  }
+  if (kernel.cause != 0) {
+    broken(Rule::kTruth,
+           "Your function keeps trying after the error " +
+               name_of(kernel.cause) + ".");
+  }
+  if (kernel.has_seen_fin) {
+    broken(Rule::kTruth,
+           "recv() has returned 0, the end of the stream, but your function "
+           "keeps trying.");
+  }
+  broken(Rule::kWaiting,
+         "Your function spins: it neither sleeps nor moves a byte.");
+}
+
+int sleep_until(const std::function<int()>& count_ready, Time timeout) {
+  const Time began = kernel.now;
+  const Time end = timeout > kNever - began ? kNever : began + timeout;
+  kernel.is_signalled = false;
+  while (true) {
+    if (kernel.now - began >= kMs / 2) kernel.fruitless_calls = 0;
+    if (const int count = count_ready()) return count;
+    if (kernel.now >= end) return 0;
+    if (kernel.is_signalled) return -EINTR;
+    const Time next = kernel.events.empty()
+                          ? end
+                          : std::min(end, kernel.events.begin()->first);
+    check_sleep(began, next);
+    advance_to(next);
+  }
+}
+
+}  // namespace raft::simulated

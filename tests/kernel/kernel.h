@@ -1,0 +1,116 @@
+// A simulated kernel: non-blocking TCP sockets, and a clock that jumps to the
+// next event when the caller sleeps. It checks the rules that hold for every
+// function. A trial goes:
+//
+//   Socket& socket = boot();
+//   ...describe the world, see world.h
+//   enter("send_all()");
+//   const auto result = send_all(kernel.descriptor, ...);
+//   leave(error_in(result), is_done, "what is missing");
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <functional>
+#include <map>
+#include <string>
+
+#include "common/result.h"
+#include "tests/kernel/trial.h"
+
+namespace raft::simulated {
+
+using Time = std::int64_t;  // in microseconds
+constexpr Time kMs = 1000;
+constexpr Time kSecond = 1000 * kMs;
+constexpr Time kNever = INT64_MAX;
+
+struct Socket {
+  enum State { kIdle, kConnecting, kConnected, kListening, kBroken, kEpoll };
+
+  void fail(int with);
+  int ready() const;  // the events of poll(2)
+
+  State state = kConnected;
+  bool is_callers = true;  // or else the function has opened it
+  bool is_blocking = false;
+  bool closes_on_exec = true;
+  int error = 0;  // pending, as SO_ERROR has it
+
+  std::string to_send = {};  // what the peer must get
+  std::size_t sent = 0;
+  std::size_t room = 0;  // in the send buffer
+  std::string arrived = {};
+  std::size_t received = 0;
+  bool has_fin = false;
+
+  std::string address = {};  // the only one that connect() and bind() may name
+  int refusal = 0;  // their immediate error
+  bool is_bound = false;
+  std::function<void()> on_connect = [] {};
+  std::map<int, int> options = {};  // of SOL_SOCKET
+  std::deque<int> queue = {};  // for accept(): 0 is a client, all else an errno
+};
+
+struct Kernel {
+  Time now = 0;
+  Time deadline = kNever;
+  std::map<int, Socket> open = {};
+  std::multimap<Time, std::function<void()>> events = {};
+
+  // What the trial says of the function.
+  int descriptor = 0;  // its socket
+  int needed = 0;  // the event that lets it go on
+  bool is_reactor = false;
+  bool may_nap = false;
+  bool is_hangup_bare = false;  // without POLLIN or POLLOUT, as POSIX allows
+  std::function<void()> after_recv = {};
+
+  // What the function has done and learned.
+  bool is_running = false;
+  int cause = 0;  // the first real error that it has been told
+  bool has_seen_fin = false;
+  bool is_signalled = false;
+  int calls = 0;
+  int fruitless_calls = 0;  // since it last slept or moved a byte
+  int refused_calls = 0;  // with EAGAIN
+  int clock_reads = 0;
+  Time napped = 0;
+  Time sent_at = kNever;
+};
+extern Kernel kernel;
+
+// Begins a trial, and returns the function's socket, which is connected.
+Socket& boot();
+
+// Around the call of the function; both texts are for the trace.
+void enter(const std::string& call);
+void leave(const std::string& result);
+
+// Also checks that the result is true. `is_done`: the work is complete; if it
+// is not, `missing` says why.
+void leave(const Error* error, bool is_done, const std::string& missing);
+
+template <typename T>
+const Error* error_in(const Result<T>& result) {
+  return result ? nullptr : &result.error();
+}
+
+// Whether the function may report a timeout now.
+bool is_late();
+
+void at(Time time, std::function<void()> event);
+
+// Adds a line with the time to the trace.
+void note(const std::string& text);
+
+// "EAGAIN", for a value of errno.
+std::string name_of(int error);
+
+// Each system call takes time, and a function must not make them for nothing.
+void spend_a_call();
+
+// Returns what `count_ready` does, 0 at the timeout, or -EINTR.
+int sleep_until(const std::function<int()>& count_ready, Time timeout);
+
+}  // namespace raft::simulated

@@ -1,0 +1,167 @@
+#include "tests/kernel/sandbox.h"
+
+#include <array>
+#include <atomic>
+#include <csignal>
+#include <cstdint>
+#include <cstdio>
+#include <cstdlib>
+#include <linux/filter.h>
+#include <linux/futex.h>
+#include <linux/seccomp.h>
+#include <sys/mman.h>
+#include <sys/prctl.h>
+#include <sys/syscall.h>
+#include <sys/time.h>
+#include <sys/wait.h>
+#include <thread>
+#include <unistd.h>
+#include <vector>
+
+#include "common/check.h"
+
+namespace raft::simulated {
+namespace {
+
+// Memory, signals, printing, the second thread's pipes, and the end.
+constexpr std::array kHarmless = {SYS_brk,
+                                  SYS_mmap,
+                                  SYS_mremap,
+                                  SYS_munmap,
+                                  SYS_mprotect,
+                                  SYS_madvise,
+                                  SYS_rt_sigaction,
+                                  SYS_rt_sigreturn,
+                                  SYS_rt_sigprocmask,
+                                  SYS_setitimer,
+                                  SYS_read,
+                                  SYS_write,
+                                  SYS_writev,
+                                  SYS_fstat,
+                                  SYS_newfstatat,
+                                  SYS_getpid,
+                                  SYS_gettid,
+                                  SYS_tgkill,
+                                  SYS_exit_group};
+
+void confine() {
+  const auto load = [](std::size_t offset) -> sock_filter {
+    return BPF_STMT(BPF_LD | BPF_W | BPF_ABS,
+                    static_cast<std::uint32_t>(offset));
+  };
+  const sock_filter allow = BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW);
+  const auto unless = [](int value, std::uint8_t skipped) -> sock_filter {
+    return BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K,
+                    static_cast<std::uint32_t>(value),
+                    0,
+                    skipped);
+  };
+  std::vector<sock_filter> code = {load(offsetof(seccomp_data, nr))};
+  for (const int call : kHarmless) {
+    code.insert(code.end(), {unless(call, 1), allow});
+  }
+  // Waking others is harmless too, but waiting for them is not.
+  code.insert(code.end(),
+              {unless(SYS_futex, 3),
+               load(offsetof(seccomp_data, args[1])),
+               unless(FUTEX_WAKE_PRIVATE, 1),
+               allow,
+               BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_KILL_PROCESS)});
+  const sock_fprog filter = {.len = static_cast<unsigned short>(code.size()),
+                             .filter = code.data()};
+  CHECK(::prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0);
+  CHECK(::syscall(SYS_seccomp,
+                  SECCOMP_SET_MODE_FILTER,
+                  SECCOMP_FILTER_FLAG_TSYNC,
+                  &filter) == 0);
+}
+
+// The calls of this name are simulated; syscall() is not.
+void signal_to(const std::array<int, 2>& pipe) {
+  CHECK(::syscall(SYS_write, pipe[1], "!", 1) == 1);
+}
+
+void await(const std::array<int, 2>& pipe) {
+  char byte = 0;
+  CHECK(::syscall(SYS_read, pipe[0], &byte, 1) == 1);
+}
+
+[[noreturn]] void be_the_sandbox(const std::function<void()>& job) noexcept {
+  ::prctl(PR_SET_PDEATHSIG, SIGKILL);
+  ::prctl(PR_SET_DUMPABLE, 0);  // its end is no reason for a core file
+  for (const int number : {SIGSEGV, SIGPIPE}) std::signal(number, SIG_DFL);
+  for (std::FILE* stream : {stdout, stderr}) {
+    CHECK(std::freopen("/dev/null", "w", stream) != nullptr);
+    std::setbuf(stream, nullptr);
+  }
+  run_on_second_thread([] {});  // later, no thread can be started
+  if (can_confine()) confine();
+  job();
+  ::_exit(0);
+}
+
+}  // namespace
+
+End run_in_sandbox(const std::function<void()>& job) {
+  std::fflush(nullptr);
+  const pid_t child = ::fork();
+  CHECK(child >= 0);
+  if (child == 0) be_the_sandbox(job);
+  int status = 0;
+  CHECK(::waitpid(child, &status, 0) == child);
+  if (status == 0) return End::kReturned;
+  const bool is_refused = WIFSIGNALED(status) && WTERMSIG(status) == SIGSYS;
+  return is_refused ? End::kLeftTheModel : End::kCrashed;
+}
+
+bool can_confine() {
+#if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
+  return false;
+#else
+  const std::uint32_t action = SECCOMP_RET_KILL_PROCESS;
+  return ::syscall(SYS_seccomp, SECCOMP_GET_ACTION_AVAIL, 0, &action) == 0;
+#endif
+}
+
+void leave_the_model() {
+  std::raise(SIGSYS);
+  std::abort();
+}
+
+void renew_time_limit() {
+  const itimerval limit = {.it_interval = {},
+                           .it_value = {.tv_sec = 1, .tv_usec = 0}};
+  ::setitimer(ITIMER_VIRTUAL, &limit, nullptr);
+}
+
+void* share(std::size_t bytes) {
+  const int access = PROT_READ | PROT_WRITE;
+  void* const memory =
+      ::mmap(nullptr, bytes, access, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+  CHECK(memory != MAP_FAILED);
+  return memory;
+}
+
+void run_on_second_thread(const std::function<void()>& job) {
+  static std::array<int, 2> begun, ended;
+  static std::atomic<const std::function<void()>*> next;
+  [[maybe_unused]] static const bool is_started = [] {
+    CHECK(::pipe(begun.data()) == 0);
+    CHECK(::pipe(ended.data()) == 0);
+    std::thread([] {
+      while (true) {
+        await(begun);
+        (*next)();
+        next = nullptr;
+        signal_to(ended);
+      }
+    }).detach();
+    return true;
+  }();
+  next = &job;
+  signal_to(begun);
+  await(ended);
+  CHECK(next == nullptr);
+}
+
+}  // namespace raft::simulated

@@ -1,0 +1,36 @@
+// A child process in which no system call about sockets, files, threads or time
+// can reach the real kernel unnoticed.
+//
+// syscalls.cc replaces the calls that the model has. Any other one would act on
+// a descriptor that does not exist, and a right function would seem wrong. So
+// Linux is told to end the process at such a call (seccomp(2)).
+#pragma once
+
+#include <cstddef>
+#include <functional>
+
+namespace raft::simulated {
+
+enum class End { kReturned, kCrashed, kLeftTheModel };
+
+// Runs `job` there, and discards what it prints. REQUIRES: no other thread.
+End run_in_sandbox(const std::function<void()>& job);
+
+// False where there is no seccomp, and with a sanitizer, which makes system
+// calls of its own. Then no job ends with kLeftTheModel.
+bool can_confine();
+
+// Ends the job with kLeftTheModel. REQUIRES: it runs in a sandbox.
+[[noreturn]] void leave_the_model();
+
+// The job counts as crashed if it computes for a second after the last call.
+void renew_time_limit();
+
+// Memory that is zero at first, and that later sandboxes share with the caller.
+void* share(std::size_t bytes);
+
+// Returns when a second thread has run `job`. In a sandbox, a job that would
+// wait for a lock has left the model.
+void run_on_second_thread(const std::function<void()>& job);
+
+}  // namespace raft::simulated

@@ -1,0 +1,53 @@
+// The course's Stream over the simulated socket, which remembers how it is
+// used.
+#pragma once
+
+#include <functional>
+#include <string>
+
+#include "common/net/socket/stream.h"
+#include "common/net/socket/tcp.h"
+#include "tests/kernel/kernel.h"
+
+namespace raft::simulated {
+
+struct SocketStream : Stream {
+  Result<void> send(std::string_view data, Deadline deadline) override {
+    if (!data.empty()) ++sends;
+    return remember(send_all(kernel.descriptor, data, deadline));
+  }
+
+  Result<std::size_t> receive(std::string& input, Deadline deadline) override {
+    before_receive();
+    auto size = remember(receive_some(kernel.descriptor, input, deadline));
+    // With large pieces, a function that searches all input each time is fast.
+    const Socket& socket = kernel.open[kernel.descriptor];
+    while (size && *size < 1 << 20 && socket.received < socket.arrived.size()) {
+      *size += *receive_some(kernel.descriptor, input, deadline);
+    }
+    return size;
+  }
+
+  void set_silence_max(std::int64_t) override {}
+  int descriptor() const override { return kernel.descriptor; }
+
+  void check_passed_on(const Error* got) const {
+    if (error.empty()) return;
+    if (got && got->message.find(error) != std::string::npos) return;
+    broken(Rule::kTruth,
+           "The stream has failed with \"" + error +
+               "\", but your function does not pass that on.");
+  }
+
+  template <typename T>
+  Result<T> remember(Result<T> result) {
+    if (!result && error.empty()) error = result.error().message;
+    return result;
+  }
+
+  int sends = 0;
+  std::string error;  // the first
+  std::function<void()> before_receive = [] {};
+};
+
+}  // namespace raft::simulated

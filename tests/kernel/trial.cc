@@ -1,0 +1,206 @@
+#include "tests/kernel/trial.h"
+
+#include <algorithm>
+#include <array>
+#include <cppunit/TestAssert.h>
+#include <csetjmp>
+#include <cstdio>
+#include <cstdlib>
+#include <random>
+#include <utility>
+#include <vector>
+
+#include "common/check.h"
+#include "tests/kernel/sandbox.h"
+
+namespace raft::simulated {
+namespace {
+
+constexpr unsigned kTrials = 1000;
+constexpr int kShrinksMax = 300;
+constexpr std::size_t kTraceLinesMax = 12;
+
+// In the order of Rule.
+constexpr std::array kRules = {
+    "Bytes arrive whole, once and in order.",
+    "No sleep goes past the deadline, and no timeout comes before it.",
+    "A thread sleeps until the event that it needs. It neither spins nor naps.",
+    "An event loop's handler never sleeps, and is fair to all clients.",
+    "Only a descriptor's owner closes or changes it, and none leaks.",
+    "The result says what has happened.",
+    "The process survives whatever the peer does.",
+    "No round trip is wasted.",
+    "A call is sent again exactly when a kept connection has broken.",
+};
+
+using Draws = std::vector<std::size_t>;
+
+struct Run {
+  Draws draws = {};
+  std::vector<std::string> trace = {};
+  std::optional<Rule> rule = {};
+  std::string why = {};
+};
+
+// What the sandbox leaves for its parent, even if it crashes.
+struct Record {
+  std::array<std::size_t, 1024> draws;  // of the last trial
+  std::size_t count;
+  std::array<char, 8192> report;
+};
+
+Run run;
+std::optional<Draws> script;  // is replayed, and followed by zeros
+std::mt19937 random_bits;
+thread_local std::jmp_buf way_out;
+
+Record& record() {
+  static Record* const shared = static_cast<Record*>(share(sizeof(Record)));
+  return *shared;
+}
+
+// An exception could not pass the system calls that are declared noexcept.
+void attempt(const std::function<void()>& job) {
+  if (setjmp(way_out) == 0) job();
+}
+
+bool fails(void (*trial)()) {
+  run = {};
+  record().count = 0;
+  attempt(trial);
+  return run.rule.has_value();
+}
+
+// Drops and lowers draws for as long as the same rule breaks.
+Run shrunk(void (*trial)(), Run best) {
+  int budget = kShrinksMax;
+  const auto improves = [&](Draws draws) {
+    script = std::move(draws);
+    renew_time_limit();
+    if (--budget < 0 || !fails(trial) || run.rule != best.rule) return false;
+    const auto size_of = [](const Run& one) {
+      return std::pair(one.draws.size(), one.draws);
+    };
+    if (size_of(run) >= size_of(best)) return false;
+    best = run;
+    return true;
+  };
+  for (bool has_improved = true; std::exchange(has_improved, false);) {
+    for (std::size_t i = 0; i < best.draws.size(); ++i) {
+      if (best.draws[i] == 0) continue;
+      Draws zero = best.draws, lower = zero, fewer = zero;
+      zero[i] = 0;
+      --lower[i];
+      fewer.erase(fewer.begin() + static_cast<std::ptrdiff_t>(i));
+      has_improved |= improves(zero) || improves(lower) || improves(fewer);
+    }
+  }
+  return best;
+}
+
+std::string report_of(const Run& failed, unsigned seed) {
+  std::string text = "This rule is broken: ";
+  text += kRules.at(static_cast<std::size_t>(*failed.rule));
+  text += "\nThe calls (seed " + std::to_string(seed) + ", shrunk):\n";
+  const std::size_t size = failed.trace.size(), half = kTraceLinesMax / 2;
+  for (std::size_t i = 0; i < size; ++i) {
+    if (i < half || i + half >= size) {
+      text += failed.trace[i] + "\n";
+    } else if (i == half) {
+      text += "    ... " + std::to_string(size - kTraceLinesMax) + " more\n";
+    }
+  }
+  return text + failed.why + "\n";
+}
+
+// Leaves no report if all trials pass.
+void search(void (*trial)()) {
+  const char* const chosen = std::getenv("SEED");
+  const auto first = static_cast<unsigned>(chosen ? std::atoi(chosen) : 0);
+  script.reset();
+  for (unsigned seed = first; seed != first + kTrials; ++seed) {
+    random_bits.seed(seed);
+    renew_time_limit();
+    if (!fails(trial)) continue;
+    const Run least = shrunk(trial, run);
+    Record& left = record();
+    std::ranges::copy(least.draws, left.draws.begin());
+    left.count = least.draws.size();
+    report_of(least, seed).copy(left.report.data(), left.report.size() - 1);
+    return;
+  }
+}
+
+}  // namespace
+
+Verdict judge(void (*trial)()) {
+  record() = {};
+  const End end = run_in_sandbox([trial] { search(trial); });
+  if (end == End::kLeftTheModel) return {.kind = Verdict::kNotJudged};
+  if (end == End::kCrashed) return {.kind = Verdict::kCrashed};
+  const std::string report = record().report.data();
+  return {.kind = report.empty() ? Verdict::kKept : Verdict::kBroken,
+          .report = report};
+}
+
+void run_trials(void (*trial)()) {
+  Verdict verdict = judge(trial);
+  if (verdict.kind == Verdict::kNotJudged) {
+    std::fputs("The model lacks a system call: real sockets decide.\n", stderr);
+  } else if (verdict.kind != Verdict::kKept) {
+    script.emplace(record().draws.data(),
+                   record().draws.data() + record().count);
+    // A trial that was only slow in the sandbox ends here, and passes.
+    if (fails(trial) && verdict.report.empty()) {
+      verdict.report = report_of(run, 0);
+    }
+  }
+  if (verdict.report.empty()) return;
+  std::fprintf(stderr, "\nerror: %s", verdict.report.c_str());
+  CPPUNIT_FAIL("a rule is broken");
+}
+
+std::size_t draw(std::size_t count) {
+  const std::size_t at = run.draws.size();
+  std::size_t bits = 0;
+  if (!script) bits = random_bits();
+  if (script && at < script->size()) bits = (*script)[at];
+  CHECK(at < record().draws.size());
+  record().count = at + 1;
+  return record().draws[at] = run.draws.emplace_back(bits % count);
+}
+
+void trace(const std::string& line) {
+  run.trace.push_back(line);
+}
+
+std::string shown(std::string_view bytes) {
+  constexpr std::size_t kBytesMax = 24;
+  std::string text = "\"";
+  for (const char byte : bytes.substr(0, kBytesMax)) {
+    std::array<char, 8> code = {byte};
+    if (byte < ' ' || byte > '~') {
+      std::snprintf(code.data(), code.size(), "\\x%02x", byte & 0xff);
+    }
+    text += byte == '\n' ? "\\n" : byte == '\r' ? "\\r" : code.data();
+  }
+  if (bytes.size() <= kBytesMax) return text + '"';
+  return text + "\"... (" + std::to_string(bytes.size()) + " bytes)";
+}
+
+void broken(Rule rule, const std::string& why) {
+  run.rule = rule;
+  run.why = why;
+  pass();
+}
+
+void pass() {
+  std::longjmp(way_out, 1);
+}
+
+void on_another_thread(const std::function<void()>& job) {
+  run_on_second_thread([&job] { attempt(job); });
+  if (run.rule) pass();
+}
+
+}  // namespace raft::simulated

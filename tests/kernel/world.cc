@@ -1,0 +1,121 @@
+#include "tests/kernel/world.h"
+
+#include <algorithm>
+#include <cerrno>
+#include <netinet/in.h>
+
+namespace raft::simulated {
+namespace {
+
+// A peer that trickles outlasts most deadlines, but not a timeout that starts
+// over.
+constexpr std::size_t kDrops = 150;
+constexpr Time kDropPause = 30 * kMs;
+
+std::size_t draw_room() {
+  return one_of<std::size_t>({1 << 24, 3, 1, 700, 4096, 65'536});
+}
+
+void fail_after(Socket& socket, Time after, int error) {
+  at(after + draw_pause(), [&socket, error] { socket.fail(error); });
+}
+
+}  // namespace
+
+Deadline draw_deadline() {
+  constexpr Time kBeyondAnInt = ((Time{1} << 32) + 20) * kMs;
+  const auto left = one_of<Time>({kSecond,
+                                  100 * kMs,
+                                  2'500'700,
+                                  30 * kSecond,
+                                  400,
+                                  -kSecond,
+                                  kBeyondAnInt,
+                                  kNever});
+  // By then, all has happened.
+  if (left >= kBeyondAnInt) at(kernel.now + 200 * kSecond, pass);
+  kernel.deadline = left == kNever ? kNever : kernel.now + left;
+  if (left == kNever) return Deadline::max();
+  return Deadline(std::chrono::microseconds(kernel.deadline));
+}
+
+Time draw_pause() {
+  return one_of<Time>({0, 30 * kMs, 70 * kMs, 600 * kMs, 5 * kSecond, 20});
+}
+
+std::size_t draw_size() {
+  return one_of<std::size_t>({10, 1, 0, 1000, 4096, 65'536, 70'001, 7});
+}
+
+std::string draw_bytes(std::size_t size) {
+  const bool is_binary = one_in(2);
+  std::string bytes(size, '\0');
+  for (std::size_t i = 0; i < size; ++i) {
+    bytes[i] = is_binary && i % 3 == 1
+                   ? "\0\xff\r "[i / 3 % 4]
+                   : static_cast<char>('a' + (i + i / 26) % 26);
+  }
+  return bytes;
+}
+
+std::string draw_address() {
+  const bool is_ipv6 = one_in(2);
+  sockaddr_in6 address = {};
+  address.sin6_family = is_ipv6 ? AF_INET6 : AF_INET;
+  address.sin6_port = htons(7001);
+  return {reinterpret_cast<const char*>(&address),
+          is_ipv6 ? sizeof(sockaddr_in6) : sizeof(sockaddr_in)};
+}
+
+Time draw_reader(Socket& socket) {
+  socket.room = one_in(4) ? 0 : draw_room();
+  const bool trickles = one_in(10);
+  Time time = kernel.now;
+  for (std::size_t reads = trickles ? kDrops : draw(6); reads > 0; --reads) {
+    time += trickles ? kDropPause : draw_pause();
+    const std::size_t bytes = trickles ? 7 : draw_room();
+    at(time, [&socket, bytes] { socket.room += bytes; });
+  }
+  return time;
+}
+
+Time draw_arrivals(Socket& socket, const std::string& bytes) {
+  const bool trickles = one_in(10);
+  Time time = kernel.now;
+  std::string_view rest = bytes;
+  for (std::size_t cuts = trickles ? kDrops : draw(6); !rest.empty(); --cuts) {
+    std::size_t size = rest.size();
+    if (cuts > 0 && trickles) {
+      size = 1;
+    } else if (cuts > 0) {
+      size = 1 + draw(one_in(2) ? size : std::min<std::size_t>(size, 12));
+    }
+    time += trickles ? kDropPause : draw_pause();
+    at(time, [&socket, piece = std::string(rest.substr(0, size))] {
+      socket.arrived += piece;
+    });
+    rest.remove_prefix(size);
+  }
+  return time;
+}
+
+void draw_end_of_sending(Socket& socket, Time after) {
+  if (!one_in(3)) return;
+  fail_after(socket, after, one_of({ECONNRESET, EPIPE, EHOSTUNREACH}));
+}
+
+void draw_end_of_receiving(Socket& socket, Time after) {
+  const std::size_t end = draw(3);
+  if (end == 1) fail_after(socket, after, one_of({ECONNRESET, EHOSTUNREACH}));
+  if (end == 2) at(after + draw_pause(), [&socket] { socket.has_fin = true; });
+}
+
+void draw_signals() {
+  Time time = kernel.now;
+  for (int count = one_of({0, 0, 1, 5, 20}); count > 0; --count) {
+    time += draw_pause();
+    at(time, [] { kernel.is_signalled = true; });
+  }
+}
+
+}  // namespace raft::simulated
