@@ -6,7 +6,8 @@
   ./practice hunt 3 hint 2     hints for its second bug
   ./practice hunt 3 solution   the course's tests
   ./practice hunt record [--server HOST:PORT,...]
-                               records a running stage, for your checker of hunt 9
+                               records a running stage, or your own server,
+                               for your checker of hunt 9
 
 Your files are in mine/hunts/. Delete one to start over. See docs/testing.md.
 """

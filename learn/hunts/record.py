@@ -1,4 +1,5 @@
-"""Records histories at a running stage, for the checker of the last hunt.
+"""Records histories for the checker of the last hunt: at a running stage, or at a
+learner's own server, which speaks the protocol of docs/own_network.md.
 
 For each new key, one client puts two values at the leader. During the second put, two
 clients get the key three times each, at other nodes if there are any.
@@ -7,6 +8,7 @@ import concurrent.futures
 import contextlib
 import http.client
 import json
+import re
 import secrets
 import socket
 import time
@@ -15,6 +17,7 @@ from typing import Any
 from learn.hunts.recordings import ABSENT, Operation
 from learn.practice.course import Failure
 
+OWN_SERVER = "own_server"  # in place of the name of a stage
 _TIMEOUT_SECONDS = 2
 _NO_RESPONSE = (OSError, ValueError, http.client.HTTPException)
 
@@ -55,7 +58,9 @@ class Client:
         return connection.getresponse().read()
 
     def _by_line(self, connected: socket.socket, op: str, key: str, value: str) -> bytes:
-        connected.sendall(json.dumps({"op": op, "key": key, "value": value}).encode() + b"\n")
+        # Exactly as docs/own_network.md shows it: a learner's server need not parse JSON.
+        fields = {name: text for name, text in [("op", op), ("key", key), ("value", value)] if text}
+        connected.sendall(json.dumps(fields, separators=(",", ":")).encode() + b"\n")
         with connected.makefile("rb") as lines:
             return lines.readline()
 
@@ -86,6 +91,11 @@ def record(addresses: list[tuple[str, int]], keys: int) -> tuple[str, list[Opera
             operations += [one for client in [put, *gets] for one in client.result()]
             if not any(one.returned is not None for one in put.result()):
                 break  # The leader is gone.
+            if stage == OWN_SERVER and not any(get.result() for get in gets):
+                break  # Each further key would wait for its gets, too.
+    if stage == OWN_SERVER and not any(one.kind == "get" for one in operations):
+        raise Failure("your server has given no valid response to a get. It must serve three "
+                      "connections at a time; ./practice server tests that")
     return stage, operations
 
 
@@ -93,7 +103,11 @@ def _learned(asked: Operation, response: dict[str, Any]) -> list[Operation]:
     """Nothing of a get that failed, or of a put that surely had no effect."""
     if asked.kind == "get":
         found = ABSENT if response.get("error") == "not_found" else response.get("value")
-        return [Operation(asked.key, "get", found, asked.invoked, asked.returned)] if found else []
+        if found is None:
+            return []
+        # A buggy server may return anything, and a recording has one word for it.
+        word = re.sub(r"[^!-~]", "_", str(found)) or '""'
+        return [Operation(asked.key, "get", word, asked.invoked, asked.returned)]
     if response.get("outcome") == "not_executed":
         return []
     return [asked if response.get("ok")
@@ -107,12 +121,15 @@ def _find_nodes(addresses: list[tuple[str, int]]) -> tuple[str, Client, list[Cli
         for client in Client(*address, is_http=True), Client(*address, is_http=False):
             status = client.call("status")
             client.close()
+            if not client.is_http and status.get("error") == "bad_request":
+                status = {"stage": OWN_SERVER}  # Its protocol has no status.
             if "stage" in status:
                 nodes[client] = status
                 break
     if not nodes:
         raise Failure("no node responds at " + ", ".join(
-            f"{host}:{port}" for host, port in addresses) + "; start a stage with ./play")
+            f"{host}:{port}" for host, port in addresses) +
+            "; start a stage with ./play, or name your own server with --server HOST:PORT")
     for client, status in nodes.items():
         if status.get("role", "leader") == "leader":  # A single server has no role.
             return str(status["stage"]), client, [one for one in nodes if one is not client]
