@@ -3,7 +3,8 @@
     name      the learner's file begins as tasks/NAME.cc, without its solution
     title
     library   what it is linked with besides hunt.h's, see suites.bzl
-    hints     for the whole hunt
+    hints     for the whole hunt. The first of a list is a nudge that can be understood
+              alone, and the last one says what to write
     right     cores that its tests must pass, besides the course's
     bugs      cores that they must fail, each with its own hints
 
@@ -16,26 +17,26 @@ HUNTS = [
         name = "1_vote",
         title = "One rule",
         hints = [
-            "Copy the test. Change the follower or the request so that Figure 2 denies the vote, and assert !is_granted.",
-            "Give each request one fault only. With two reasons to reject it, a core that forgets one still rejects it.",
+            "Start from a copy of the example test. Change the follower or the request so that Figure 2 forbids the vote, and assert !is_granted.",
+            "Give each request only one thing wrong with it. If there are two reasons to refuse it, a core that forgets one reason still refuses it for the other.",
         ],
         right = ["other_timeouts", "leader_stickiness"],
         bugs = {
             "two_votes_in_a_term": [
-                "What does votedFor prevent?",
-                "Let candidates 2 and 3 ask in the same term, both with a good log.",
+                "Why does a node remember whom it has voted for?",
+                "Have candidates 2 and 3 ask in the same term, both with an up-to-date log. The second one must be refused.",
             ],
             "vote_for_a_candidate_of_an_older_term": [
-                "What is the first thing that a receiver of any request compares?",
-                "Send a good log in term 3 to a follower of term 4 that has not voted.",
+                "Should a node vote for a candidate whose term is lower than its own?",
+                "Create a follower in term 4 that has not voted yet. Ask for its vote in term 3, with an up-to-date log. It must refuse.",
             ],
             "vote_for_a_shorter_log": [
-                "Two logs end in the same term. Which is more up-to-date?",
-                "Ask in a new term, with the follower's last_log_term and a smaller last_log_index.",
+                "If the candidate's log and the voter's log end in the same term, which of them is more up-to-date?",
+                "Ask in a new term. Use the follower's own last term as last_log_term, but a last_log_index below its last index. It must refuse.",
             ],
             "vote_for_a_longer_log_of_an_older_term": [
-                "Is a longer log always more up-to-date?",
-                "Ask in a new term, with a greater last_log_index and a smaller last_log_term.",
+                "Is a longer log always more up-to-date than a shorter one?",
+                "Ask in a new term, with a higher last_log_index than the follower's, but a lower last_log_term. It must refuse.",
             ],
         },
     ),
@@ -43,30 +44,30 @@ HUNTS = [
         name = "2_boundaries",
         title = "Boundaries",
         hints = [
-            "Take the five steps of the receiver one by one. For each, write a row that only this step decides.",
-            "Work out the expected log from Figure 2, not from the core. Send only what a leader could: terms that never fall, and none above its own.",
+            "Figure 2 lists five steps for the receiver of AppendEntries. Go through them one at a time, and for each, add a row whose result depends on that step.",
+            "Work out the expected log from Figure 2, not from the core's output. Send only what a real leader could send: the terms of its entries never decrease, and none is higher than the request's term.",
         ],
         right = ["other_timeouts", "vote_stored_again"],
         bugs = {
             "stale_leader_obeyed": [
-                "Which is the greatest term that step 1 rejects?",
-                "Send a request that fits the log, but in term 3.",
+                "Step 1 rejects a request from an old leader. What is the highest term that the follower must still reject?",
+                "Send a request that matches the follower's log, but has term 3. The follower must reject it, and keep its log.",
             ],
             "consistency_check_skipped": [
-                "The follower has an entry at prevLogIndex. Is that enough?",
-                "Send prevLogIndex 3 with prevLogTerm 3.",
+                "Suppose that the follower does have an entry at prevLogIndex. Is that enough to accept the request?",
+                "Send prevLogIndex 3 with prevLogTerm 3. The follower's entry 3 has term 2, so it must reject the request.",
             ],
             "conflict_not_truncated": [
-                "A new entry has the index of an old one, and another term. What stays?",
-                "Send an entry of term 4 after entry 1. The log must be 1 4 then.",
+                "A new entry has the same index as an existing one, but a different term. What happens to the existing entry, and to those after it?",
+                "Send one entry of term 4, with prevLogIndex 1 and prevLogTerm 1. Afterwards the log must be {1, 4}.",
             ],
             "truncation_without_conflict": [
-                "A request repeats an entry that the follower has. What becomes of the entries after it?",
-                "Send the entry of term 1 after entry 1 again. The log must stay 1 1 2.",
+                "A delayed request contains an entry that the follower already has. What should happen to the entries after that one?",
+                "Send one entry of term 1, with prevLogIndex 1 and prevLogTerm 1. The log must still be {1, 1, 2}.",
             ],
             "leader_commit_not_clamped": [
-                "Step 5 takes a minimum. When is the last new entry not the last one of the log?",
-                "Send a heartbeat with prevLogIndex 2 and leaderCommit 3. Entry 3 may differ from the leader's.",
+                "The follower's log may be longer than the part that a request has checked. May the follower commit the rest?",
+                "Send no entries, with prevLogIndex 2, prevLogTerm 1 and leaderCommit 3. commitIndex must become 2, because the follower's entry 3 may differ from the leader's.",
             ],
         },
     ),
@@ -74,26 +75,26 @@ HUNTS = [
         name = "3_reordering",
         title = "Reordering",
         hints = [
-            "take() returns a Packet. Keep it in a variable: you can deliver it at any time, and as often as you like.",
-            "Ask what the message must not change. Read that from state() before you deliver it, and compare afterwards.",
+            "To delay a message, call take() and keep the Packet in a variable. You can deliver() it whenever you like, and more than once.",
+            "Decide what a late or repeated message must not change. Read that value from state() before you deliver the message, and compare it afterwards.",
         ],
         right = ["other_timeouts", "one_entry_back"],
         bugs = {
             "vote_of_another_term_counted": [
-                "What if the candidate times out again while a vote is on its way?",
-                "In the first test, call time_out(1) before you deliver the vote. S1 must not lead.",
+                "What if a candidate starts a new election while a vote from its previous one is still on its way?",
+                "Copy the first test, and call time_out(1) again just before you deliver the vote. S1 must not become leader.",
             ],
             "repeated_vote_counted": [
-                "In which cluster does it matter whether one vote counts once or twice?",
-                "In a Cluster(5), deliver the vote of S2 twice. S1 must not lead.",
+                "The network may deliver the same vote twice. How large must the cluster be for that to change an election's result?",
+                "In a Cluster(5), let S1 time out, and deliver S2's vote twice. S1 must not become leader.",
             ],
             "match_index_falls": [
-                "What does an old response tell the leader about the follower's log?",
-                "After elect(), deliver take(1, 2), and keep take(2, 1). Replicate a further entry: propose(1), replicate(1, 2, 3). Then deliver the response, and look at match_index[2].",
+                "A follower's response arrives after a newer one. What should the leader now believe about that follower's log?",
+                "After elect(1, {2}), deliver take(1, 2), and keep the response, take(2, 1). Replicate one more entry with propose(1) and replicate(1, 2, 3). Now deliver the old response: S1's match_index[2] must not decrease.",
             ],
             "commit_index_falls": [
-                "An old AppendEntries has an old leaderCommit. What may the follower do with it?",
-                "After elect(), keep take(1, 2). Call heartbeat(1) and settle() twice, so that S2 learns of a commit. Then deliver the request, and look at its commit_index.",
+                "A delayed AppendEntries carries an out-of-date leaderCommit. What should that do to the follower's commitIndex?",
+                "After elect(1, {2}), keep the request take(1, 2). Call heartbeat(1) and settle(), and then both again, so that S2 learns of a commit. Now deliver the old request: S2's commit_index must not decrease.",
             ],
         },
     ),
@@ -101,26 +102,26 @@ HUNTS = [
         name = "4_crashes",
         title = "Crashes",
         hints = [
-            "Figure 2 names three things that are persistent. Change only one at a time: saving another may save this one too, and hide the bug.",
-            "While the disk is held, a correct node may say nothing. So assert: if it has said yes, then it remembers.",
+            "According to Figure 2, three things must survive a crash: currentTerm, votedFor and the log. Change only one per test. Otherwise the write for one may save another too, and hide the bug.",
+            "After hold_disk(), a correct node may not respond at all, so don't assert that it says yes. Assert that if it has said yes, it still remembers after restart().",
         ],
         right = ["vote_stored_again", "heartbeat_waits_for_the_disk"],
         bugs = {
             "vote_not_stored": [
-                "Can votedFor change while currentTerm stays?",
-                "Ask a follower of term 4 for its vote in term 4. Restart it, and let another candidate ask.",
+                "A node might save its vote only when its term changes. Can it vote without changing its term?",
+                "Create a follower in term 4, and get its vote for term 4. Restart it, and have another candidate ask in term 4. It must refuse.",
             ],
             "term_not_stored": [
-                "Can currentTerm change while votedFor and the log stay?",
-                "Send a heartbeat of term 5 to a follower of term 4. Restart it, and look at current_term.",
+                "Which request changes a node's term, but gives it no vote and no entry to save?",
+                "Send a heartbeat (an Append without entries) of term 5 to a follower in term 4. After a restart, its current_term must be 5.",
             ],
             "answers_leave_before_the_write": [
-                "Which comes first, the write or the response?",
-                "Copy the first test, and call hold_disk() before the request.",
+                "What goes wrong if a node responds first, and crashes before its write has finished?",
+                "Copy the first test, and call hold_disk() before you send the request.",
             ],
             "busy_follower_claims_what_it_stores": [
-                "A heartbeat needs no write. But what does a yes to it say about the log?",
-                "Hold the disk, and send an entry. Then send a heartbeat whose prevLogIndex is that entry.",
+                "A heartbeat gives the follower nothing to write. But what does the follower promise about its log when it accepts one?",
+                "Call hold_disk(), and send an entry. Then send a heartbeat whose prevLogIndex and prevLogTerm name that entry. If the follower accepts it, the entry must survive a restart.",
             ],
         },
     ),
@@ -128,18 +129,18 @@ HUNTS = [
         name = "5_figure_8",
         title = "Figure 8",
         hints = [
-            "For (b): crash(1), elect(5, {3, 4}), drop_all(). Compare what show() prints with the figure.",
-            "For (c): crash(5), restart(1), elect(1, {2, 3}). A new leader knows nothing of its followers, so replicate entry 2 to both S2 and S3, and no further. Then drop_all().",
+            "Build the figure one panel at a time, and compare it with what cluster.show() prints. For (b), call crash(1), elect(5, {3, 4}) and drop_all().",
+            "For (c), call crash(5), restart(1) and elect(1, {2, 3}). A new leader does not know what its followers have, so call both replicate(1, 2, 2) and replicate(1, 3, 2). Then call drop_all().",
         ],
         right = ["one_entry_back", "commit_by_all"],
         bugs = {
             "commit_without_own_term": [
-                "In (c) a majority has entry 2, and in (d) it is replaced. What must S1 not do in (c)?",
-                "Keep state(1).applied after (c). Crash S1, restart S5, and elect it by S2, S3 and S4. Its log must begin with what S1 had applied.",
+                "In (c), entry 2 is stored on a majority, and yet in (d) it is overwritten. So what must S1 not do with it in (c)?",
+                "Save state(1).applied after (c). Crash S1, restart S5, and have S2, S3 and S4 elect it. S5's log must begin with the entries that you saved.",
             ],
             "vote_for_an_older_log": [
-                "In (e), entry 3 of S1 reaches a majority. Why can S5 not win then?",
-                "After (c), replicate entry 3 to S2 and S3. Crash S1, restart S5, and assert that campaign(5, {2, 3, 4}) fails.",
+                "In (e), S1's entry 3 reaches a majority. What stops S5 from winning an election after that?",
+                "After (c), replicate entry 3 to S2 and S3. Crash S1, restart S5, and assert that campaign(5, {2, 3, 4}) returns false.",
             ],
         },
     ),
@@ -147,25 +148,26 @@ HUNTS = [
         name = "6_reads",
         title = "A deposed leader",
         hints = [
-            "Each test has the same end: note what is committed, read, settle, and compare. The work is to find a node that does not know of the commit.",
+            "A read is stale if the node answers without knowing of the latest commit. In what situations does a node not know of it?",
+            "Set up such a situation, and end each test like the example: save the newest leader's commit_index, call read() on the uninformed node, and settle(). If there is an answer, it must have at least that many entries.",
         ],
         right = ["other_timeouts", "round_for_each_read"],
         bugs = {
             "read_without_a_round": [
-                "Does a leader know when another one has been elected?",
-                "Call partition({1, 2}), elect S3 by S4 and S5, and settle. Then read at S1.",
+                "If a leader is cut off from the majority, how would it find out that another leader has been elected?",
+                "With five nodes and S1 as leader, call partition({1, 2}), elect(3, {4, 5}) and settle(). Then read at S1.",
             ],
             "request_in_place_of_a_round_of_five": [
-                "A follower asks its leader how far it must have applied. What if both are in the minority?",
-                "With five nodes, partition({1, 2}), and let the others commit. Then read at S2.",
+                "Before a follower answers a read, it asks its leader what is committed. What if both are cut off from the majority?",
+                "With five nodes and S1 as leader, call partition({1, 2}), elect(3, {4, 5}) and settle(). Then read at S2.",
             ],
             "read_before_the_first_commit_of_the_term": [
-                "A new leader has all committed entries. Does it know which ones they are?",
-                "Let S1 commit, and crash before its next heartbeat. Elect S2, and lose its no-op by drop_all(). Then read at S2.",
+                "A new leader has every committed entry in its log. But does it know yet which entries are committed?",
+                "Let S1 commit an entry, and crash it before its next heartbeat. Elect S2, and call drop_all() so that its no-op is lost. Then read at S2.",
             ],
             "read_before_its_index_is_applied": [
-                "The leader tells a follower what is committed. Does the follower have it?",
-                "In a Cluster(3), commit a command with S2 alone: propose(1), call(1, 2), drop_all(). Then read at S3.",
+                "A follower learns from its leader which index a read must see. What if the follower does not have that entry yet?",
+                "In a Cluster(3) led by S1, commit an entry without S3: propose(1), call(1, 2), drop_all(). Then read at S3.",
             ],
         },
     ),
@@ -174,26 +176,26 @@ HUNTS = [
         title = "Invariants in the simulator",
         library = "hunt_simulator",
         hints = [
-            "The properties of Figure 3 are about several nodes, and about the past. Remember what you have seen in a static std::map.",
-            "A node that restarts forgets its commitIndex. A deposed leader may continue in its old term for a long time.",
+            "check() sees one node at a time, but the properties in Figure 3 compare different nodes at different times. Keep what you have seen so far in static variables, such as a std::map.",
+            "If your invariant fails on a correct core, follow the steps in the verdict. Remember that a restart resets commit_index and applied, and that a node can still lead an old term, or even win it, after a newer leader has been elected.",
         ],
         right = ["commit_by_all"],
         bugs = {
             "minority_elects": [
-                "At most one leader per what?",
-                "Keep a map from each term to its leader.",
+                "Two nodes may both be leaders at the same moment. What does Election Safety forbid, then?",
+                "Keep a static map from each term to the id of its leader. Whenever you see a leader, assert that its term has had no other.",
             ],
             "applied_before_it_is_committed": [
-                "What may two nodes apply at the same index?",
-                "Keep the longest `applied` that you have seen. Every other one must be a prefix of it.",
+                "Two nodes have each applied an entry at the same index. What must be true of these two entries?",
+                "Keep the longest `applied` that you have seen. Assert that each node's `applied` agrees with it at every index that both have.",
             ],
             "consistency_check_skipped": [
-                "Two logs have the same term at an index. What does that say about the entries before it?",
-                "Keep a map from index and term of an entry to the term of the entry before it.",
+                "Two logs have an entry with the same index and the same term. What does Log Matching say about the entries before it?",
+                "Keep a static map from an entry's index and term to the term of the entry before it. Assert that every log agrees with that map.",
             ],
             "vote_for_an_older_log": [
-                "What must a leader's log contain?",
-                "Keep what the leader of each term has committed. Each leader of a later term must have that.",
+                "Once an entry is committed, which leaders must have it in their logs?",
+                "For each term, keep the entries that its leader has committed. Assert that the log of every leader of a higher term begins with them.",
             ],
         },
     ),
@@ -202,18 +204,18 @@ HUNTS = [
         title = "Shrinking a failing seed",
         library = "hunt_steps",
         hints = [
-            "Copy the steps, erase one, and keep the copy if it still fails.",
-            "Removing a step can make an earlier one unnecessary. Repeat until a whole pass changes nothing.",
+            "To find out whether a step is needed, make a copy of the steps without it. If the copy still fails(), go on with the copy.",
+            "Removing one step can make another unnecessary, even one that you have already tried. Repeat the loop until a whole pass removes nothing.",
         ],
         right = ["other_timeouts", "commit_by_all"],
         bugs = {
             "vote_forgotten_at_step_down": [
-                "Paste the scenario into a TEST. Its last line says what has gone wrong: assert the opposite.",
-                "The two nodes are in the same term. Assert that they do not both lead.",
+                "Paste the scenario from the verdict into a TEST. The comment on its last line says what went wrong. Assert that this does not happen.",
+                "At the end of the scenario, two nodes lead the same term. Use state() to assert that they are not both leaders.",
             ],
             "commit_without_own_term": [
-                "A correct core plays the same steps, and elects the same leaders. What does it do differently?",
-                "Keep the leader's `applied` after replicate(). The last leader's log must begin with it.",
+                "Paste the scenario from the verdict into a TEST. A correct core elects the same leaders in it, so look at what the nodes apply.",
+                "Save the leader's `applied` right after replicate(). At the end, assert that the last leader's log begins with those entries.",
             ],
         },
     ),
@@ -222,9 +224,9 @@ HUNTS = [
         title = "A linearizability checker",
         library = "hunt_history",
         hints = [
-            "It is not enough to judge each get alone. Search for an order: which operation can come first?",
-            "An operation can come first if no other one returned before it was invoked, and, for a get, if the key has its value.",
-            "Try each such operation, and recurse on the rest with the key's new value. If no operations remain, the history is linearizable.",
+            "Checking each get on its own is not enough: all operations must fit into one order. Try to build that order from the start. Which operations could come first?",
+            "An operation can come first if no other one returned before it was invoked. A get must also have found the key's current value, which is empty at the start.",
+            "Write a recursive function of the remaining operations and the current value. Try each operation that can come first, and recurse on the others with the value after it. If no operations remain, the history is linearizable.",
         ],
         right = [],
         bugs = {},
