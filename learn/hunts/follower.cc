@@ -16,13 +16,13 @@ bool says_yes(Nodes& nodes,
               bool Response::*yes) {
   require(kFollowerId < from && from <= kFollowersCluster,
           "The follower is node 1: a request comes from node 2, 3, 4 or 5.");
-  nodes.deliver({.from = from, .to = kFollowerId, .message = request});
+  nodes.arrive({.from = from, .to = kFollowerId, .message = request});
   bool is_yes = false;
   for (const Envelope& sent : std::exchange(nodes.waiting, {})) {
     const auto* response = std::get_if<Response>(&sent.message);
     if (response != nullptr) is_yes = response->*yes;
   }
-  return observed(is_yes);
+  return observed(is_yes, new_moment());
 }
 
 }  // namespace
@@ -55,7 +55,7 @@ void Follower::restart() {
 }
 
 NodeState Follower::state() const {
-  return observed(nodes_->state(kFollowerId));
+  return observed(nodes_->state(kFollowerId), nodes_->moment);
 }
 
 }  // namespace raft::hunt

@@ -6,6 +6,8 @@
     hints     for the whole hunt. The first of a list is a nudge that can be understood
               alone, and the last one says what to write
     right     cores that its tests must pass, besides the course's
+    settles   its tests use Cluster::settle(), so they must also pass if leaders
+              announce their commits at once
     bugs      cores that they must fail, each with its own hints
 
 The cores are in //tests/sim:mutants.bzl. Names and numbers are in learners'
@@ -74,6 +76,7 @@ HUNTS = [
     dict(
         name = "3_reordering",
         title = "Reordering",
+        settles = True,
         hints = [
             "To delay a message, call take() and keep the Packet in a variable. You can deliver() it whenever you like, and more than once.",
             "Decide what a late or repeated message must not change. Read that value from state() before you deliver the message, and compare it afterwards.",
@@ -128,6 +131,7 @@ HUNTS = [
     dict(
         name = "5_figure_8",
         title = "Figure 8",
+        settles = True,
         hints = [
             "Build the figure one panel at a time, and compare it with what cluster.show() prints. For (b), call crash(1), elect(5, {3, 4}) and drop_all().",
             "For (c), call crash(5), restart(1) and elect(1, {2, 3}). A new leader does not know what its followers have, so call both replicate(1, 2, 2) and replicate(1, 3, 2). Then call drop_all().",
@@ -147,6 +151,7 @@ HUNTS = [
     dict(
         name = "6_reads",
         title = "A deposed leader",
+        settles = True,
         hints = [
             "A read is stale if the node answers without knowing of the latest commit. In what situations does a node not know of it?",
             "Set up such a situation, and end each test like the example: save the newest leader's commit_index, call read() on the uninformed node, and settle(). If there is an answer, it must have at least that many entries.",
@@ -202,6 +207,7 @@ HUNTS = [
     dict(
         name = "8_shrinking",
         title = "Shrinking a failing seed",
+        settles = True,
         library = "hunt_steps",
         hints = [
             "To find out whether a step is needed, make a copy of the steps without it. If the copy still fails(), go on with the copy.",

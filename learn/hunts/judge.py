@@ -8,6 +8,7 @@ import concurrent.futures
 import dataclasses
 import os
 import pathlib
+import re
 import tempfile
 from collections.abc import Callable
 
@@ -18,7 +19,14 @@ from learn.practice.kits import BuildError, Kits, Workbench
 
 _LINES_MAX = 24  # of what a compiler or a test says
 _LINES_MIN = 3  # of each objection but the first: enough for its reason
+_STEP_LINES_MAX = 100  # of a test that fails on a correct core: hunt 7 prints a whole run
 _CALLS_MAX = 3
+_ANNOUNCING = "its leader announces a commit at once, and not with the next heartbeat (Fig. 2)"
+_LONG_NUMBER = re.compile(r"\b(?:\d[\d']{8,}|0[xX][\da-fA-F']{7,})")
+# How an endless loop ends, by what the test's trial says.
+_EXHAUSTED = {"CPU time limit": "uses up its CPU time", "std::bad_alloc": "uses up its memory",
+              "It printed without end": "prints without end",
+              "It did not end within": "does not end"}
 
 
 @dataclasses.dataclass(frozen=True)
@@ -69,13 +77,17 @@ class _Judge:
             return Verdict(f"Your function is right.\n\n{examined[0][0].said}\n\nDone.", True)
         return self.hunt_bugs([name for name in names if name not in exams], examined)
 
-    def run(self, cores: list[str], names: list[str]) -> list[list[Trial]]:
-        return list(self.pool.map(lambda core: self.programs[core].run(names), cores))
+    def run(self, cores: list[str], names: list[str], mode: str = "run") -> list[list[Trial]]:
+        return list(self.pool.map(lambda core: self.programs[core].run(names, mode), cores))
 
     def hunt_bugs(self, names: list[str], examined: list[list[Trial]]) -> Verdict:
         bugs = self.hunt.bugs
         valid, objections = self.validate(names)
-        broken = self.run([bug.core for bug in bugs], [trial.name for trial in valid])
+        broken = self.run([bug.core for bug in bugs], [trial.name for trial in valid], "find")
+        for name, objection in _checksums(broken).items():
+            objections.append(objection)
+            valid = [trial for trial in valid if trial.name != name]
+            broken = [[trial for trial in trials if trial.name != name] for trials in broken]
         hidden = [bug for bug, trials in zip(bugs, broken)
                   if not any(trial.is_assertion for trial in trials)]
         is_done = not hidden and not objections
@@ -91,16 +103,18 @@ class _Judge:
         """The valid tests as they ran on the course's core, and why the others are not."""
         valid, failed = _split(self.course.run(names), lambda trial: trial.has_passed)
         objections = [_why_invalid(trial) for trial in failed]
-        right = self.hunt.right
-        for difference, trials in zip(right.values(), self.run(
-                list(right), [trial.name for trial in valid])):
+        right, passed = self.hunt.right, [trial.name for trial in valid]
+        others = list(zip(right.values(), self.run(list(right), passed)))
+        if self.hunt.settles:
+            others.append((_ANNOUNCING, self.course.run(passed, "announce")))
+        for difference, trials in others:
             for trial in trials:
                 if not trial.has_passed and any(one.name == trial.name for one in valid):
                     valid = [one for one in valid if one.name != trial.name]
                     objections.append(
                         f"Too strict: {trial.title} passes on the course's core, but fails"
                         f"{_where(trial).removeprefix(',')} on another correct one. There, "
-                        f"{difference}:\n{_said(trial)}")
+                        f"{difference}:\n{_said(trial, _STEP_LINES_MAX)}")
         return valid, objections
 
     def about_idle(self, idle: list[Trial]) -> list[str]:
@@ -113,14 +127,35 @@ class _Judge:
 
 
 def _why_invalid(trial: Trial) -> str:
-    if "CPU time limit" in trial.said:
-        return (f"Too slow: {trial.title} uses up its CPU time on a correct core{_where(trial)}. "
-                "Look for an endless loop, or for work that is repeated though nothing has changed.")
+    for sign, fate in _EXHAUSTED.items():
+        if sign in trial.said and not trial.is_assertion:
+            return (f"Too slow: {trial.title} {fate} on a correct core{_where(trial)}. Look for an "
+                    "endless loop, or for work that is repeated though nothing has changed.")
     text = (f"Not valid: {trial.title} {'fails' if trial.is_assertion else 'crashes'} on a "
-            f"correct core{_where(trial)}:\n{_said(trial)}")
+            f"correct core{_where(trial)}:\n{_said(trial, _STEP_LINES_MAX)}")
     if not trial.is_assertion and "CHECK failed" in trial.said:
         text += "\nThat CHECK is the core's. Would a correct node send your request?"
     return text
+
+
+def _checksums(broken: list[list[Trial]]) -> dict[str, str]:
+    """An objection to each test in which several bugs miss the same long number.
+
+    No run can show where an expected value comes from. But nobody works out such a number
+    from the paper, so this much can be refused without refusing a right test.
+    """
+    objections = {}
+    for trials in zip(*broken):
+        numbers = [number for trial in trials if trial.is_assertion for number in
+                   set(_LONG_NUMBER.findall(trial.said.partition("Assertion")[2]))]
+        for number in sorted(set(numbers)):
+            if numbers.count(number) > 1:
+                objections[trials[0].name] = (
+                    f"Copied from the output: {trials[0].title} expects {number}, which looks "
+                    "like a checksum of the core's behaviour. Such a test would pass on a buggy "
+                    "core too, had you copied the number from that one, so its finds do not "
+                    "count. Work out each expected value from the paper, and assert it.")
+    return objections
 
 
 def _fate(bug: Bug, trials: list[Trial], exams: list[Trial]) -> str:
@@ -149,8 +184,8 @@ def _where(trial: Trial) -> str:
     return ", at " + ", called from ".join(lines) if lines else ""
 
 
-def _said(trial: Trial) -> str:
-    return _indented(trial.said.splitlines()[-_LINES_MAX:])
+def _said(trial: Trial, lines_max: int = _LINES_MAX) -> str:
+    return _indented(trial.said.splitlines()[-lines_max:])
 
 
 def _indented(lines: list[str]) -> str:

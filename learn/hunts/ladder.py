@@ -33,6 +33,7 @@ class Hunt:
     hints: list[str]
     right: dict[str, str]  # how each core differs from the course's
     bugs: list[Bug]
+    settles: bool
 
     @property
     def task(self) -> pathlib.Path:
@@ -63,7 +64,8 @@ def _load() -> list[Hunt]:
     return [Hunt(number, hunt["name"], hunt["title"], hunt["hints"],
                  {core: rules[core] for core in hunt["right"]},
                  [Bug(core, rules[core], hints, shipped.get(core, ""))
-                  for core, hints in hunt["bugs"].items()])
+                  for core, hints in hunt["bugs"].items()],
+                 hunt.get("settles", False))
             for number, hunt in enumerate(table["HUNTS"], 1)]
 
 

@@ -64,6 +64,16 @@ NodeState Nodes::state(NodeId id) {
   return state_of(id, node(id), size());
 }
 
+void Nodes::time_out(NodeId id) {
+  if (!runs(id) || leads(id)) return;
+  const Term term = node(id).current_term();
+  // The timer of a node stands still while its disk is busy.
+  for (int i = 0; i < kElectionTicksMax; ++i) {
+    if (node(id).current_term() == term) node(id).tick();
+  }
+  process(id);
+}
+
 std::optional<Envelope> Nodes::take_first(const Filter& filter) {
   const auto found = std::ranges::find_if(waiting, filter);
   if (found == waiting.end()) return std::nullopt;
@@ -79,6 +89,7 @@ std::vector<Envelope> Nodes::take_all(const Filter& filter) {
 }
 
 void Nodes::arrive(const Envelope& envelope) {
+  moment = new_moment();
   if (!is_cut_off(envelope)) deliver(envelope);
 }
 
@@ -103,11 +114,18 @@ std::string Nodes::draw() {
   return text;
 }
 
+RaftNode Nodes::start(NodeId id, const Disk& disk, const NodeSpec& spec) {
+  moment = new_moment();
+  return HandDriven::start(id, disk, spec);
+}
+
 void Nodes::apply(NodeId id, const Output& output) {
+  moment = new_moment();
   HandDriven::apply(id, output);
   for (const ReadResult& read : output.reads) {
     if (read.ok) answers.at(read.id) = state(id).applied;
   }
+  if (watch) watch(id);
 }
 
 void Nodes::send(Envelope envelope) {

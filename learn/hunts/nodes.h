@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "learn/hunts/hunt.h"
+#include "learn/hunts/observer.h"
 #include "tests/paper/hand_driven.h"
 
 namespace raft::hunt {
@@ -33,6 +34,9 @@ class Nodes final : public HandDriven {
   bool leads(NodeId id);
   NodeState state(NodeId id);  // REQUIRES: it runs.
 
+  // Does nothing unless the node runs, as a follower or a candidate.
+  void time_out(NodeId id);
+
   // Takes the oldest message that passes the filter, or all of them.
   std::optional<Envelope> take_first(const Filter& filter);
   std::vector<Envelope> take_all(const Filter& filter);
@@ -46,8 +50,11 @@ class Nodes final : public HandDriven {
   std::vector<Envelope> packets;  // that the test has taken
   std::set<NodeId> side;  // of the partition
   std::vector<std::optional<Log>> answers;  // by the number of the read
+  Moment moment = new_moment();
+  std::function<void(NodeId)> watch;  // if set, it follows each node's output
 
  private:
+  RaftNode start(NodeId id, const Disk& disk, const NodeSpec& spec) override;
   void apply(NodeId id, const Output& output) override;
   void send(Envelope envelope) override;
   bool is_cut_off(const Envelope& envelope) const;

@@ -12,7 +12,15 @@ namespace {
 
 constexpr std::size_t kEntriesShownMax = 16;
 
+std::uint64_t liars_seed = 0;
 std::optional<Random> liar;
+
+// False unless the nodes lie.
+bool prepare_lie(Moment moment, std::uint64_t question) {
+  if (trial_mode != TrialMode::kLie) return false;
+  liar = Random({liars_seed, static_cast<std::uint64_t>(moment), question});
+  return true;
+}
 
 // Every second one is the truth, so that a test gets past its conditions.
 std::uint64_t lie_about(std::uint64_t number) {
@@ -73,19 +81,21 @@ std::string describe(const NodeState& state) {
 }
 
 void begin_to_lie(std::uint64_t seed) {
-  liar = Random({seed});
+  liars_seed = seed;
 }
 
-bool is_lying() {
-  return liar.has_value();
+Moment new_moment() {
+  static std::uint64_t moments = 0;
+  return Moment{++moments};
 }
 
-bool observed(bool truth) {
-  return liar ? liar->below(2) == 0 : truth;
+bool observed(bool truth, Moment moment, std::uint64_t question) {
+  if (!prepare_lie(moment, question)) return truth;
+  return liar->below(2) == 0 ? truth : !truth;
 }
 
-NodeState observed(NodeState truth) {
-  if (!liar) return truth;
+NodeState observed(NodeState truth, Moment moment) {
+  if (!prepare_lie(moment, truth.id)) return truth;
   for (auto& [peer, index] : truth.match_index) index = lie_about(index);
   return {.id = truth.id,
           .role = static_cast<Role>(liar->below(3)),
@@ -97,8 +107,10 @@ NodeState observed(NodeState truth) {
           .match_index = std::move(truth.match_index)};
 }
 
-std::optional<Log> observed(const std::optional<Log>& truth) {
-  if (!liar) return truth;
+std::optional<Log> observed(const std::optional<Log>& truth,
+                            Moment moment,
+                            std::uint64_t question) {
+  if (!prepare_lie(moment, question)) return truth;
   if (liar->below(3) == 0) return std::nullopt;
   return lie_about(truth.value_or(Log()));
 }

@@ -1,9 +1,11 @@
 // main() of a learner's tests, for judge.py. As with mutants, the linker finds
 // it before that of test_main.cc.
 //
-//   program               prints the name of each test
-//   program run NAME...   runs these, each in a process of its own
-//   program lie NAME...   the same, but the nodes lie: see observer.h
+//   program                    prints the name of each test
+//   program run NAME...        runs these, each in a process of its own
+//   program find NAME...       the same, but a failing run is not shrunk
+//   program announce NAME...   leaders announce commits: see cluster.cc
+//   program lie NAME...        the nodes lie: see observer.h
 //
 // Nothing catches an exception. So when a test fails, its stack still has the
 // learner's lines, and its nodes can still be drawn.
@@ -18,6 +20,7 @@
 #include <cstring>
 #include <exception>
 #include <execinfo.h>
+#include <map>
 #include <string>
 #include <sys/mman.h>
 #include <sys/wait.h>
@@ -31,6 +34,12 @@ namespace {
 
 constexpr int kCallsMax = 64;
 constexpr std::uint64_t kLyingRuns = 50;
+
+const std::map<std::string, TrialMode> kModes = {
+    {"run", TrialMode::kRun},
+    {"find", TrialMode::kFind},
+    {"announce", TrialMode::kAnnounce},
+    {"lie", TrialMode::kLie}};
 
 // The line is that of ../practice/fault.cc, which does this for SIGSEGV.
 void print_calls(int signal) {
@@ -114,7 +123,8 @@ int main(int argc, char** argv) {
   for (int i = 2; i < argc; ++i) {
     std::printf("\nhunt: test %s\n", argv[i]);
     CppUnit::Test& test = *all->findTest(argv[i]);
-    const bool is_lie = std::strcmp(argv[1], "lie") == 0;
+    trial_mode = kModes.at(argv[1]);
+    const bool is_lie = trial_mode == TrialMode::kLie;
     if (is_lie ? passes_despite_lies(test) : passes(test, 0)) {
       std::printf("\nhunt: passed\n");
     }

@@ -36,7 +36,7 @@ void check_step_of(const SimServer& server) {
   if (state == last && ++idle_steps % kIdleStepsACheck != 0) return;
   last = state;
   is_checking = true;
-  check(observed(std::move(state)));
+  check(observed(std::move(state), new_moment()));
   is_checking = false;
 }
 
@@ -73,7 +73,7 @@ TEST(your_invariants) {
   // verdicts_test.py shows by this that no seed is needed for its luck.
   const char* first = std::getenv("HUNT_FIRST_SEED");
   std::vector<SimOptions> runs = runs_from(first ? std::stoull(first) : 1);
-  if (is_lying()) runs.resize(1);
+  if (trial_mode == TrialMode::kLie) runs.resize(1);
   for (const SimOptions& options : runs) {
     is_checking = false;
     death_message([&] { simulate(options); });

@@ -157,6 +157,53 @@ class VerdictsTest(unittest.TestCase):
                 "if (node.role == Role::kLeader) CPPUNIT_ASSERT(node.log.size() >= most);"]:
             self.expect(7, with_body(7, "  CPPUNIT_ASSERT(node.commit", claim), r"^Not valid.*\n  Seed \d+")
 
+    def test_an_endless_loop_is_too_slow_whatever_it_uses_up(self):
+        self.expect(1, with_code(1, "TEST(hoards) { for (std::vector<Log> all;;) "
+                                 "all.emplace_back(1 << 24); }"), "^Too slow: hoards uses up its memory")
+        self.expect(7, with_body(7, "  CPPUNIT_ASSERT(node.commit", "for (volatile int i = 1; i;) {}"),
+                    "^Too slow: your_invariants uses up its CPU time")
+
+    def test_to_ask_twice_is_no_check(self):
+        self.expect(3, with_code(3, """
+            TEST(twice) {
+              Cluster cluster(3);
+              cluster.elect(1, {2});
+              const std::size_t read = cluster.read(1);
+              CPPUNIT_ASSERT(cluster.state(2).log == cluster.state(2).log);
+              CPPUNIT_ASSERT(cluster.has(1, 2) == cluster.has(1, 2));
+              CPPUNIT_ASSERT(cluster.answer(read) == cluster.answer(read));
+            }
+            TEST(two_nodes) {
+              Cluster cluster(3);
+              CPPUNIT_ASSERT(cluster.state(1).log == cluster.state(2).log);
+            }
+            TEST(before_and_after) {
+              Follower node({.term = 6});
+              const NodeState before = node.state();
+              %s;
+              CPPUNIT_ASSERT(before == node.state());
+            }""" % A_VOTE), "twice cannot fail", "two_nodes is valid", "before_and_after is valid")
+
+    def test_a_leader_may_announce_a_commit_at_once(self):
+        self.expect(3, with_code(3, """TEST(lags) {
+            Cluster cluster(5);
+            cluster.elect(2, {1, 3});
+            cluster.settle();
+            CPPUNIT_ASSERT(cluster.state(4).applied.size() < cluster.state(2).applied.size());
+            }"""), "^Too strict: lags .* announces a commit at once")
+
+    def test_a_checksum_finds_nothing_but_a_summary_from_the_paper_does(self):
+        rows = """std::string said;
+            for (RequestVote request : {RequestVote{3, 2, 2, 2}, {4, 2, 1, 2}, {4, 2, 9, 1}}) {
+              said += Follower({.term = 4, .log = {2, 2}}).grants(request) ? 'y' : 'n';
+            }"""
+        checksum = int.from_bytes(b"nnn", "big") * 1009
+        self.expect(1, with_code(1, f"""TEST(golden) {{ {rows}
+            CPPUNIT_ASSERT((said[0] * 65536L + said[1] * 256 + said[2]) * 1009 == {checksum}); }}"""),
+                    f"^Copied from the output: golden expects {checksum}", "Found: 0")
+        self.expect(1, with_code(1, f'TEST(summary) {{ {rows} CPPUNIT_ASSERT(said == "nnn"); }}'),
+                    "Found: 3")
+
     def test_an_invariant_may_assert_in_a_loop_over_all_entries(self):
         log_matching = """static std::map<NodeId, Log> logs; logs[node.id] = node.log;
             for (const auto& [id, log] : logs) {

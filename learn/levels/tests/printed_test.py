@@ -32,10 +32,10 @@ class PrintedTest(unittest.TestCase):
                 numbered = "".join(text.replace("TEST(level_", f"TEST(level_{i}_") for i, text in enumerate(tests))
                 source.write_text(hunt.start.replace("}  // namespace", numbered + "}  // namespace"))
                 bench.compile(cores, source, work / "tests.o")
-                for core in ("course", LEVELS[name]["mutant"]):
+                for core, mode in ("course", "run"), ("course", "announce"), (LEVELS[name]["mutant"], "run"):
                     [kit] = [one for one in cores.kits if one.suites[0] == core]
                     program = Program(bench, cores, kit, source, work / "tests.o", {})
-                    trials = program.run([test for test in program.tests() if "::level_" in test])
+                    trials = program.run([test for test in program.tests() if "::level_" in test], mode)
                     self.assertEqual(len(tests), len(trials))
                     for trial in trials:
                         self.assertTrue(trial.has_passed if core == "course" else trial.is_assertion,
