@@ -184,7 +184,7 @@ HUNTS = [
             "check() sees one node at a time, but the properties in Figure 3 compare different nodes at different times. Keep what you have seen so far in static variables, such as a std::map.",
             "If your invariant fails on a correct core, follow the steps in the verdict. Remember that a restart resets commit_index and applied, and that a node can still lead an old term, or even win it, after a newer leader has been elected.",
         ],
-        right = ["commit_by_all"],
+        right = ["commit_by_all", "applies_one_by_one"],
         bugs = {
             "minority_elects": [
                 "Two nodes may both be leaders at the same moment. What does Election Safety forbid, then?",

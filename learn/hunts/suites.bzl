@@ -12,7 +12,7 @@ def hunt_suites():
         return
     _library("hunt_nodes", ["cluster.cc", "follower.cc", "nodes.cc", "observer.cc"], [":paper_helpers"])
     _library("hunt_runner", ["runner.cc"], [":hunt_nodes", "//tests/support:test_main"])
-    _library("hunt_simulator", ["simulator.cc"], [":hunt_nodes", ":sim_lib"])
+    _library("hunt_simulator", ["random_run.cc", "random_steps.cc", "simulator.cc"], [":hunt_nodes"])
     _library("hunt_steps", ["steps.cc"], [":hunt_nodes"])
     _library("hunt_history", ["history.cc"], [":hunt_nodes", "//tests/chaos:chaos_lib"])
 

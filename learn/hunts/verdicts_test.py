@@ -157,6 +157,23 @@ class VerdictsTest(unittest.TestCase):
                 "if (node.role == Role::kLeader) CPPUNIT_ASSERT(node.log.size() >= most);"]:
             self.expect(7, with_body(7, "  CPPUNIT_ASSERT(node.commit", claim), r"^Not valid.*\n  Seed \d+")
 
+    def test_a_refuted_invariant_is_shown_with_its_few_steps(self):
+        claim = """static std::set<Term> terms;
+            if (node.role == Role::kLeader && terms.insert(node.current_term).second) {
+              CPPUNIT_ASSERT(node.current_term == *terms.rbegin());
+            }"""
+        self.expect(7, with_body(7, "  CPPUNIT_ASSERT(node.commit", claim),
+                    r"^Not valid.*\n  Seed \d+.*\n(.*\n){5,30}  S\d receives S\d's vote, sent in "
+                    r"term \d+\.\n +S\d  leader .*\n.*Assertion failed")
+
+    def test_an_invariant_sees_only_what_is_durable(self):
+        claim = """static std::map<NodeId, std::pair<Term, NodeId>> ballots;
+            auto& [term, vote] = ballots[node.id];
+            CPPUNIT_ASSERT(term <= node.current_term);
+            if (term == node.current_term && vote != kNoNode) CPPUNIT_ASSERT(vote == node.voted_for);
+            ballots[node.id] = {node.current_term, node.voted_for};"""
+        self.expect(7, with_body(7, "  CPPUNIT_ASSERT(node.commit", claim), "your_invariants is valid")
+
     def test_an_endless_loop_is_too_slow_whatever_it_uses_up(self):
         self.expect(1, with_code(1, "TEST(hoards) { for (std::vector<Log> all;;) "
                                  "all.emplace_back(1 << 24); }"), "^Too slow: hoards uses up its memory")
@@ -215,7 +232,7 @@ class VerdictsTest(unittest.TestCase):
               }
             }"""
         self.expect(7, with_body(7, "  CPPUNIT_ASSERT(node.commit", log_matching),
-                    "^Bug 1 hides", "Bug 3 is found")
+                    "Bug 2 hides", "Bug 3 is found")
 
     def test_each_invalid_test_is_told_why(self):
         self.expect(3, with_code(3, """

@@ -1,8 +1,11 @@
 // Hunt 7: invariants.
 //
-// No script this time. In each of 50 runs, the course's simulator crashes nodes
-// and loses messages as a seed says. Its own invariants are switched off: you
-// say what must always be true. Read Figure 3. Four cores violate it.
+// No script this time. In each of 200 runs, a simulator restarts nodes, and
+// loses, delays and repeats messages, as a seed says. You say what must always
+// be true. Read Figure 3. Four cores violate it.
+//
+// You see a node only after its write has finished. So current_term, voted_for
+// and log are durable, as in Figure 2. A restart resets all other fields.
 #include <algorithm>
 #include <map>
 
