@@ -13,8 +13,11 @@ SPINS = "import sys", "import sys, _thread; _thread.start_new_thread(exec, ('whi
 NO_REUSE = ('socket.create_server(("127.0.0.1", int(sys.argv[1])))',
             'socket.socket(); listener.bind(("127.0.0.1", int(sys.argv[1]))); listener.listen()')
 READ_LOOP = "while (line"
+IS_PUT, IS_NO_GET = 'request["op"] == "put"', 'json.loads(request)["op"] != "get"'
+STDIN_LOOP = "for line in sys.stdin.buffer:"
 
-# By kind: the step, a text of the solution, and what the wrong program has in its place.
+# By kind: the step, a text of the solution, what the wrong program has in its place, and perhaps
+# a pattern that the report must match.
 MISTAKES = {
     "server": [
         ("listening", '.encode() + b"\\n")', ".encode())"),
@@ -23,6 +26,11 @@ MISTAKES = {
         ("partial_read", "lines.readline(", 'connection.makefile("rb").readline('),
         ("large", "2 << 20", "1 << 16"),
         ("bad_request", "KeyError, TypeError", "KeyError"),
+        ("bad_request", IS_PUT, 'b"put" in line', "output"),
+        ("bad_request", IS_PUT, """b'"put"' in line""", "gives a meaning to some keys"),
+        ("bad_request", "json.loads(line)", "json.loads(line.replace(b' \"', b'\"'))", "two keys"),
+        ("bad_request", '= request["value"]', '= request["value"].strip()', "some values"),
+        ("large", IS_PUT, IS_PUT + " and len(values) < 1024", "so many keys"),
         ("concurrency", *ONE_THREAD),
         ("short_write", "connection.sendall(",
          "(lambda data: connection.send(data, socket.MSG_DONTWAIT))("),
@@ -45,6 +53,13 @@ MISTAKES = {
     ],
     "client": [
         ("connecting", "sys.stdout.buffer.write(call(line))", "call(line)"),
+        ("connecting", "return response", 'return b"unknown\\n" if b"unknown" in response else response',
+         "extra fields"),
+        ("connecting", "sendall(request)", "sendall(request % ())", "only data"),
+        ("partial_read", STDIN_LOOP, "while line := select.select([0], [], []) and "
+         "sys.stdin.buffer.readline():", "still in its buffer"),
+        ("lost_response", IS_NO_GET, """b'"get"' not in request""", "takes a put for a get"),
+        ("retry", IS_NO_GET, """b'"value"' in request""", "Only the field op"),
         ("keep_alive", "select.select([connection], [], [], 0)[0]", "True"),
         ("partial_read", 'not response.endswith(b"\\n")', "not response"),
         ("large", "sendall", "send"),
@@ -73,6 +88,8 @@ MISTAKES = {
         ("end_of_stream", "sink.shutdown(socket.SHUT_WR)", "pass"),
         ("byte_stream", "while piece := source.recv(1 << 16)",
          'for piece in source.makefile("rb")'),
+        ("byte_stream", "piece := source.recv(1 << 16)",
+         '(piece := source.recv(1 << 16)) not in (b"", b"\\xff")', "gives a meaning"),
         ("concurrency", *ONE_THREAD),
         ("short_write", "sink.sendall(piece)", "sink.send(piece, socket.MSG_DONTWAIT)"),
         ("slow_reader", "sink.sendall(",
@@ -101,14 +118,16 @@ class MistakesTest(unittest.TestCase):
     def test_each_step_finds_a_mistake(self):
         for kind, mistakes in MISTAKES.items():
             self.assertEqual({row.name for row in read_rows(PAGE, kind)},
-                             {step for step, _, _ in mistakes})
+                             {step for step, *_ in mistakes})
             source = source_of(PROGRAMS[kind])
-            for step, correct, wrong in mistakes:
+            for step, correct, wrong, *patterns in mistakes:
                 with self.subTest(kind, step=step, wrong=wrong):
                     self.assertEqual(source.count(correct), 1)
                     command = [sys.executable, "-c", source.replace(correct, wrong)]
                     report = reports(kind, command, step).get(step, "It passes.")
                     self.assertIn(f"Perhaps your {kind} ", report)
+                    for pattern in patterns:
+                        self.assertRegex(report, pattern)
                     self.assertNotRegex(report, "SyntaxError|IndentationError|NameError")
 
 

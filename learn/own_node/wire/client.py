@@ -12,6 +12,7 @@ from learn.own_node.wire.scripted_server import (EARLY_S, LATE_S, NOT_EXECUTED, 
                                                  PAUSE_MAX_S, RESPONSE, SHORT_MS, UNKNOWN, Call,
                                                  ScriptedServer, ignore)
 from learn.own_node.wire.step import HOST, needs_linux
+from learn.own_node.wire.words import EXTRA_FIELDS, METACHARACTERS, PROTOCOL_WORDS, WORDS
 
 
 class ClientStep(ScriptedServer):
@@ -20,6 +21,16 @@ class ClientStep(ScriptedServer):
         self.call(put="blue").expect(RESPONSE)
         self.hint = "treats not_found as a failure. It is a response like any other"
         self.call(response=NOT_FOUND).expect(RESPONSE)
+        self.hint = "does not expect that a response has extra fields, or gives them a meaning"
+        for extra in EXTRA_FIELDS:
+            self.call(put="blue", extra=extra).expect(RESPONSE)
+            self.call(extra=extra).expect(RESPONSE)
+            self.call(response=NOT_FOUND, extra=extra).expect(RESPONSE)
+        self.hint = ("gives a meaning to some keys or values, or counts characters as bytes. They "
+                     "are only data, even if they look like a word of the protocol")
+        for word in WORDS:
+            self.call(put=word).expect(RESPONSE)
+            self.call(key=word, response=found(word)).expect(RESPONSE)
 
     def keep_alive(self) -> None:
         self.start("connects for each request. Keep the connection for the next one")
@@ -40,6 +51,12 @@ class ClientStep(ScriptedServer):
         self.call(self.cut_short(self.respond, -3), response=found("{blue}")).expect(RESPONSE)
         self.hint = "decodes each read. Collect bytes, and decode whole lines"
         self.call(in_pieces, response=found("5 €")).expect(RESPONSE)
+        self.hint = ("treats one read from stdin as one request, or waits for stdin while a "
+                     "request is still in its buffer. Several requests may arrive together")
+        calls = [self.plan(put="blue"), self.plan(), self.plan(response=NOT_FOUND)]
+        self.tell(b"".join(line_of(call.request) for call in calls))
+        for call in calls:
+            self.follow(call).expect(RESPONSE)
 
     def large(self) -> None:
         self.start("ignores how many bytes a write has taken, or has a buffer of a fixed size")
@@ -49,19 +66,23 @@ class ClientStep(ScriptedServer):
         self.hint = "is off by one, or expects more bytes whenever a read fills its buffer"
         for size in BUFFER_SIZES:
             self.call(response=found(LARGE[:size - len(line_of(found("")))])).expect(RESPONSE)
-        self.hint = "counts characters as bytes, or gives a meaning to some values"
-        for value in "5 € 🙂", "100%s unknown ", "":
-            self.call(put=value).expect(RESPONSE)
-            self.call(response=found(value)).expect(RESPONSE)
+        self.hint = "takes an empty value for a missing one"
+        self.call(put="").expect(RESPONSE)
+        self.call(response=found("")).expect(RESPONSE)
 
     def lost_response(self) -> None:
         self.start("")
         for act in (*ENDS, self.cut_short(Connection.close)):
             self.hint = "does not expect that a read returns 0 bytes or fails before the newline"
             for _ in range(2):  # on a connection that has been used, and on a new one
-                self.call(act, put="budget").expect(UNKNOWN)
+                self.call(act, put="blue").expect(UNKNOWN)
             self.hint = "keeps the dead connection, or the bytes that it has read from it"
             self.call(put="red").expect(RESPONSE)
+        self.hint = "searches the whole request for a word. Only the field op says what it is"
+        for word in (*PROTOCOL_WORDS, "budget", "{op:get}", "".join(METACHARACTERS)):
+            self.call(Connection.close, put=word).expect(UNKNOWN)
+            self.call(Connection.close, put="blue", key=word).expect(UNKNOWN)
+            self.call().expect(RESPONSE)  # Or its pauses may grow.
 
     def broken_pipe(self) -> None:
         def vanish() -> None:
@@ -78,6 +99,9 @@ class ClientStep(ScriptedServer):
         self.start("gives up on a get, or keeps bytes of the failed try. A get is idempotent, so "
                    "it may be sent again")
         self.call(self.cut_short(Connection.close), Connection.reset, self.respond).expect(RESPONSE)
+        self.hint = "searches the whole request for a word. Only the field op says what it is"
+        for key in "put", "value":
+            self.call(Connection.close, self.respond, key=key).expect(RESPONSE)
         self.call(Connection.close, put="blue").expect(UNKNOWN)
         self.die()
         self.hint = "gives up when connect() is refused. Nothing was sent, so even a put may retry"

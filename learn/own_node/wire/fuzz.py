@@ -15,17 +15,12 @@ from learn.own_node.wire.connection import (BAD_REQUEST, ENDS, NOT_FOUND, OK, Co
                                             get, put)
 from learn.own_node.wire.relay import Link, RelayStep
 from learn.own_node.wire.scripted_server import RESPONSE, UNKNOWN, Act
-from learn.own_node.wire.server import BAD_LINES, ServerStep, ask
+from learn.own_node.wire.server import ServerStep, ask
 from learn.own_node.wire.step import Step
+from learn.own_node.wire.words import BAD_LINES, EXTRA_FIELDS, draw_value
 
 CONVERSATIONS = 3
 SHRINK_S = 10
-
-
-def draw_value(chance: random.Random) -> str:
-    size = chance.randint(0, chance.choice([5, 5, 5, 5, 50, 50, 5000, 200_000]))
-    text = "".join(chance.choices("abcdefgh 0123456789,:{}%é€🙂", k=min(size, 997)))
-    return (text * (size // 997 + 1))[:size]
 
 
 class Fuzz(Step):
@@ -148,7 +143,8 @@ class ClientFuzz(Fuzz, ClientStep):
 
     def move_get(self, chance: random.Random, *failures: Act) -> None:
         response = found(draw_value(chance)) if chance.random() < 0.8 else NOT_FOUND
-        self.call(*failures, self.draw_success(chance), response=response).expect(RESPONSE)
+        self.call(*failures, self.draw_success(chance), response=response,
+                  extra=chance.choice([{}, chance.choice(EXTRA_FIELDS)])).expect(RESPONSE)
 
     def move_put(self, chance: random.Random) -> None:
         self.call(self.draw_success(chance), put=draw_value(chance)).expect(RESPONSE)

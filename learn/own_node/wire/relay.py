@@ -8,9 +8,10 @@ import time
 from typing import Callable, List, NamedTuple, Optional
 
 from learn.own_node.verdict import Mistake
-from learn.own_node.wire.connection import BUFFER_SIZES, ENDS, LARGE, Connection, show
+from learn.own_node.wire.connection import BUFFER_SIZES, ENDS, LARGE, Connection, put, show
 from learn.own_node.wire.process import MIB, POLL_S
 from learn.own_node.wire.step import FLOOD_BYTES, IDLE_S, UNREAD_MIB, ListenerStep, needs_linux
+from learn.own_node.wire.words import BAD_LINES, WORDS
 
 BLOCK = LARGE.encode()[1:]  # No buffer's size divides its size.
 
@@ -131,7 +132,13 @@ class RelayStep(ListenerStep):
         for stream in link:
             for data in b"x", b"\xe2\x82", b"\xac \r\n", bytes(range(256)):
                 stream.carry(data)
-        self.hint = "is off by one, or expects more bytes whenever a read fills its buffer"
+        self.hint = "gives a meaning to some bytes or lines. A relay does not know the protocol"
+        for stream in link:
+            for data in (b"\0", b"\xff", b"\x04", b"\n", *(line + b"\n" for line in BAD_LINES),
+                         put("k", "".join(WORDS))):
+                stream.carry(data)
+        self.hint = ("is off by one, or expects more bytes whenever a read fills its buffer, and "
+                     "does not flush until they come")
         for stream in link:
             for size in (*BUFFER_SIZES, MIB):
                 stream.carry(BLOCK[:size])

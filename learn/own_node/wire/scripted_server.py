@@ -33,6 +33,7 @@ class Call:
     request: Fields
     response: Fields
     acts: Sequence[Act]  # one for each try; the last one is also for all further tries
+    extra: Fields  # further fields of the response, which the client need not print
     tries: List[float] = dataclasses.field(default_factory=list)  # when the request arrived
     outcome: str = ""  # as the client has printed it
     took_s: float = 0
@@ -43,10 +44,13 @@ class Call:
         return self
 
     def check_at_most_once(self) -> None:
+        cause = "retries after any failure"
+        if any("get" in self.request.get(field, "") for field in ("key", "value")):
+            cause += ", or takes a put for a get if its key or value contains that word"
         if self.request["op"] == "put" and len(self.tries) > 1:
-            raise Mistake(f"it sends {show(line_of(self.request))} a second time", hint="retries "
-                          "after any failure. The first put may have been applied, and another "
-                          "client's put after it: the second one would undo that")
+            raise Mistake(f"it sends {show(line_of(self.request))} a second time", hint=f"{cause}. "
+                          "The first put may have been applied, and another client's put after "
+                          "it: the second one would undo that")
         if self.request["op"] == "put" and self.tries and self.outcome == NOT_EXECUTED:
             raise Mistake(f"it prints not_executed, but the server has received "
                           f"{show(line_of(self.request))}", hint="treats all failures alike, or "
@@ -71,24 +75,37 @@ class ScriptedServer(Step):
         self.succeed()
         self.hint = hint
 
-    def call(self, *acts: Act, put: Optional[str] = None,
-             response: Optional[Fields] = None) -> Call:
+    def call(self, *acts: Act, put: Optional[str] = None, response: Optional[Fields] = None,
+             key: str = "", extra: Optional[Fields] = None) -> Call:
         """A get, or a put of this value."""
-        key = f"k{len(self.calls) + 1}"
-        call = self.calls[key] = Call(
+        call = self.plan(*acts, put=put, response=response, key=key, extra=extra)
+        self.tell(line_of(call.request))
+        return self.follow(call)
+
+    def plan(self, *acts: Act, put: Optional[str] = None, response: Optional[Fields] = None,
+             key: str = "", extra: Optional[Fields] = None) -> Call:
+        """A call that the client has not been told yet. REQUIRES: no call has had this key."""
+        key = key or f"k{len(self.calls) + 1}"
+        self.calls[key] = Call(
             {"op": "get", "key": key} if put is None else {"op": "put", "key": key, "value": put},
-            response or (found(f"value of {key}") if put is None else OK), acts or [self.respond])
-        line = line_of(call.request)
-        self.picture.draw(line, "in", "->")
-        began = time.monotonic()
-        self.program.tell(line)
+            response or (found(f"value of {key}") if put is None else OK), acts or [self.respond],
+            extra or {})
+        return self.calls[key]
+
+    def tell(self, text: bytes) -> None:
+        self.picture.draw(text, "in", "->")
+        self.told_at = time.monotonic()
+        self.program.tell(text)
+
+    def follow(self, call: Call) -> Call:
+        """Serves the client until it prints the call's outcome."""
         lines = self.program.lines
         self.program.wait("that it connects", lambda: self.connections or self.serve(call) or
                           lines.qsize(), START_S, CLOCK_S)
         while lines.empty():
             self.program.wait("a line on stdout", lambda: self.serve(call) or lines.qsize(),
                               PAUSE_MAX_S + 0.5)
-        call.took_s, self.timers = time.monotonic() - began, []
+        call.took_s, self.timers = time.monotonic() - self.told_at, []
         printed = lines.get()
         self.picture.draw(printed or "its output ends", "out", "<-")
         call.outcome = printed.decode("utf-8-sig", "replace").strip()
@@ -125,7 +142,7 @@ class ScriptedServer(Step):
         return len(current.tries) > tries
 
     def receive(self, connection: Connection, current: Call) -> None:
-        """The request may be that of an earlier call."""
+        """The request may be that of an earlier call, or of one that waits on stdin."""
         line, call = connection.line(), current
         with contextlib.suppress(ValueError, LookupError, TypeError):
             call = self.calls[json.loads(line)["key"]]
@@ -136,8 +153,9 @@ class ScriptedServer(Step):
             raise Mistake(f"it has sent one request {len(call.tries)} times in "
                           f"{call.tries[-1] - call.tries[0]:.1f} s", hint="does not pause between "
                           "tries, or always for a moment only. Start with 10 ms, and double that")
-        self.owed[connection] = self.owed.get(connection, b"") + line_of(call.response)
-        if call is current:
+        self.owed[connection] = self.owed.get(connection, b"") + line_of(
+            {**call.response, **call.extra})
+        if not call.outcome:
             call.acts[min(len(call.tries), len(call.acts)) - 1](connection)
 
     def alive(self) -> List[Connection]:

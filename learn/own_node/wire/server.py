@@ -8,9 +8,7 @@ from learn.own_node.wire.connection import (BAD_REQUEST, BUFFER_SIZES, ENDS, LAR
                                             Connection, compare, found, get, put)
 from learn.own_node.wire.process import MIB
 from learn.own_node.wire.step import FLOOD_BYTES, IDLE_S, UNREAD_MIB, ListenerStep, needs_linux
-
-BAD_LINES = [b"hello", b"", b"null", b"[]", b"42", b"{}", b'{"op":"get"}', b'{"op":"put"}',
-             b'{"op":"put","key":"k"}', b'{"op":"x","key":"k"}', b"\xff\0"]
+from learn.own_node.wire.words import BAD_LINES, WORDS
 
 
 def ask(client: Connection, requests: bytes, *responses: Fields) -> Connection:
@@ -95,6 +93,10 @@ class ServerStep(ListenerStep):
             ask(ask(client, put("k", value), OK), get("k"), found(value))
         self.hint = "takes an empty value for a missing one"
         ask(ask(client, put("k", ""), OK), get("k"), found(""))
+        self.hint = "has room for only so many keys"
+        for keys in ([f"k{first}.{number}" for number in range(100)] for first in range(11)):
+            ask(client, b"".join(put(key, key) for key in keys), *[OK] * len(keys))
+            ask(client, get(keys[-1]) + get("k0.0"), found(keys[-1]), found("k0.0"))
 
     def bad_request(self) -> None:
         client = self.start("trusts what comes from the network, or skips a line silently")
@@ -103,9 +105,18 @@ class ServerStep(ListenerStep):
         ask(client, b'{"op":"get","key":"k\n', {})  # A simple parser may take it for a get.
         self.hint = "discards the rest of its buffer after a bad line, or applies a part of one"
         ask(client, b"hello\n" + get("k"), BAD_REQUEST, NOT_FOUND)
-        self.hint = "gives a meaning to some keys or values. They are only data"
-        value = "100%s {get}:\u2028budget "
-        ask(client, get("constructor") + put("k", value) + get("k"), NOT_FOUND, OK, found(value))
+        self.hint = ("gives a meaning to some keys, or takes two keys for the same one. A key is "
+                     "only data, even if it looks like a word of the protocol")
+        for number, key in enumerate(WORDS):
+            ask(ask(client, get(key), NOT_FOUND), put(key, f"v{number}"), OK)
+            ask(client, get(key), found(f"v{number}"))
+        self.hint = ("gives a meaning to some values, or ends a line at a character other than "
+                     "\\n. A value is only data, even if it looks like a word of the protocol")
+        for value in WORDS:
+            ask(ask(client, put("k", value), OK), get("k"), found(value))
+        self.hint = "loses a key when others are stored"
+        for number, key in enumerate(WORDS):
+            ask(client, get(key), found(f"v{number}"))
 
     def concurrency(self) -> None:
         first = self.start("blocks in a read for one client. Give each client a thread or a task, "
