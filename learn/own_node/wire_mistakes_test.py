@@ -14,6 +14,7 @@ NO_REUSE = ('socket.create_server(("127.0.0.1", int(sys.argv[1])))',
             'socket.socket(); listener.bind(("127.0.0.1", int(sys.argv[1]))); listener.listen()')
 READ_LOOP = "while (line"
 IS_PUT, IS_NO_GET = 'request["op"] == "put"', 'json.loads(request)["op"] != "get"'
+CLOSED = 'raise ConnectionError("the server has closed the connection")'
 STDIN_LOOP = "for line in sys.stdin.buffer:"
 
 # By kind: the step, a text of the solution, what the wrong program has in its place, and perhaps
@@ -24,9 +25,14 @@ MISTAKES = {
         ("end_of_stream", "\nwhile True:", "\nif True:"),
         ("framing", "lines.readline(LINE_BYTES_MAX + 1)", "connection.recv(999)"),
         ("partial_read", "lines.readline(", 'connection.makefile("rb").readline('),
+        ("partial_read", "connection.sendall(", "connection.setblocking(False); "
+         "more = lines.peek(); connection.setblocking(True); more or connection.sendall(", "flush"),
+        ("large", '= request["value"]', '= request["value"][:99_999]', "After 99,999 characters"),
+        ("bad_request", "json.loads(line)", "json.loads(line.decode().splitlines()[0] or '0')",
+         r"(?s)-> [^\n]*a\\u2028b.*ends a line at"),
         ("large", "2 << 20", "1 << 16"),
         ("bad_request", "KeyError, TypeError", "KeyError"),
-        ("bad_request", IS_PUT, 'b"put" in line', "output"),
+        ("bad_request", IS_PUT, 'b"put" in line', "only data"),
         ("bad_request", IS_PUT, """b'"put"' in line""", "gives a meaning to some keys"),
         ("bad_request", "json.loads(line)", "json.loads(line.replace(b' \"', b'\"'))", "two keys"),
         ("bad_request", '= request["value"]', '= request["value"].strip()', "some values"),
@@ -47,7 +53,7 @@ MISTAKES = {
         ("thread_leak", READ_LOOP, f"threading.Timer(999, int).start()\n        {READ_LOOP}"),
         ("busy_waiting", *SPINS),
         ("idle", READ_LOOP, f"connection.settimeout(2)\n        {READ_LOOP}"),
-        ("nagle", *NAGLE),
+        ("nagle", *NAGLE, "even with one write for each response", "two messages in a row"),
         ("restart", *NO_REUSE),
         ("fuzz", "lines.readline(", 'connection.makefile("rb").readline('),
     ],
@@ -60,6 +66,14 @@ MISTAKES = {
          "sys.stdin.buffer.readline():", "still in its buffer"),
         ("lost_response", IS_NO_GET, """b'"get"' not in request""", "takes a put for a get"),
         ("retry", IS_NO_GET, """b'"value"' in request""", "Only the field op"),
+        ("connecting", "            return response", '            if b"not_found" not in response:\n'
+         "                return response\n            pause_s = 0.9",
+         "(?s)Any response ends a call.*treats not_found as a failure"),
+        ("connecting", "write(call(line))", "write(call(line).strip())", "with a newline"),
+        ("lost_response", CLOSED, 'return response or b"unknown\\n"',
+         '(?s)printed {"ok": without a newline.*cut off'),
+        ("lost_response", CLOSED, 'return (response or b"unknown") + b"\\n"',
+         "has not sent a whole response"),
         ("keep_alive", "select.select([connection], [], [], 0)[0]", "True"),
         ("partial_read", 'not response.endswith(b"\\n")', "not response"),
         ("large", "sendall", "send"),

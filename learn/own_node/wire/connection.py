@@ -6,6 +6,7 @@ import contextlib
 import dataclasses
 import json
 import os
+import re
 import socket
 import struct
 import time
@@ -46,10 +47,22 @@ def compare(line: bytes, *allowed: Fields) -> None:
         fields = json.loads(line)
         if any(all(fields.get(name) == one[name] for name in one) for one in allowed):
             return
-    raise Mistake(f"expected {show(line_of(allowed[0]))}\n    but got  {show(line)}")
+    raise Mistake(f"expected {show(line_of(allowed[0]))}\n    but got  {show(line)}"
+                  + difference(allowed[0], line))
 
 
-def show(data: bytes, size: int = 0) -> str:
+def difference(expected: Fields, line: bytes) -> str:
+    """Where two values differ, if show() cuts that part off."""
+    with contextlib.suppress(ValueError, LookupError, TypeError, RecursionError):
+        right, wrong = expected["value"], json.loads(line)["value"] + ""
+        same = len(os.path.commonprefix([right, wrong]))
+        if right != wrong and same > 20:
+            return (f".\n    After {same:,} characters, the value should go on with "
+                    f"{right[same:same + 20]!r}, not with {wrong[same:same + 20]!r}")
+    return ""
+
+
+def show(data: bytes | bytearray, size: int = 0) -> str:
     """`size` is that of the whole, if `data` is only its beginning."""
     text = plain(data[:400].decode("utf-8", "backslashreplace")).replace("\n", "\\n")
     return text if len(text) <= 84 else f"{text[:60]}... ({size or len(data):,} bytes)"
@@ -71,7 +84,12 @@ class Picture:
         self.began = 0.0
 
     def draw(self, what: str | bytes, name: str = "", arrow: str = "") -> None:
-        """The many pieces of a large message share a row."""
+        """The many pieces of a large message share a row. A few lines that would not fit into
+        one row get a row each."""
+        if isinstance(what, bytes) and 80 < len(what) < 400 and 0 < what[:-1].count(b"\n") < 4:
+            for line in re.findall(rb".*\n|.+", what):
+                self.draw(line, name, arrow)
+            return
         self.began = self.began or time.monotonic()
         place, size = f"{name:>4} {arrow:2}", len(what) if isinstance(what, bytes) else 0
         if size and self.rows and self.rows[-1].place == place and self.rows[-1].size > 999:

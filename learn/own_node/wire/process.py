@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import collections
 import contextlib
+import io
 import os
 import pathlib
 import queue
@@ -15,7 +16,7 @@ import threading
 import time
 from typing import IO, Callable, Deque, List, TypeVar
 
-from learn.own_node.program import IS_LINUX, Child, read_lines
+from learn.own_node.program import IS_LINUX, LINE_BYTES_MAX, Child
 from learn.own_node.verdict import Mistake
 
 MIB = 1 << 20
@@ -44,6 +45,7 @@ class Program(Child):
         self.slept_s = 0.0  # in all waits
         self.printed: Deque[bytes] = collections.deque(maxlen=16)  # its last debug output
         self.lines: queue.Queue[bytes] = queue.Queue()  # a client's stdout
+        self.unfinished = bytearray()  # what follows the last newline there
         self.processes: List[pathlib.Path] = []
         self.listed_at = 0.0
 
@@ -53,7 +55,8 @@ class Program(Child):
         self.listed_at = 0.0
         in_background(self.keep, process.stderr or process.stdout)
         if is_client:
-            in_background(read_lines, process.stdout, self.lines)
+            self.lines, self.unfinished = queue.Queue(), bytearray()
+            in_background(split_lines, process.stdout, self.lines, self.unfinished)
 
     def keep(self, output: IO[bytes]) -> None:
         while line := output.readline(MIB):
@@ -167,6 +170,21 @@ class Program(Child):
                 asleep.append(self.is_asleep())
             return all(asleep) and self.worked_s() < worked_s + 2.5 * POLL_S
         self.wait("that it sleeps while there is nothing to do", is_resting, CLOCK_S, WORK_S / 2)
+
+
+def split_lines(output: io.BufferedReader, lines: queue.Queue[bytes],
+                unfinished: bytearray) -> None:
+    """An empty line is the end. What prints without end has to wait."""
+    while lines.qsize() < 10 and len(unfinished) < LINE_BYTES_MAX and (piece := output.read1(MIB)):
+        *ends, rest = piece.split(b"\n")
+        for end in ends:
+            line = bytes(unfinished) + end + b"\n"
+            unfinished.clear()
+            lines.put(line)
+        unfinished += rest
+    if unfinished:
+        lines.put(bytes(unfinished))
+    lines.put(b"")
 
 
 def in_background(function: Callable[..., None], *arguments: object) -> threading.Thread:

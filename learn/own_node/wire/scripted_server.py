@@ -35,6 +35,7 @@ class Call:
     acts: Sequence[Act]  # one for each try; the last one is also for all further tries
     extra: Fields  # further fields of the response, which the client need not print
     tries: List[float] = dataclasses.field(default_factory=list)  # when the request arrived
+    responses: int = 0  # that the server has sent completely
     outcome: str = ""  # as the client has printed it
     took_s: float = 0
 
@@ -66,6 +67,7 @@ class ScriptedServer(Step):
         """Afterwards the client has a connection, if it keeps one."""
         self.calls: Dict[str, Call] = {}  # by key: each call has its own
         self.owed: Dict[Connection, bytes] = {}  # the responses that have not been sent
+        self.asked: Dict[Connection, Call] = {}  # whose request has arrived last
         self.timers: List[Tuple[float, Sequence[Callable[[], object]]]] = []
         self.is_frozen = False  # The server neither accepts nor reads.
         self.listen()
@@ -102,9 +104,13 @@ class ScriptedServer(Step):
         lines = self.program.lines
         self.program.wait("that it connects", lambda: self.connections or self.serve(call) or
                           lines.qsize(), START_S, CLOCK_S)
-        while lines.empty():
-            self.program.wait("a line on stdout", lambda: self.serve(call) or lines.qsize(),
-                              PAUSE_MAX_S + 0.5)
+        try:
+            while lines.empty():
+                self.program.wait("a line on stdout", lambda: self.serve(call) or lines.qsize(),
+                                  PAUSE_MAX_S + 0.5)
+        except Doubt:
+            self.check_nothing_is_unfinished(call)
+            raise
         call.took_s, self.timers = time.monotonic() - self.told_at, []
         printed = lines.get()
         self.picture.draw(printed or "its output ends", "out", "<-")
@@ -112,10 +118,23 @@ class ScriptedServer(Step):
         if call.outcome not in (UNKNOWN, NOT_EXECUTED):
             if not printed or not call.tries:
                 raise Mistake("expected the server's response to this request on stdout")
+            if not call.responses:
+                raise Doubt(f"it prints {show(printed)}, although the server has not sent a whole "
+                            "response to this request")
             compare(printed, call.response)
             call.outcome = RESPONSE
         call.check_at_most_once()
         return call
+
+    def check_nothing_is_unfinished(self, call: Call) -> None:
+        if not (text := bytes(self.program.unfinished)):
+            return
+        self.picture.draw(text, "out", "<-")
+        is_cut = not call.responses and text.startswith(b"{")
+        raise Doubt(f"expected a line on stdout, but it has printed {show(text)} without a newline",
+                    hint="prints the start of a response that was cut off. Only a line that ends "
+                    "with a newline is a response" if is_cut else
+                    "does not end its output with a newline, or does not flush after it")
 
     def serve(self, current: Call) -> bool:
         """One round of the server's event loop. Returns whether the call's request has arrived."""
@@ -149,12 +168,16 @@ class ScriptedServer(Step):
         compare(line, call.request)
         call.tries.append(time.monotonic())
         call.check_at_most_once()
+        if call.responses > 1:  # One may have come too late for a client that limits each try.
+            raise Doubt(f"it keeps sending {show(line)}, although the server has responded to it. "
+                        "Any response ends a call")
         if len(call.tries) > TRIES_MAX:
             raise Mistake(f"it has sent one request {len(call.tries)} times in "
                           f"{call.tries[-1] - call.tries[0]:.1f} s", hint="does not pause between "
                           "tries, or always for a moment only. Start with 10 ms, and double that")
         self.owed[connection] = self.owed.get(connection, b"") + line_of(
             {**call.response, **call.extra})
+        self.asked[connection] = call
         if not call.outcome:
             call.acts[min(len(call.tries), len(call.acts)) - 1](connection)
 
@@ -169,6 +192,7 @@ class ScriptedServer(Step):
         """Sends what the server owes, or so many bytes of it."""
         owed = self.owed[connection]
         self.owed[connection] = owed[len(owed[:size]):]
+        self.asked[connection].responses += not self.owed[connection]
         connection.send(owed[:size])
 
     def cut_short(self, end: Act, size: int = 6) -> Act:

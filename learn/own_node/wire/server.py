@@ -66,15 +66,20 @@ class ServerStep(ListenerStep):
         ask(client, (get("k") + get("size")) * 200, *[found("2"), NOT_FOUND] * 200)
 
     def partial_read(self) -> None:
-        client = self.start("does not keep what follows the last newline until the rest arrives")
-        for value in "blue", "5 € 🙂":
+        client = self.start("")
+        for value, hint in (("blue", "does not keep what follows the last newline until the rest "
+                             "arrives"),
+                            ("5 € 🙂", "decodes each read, or counts characters as bytes. A read "
+                             "may end inside a character: collect bytes, and decode whole lines")):
             request = put("k", value)
             for cut in range(1, len(request)):
+                self.hint = hint if value != "blue" else (
+                    "holds a response back while the start of the next request is in its buffer. "
+                    "Respond to each whole line, and flush before a read that may block")
                 # The first response proves that the piece behind its request has been read.
                 ask(client, put("k", "-") + request[:cut], OK)
+                self.hint = hint
                 ask(ask(client, request[cut:], OK), get("k"), found(value))
-            self.hint = ("decodes each read, or counts characters as bytes. A read may end inside "
-                         "a character: collect bytes, and decode whole lines")
         self.hint = "waits only once for the rest of a line, or takes a short read for its end"
         for piece in b"{", b'"op":"get",', b'"key":"absent"', b"}":
             client.send(piece)
@@ -105,15 +110,15 @@ class ServerStep(ListenerStep):
         ask(client, b'{"op":"get","key":"k\n', {})  # A simple parser may take it for a get.
         self.hint = "discards the rest of its buffer after a bad line, or applies a part of one"
         ask(client, b"hello\n" + get("k"), BAD_REQUEST, NOT_FOUND)
+        self.hint = ("gives a meaning to some values, or ends a line at a character other than "
+                     "\\n. A value is only data, even if it looks like a word of the protocol")
+        for value in WORDS:
+            ask(ask(client, put("k", value), OK), get("k"), found(value))
         self.hint = ("gives a meaning to some keys, or takes two keys for the same one. A key is "
                      "only data, even if it looks like a word of the protocol")
         for number, key in enumerate(WORDS):
             ask(ask(client, get(key), NOT_FOUND), put(key, f"v{number}"), OK)
             ask(client, get(key), found(f"v{number}"))
-        self.hint = ("gives a meaning to some values, or ends a line at a character other than "
-                     "\\n. A value is only data, even if it looks like a word of the protocol")
-        for value in WORDS:
-            ask(ask(client, put("k", value), OK), get("k"), found(value))
         self.hint = "loses a key when others are stored"
         for number, key in enumerate(WORDS):
             ask(client, get(key), found(f"v{number}"))
@@ -294,9 +299,10 @@ class ServerStep(ListenerStep):
         self.visit()
 
     def nagle(self) -> None:
-        client = self.start("writes twice in a row. The kernel holds the second write back until "
-                            "the first is acknowledged, and the client delays that ACK. Set "
-                            "TCP_NODELAY on each connection", "v")
+        client = self.start("does not set TCP_NODELAY on each connection. Two requests arrive "
+                            "together, so it writes twice in a row, even with one write for each "
+                            "response. The kernel holds the second write back until the first is "
+                            "acknowledged, and the client delays that ACK", "v")
         self.check_stalls(client, lambda: ask(client, get("k") * 2, found("v"), found("v")))
 
     def restart(self) -> None:
