@@ -15,7 +15,21 @@ NO_REUSE = ('socket.create_server(("127.0.0.1", int(sys.argv[1])))',
 READ_LOOP = "while (line"
 IS_PUT, IS_NO_GET = 'request["op"] == "put"', 'json.loads(request)["op"] != "get"'
 CLOSED = 'raise ConnectionError("the server has closed the connection")'
+NO_DELAY = "connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)"
+HALF_CLOSE = "sink.shutdown(socket.SHUT_WR)"
+LOSE_MEMORY = "sys.argv.append(__import__('mmap').mmap(-1, 1 << 20))"
 STDIN_LOOP = "for line in sys.stdin.buffer:"
+
+
+def cut(end, seconds):
+    return f"threading.Timer({seconds}, {end}.shutdown, [socket.SHUT_RDWR]).start()"
+
+
+def lose_slot(step, before, pattern):
+    """The 256th time that the program gets to this text, it has no slot left, and gives up."""
+    return (step, before, "sys.argv.append(0); len(sys.argv) < 256 or __import__('os')._exit(1); "
+            + before, pattern)
+
 
 # By kind: the step, a text of the solution, what the wrong program has in its place, and perhaps
 # a pattern that the report must match.
@@ -51,6 +65,21 @@ MISTAKES = {
         ("descriptor_leak", "with contextlib.suppress(OSError), connection,",
          "values[connection] = 0\n    with contextlib.suppress(OSError),"),
         ("thread_leak", READ_LOOP, f"threading.Timer(999, int).start()\n        {READ_LOOP}"),
+        ("thread_leak", '.endswith(b"\\n"):', f'.endswith(b"\\n") or line and {LOSE_MEMORY}:',
+         "ended in a line"),
+        ("thread_leak", "connection.sendall(json.dumps(respond(line)).encode() + b\"\\n\")",
+         "try: connection.sendall(json.dumps(respond(line)).encode() + b\"\\n\")\n"
+         f"            except OSError: return {LOSE_MEMORY}",
+         "before their responses"),
+        ("thread_leak", '= request["value"]', f'= request["value"]; {LOSE_MEMORY}',
+         "puts of the same key"),
+        lose_slot("thread_leak", 'return {"ok": False, "error": "bad_request"}', "invalid lines"),
+        ("idle", NO_DELAY, cut("connection", 5), "from the start of a connection"),
+        ("idle", "(line := lines.readline(LINE_BYTES_MAX + 1))",
+         "(line := [timer := threading.Timer(5, connection.shutdown, [2]), timer.start(), "
+         "lines.readline(LINE_BYTES_MAX + 1), timer.cancel()][2])", "only for a whole line"),
+        ("idle", NO_DELAY, "connection.setsockopt(socket.SOL_SOCKET, socket.SO_SNDTIMEO, "
+         "__import__('struct').pack('ll', 1, 0))", "to read its responses"),
         ("busy_waiting", *SPINS),
         ("idle", READ_LOOP, f"connection.settimeout(2)\n        {READ_LOOP}"),
         ("nagle", *NAGLE, "even with one write for each response", "two messages in a row"),
@@ -59,14 +88,14 @@ MISTAKES = {
     ],
     "client": [
         ("connecting", "sys.stdout.buffer.write(call(line))", "call(line)"),
-        ("connecting", "return response", 'return b"unknown\\n" if b"unknown" in response else response',
-         "extra fields"),
+        ("connecting", "return response",
+         'return b"unknown\\n" if b"unknown" in response else response', "extra fields"),
         ("connecting", "sendall(request)", "sendall(request % ())", "only data"),
         ("partial_read", STDIN_LOOP, "while line := select.select([0], [], []) and "
          "sys.stdin.buffer.readline():", "still in its buffer"),
         ("lost_response", IS_NO_GET, """b'"get"' not in request""", "takes a put for a get"),
         ("retry", IS_NO_GET, """b'"value"' in request""", "Only the field op"),
-        ("connecting", "            return response", '            if b"not_found" not in response:\n'
+        ("connecting", "return response", 'if b"not_found" not in response:\n'
          "                return response\n            pause_s = 0.9",
          "(?s)Any response ends a call.*treats not_found as a failure"),
         ("connecting", "write(call(line))", "write(call(line).strip())", "with a newline"),
@@ -80,6 +109,15 @@ MISTAKES = {
         ("lost_response", "if may_have_left and", "if False and"),
         ("broken_pipe", *SIGPIPE),
         ("retry", "if may_have_left and", "if True or"),
+        ("retry", "connection = None\n\n", 'connection = socket.create_connection(("127.0.0.1", '
+         "int(sys.argv[1])))\n\n", "connects when it starts"),
+        lose_slot("descriptor_leak", 'return b"unknown\\n"', "lost responses"),
+        lose_slot("descriptor_leak", "connection.close()\n                connection = None",
+                  "closed connections"),
+        ("busy_waiting", "connection.sendall(request)",
+         "connection.setblocking(False); rest = request\n"
+         "            while rest:\n                try: rest = rest[connection.send(rest):]\n"
+         "                except BlockingIOError: pass", "after EAGAIN"),
         ("stale_connection", "select.select([connection], [], [], 0)[0]", "False"),
         ("backoff", "0.01", "0"),
         ("backoff", "time.sleep(", "may_have_left and time.sleep("),
@@ -117,6 +155,22 @@ MISTAKES = {
         ("idle", "target.connect(", "target.settimeout(2); target.connect("),
         ("nagle", *NAGLE),
         ("restart", *NO_REUSE),
+        ("half_close", "back.join()", "back.join(); client.setsockopt(socket.SOL_SOCKET, "
+         "socket.SO_LINGER, __import__('struct').pack('ii', 1, 0))", "SO_LINGER"),
+        ("half_close", "target.connect(", "if client.getsockopt(6, socket.TCP_INFO, 1)[0] == 8:"
+         " return  # CLOSE_WAIT\n"
+         "        target.connect(", "before the connection to the server is ready"),
+        ("idle", "back.start()", "back.start(); " + cut("client", 5), "from the start"),
+        ("idle", "back.start()", "client.settimeout(5); target.settimeout(5); back.start()",
+         "for each direction"),
+        ("idle", HALF_CLOSE, f"{HALF_CLOSE}; {cut('sink', 0.5)}", "after the client's half-close"),
+        ("thread_leak", "for end in source, sink:",
+         f"{LOSE_MEMORY}\n        for end in source, sink:", "has reset"),
+        ("dead_server", "listener = ", 'socket.create_connection(("127.0.0.1", int(sys.argv[2])))'
+         ".close()\nlistener = ", "needs the server when it starts"),
+        ("dead_server", 'target.connect(("127.0.0.1", int(sys.argv[2])))',
+         'if len(sys.argv) > 258 or target.connect_ex(("127.0.0.1", int(sys.argv[2]))):\n'
+         "            return sys.argv.append('a lost slot')", "keeps a slot"),
         ("dead_server", "with contextlib.suppress(OSError), client,",
          "sys.argv.append(client)\n    with contextlib.suppress(OSError),"),
         ("fuzz", "socket.SHUT_WR", "socket.SHUT_RDWR"),

@@ -8,7 +8,7 @@ from learn.own_node.verdict import Mistake
 from learn.own_node.wire.connection import (BUFFER_SIZES, ENDS, LARGE, NOT_FOUND, Connection, found,
                                             line_of)
 from learn.own_node.wire.process import Doubt
-from learn.own_node.wire.scripted_server import (EARLY_S, LATE_S, NOT_EXECUTED, OUTAGE_S,
+from learn.own_node.wire.scripted_server import (EARLY_S, LATE_S, LONG_MS, NOT_EXECUTED, OUTAGE_S,
                                                  PAUSE_MAX_S, RESPONSE, SHORT_MS, UNKNOWN, Call,
                                                  ScriptedServer, ignore)
 from learn.own_node.wire.step import HOST, needs_linux
@@ -107,6 +107,13 @@ class ClientStep(ScriptedServer):
         self.hint = "gives up when connect() is refused. Nothing was sent, so even a put may retry"
         self.after(0.2, self.program.settle, self.listen)
         self.call(put="red").expect(RESPONSE)
+        self.program.kill()
+        self.die()
+        self.picture.draw("the client starts again")
+        self.hint = "connects when it starts, and does not expect that this fails"
+        self.launch(LONG_MS)
+        self.after(0.1, self.program.settle, self.program.settle, self.listen)
+        self.call(put="green").expect(RESPONSE)
 
     def stale_connection(self) -> None:
         def respond_and_close(connection: Connection) -> None:
@@ -230,6 +237,13 @@ class ClientStep(ScriptedServer):
                 self.succeed()
                 self.hang_up(end)
                 self.succeed()
+
+        def lose_two_connections() -> None:
+            end = ENDS[self.cycles % 2]
+            self.call(end, put="blue")
+            self.succeed()
+            for connection in self.alive():
+                end(connection)
         self.start("forgets a socket without closing it: after an error, a timeout or a refused "
                    "connect, or when the server has closed it", SHORT_MS)
         fail_in_each_way(1)  # A runtime may open sockets of its own when it first needs them.
@@ -245,11 +259,15 @@ class ClientStep(ScriptedServer):
         needs_linux("count a program's sockets")
         self.check_sockets(before)
         self.hint = "keeps something of each call: a thread that is never joined, or a buffer"
-        self.check_growth(self.call, "calls")
+        self.check_leaks(self.call, "calls")
+        self.hint = "keeps something of each connection: a thread, a buffer, or a slot in a table"
+        self.check_leaks(lose_two_connections, "lost responses and as many closed connections")
 
     def busy_waiting(self) -> None:
         def respond_slowly(connection: Connection) -> None:
             self.hint = "polls its socket without blocking"
+            self.program.check_sleeps()
+            self.respond(connection, 6)
             self.program.check_sleeps()
             self.hint = "gives up on a put before the timeout that its last argument sets"
             self.after(1.1, lambda: self.respond(connection))
@@ -257,6 +275,15 @@ class ClientStep(ScriptedServer):
         self.start("polls stdin or its socket without blocking")
         self.program.check_sleeps()
         self.call(respond_slowly, put="blue").expect(RESPONSE)
+        self.hint = "keeps reading from a connection that has ended"
+        self.hang_up()
+        self.program.check_sleeps()
+        self.hint = "retries a write at once after EAGAIN. Wait until there is room"
+        self.call().expect(RESPONSE)
+        self.is_frozen = True
+        self.picture.draw("the server stops reading for a moment")
+        self.after(0.05, self.program.check_sleeps, lambda: setattr(self, "is_frozen", False))
+        self.call(put=LARGE).expect(RESPONSE)
 
     def nagle(self) -> None:
         self.start("writes a request in two parts. The kernel holds the second one back until the "

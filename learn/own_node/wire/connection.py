@@ -110,6 +110,7 @@ class Connection:
         self.end, self.name, self.program, self.picture = end, name, program, picture
         self.unread = bytearray()
         self.is_over = False  # Nothing more will arrive.
+        self.is_broken = False  # Nothing more can be sent. After a FIN, it still can.
         self.sent_at, self.longest_silence_s = time.monotonic(), 0.0  # of the examiner
         end.settimeout(POLL_S)
         with contextlib.suppress(OSError):  # macOS refuses options after a reset.
@@ -126,7 +127,7 @@ class Connection:
         except socket.timeout:
             return 0
         except OSError:
-            self.is_over = True
+            self.is_over = self.is_broken = True
             self.draw("<-", "RST (it has closed)")
             return len(data)
         self.draw("->", bytes(data[:size]))
@@ -167,7 +168,7 @@ class Connection:
     def flood(self, block: bytes, bytes_max: int) -> int:
         """Repeats the block until the program stops reading. Returns the bytes sent."""
         sent = refusals = 0
-        while refusals < 3 and sent < bytes_max and not self.is_over:
+        while refusals < 3 and sent < bytes_max and not self.is_broken:
             size = self.push(memoryview(block)[sent % len(block):])
             sent, refusals = sent + size, 0 if size else refusals + 1
             if not size:
@@ -186,6 +187,11 @@ class Connection:
 
     def note_silence(self) -> None:
         self.longest_silence_s = max(self.longest_silence_s, time.monotonic() - self.sent_at)
+
+    def note_traffic(self) -> None:
+        """The program has just sent something here, so its idle timeout starts again."""
+        self.note_silence()
+        self.sent_at = time.monotonic()
 
     def ended_before(self, wish: str) -> NoReturn:
         self.note_silence()

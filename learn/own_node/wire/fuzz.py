@@ -17,7 +17,7 @@ from learn.own_node.wire.relay import Link, RelayStep
 from learn.own_node.wire.scripted_server import RESPONSE, UNKNOWN, Act
 from learn.own_node.wire.server import ServerStep, ask
 from learn.own_node.wire.step import Step
-from learn.own_node.wire.words import BAD_LINES, EXTRA_FIELDS, draw_value
+from learn.own_node.wire.words import BAD_LINES, EXTRA_FIELDS, NEAR_MISSES, draw_value
 
 CONVERSATIONS = 3
 SHRINK_S = 10
@@ -95,7 +95,7 @@ class ServerFuzz(Fuzz, ServerStep):
                 request = get(key)
                 response = NOT_FOUND if client.value is None else found(client.value)
             else:
-                request, response = chance.choice(BAD_LINES) + b"\n", BAD_REQUEST
+                request, response = chance.choice(BAD_LINES + NEAR_MISSES) + b"\n", BAD_REQUEST
             client.unsent += request
             client.responses.append(response)
         size = len(client.unsent)
@@ -144,7 +144,7 @@ class ClientFuzz(Fuzz, ClientStep):
     def move_get(self, chance: random.Random, *failures: Act) -> None:
         response = found(draw_value(chance)) if chance.random() < 0.8 else NOT_FOUND
         self.call(*failures, self.draw_success(chance), response=response,
-                  extra=chance.choice([{}, chance.choice(EXTRA_FIELDS)])).expect(RESPONSE)
+                  extra=chance.choice(EXTRA_FIELDS)).expect(RESPONSE)
 
     def move_put(self, chance: random.Random) -> None:
         self.call(self.draw_success(chance), put=draw_value(chance)).expect(RESPONSE)

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 import os
 import select
-import time
 from typing import Callable, List, NamedTuple, Optional
 
 from learn.own_node.verdict import Mistake
 from learn.own_node.wire.connection import BUFFER_SIZES, ENDS, LARGE, Connection, put, show
 from learn.own_node.wire.process import MIB, POLL_S
-from learn.own_node.wire.step import FLOOD_BYTES, IDLE_S, UNREAD_MIB, ListenerStep, needs_linux
-from learn.own_node.wire.words import BAD_LINES, WORDS
+from learn.own_node.wire.step import (FLOOD_BYTES, IDLE_S, NOT_RENEWED, UNREAD_MIB, ListenerStep,
+                                      Uses, needs_linux)
+from learn.own_node.wire.words import BAD_LINES, NEAR_MISSES, WORDS
 
 BLOCK = LARGE.encode()[1:]  # No buffer's size divides its size.
 
@@ -54,6 +54,11 @@ class Stream:
         self.send(data)
         self.check()
 
+    def trickle(self) -> None:
+        """One more byte shows that the connection is in use, on both sides of the relay."""
+        self.carry(b".")
+        self.sink.note_traffic()
+
     def finish(self, end: Callable[[Connection], None]) -> None:
         """The source ends its connection. The sink sees that, and closes."""
         end(self.source)
@@ -85,11 +90,14 @@ class RelayStep(ListenerStep):
         link, self.hint = self.link(client), hint
         return link
 
-    def link(self, client: Optional[Connection] = None) -> Link:
-        """Finds the other end of a client's connection by the greeting that comes out of it."""
+    def link(self, client: Optional[Connection] = None, is_hasty: bool = False) -> Link:
+        """Finds the other end of a client's connection by the greeting that comes out of it. A hasty
+        client half-closes right after its greeting."""
         client = client or self.connect()
         greeting = f"hello {client.name}\n".encode()
         client.send(greeting)
+        if is_hasty:
+            client.half_close()
         server = self.program.wait(f"{show(greeting)} at the server", lambda: self.find(greeting))
         assert server
         self.unpaired.remove(server)
@@ -134,8 +142,8 @@ class RelayStep(ListenerStep):
                 stream.carry(data)
         self.hint = "gives a meaning to some bytes or lines. A relay does not know the protocol"
         for stream in link:
-            for data in (b"\0", b"\xff", b"\x04", b"\n", *(line + b"\n" for line in BAD_LINES),
-                         put("k", "".join(WORDS))):
+            for data in (b"\0", b"\xff", b"\x04", b"\n", put("k", "".join(WORDS)),
+                         *(line + b"\n" for line in BAD_LINES + NEAR_MISSES)):
                 stream.carry(data)
         self.hint = ("is off by one, or expects more bytes whenever a read fills its buffer, and "
                      "does not flush until they come")
@@ -196,15 +204,30 @@ class RelayStep(ListenerStep):
         up.sink.wait_for_end()
         self.program.settle()
         down.carry(b"a response after the client's FIN\n")
+        for _ in range(5):  # The last bytes and the FIN arrive together.
+            request, response = self.link()
+            request.send(b"a request\n")
+            request.source.half_close()
+            request.check()
+            response.send(b"a response\n")
+            response.finish(Connection.close)
+        self.hint = "drops a client whose FIN arrives before the connection to the server is ready"
+        for _ in range(10):
+            request, response = self.link(is_hasty=True)
+            request.sink.wait_for_end()
+            response.send(b"a response\n")
+            response.finish(Connection.close)
+        self.hint = ("drops bytes that still wait when both sides have sent their FIN, or closes "
+                     "with a reset, as SO_LINGER with 0 s does. A reset discards unsent bytes")
         down.flood()
         down.finish(Connection.close)
-        for _ in range(5):  # The last bytes and the FIN arrive together.
-            up, down = self.link()
-            up.send(b"a request\n")
-            up.source.half_close()
-            up.check()
-            down.send(b"a response\n")
-            down.finish(Connection.close)
+        up, down = self.link()
+        up.source.half_close()
+        up.sink.wait_for_end()
+        down.flood(MIB // 2)  # The relay can hand it all to its kernel, and close.
+        down.source.close()
+        self.program.settle()
+        down.check()
 
     def reset(self) -> None:
         self.start("does not expect that a read fails with ECONNRESET").up.source.reset()
@@ -256,12 +279,28 @@ class RelayStep(ListenerStep):
         needs_linux("count a program's sockets")
 
     def thread_leak(self) -> None:
+        def send_nothing() -> None:
+            self.connect().close()
+            if self.cycles % 4 == 3:  # More would not fit into its backlog.
+                self.link().up.finish(Connection.close)
+
+        def leave_early() -> None:
+            up, down = self.link()
+            up.source.close()
+            up.sink.wait_for_end()
+            down.source.push(BLOCK)  # Its first write brings a reset, and a later one fails.
+            down.source.close()
         needs_linux("count a program's threads")
         self.start("keeps something of each connection: a thread that never ends, a thread or a "
                    "child process that nobody waits for, a buffer, or a slot in a table")
-        for end in ENDS * 100:
-            self.link().up.finish(end)
-        self.check_growth(lambda: self.link().up.finish(Connection.close), "connections")
+        self.check_leaks(lambda: self.link()[self.cycles % 2].finish(Connection.close),
+                         "connections that both sides have closed")
+        self.check_leaks(lambda: self.link().up.finish(Connection.reset),
+                         "connections that the client has reset")
+        self.check_leaks(lambda: self.link().down.finish(Connection.reset),
+                         "connections that the server has reset")
+        self.check_leaks(send_nothing, "connections that have sent nothing")
+        self.check_leaks(leave_early, "connections that have ended before their responses")
 
     def busy_waiting(self) -> None:
         needs_linux("see whether a program sleeps")
@@ -270,6 +309,8 @@ class RelayStep(ListenerStep):
         self.program.check_sleeps()
         self.hint = "keeps reading from a side that has ended"
         self.link().up.source.half_close()
+        for direction in 0, 1:
+            self.link()[direction].source.reset()
         self.program.check_sleeps()
         self.hint = ("retries at once after EAGAIN, or asks for POLLIN on a connection that it "
                      "does not want to read from")
@@ -278,14 +319,36 @@ class RelayStep(ListenerStep):
         self.program.check_sleeps()
 
     def idle(self) -> None:
-        link = self.start("has a timeout of less than 5 s on a socket, perhaps left over from "
-                          "connect()")
-        up, down = self.link()
-        up.source.half_close()
-        self.picture.draw(f"nothing happens for {IDLE_S} s")
-        time.sleep(IDLE_S)
-        link.exchange()
-        down.carry(b"a slow response\n")
+        def both_ways() -> None:
+            for stream in busy:
+                stream.trickle()
+
+        def one_way_each() -> None:
+            upload.up.trickle()
+            download.down.trickle()
+        silent = self.start("serves one client at a time")
+        busy, upload, download, slow, streaming, stalled = [self.link() for _ in range(6)]
+        for link in slow, streaming:
+            link.up.source.half_close()
+        stalled.down.flood()
+        one_way = ("has an idle timeout for each direction. A connection is idle only if no byte "
+                   "moves in either direction")
+        grace = ("closes a connection some time after the client's half-close. After that FIN, the "
+                 "server may still send for as long as it likes")
+        uses: Uses = {NOT_RENEWED: both_ways, one_way: one_way_each, grace: streaming.down.trickle}
+        self.keep_busy(uses)
+        self.hint = "has a timeout of less than 5 s on a socket, perhaps left over from connect()"
+        silent.up.source.draw("", f"has been silent for {IDLE_S} s")
+        silent.exchange()
+        self.hint = "gives a side less than 5 s to read what waits for it"
+        stalled.down.check()
+        self.hint = grace
+        slow.up.source.draw("", f"half-closed {IDLE_S} s ago")
+        slow.down.carry(b"a slow response\n")
+        self.keep_busy(uses)
+        self.hint = one_way
+        upload.exchange()
+        download.exchange()
 
     def nagle(self) -> None:
         link = self.start("does not set TCP_NODELAY on both of its sockets. The kernel holds a "
@@ -303,18 +366,36 @@ class RelayStep(ListenerStep):
         self.link(self.launch(self.own_port)).exchange()
 
     def dead_server(self) -> None:
+        def turn_away() -> None:
+            client = self.connect()
+            client.send(b"anybody there?\n")
+            self.program.wait(f"that it closes {client.name}", client.pull, 3)
+            client.close()
         link = self.start("does not expect that connect() fails. Close the client's connection, "
                           "and keep accepting")
         before = self.program.sockets()
         self.stop_listening()
         link.down.finish(Connection.close)
         for _ in range(6):
-            client = self.connect()
-            client.send(b"anybody there?\n")
-            self.program.wait(f"that it closes {client.name}", client.pull, 3)
-            client.close()
+            turn_away()
         self.hint = "does not close both sockets when connect() fails"
         self.check_sockets(before)
         self.hint = "remembers that the server was down"
+        self.listen()
+        self.link().exchange()
+        self.stop_listening()
+        self.hint = "keeps a slot, a thread or a buffer of each client whose connect() has failed"
+        self.check_leaks(turn_away, "clients that came while the server was down")
+        self.picture.draw(f"{self.cycles} clients have come while the server was down")
+        self.listen()
+        self.link().exchange()
+        self.program.kill()
+        self.stop_listening()
+        self.picture.draw("the relay starts again")
+        self.hint = ("needs the server when it starts. Nodes start in any order: connect to the "
+                     "server only for a client")
+        self.port = 0  # The step `restart` examines the old one.
+        self.launch(self.own_port).close()
+        turn_away()
         self.listen()
         self.link().exchange()

@@ -73,9 +73,13 @@ class ScriptedServer(Step):
         self.listen()
         self.hint = ("does not start, sends no newline, or does not flush what it sends or prints. "
                      "Debug output belongs on stderr")
-        self.program.run(self.own_port, timeout_ms, is_client=True)
+        self.launch(timeout_ms)
         self.succeed()
         self.hint = hint
+
+    def launch(self, timeout_ms: int) -> None:
+        self.connections.clear()  # Until it connects, it gets time to start.
+        self.program.run(self.own_port, timeout_ms, is_client=True)
 
     def call(self, *acts: Act, put: Optional[str] = None, response: Optional[Fields] = None,
              key: str = "", extra: Optional[Fields] = None) -> Call:
@@ -146,7 +150,9 @@ class ScriptedServer(Step):
             time.sleep(0.002)
             return False
         tries, alive = len(current.tries), {one.end: one for one in self.alive()}
-        for end in select.select([self.listener, *alive], [], [], 0.002)[0]:
+        # Nothing wakes select() when the client prints, which it mostly does at once.
+        pause_s = 0.0002 if time.monotonic() < self.told_at + 0.002 else 0.002
+        for end in select.select([self.listener, *alive], [], [], pause_s)[0]:
             if end is self.listener:
                 self.accept("A")
                 if len(alive) > 100:

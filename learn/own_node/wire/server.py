@@ -1,14 +1,17 @@
 """The steps of a server. The examiner plays clients that are awkward, but within their rights."""
 from __future__ import annotations
 
-import time
+import itertools
 
 from learn.own_node.verdict import Fields, Mistake
 from learn.own_node.wire.connection import (BAD_REQUEST, BUFFER_SIZES, ENDS, LARGE, NOT_FOUND, OK,
                                             Connection, compare, found, get, put)
 from learn.own_node.wire.process import MIB
-from learn.own_node.wire.step import FLOOD_BYTES, IDLE_S, UNREAD_MIB, ListenerStep, needs_linux
-from learn.own_node.wire.words import BAD_LINES, WORDS
+from learn.own_node.wire.step import (FLOOD_BYTES, IDLE_S, NOT_RENEWED, UNREAD_MIB, ListenerStep,
+                                      Uses, needs_linux)
+from learn.own_node.wire.words import BAD_LINES, NEAR_MISSES, WORDS
+
+BUSY_MIB = 30  # A client that reads 1 MiB a tick keeps the server writing for twice IDLE_S.
 
 
 def ask(client: Connection, requests: bytes, *responses: Fields) -> Connection:
@@ -20,6 +23,7 @@ def ask(client: Connection, requests: bytes, *responses: Fields) -> Connection:
 
 class ServerStep(ListenerStep):
     kind = "server"
+    growth_cycles = 2200
 
     def start(self, hint: str, value: str = "") -> Connection:
         """If there is a value, the key k has it."""
@@ -67,15 +71,15 @@ class ServerStep(ListenerStep):
 
     def partial_read(self) -> None:
         client = self.start("")
-        for value, hint in (("blue", "does not keep what follows the last newline until the rest "
-                             "arrives"),
-                            ("5 € 🙂", "decodes each read, or counts characters as bytes. A read "
-                             "may end inside a character: collect bytes, and decode whole lines")):
+        drops = "does not keep what follows the last newline until the rest arrives"
+        holds = ("holds a response back while the start of the next request is in its buffer. "
+                 "Respond to each whole line, and flush before a read that may block")
+        decodes = ("decodes each read, or counts characters as bytes. A read may end inside a "
+                   "character: collect bytes, and decode whole lines")
+        for value, first_hint, hint in ("blue", holds, drops), ("5 € 🙂", decodes, decodes):
             request = put("k", value)
             for cut in range(1, len(request)):
-                self.hint = hint if value != "blue" else (
-                    "holds a response back while the start of the next request is in its buffer. "
-                    "Respond to each whole line, and flush before a read that may block")
+                self.hint = first_hint
                 # The first response proves that the piece behind its request has been read.
                 ask(client, put("k", "-") + request[:cut], OK)
                 self.hint = hint
@@ -108,6 +112,10 @@ class ServerStep(ListenerStep):
         for line in BAD_LINES:
             ask(client, line + b"\n", BAD_REQUEST)
         ask(client, b'{"op":"get","key":"k\n', {})  # A simple parser may take it for a get.
+        self.hint = ("searches the line for a word, or takes a key or a value for the name of a "
+                     "field. Keys and values are only data, and op is exactly get or put")
+        for line in NEAR_MISSES:
+            ask(client, line + b"\n", BAD_REQUEST)
         self.hint = "discards the rest of its buffer after a bad line, or applies a part of one"
         ask(client, b"hello\n" + get("k"), BAD_REQUEST, NOT_FOUND)
         self.hint = ("gives a meaning to some values, or ends a line at a character other than "
@@ -266,12 +274,32 @@ class ServerStep(ListenerStep):
                 self.check_sockets(before + 2)
 
     def thread_leak(self) -> None:
+        def end_after(last_words: bytes) -> None:
+            client = ask(self.connect(), last_words)
+            client.half_close()
+            client.wait_for_end()
+            client.close()
+            if self.cycles % 50 == 49:  # A server without a free slot may also just close.
+                self.visit().close()
+
+        def leave_early() -> None:
+            self.leave_early(get("k") * 3)
+            if self.cycles % 4 == 3:  # More would not fit into its backlog.
+                self.visit().close()
         needs_linux("count a program's threads")
         self.start("keeps something of each connection: a thread that never ends, one that is "
                    "neither joined nor detached, a buffer, or a slot in a table", "v")
-        for end in ENDS * 500:  # With the next 100, over 1,024.
-            end(self.visit())
-        self.check_growth(lambda: self.visit().close(), "connections")
+        self.check_leaks(lambda: self.visit().close(), "connections that the client has closed")
+        self.check_leaks(lambda: self.visit().reset(), "connections that the client has reset")
+        self.check_leaks(lambda: end_after(b""), "connections that have sent nothing")
+        self.check_leaks(lambda: end_after(get("k")[:9]), "connections that have ended in a line")
+        self.check_leaks(leave_early, "connections that have ended before their responses")
+        client = self.connect()
+        self.hint = "keeps something of each invalid line, or tolerates only so many"
+        self.check_leaks(lambda: ask(client, b"hello\n", BAD_REQUEST), "invalid lines")
+        self.hint = "keeps something of each request: a buffer, or the value that a put replaces"
+        request = put("k", LARGE[:MIB // 16])
+        self.check_leaks(lambda: ask(client, request, OK), "puts of the same key")
 
     def busy_waiting(self) -> None:
         needs_linux("see whether a program sleeps")
@@ -290,12 +318,38 @@ class ServerStep(ListenerStep):
         self.program.check_sleeps()
 
     def idle(self) -> None:
-        used = self.start("has a timeout of less than 5 s on its sockets", "v")
+        def read_on() -> None:
+            ask(reader, b"", found(LARGE))
+            if next(reads) % 6 == 0:  # That is more than the buffers hold.
+                reader.note_traffic()
+        used = self.start("does not respond to a put", "v")
+        ask(used, put("large", LARGE), OK)
+        late = ask(self.connect(), get("large") * UNREAD_MIB)
+        late.half_close()
         silent, unfinished = self.connect(), ask(self.connect(), get("k")[:9])
-        self.picture.draw(f"nothing happens for {IDLE_S} s")
-        time.sleep(IDLE_S)
+        busy, writer = self.connect(), ask(self.connect(), put("other", "")[:-3])
+        reader, reads = ask(self.connect(), get("large") * BUSY_MIB), itertools.count(1)
+        only_lines = "restarts its idle timer only for a whole line. Any byte counts"
+        only_reads = "restarts its idle timer only when it reads. Bytes that it writes count, too"
+        uses: Uses = {NOT_RENEWED: lambda: ask(busy, get("k"), found("v")),
+                      only_lines: lambda: writer.send(b"x"), only_reads: read_on}
+        self.keep_busy(uses)
+        self.hint = "has a timeout of less than 5 s on its sockets"
         for client, request in (used, get("k")), (silent, get("k")), (unfinished, get("k")[9:]):
+            client.draw("", f"has been silent for {IDLE_S} s")
             ask(client, request, found("v"))
+        self.hint = ("gives a client less than 5 s to read its responses, perhaps only after a "
+                     "half-close. A client that has sent its FIN still reads")
+        late.draw("", f"half-closed {IDLE_S} s ago, and reads its responses only now")
+        ask(late, b"", *[found(LARGE)] * UNREAD_MIB)
+        self.keep_busy(uses)
+        self.hint = NOT_RENEWED
+        ask(used, get("k"), found("v"))
+        self.hint = only_lines
+        ask(writer, put("other", "")[-3:], OK)
+        self.hint = only_reads
+        for _ in range(BUSY_MIB + 1 - next(reads)):
+            ask(reader, b"", found(LARGE))
         self.visit()
 
     def nagle(self) -> None:

@@ -6,7 +6,7 @@ import contextlib
 import os
 import socket
 import time
-from typing import Callable, Counter, List, Optional
+from typing import Callable, Counter, Dict, List, Optional
 
 from learn import processes
 from learn.own_node.program import IS_LINUX
@@ -15,10 +15,17 @@ from learn.own_node.wire.connection import Connection, Picture
 from learn.own_node.wire.process import CLOCK_S, MIB, POLL_S, START_S, Doubt, Program, Skip
 
 HOST = "127.0.0.1"
-IDLE_S = 3.2  # well below IDLE_TIMEOUT_S
+IDLE_S = 3.2  # well below IDLE_TIMEOUT_S. Twice as much is well above it.
+TICK_S = 0.3  # between two uses of a busy connection
+CYCLES = 300  # more than a table of 256 slots holds
+CYCLES_S = 2.0  # of a program's sleep, in one run of cycles
 UNREAD_MIB = 12  # more than Linux buffers for a peer that does not read
 FLOOD_BYTES = 96 * MIB  # more than it buffers on the whole way through a program
 STALL_S = 0.03  # Linux delays an ACK for 40 ms or more.
+NOT_RENEWED = ("has a timer that runs from the start of a connection. Restart it whenever a byte "
+               "moves: only a connection that is silent for 5 s may be closed")
+
+Uses = Dict[str, Callable[[], object]]  # of connections, each by the hint for its failure
 
 
 def needs_linux(what: str) -> None:
@@ -30,6 +37,7 @@ class Step:
     """One run of one step, with a process of its own. A subclass has a method for each step, and
     sets `hint` before each thing that it tries. A hint goes on after "Perhaps your server"."""
     kind = ""  # of program
+    growth_cycles = 1400  # A pool of threads may grow for so long.
 
     def __init__(self, program: Program) -> None:
         self.program, self.picture, self.hint = program, Picture(), ""
@@ -39,6 +47,7 @@ class Step:
         self.cleanup = contextlib.ExitStack()
         self.cleanup.callback(program.kill)
         self.own_port = 0  # where the examiner listens
+        self.cycles = 0  # that check_leaks() has completed
 
     def adopt(self, end: socket.socket, first_letter: str, arrow: str) -> Connection:
         number = self.counts[first_letter]
@@ -90,19 +99,34 @@ class Step:
         self.picture.draw(f"it has {self.program.sockets()} open sockets")
         self.program.wait(f"at most {sockets_max} open sockets", has_closed_them)
 
-    def check_growth(self, use: Callable[[], object], uses: str) -> None:
-        """A pool or a heap grows for a while. A leak never stops."""
+    def repeat(self, cycle: Callable[[], object], times: int) -> bool:
+        """Returns false if it has stopped early, because the program may pause in each cycle."""
+        enough_s = self.program.slept_s + CYCLES_S
+        for _ in range(times):
+            cycle()
+            self.cycles += 1
+            if self.program.slept_s > enough_s:
+                return False
+        return True
+
+    def check_leaks(self, cycle: Callable[[], object], cycles: str) -> None:
+        """A lost slot shows when a cycle fails. Other leaks show as growth: a pool or a heap grows
+        for a while, but a leak never stops."""
         self.program.settle()
         first = last = self.program.footprint()
-        count = 0
-        while count < 1200 or sum(last) < sum(first) + 200:
-            for _ in range(100):
-                use()
+        self.cycles = 0
+        while self.cycles < self.growth_cycles or sum(last) < sum(first) + 200:
+            try:
+                if not self.repeat(cycle, 100 if self.cycles else CYCLES - 100):
+                    return
+            except Mistake as mistake:
+                mistake.args = (f"after {self.cycles} {cycles}: {mistake}",)
+                raise
             self.program.settle()
-            before, last, count = last, self.program.footprint(), count + 100
-            if sum(last) < sum(before) + 5:
+            before, last = last, self.program.footprint()
+            if self.cycles >= CYCLES and sum(last) < sum(before) + 5:
                 return
-        raise Mistake(f"over {count} {uses}, it keeps growing: " + ", ".join(
+        raise Mistake(f"over {self.cycles} {cycles}, it keeps growing: " + ", ".join(
             f"from {old} to {new} {unit}" for old, new, unit in zip(
                 first, last, ["threads", "descriptors", "MiB of virtual memory"]) if new > old))
 
@@ -177,6 +201,29 @@ class ListenerStep(Step):
         """Connections that arrive together, and fit into the customary backlog of 5."""
         ends = [self.dial() for _ in range(4)]
         return [self.adopt(end, "A", "->") if end else self.connect() for end in ends]
+
+    def leave_early(self, request: bytes) -> None:
+        """A client sends and closes, and both arrive together. So the program's first write to it
+        brings a reset, and the second one fails. Only Linux can hold the bytes back."""
+        client = self.connect()
+        client.end.setsockopt(socket.IPPROTO_TCP, getattr(socket, "TCP_CORK"), 1)
+        client.send(request)
+        client.close()
+
+    def keep_busy(self, uses: Uses) -> None:
+        """For IDLE_S, does each use once a tick. The most ordinary one must come first."""
+        end = time.monotonic() + IDLE_S
+        while time.monotonic() < end:
+            next_tick = min(time.monotonic() + TICK_S, end)
+            for done, (self.hint, use) in enumerate(uses.items()):
+                try:
+                    use()
+                except Mistake:  # A timer that hits them all may have expired a moment ago.
+                    for self.hint, earlier in [*uses.items()][:done]:
+                        earlier()
+                    self.hint = [*uses][done]
+                    raise
+            time.sleep(max(0, next_tick - time.monotonic()))
 
     def crash(self, connection: Connection) -> None:
         """The program's end closes first, so it is the one that stays in TIME_WAIT."""

@@ -24,16 +24,17 @@ WORDS = [*PROTOCOL_WORDS, "output", "budget", "{op:put,key:k,value:v}", *METACHA
          *LOOKALIKES]
 
 BAD_LINES = [b"hello", b"", b"null", b"[]", b"42", b"{}", b'{"op":"get"}', b'{"op":"put"}',
-             b'{"op":"put","key":"k"}', b'{"op":"x","key":"k"}', b"\xff\0",
-             b"get", b"put k v", b'{"ok":true}', b'{"key":"get"}', b'{"op":"x","key":"get"}',
-             b'{"op":"get","value":"key"}', b'{"op":"put","key":"value"}',
-             b'{"op":"put","value":"key"}', b'{"op":"gets","key":"k"}', b'{"op":"GET","key":"k"}',
-             b'{"op":"","key":"k"}', b'{"op":"output","key":"k","value":"v"}', b"%s%s%n"]
+             b'{"op":"put","key":"k"}', b'{"op":"x","key":"k"}', b"\xff\0"]
+NEAR_MISSES = [b"get", b"put k v", b'{"ok":true}', b'{"key":"get"}', b'{"op":"x","key":"get"}',
+               b'{"op":"get","value":"key"}', b'{"op":"put","key":"value"}',
+               b'{"op":"put","value":"key"}', b'{"op":"gets","key":"k"}', b'{"op":"","key":"k"}',
+               b'{"op":"GET","key":"k"}', b'{"op":"output","key":"k","value":"v"}', b"%s%s%n"]
 
 # What a response may have beside its own fields.
 EXTRA_FIELDS: List[Fields] = [{"message": "unknown"}, {"message": "not_executed"},
                               {"note": "error", "cached": False}, {"op": "put", "key": "value"},
-                              {"message": "not_found}", "index": 7, "leader": None}]
+                              {"message": "not_found}", "index": 7, "leader": None},
+                              {"peers": [{"ok": False, "error": "unknown"}]}]
 
 
 def draw_value(chance: random.Random) -> str:
