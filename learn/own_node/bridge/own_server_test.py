@@ -1,6 +1,7 @@
 """Programs in other languages are nodes of a real cluster. A wrong one ends, and no other."""
 import os
 import pathlib
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -86,6 +87,37 @@ class OwnServerTest(unittest.TestCase):
             time.sleep(0.1)
         server.terminate()
         self.assertEqual(0, server.wait(9))  # After 10 s, the launcher would kill the node.
+
+
+class PlayTest(unittest.TestCase):
+    """./play, in a tree where nothing is built and the server prints how it was started."""
+
+    def play(self, *words: str) -> str:
+        with tempfile.TemporaryDirectory() as directory:
+            tree = pathlib.Path(directory)
+            shutil.copy(TREE / "play", tree)
+            (tree / "tools").mkdir()
+            (tree / "tools/setup.sh").write_text(
+                "tree=$PWD; stages() { echo stage6_election; }\n" + "".join(
+                    f"{name}() {{ :; }}\n"
+                    for name in ("install_packages", "enter_tree", "say", "bazel")))
+            server = tree / "bazel-bin/stage6_election/own_server"
+            server.parent.mkdir(parents=True)
+            server.write_text('#!/bin/sh\necho "$RAFT_OWN_NODE, $RAFT_OWN_PROGRAM, $*"\n')
+            server.chmod(0o755)
+            return subprocess.run(["bash", "play", *words], cwd=tree, text=True,
+                                  stdout=subprocess.PIPE, check=True).stdout.strip()
+
+    def test_a_program_may_follow_the_options_of_the_server(self) -> None:
+        self.assertEqual(self.play("--relay", "cat -u", "--console"),
+                         self.play("--console", "--relay", "cat -u"))
+        self.assertEqual("3, cat, --nodes 3 --console",
+                         self.play("--nodes", "3", "--node", "3", "cat", "--console"))
+
+    def test_relays_get_the_election_timeout_of_the_page_without_a_terminal(self) -> None:
+        self.assertEqual("relay, cat, --election-timeout-ms 300:600", self.play("--relay", "cat"))
+        self.assertEqual("relay, cat, --election-timeout-ms=60:90",
+                         self.play("--relay", "cat", "--election-timeout-ms=60:90"))
 
 
 if __name__ == "__main__":
