@@ -13,7 +13,10 @@ void watch(int epoll, int descriptor) {
 }
 
 int main(int argc, char** argv) {
-  if (argc != 2) return std::puts("usage: epoll_server PORT"), 2;
+  if (argc != 2) {
+    std::fputs("usage: epoll_server PORT\n", stderr);
+    return 2;
+  }
   const int listening = socket(AF_INET, SOCK_STREAM, 0);
   sockaddr_in address = {};
   address.sin_family = AF_INET;
@@ -21,7 +24,8 @@ int main(int argc, char** argv) {
   address.sin_port = htons(static_cast<in_port_t>(std::atoi(argv[1])));
   if (bind(listening, reinterpret_cast<sockaddr*>(&address), sizeof address) ||
       listen(listening, SOMAXCONN)) {
-    return std::perror("cannot listen"), 1;
+    std::perror("cannot listen");
+    return 1;
   }
   std::fputs("listening\n", stderr);
   const int epoll = epoll_create1(0);
