@@ -44,7 +44,8 @@ struct Run {
 
 // What the sandbox leaves for its parent, even if it crashes.
 struct Record {
-  std::array<std::size_t, 1024> draws;  // of the last trial
+  unsigned seed;  // of the last trial, like its draws
+  std::array<std::size_t, 1024> draws;
   std::size_t count;
   std::array<char, 8192> report;
 };
@@ -98,10 +99,10 @@ Run shrunk(void (*trial)(), Run best) {
   return best;
 }
 
-std::string report_of(const Run& failed, unsigned seed) {
+std::string report_of(const Run& failed) {
   std::string text = "This rule is broken: ";
   text += kRules.at(static_cast<std::size_t>(*failed.rule));
-  text += "\nThe calls (seed " + std::to_string(seed) + ", shrunk):\n";
+  text += "\nThe calls (seed " + std::to_string(record().seed) + "):\n";
   const std::size_t size = failed.trace.size(), half = kTraceLinesMax / 2;
   for (std::size_t i = 0; i < size; ++i) {
     if (i < half || i + half >= size) {
@@ -119,6 +120,7 @@ void search(void (*trial)()) {
   const auto first = static_cast<unsigned>(chosen ? std::atoi(chosen) : 0);
   script.reset();
   for (unsigned seed = first; seed != first + kTrials; ++seed) {
+    record().seed = seed;
     random_bits.seed(seed);
     renew_time_limit();
     if (!fails(trial)) continue;
@@ -126,7 +128,7 @@ void search(void (*trial)()) {
     Record& left = record();
     std::ranges::copy(least.draws, left.draws.begin());
     left.count = least.draws.size();
-    report_of(least, seed).copy(left.report.data(), left.report.size() - 1);
+    report_of(least).copy(left.report.data(), left.report.size() - 1);
     return;
   }
 }
@@ -152,7 +154,7 @@ void run_trials(void (*trial)()) {
                    record().draws.data() + record().count);
     // A trial that was only slow in the sandbox ends here, and passes.
     if (fails(trial) && verdict.report.empty()) {
-      verdict.report = report_of(run, 0);
+      verdict.report = report_of(run);
     }
   }
   if (verdict.report.empty()) return;
