@@ -16,16 +16,8 @@
 #include <string>
 #include <vector>
 
+#include "learn/hunts/assertion.h"
 #include "raft/raft_state.h"
-#include "tests/support/test.h"
-
-// As CppUnit's, but a condition may have commas in it: `log == Log{1, 2}`. And
-// it builds no strings unless it fails, so it is fast in a loop.
-#undef CPPUNIT_ASSERT
-#define CPPUNIT_ASSERT(...) \
-  ((__VA_ARGS__)            \
-       ? void()             \
-       : CppUnit::Asserter::fail(#__VA_ARGS__, CPPUNIT_SOURCELINE()))
 
 namespace raft::hunt {
 

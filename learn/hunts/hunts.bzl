@@ -1,8 +1,11 @@
 """The hunts of ./practice, in their order. ladder.py reads this file as Python.
 
-    name      the learner's file begins as tasks/NAME.cc, without its solution
+    name      the learner's file begins as tasks/NAME.cc, without its solution.
+              Its first character, in upper case, is the hunt's label
     title
-    library   what it is linked with besides hunt.h's, see suites.bzl
+    stage     whose code it tests, if not STAGE's
+    subject   what the verdict calls that code, if not "core"
+    library   what it is linked with besides its stage's libraries, see suites.bzl
     hints     for the whole hunt. The first of a list is a nudge that can be understood
               alone, and the last one says what to write
     right     cores that its tests must pass, besides the course's
@@ -10,11 +13,63 @@
               announce their commits at once
     bugs      cores that they must fail, each with its own hints
 
-The cores are in //tests/sim:mutants.bzl. Names and numbers are in learners'
+The cores are in //tests/sim:mutants.bzl, or in STAGE_CORES. Names are in learners'
 repositories, so they never change.
 """
 
+STAGE = "stage6_election"
+
+# The stages whose own core is a bug, and the rule that it breaks.
+STAGE_CORES = {
+    "stage2_naive_repl": "an acknowledged write is never lost, even if nodes crash and restart (\"What is still wrong\" in chapter 2)",
+}
+
 HUNTS = [
+    dict(
+        name = "a_store",
+        title = "A first test",
+        stage = "stage0_kv",
+        subject = "store",
+        hints = [
+            "Copy the example test, and give the copy another name. Pick one promise, make the calls that it speaks of, and assert what it promises.",
+            "The example tries only the simplest case. Bugs hide in the others: the key is there already, or it is absent, or the command fails.",
+        ],
+        right = ["delete_returns_the_value"],
+        bugs = {
+            "put_keeps_the_old_value": [
+                "The example puts a key that is absent. What other case is there?",
+                "Put the same key twice, with two different values. Assert that get returns the second value.",
+            ],
+            "delete_of_an_absent_key_succeeds": [
+                "Which status does a delete return if there is nothing to delete?",
+                "Apply remove() to a new store. Assert that the result's status == ApplyStatus::kNotFound.",
+            ],
+            "conflict_writes": [
+                "A store may return the right status, and still do the wrong thing. What does the key hold after a conflict?",
+                "Put a value, then apply a cas that expects another one. Assert that get still returns the value of the put.",
+            ],
+            "empty_value_is_absent": [
+                "Which value is easily mistaken for no value at all?",
+                "Put the value \"\". Assert that get returns \"\".",
+            ],
+        },
+    ),
+    dict(
+        name = "b_lost_write",
+        title = "The lost write",
+        stage = "stage3_log_repl",
+        hints = [
+            "Copy the example test, and give the copy another name. Keep its put, and change the failure that follows.",
+            "Assert what a correct cluster does, and not what stage 2 does. Your test is meant to fail on stage 2.",
+        ],
+        right = ["put_needs_a_running_majority"],
+        bugs = {
+            "stage2_naive_repl": [
+                "Where does a node of stage 2 keep its data? What is left of it when the node starts again?",
+                "After the put, call crash(1) and restart(1). Assert that get(1, \"color\") still returns the value.",
+            ],
+        },
+    ),
     dict(
         name = "1_vote",
         title = "One rule",

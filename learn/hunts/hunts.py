@@ -1,7 +1,8 @@
 """You write the tests, and they must find the bugs of broken cores.
 
   ./practice hunt              the first hunt that is not done
-  ./practice hunt 3            one hunt; in a terminal, each save is judged
+  ./practice hunt 3            one hunt: A, B, or 1 to 9; in a terminal, each
+                               save is judged
   ./practice hunt 3 hint       hints for the hunt
   ./practice hunt 3 hint 2     hints for its second bug
   ./practice hunt 3 solution   the course's tests
@@ -18,7 +19,7 @@ import time
 
 from learn.hunts import ladder, record, recordings
 from learn.hunts.judge import Verdict, judge
-from learn.hunts.ladder import HUNTS, STAGE, Hunt, Work
+from learn.hunts.ladder import HUNTS, NUMBERED, Hunt, Work
 from learn.practice import editor
 from learn.practice.contracts import relative
 from learn.practice.course import Failure
@@ -40,11 +41,12 @@ def main(mine: Mine, words: list[str], home: pathlib.Path) -> int:
     if {"-h", "--help", "help"} & set(words):
         terminal.write(__doc__)
         return 0
-    if STAGE not in mine.course.stages:
-        raise Failure(f"the hunts need {STAGE}")
-    if words[:1] == ["record"]:
+    is_record = words[:1] == ["record"]
+    hunt = HUNTS[-1] if is_record else ladder.get(words[0]) if words else _first(work, terminal)
+    if hunt.stage not in mine.course.stages:
+        raise Failure(f"hunt {hunt.label} needs {hunt.stage}")
+    if is_record:
         return _record(work, terminal, words[1:], home)
-    hunt = ladder.get(words[0]) if words else work.next_open() or HUNTS[0]
     match words[1:]:
         case [] if terminal.is_interactive:
             Session(work, terminal, home, hunt).run()
@@ -55,7 +57,8 @@ def main(mine: Mine, words: list[str], home: pathlib.Path) -> int:
         case ["hint", number] if number in map(str, range(1, len(hunt.bugs) + 1)):
             terminal.write(_wrapped(terminal, hunt.bugs[int(number) - 1].hints))
         case ["hint", number]:
-            raise Failure(f'hunt {hunt.number} has {len(hunt.bugs)} bugs, and no bug "{number}"')
+            raise Failure(f'hunt {hunt.label} has {len(hunt.bugs)} '
+                          f'bug{"s" * (len(hunt.bugs) != 1)}, and no bug "{number}"')
         case ["solution"]:
             work.progress.mark_seen(hunt.exercise)
             terminal.write(hunt.solution)
@@ -64,12 +67,19 @@ def main(mine: Mine, words: list[str], home: pathlib.Path) -> int:
     return 0
 
 
+def _first(work: Work, terminal: Terminal) -> Hunt:
+    """The first hunt that is not done. Scripts rely on getting one with a number."""
+    among = HUNTS if terminal.is_interactive else NUMBERED
+    return work.next_open(among=among) or among[0]
+
+
 def listed(mine: Mine, terminal: Terminal) -> list[str]:
     """For ./practice list."""
     progress = Work(mine).progress
+    here = [hunt for hunt in HUNTS if hunt.stage in mine.course.stages]
     return ["", terminal.paint("bold", "Hunts, in which you write the tests: ./practice hunt N"),
-            *(f"  {_MARKS[progress.state(hunt.exercise)]} {hunt.number:<5} {hunt.title}"
-              for hunt in HUNTS)] if STAGE in mine.course.stages else []
+            *(f"  {_MARKS[progress.state(hunt.exercise)]} {hunt.label:<5} {hunt.title}"
+              for hunt in here)] if here else []
 
 
 def verdict_on(work: Work, kits: Kits, hunt: Hunt,
@@ -87,7 +97,7 @@ def verdict_on(work: Work, kits: Kits, hunt: Hunt,
         verdict = judge(bench, kits, hunt, file,
                         {"HUNT_RECORDINGS": str(prepared), **(environment or {})})
     (work.progress.mark_done if verdict.is_done else work.progress.mark_wrong)(hunt.exercise, text)
-    work.commit(f"Hunt {hunt.number}{' is done' * verdict.is_done}")
+    work.commit(f"Hunt {hunt.label}{' is done' * verdict.is_done}")
     return verdict
 
 
@@ -137,13 +147,13 @@ class Session:
     def open(self, hunt: Hunt) -> None:
         self.hunt = hunt
         self.file = self.work.begin(hunt)
-        self.verdict = Verdict("You can write. The cores are being built.")
+        self.verdict = Verdict(f"You can write. The {hunt.subject}s are being built.")
         self.hints = 0  # that are shown
         if self.terminal.clears:
             self.show()
         try:
             self.kits = Bazel(self.work.course.root).build(
-                STAGE, f"hunt_{hunt.name}", self.terminal.status)
+                hunt.stage, f"hunt_{hunt.name}", self.terminal.status)
         except BuildError as error:
             raise Failure(str(error)) from None
         self.judged: Stamp | None = None  # the file's stamp
@@ -152,7 +162,7 @@ class Session:
         self.judge()
         self.show()
         if self.verdict.hidden:
-            self.terminal.write(f"  For hints: ./practice hunt {self.hunt.number} hint [BUG]\n")
+            self.terminal.write(f"  For hints: ./practice hunt {self.hunt.label} hint [BUG]\n")
         return 0 if self.verdict.is_done else 1
 
     def run(self) -> None:
@@ -186,7 +196,8 @@ class Session:
         if key == "h":
             self.hints = min(self.hints + 1, len(self.all_hints()))
         elif key == "n":
-            self.open(self.work.next_open(self.hunt) or HUNTS[self.hunt.number % len(HUNTS)])
+            following = HUNTS[(HUNTS.index(self.hunt) + 1) % len(HUNTS)]
+            self.open(self.work.next_open(self.hunt) or following)
         elif key == "s":
             self.solution()
         elif key == "e":
@@ -216,6 +227,7 @@ class Session:
     def show(self) -> None:
         terminal, hunt = self.terminal, self.hunt
         hints = [f"Hint: {hint}" for hint in self.all_hints()[:self.hints]]
-        terminal.show([terminal.paint("bold", f"Hunt {hunt.number} of {len(HUNTS)}: {hunt.title}"),
+        of_all = f" of {len(NUMBERED)}" if hunt in NUMBERED else ""
+        terminal.show([terminal.paint("bold", f"Hunt {hunt.label}{of_all}: {hunt.title}"),
                        f"  Your task is in {relative(self.file, self.home)}", "",
                        _wrapped(terminal, [self.verdict.text, *hints])])

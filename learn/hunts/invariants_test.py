@@ -4,13 +4,13 @@ import pathlib
 import tempfile
 import unittest
 
-from learn.hunts.ladder import HUNTS, STAGE
+from learn.hunts.ladder import STAGE, get
 from learn.hunts.trials import Program
 from learn.practice import kits
 from learn.practice.course import Course
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-HUNT = HUNTS[6]
+HUNT = get("7")
 
 # Each claim is a condition about the node `n`. All are in one program, to be compiled once.
 SOURCE = """

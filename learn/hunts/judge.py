@@ -92,7 +92,7 @@ class _Judge:
                   if not any(trial.is_assertion for trial in trials)]
         is_done = not hidden and not objections
         parts = objections[:1] + ["\n".join(one.splitlines()[:_LINES_MIN]) for one in objections[1:]]
-        parts += [f"Bug {number} {_fate(*each)}"
+        parts += [f"Bug {number} {_fate(self.hunt.subject, *each)}"
                   for number, each in enumerate(zip(bugs, broken, examined), 1)]
         failing = {trial.name for trials in broken for trial in trials if not trial.has_passed}
         parts += self.about_idle([trial for trial in valid if trial.name not in failing])
@@ -102,7 +102,7 @@ class _Judge:
     def validate(self, names: list[str]) -> tuple[list[Trial], list[str]]:
         """The valid tests as they ran on the course's core, and why the others are not."""
         valid, failed = _split(self.course.run(names), lambda trial: trial.has_passed)
-        objections = [_why_invalid(trial) for trial in failed]
+        objections = [_why_invalid(trial, self.hunt.subject) for trial in failed]
         right, passed = self.hunt.right, [trial.name for trial in valid]
         others = list(zip(right.values(), self.run(list(right), passed)))
         if self.hunt.settles:
@@ -112,27 +112,28 @@ class _Judge:
                 if not trial.has_passed and any(one.name == trial.name for one in valid):
                     valid = [one for one in valid if one.name != trial.name]
                     objections.append(
-                        f"Too strict: {trial.title} passes on the course's core, but fails"
-                        f"{_where(trial).removeprefix(',')} on another correct one. There, "
-                        f"{difference}:\n{_said(trial, _STEP_LINES_MAX)}")
+                        f"Too strict: {trial.title} passes on the course's {self.hunt.subject}, "
+                        f"but fails{_where(trial).removeprefix(',')} on another correct one. "
+                        f"There, {difference}:\n{_said(trial, _STEP_LINES_MAX)}")
         return valid, objections
 
     def about_idle(self, idle: list[Trial]) -> list[str]:
         """Of the tests that pass on every core."""
         lied_to = self.course.run([trial.name for trial in idle], "lie")
-        return [(f"{trial.title} cannot fail: it passes even if the nodes respond at random."
+        liars = "the store responds" if self.hunt.subject == "store" else "the nodes respond"
+        return [(f"{trial.title} cannot fail: it passes even if {liars} at random."
                  if lie.has_passed else f"{trial.title} is valid, and finds no bug.")
                 + (f" It prints:\n{_said(trial)}" if trial.said else "")
                 for trial, lie in zip(idle, lied_to)]
 
 
-def _why_invalid(trial: Trial) -> str:
+def _why_invalid(trial: Trial, subject: str) -> str:
     for sign, fate in _EXHAUSTED.items():
         if sign in trial.said and not trial.is_assertion:
-            return (f"Too slow: {trial.title} {fate} on a correct core{_where(trial)}. Look for an "
-                    "endless loop, or for work that is repeated though nothing has changed.")
+            return (f"Too slow: {trial.title} {fate} on a correct {subject}{_where(trial)}. Look "
+                    "for an endless loop, or for work that is repeated though nothing has changed.")
     text = (f"Not valid: {trial.title} {'fails' if trial.is_assertion else 'crashes'} on a "
-            f"correct core{_where(trial)}:\n{_said(trial, _STEP_LINES_MAX)}")
+            f"correct {subject}{_where(trial)}:\n{_said(trial, _STEP_LINES_MAX)}")
     if not trial.is_assertion and "CHECK failed" in trial.said:
         text += "\nThat CHECK is the core's. Would a correct node send your request?"
     return text
@@ -158,13 +159,13 @@ def _checksums(broken: list[list[Trial]]) -> dict[str, str]:
     return objections
 
 
-def _fate(bug: Bug, trials: list[Trial], exams: list[Trial]) -> str:
+def _fate(subject: str, bug: Bug, trials: list[Trial], exams: list[Trial]) -> str:
     finds, crashes = _split([trial for trial in trials if not trial.has_passed],
                             lambda trial: trial.is_assertion)
     if finds:
         also = f" (also by {', '.join(one.title for one in finds[1:])})" if finds[1:] else ""
-        return (f"is found by {finds[0].title}{_where(finds[0])}{also}. Its core breaks this "
-                f"rule: {bug.rule}. {bug.shipped}").rstrip()
+        return (f"is found by {finds[0].title}{_where(finds[0])}{also}. Its {subject} breaks "
+                f"this rule: {bug.rule}. {bug.shipped}").rstrip()
     if crashes:
         return (f"only crashes {crashes[0].title}{_where(crashes[0])}. That does not count: "
                 f"an assertion of yours must fail first.\n{_said(crashes[0])}")

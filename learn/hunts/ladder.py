@@ -3,13 +3,15 @@ import dataclasses
 import pathlib
 import re
 import runpy
+from typing import Any
 
 from learn.practice.course import Exercise, Failure
 from learn.practice.mine import Mine, write_atomically
 from learn.practice.progress import Progress
 
-STAGE = "stage6_election"
 HERE = pathlib.Path(__file__).resolve().parent
+_TABLE = runpy.run_path(str(HERE / "hunts.bzl"))
+STAGE: str = _TABLE["STAGE"]  # of the hunts with a number
 _SOLUTION = re.compile(r"^ *// solution\n(.*?)^ *// end\n", re.M | re.S)
 
 
@@ -27,13 +29,19 @@ class Bug:
 
 @dataclasses.dataclass(frozen=True)
 class Hunt:
-    number: int
     name: str
     title: str
+    stage: str  # whose package builds it
+    subject: str  # "core" or "store"
     hints: list[str]
     right: dict[str, str]  # how each core differs from the course's
     bugs: list[Bug]
     settles: bool
+
+    @property
+    def label(self) -> str:
+        """A letter or a number: A, B, 1, 2 and so on."""
+        return self.name.partition("_")[0].upper()
 
     @property
     def task(self) -> pathlib.Path:
@@ -50,33 +58,34 @@ class Hunt:
     @property
     def exercise(self) -> Exercise:
         """As Mine and Progress know it."""
-        return Exercise(id=f"hunt-{self.number}", stage="hunts", file=f"{self.name}.cc",
+        return Exercise(id=f"hunt-{self.label}", stage="hunts", file=f"{self.name}.cc",
                         title=self.title, functions=(), tests=())
 
 
-def _load() -> list[Hunt]:
-    table = runpy.run_path(str(HERE / "hunts.bzl"))
-    cores = runpy.run_path(str(HERE.parent.parent / "tests/sim/mutants.bzl"))
-    rules = {core["name"]: core["rule"] for core in cores["MUTANTS"] + cores["HUNT_CORES"]
-             if core["since"] <= 6 <= core["until"]}
+def _load(hunt: dict[str, Any], cores: list[dict[str, Any]]) -> Hunt:
+    stage = hunt.get("stage", STAGE)
+    rules = _TABLE["STAGE_CORES"] | {core["name"]: core["rule"] for core in cores
+                                     if core["since"] <= int(stage[len("stage")]) <= core["until"]}
     shipped = {core: f"The same bug was reported in {project}:\n  https://github.com/{report}"
-               for core, (project, report) in table["SHIPPED"].items()}
-    return [Hunt(number, hunt["name"], hunt["title"], hunt["hints"],
-                 {core: rules[core] for core in hunt["right"]},
-                 [Bug(core, rules[core], hints, shipped.get(core, ""))
-                  for core, hints in hunt["bugs"].items()],
-                 hunt.get("settles", False))
-            for number, hunt in enumerate(table["HUNTS"], 1)]
+               for core, (project, report) in _TABLE["SHIPPED"].items()}
+    return Hunt(hunt["name"], hunt["title"], stage, hunt.get("subject", "core"), hunt["hints"],
+                {core: rules[core] for core in hunt["right"]},
+                [Bug(core, rules[core], hints, shipped.get(core, ""))
+                 for core, hints in hunt["bugs"].items()],
+                hunt.get("settles", False))
 
 
-HUNTS = _load()
+_CORES = runpy.run_path(str(HERE.parent.parent / "tests/sim/mutants.bzl"))
+HUNTS = [_load(hunt, _CORES["MUTANTS"] + _CORES["HUNT_CORES"]) for hunt in _TABLE["HUNTS"]]
+NUMBERED = [hunt for hunt in HUNTS if hunt.label.isdigit()]
 
 
-def get(number: str) -> Hunt:
+def get(label: str) -> Hunt:
+    """By its label in either case, or by its name."""
     for hunt in HUNTS:
-        if number in (str(hunt.number), hunt.name):
+        if label.upper() == hunt.label or label == hunt.name:
             return hunt
-    raise Failure(f'there is no hunt "{number}": they are 1 to {len(HUNTS)}')
+    raise Failure(f'there is no hunt "{label}": they are A, B and 1 to {len(NUMBERED)}')
 
 
 class Work(Mine):
@@ -97,7 +106,7 @@ class Work(Mine):
             write_atomically(file, hunt.start.encode())
         return file
 
-    def next_open(self, last: Hunt | None = None) -> Hunt | None:
-        exercises = [hunt.exercise for hunt in HUNTS]
-        found = self.progress.next_open(exercises, exercises[last.number - 1] if last else None)
-        return HUNTS[exercises.index(found)] if found else None
+    def next_open(self, last: Hunt | None = None, among: list[Hunt] = HUNTS) -> Hunt | None:
+        exercises = [hunt.exercise for hunt in among]
+        found = self.progress.next_open(exercises, last.exercise if last else None)
+        return among[exercises.index(found)] if found else None

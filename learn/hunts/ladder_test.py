@@ -5,6 +5,7 @@ import io
 import pathlib
 import tempfile
 import unittest
+from unittest import mock
 
 from learn.hunts import hunts, ladder
 from learn.practice.course import Course, Failure
@@ -36,8 +37,19 @@ class LadderTest(unittest.TestCase):
 
     def test_the_names_of_learners_files_stay(self):
         self.assertEqual(
-            "1_vote 2_boundaries 3_reordering 4_crashes 5_figure_8 6_reads 7_invariants "
-            "8_shrinking 9_checker".split(), [hunt.name for hunt in ladder.HUNTS][:9])
+            "a_store b_lost_write 1_vote 2_boundaries 3_reordering 4_crashes 5_figure_8 6_reads "
+            "7_invariants 8_shrinking 9_checker".split(), [hunt.name for hunt in ladder.HUNTS])
+
+    def test_a_label_names_a_hunt_and_its_progress(self):
+        for label, hunt in zip("AB123456789", ladder.HUNTS, strict=True):
+            self.assertEqual((label, f"hunt-{label}"), (hunt.label, hunt.exercise.id))
+            self.assertEqual((hunt, hunt), (ladder.get(label), ladder.get(label.lower())))
+
+    def test_a_script_that_names_no_hunt_gets_the_first_open_one_with_a_number(self):
+        self.finish(ladder.get("1"))
+        with mock.patch.object(hunts, "Session") as session:
+            self.said()
+        self.assertEqual("2", session.call_args.args[-1].label)
 
     def test_a_task_begins_without_its_solution(self):
         for hunt in ladder.HUNTS:
@@ -47,7 +59,7 @@ class LadderTest(unittest.TestCase):
     def test_the_page_leads_through_each_hunt(self):
         page = (ROOT / "docs/testing.md").read_text(encoding="utf-8").lower()
         for hunt in ladder.HUNTS:
-            self.assertIn(f"### hunt {hunt.number}: {hunt.title.lower()}\n", page)
+            self.assertIn(f"### hunt {hunt.label.lower()}: {hunt.title.lower()}\n", page)
 
     def test_a_file_that_is_there_is_not_changed(self):
         self.work.begin(FIRST).write_text("mine")
@@ -57,22 +69,23 @@ class LadderTest(unittest.TestCase):
         self.finish(FIRST)
         file = self.work.begin(FIRST)
         file.write_bytes(b"\xef\xbb\xbf// A note.\r\n" + file.read_bytes().replace(b"\n", b"\r\n"))
-        self.assertEqual(("\u2713        ", SECOND), (self.marks(), self.work.next_open()))
+        self.assertEqual(("\u2713          ", SECOND), (self.marks(), self.work.next_open()))
 
         file.write_text(FIRST.start, encoding="utf-8")
-        self.assertEqual(("         ", FIRST), (self.marks(), self.work.next_open()))
+        self.assertEqual(("           ", FIRST), (self.marks(), self.work.next_open()))
 
     def test_the_list_says_whose_solution_was_seen(self):
         self.assertIn("an entry that it has", self.said("2", "solution"))
-        self.finish(SECOND)
-        self.assertEqual(" s       ", self.marks())
+        self.finish(ladder.get("2"))
+        self.assertEqual("   s       ", self.marks())
 
     def test_hints_are_for_the_hunt_or_for_one_bug(self):
-        self.assertEqual(" ".join(FIRST.hints), self.said("1", "hint"))
-        self.assertEqual(" ".join(SECOND.bugs[1].hints), self.said("2", "hint", "2"))
+        self.assertEqual(" ".join(FIRST.hints), self.said("a", "hint"))
+        self.assertEqual(" ".join(ladder.get("2").bugs[1].hints), self.said("2", "hint", "2"))
 
     def test_a_wrong_command_is_told_why(self):
-        for words, why in {"0": "1 to 9", "1 hint 5": "has 4 bugs", "1 x": "no command",
+        for words, why in {"0": "A, B and 1 to 9", "1 hint 5": "has 4 bugs",
+                           "B hint 2": "has 1 bug,", "1 x": "no command",
                            "record x": "only --server",
                            "record --server=x": "expected HOST:PORT"}.items():
             with self.assertRaisesRegex(Failure, why):

@@ -1,25 +1,19 @@
 #include "learn/hunts/observer.h"
 
 #include <array>
-#include <cstdio>
-#include <cstdlib>
 #include <utility>
-
-#include "tests/sim/sim_random.h"
 
 namespace raft::hunt {
 namespace {
 
 constexpr std::size_t kEntriesShownMax = 16;
 
-std::uint64_t liars_seed = 0;
 std::optional<Random> liar;
 
 // False unless the nodes lie.
 bool prepare_lie(Moment moment, std::uint64_t question) {
-  if (trial_mode != TrialMode::kLie) return false;
-  liar = Random({liars_seed, static_cast<std::uint64_t>(moment), question});
-  return true;
+  liar = liar_for(moment, question);
+  return liar.has_value();
 }
 
 // Every second one is the truth, so that a test gets past its conditions.
@@ -80,15 +74,6 @@ std::string describe(const NodeState& state) {
          std::to_string(state.commit_index) + "  log " + log + "\n";
 }
 
-void begin_to_lie(std::uint64_t seed) {
-  liars_seed = seed;
-}
-
-Moment new_moment() {
-  static std::uint64_t moments = 0;
-  return Moment{++moments};
-}
-
 bool observed(bool truth, Moment moment, std::uint64_t question) {
   if (!prepare_lie(moment, question)) return truth;
   return liar->below(2) == 0 ? truth : !truth;
@@ -113,17 +98,6 @@ std::optional<Log> observed(const std::optional<Log>& truth,
   if (!prepare_lie(moment, question)) return truth;
   if (liar->below(3) == 0) return std::nullopt;
   return lie_about(truth.value_or(Log()));
-}
-
-std::function<std::string()>& picture() {
-  static std::function<std::string()> draw;
-  return draw;
-}
-
-void end_test(const std::string& reason) {
-  const std::string nodes = picture() ? picture()() : "";
-  std::fprintf(stderr, "%s\n%s", reason.c_str(), nodes.c_str());
-  std::abort();
 }
 
 }  // namespace raft::hunt

@@ -5,7 +5,7 @@
 //   program run NAME...        runs these, each in a process of its own
 //   program find NAME...       the same, but a failing run is not shrunk
 //   program announce NAME...   leaders announce commits: see cluster.cc
-//   program lie NAME...        the nodes lie: see observer.h
+//   program lie NAME...        the nodes lie: see trial.h
 //
 // Nothing catches an exception. So when a test fails, its stack still has the
 // learner's lines, and its nodes can still be drawn.
@@ -27,7 +27,7 @@
 #include <unistd.h>
 
 #include "common/check.h"
-#include "learn/hunts/observer.h"
+#include "learn/hunts/trial.h"
 
 namespace raft::hunt {
 namespace {
@@ -75,7 +75,7 @@ bool passes(CppUnit::Test& test, std::uint64_t seed) {
   const pid_t child = fork();
   CHECK(child >= 0);
   if (child == 0) {
-    if (seed != 0) begin_to_lie(seed);
+    liars_seed = seed;
     CppUnit::TestResult result;
     result.popProtector();
     test.run(&result);

@@ -1,41 +1,70 @@
 """What the hunts link, in the stage whose core they use: see //tests:suites.bzl."""
 
-load("//learn/hunts:hunts.bzl", "HUNTS", "LEVEL_BUGS")
+load("//learn/hunts:hunts.bzl", "HUNTS", "LEVEL_BUGS", "STAGE", "STAGE_CORES")
 load("//learn/practice:kit.bzl", "practice_variants")
 load("//tools:cc.bzl", "combined_library", "each_stage", "raft_cc_test", "stage_number")
 
-_STAGE = 6
+_RUNNER = "//learn/hunts:runner"
 
 def hunt_suites():
     """To be called when the stage's mutants are declared."""
-    if stage_number() != _STAGE:
-        return
-    _library("hunt_nodes", ["cluster.cc", "follower.cc", "nodes.cc", "observer.cc"], [":paper_helpers"])
-    _library("hunt_runner", ["runner.cc"], [":hunt_nodes", "//tests/support:test_main"])
-    _library("hunt_simulator", ["random_run.cc", "random_steps.cc", "simulator.cc"], [":hunt_nodes"])
-    _library("hunt_steps", ["steps.cc"], [":hunt_nodes"])
-    _library("hunt_history", ["history.cc"], [":hunt_nodes", "//tests/chaos:chaos_lib"])
+    stage = stage_number()
+    if stage == 0:
+        _first_library("store", [":store", "//tests/parts:headers"])
+        _hunts("stage0_kv", ":hunt_store", tags = ["nightly"])
+    if stage in (2, 3):
+        _first_library("kv_cluster", [":raft"])
+    if stage == 3:
+        _hunts("stage3_log_repl", ":hunt_kv_cluster", tags = ["nightly"])
+    if stage == 6:
+        _library("hunt_nodes", ["cluster.cc", "follower.cc", "nodes.cc", "observer.cc"], [":paper_helpers"])
+        _library("hunt_simulator", ["random_run.cc", "random_steps.cc", "simulator.cc"], [":hunt_nodes"])
+        _library("hunt_steps", ["steps.cc"], [":hunt_nodes"])
+        _library("hunt_history", ["history.cc"], [":hunt_nodes", "//tests/chaos:chaos_lib"])
+        _hunts(STAGE, ":hunt_nodes", solutions_need = [":hunt_steps"])
+
+        # For the tests that the levels print: see //learn/levels:proofs_test.
+        _variants("levels", LEVEL_BUGS, [":hunt_nodes"])
+
+def _hunts(stage, library, solutions_need = [], tags = []):
+    """Declares the hunts of this stage, which all link `library`."""
+    hunts = [hunt for hunt in HUNTS if hunt.get("stage", STAGE) == stage]
+    for hunt in hunts:
+        own = [":" + hunt["library"]] if "library" in hunt else []
+        _variants("hunt_" + hunt["name"], hunt["right"] + hunt["bugs"].keys(), own + [library])
 
     # The solutions pass on the course's core. All else is proved each night.
-    _library("hunt_solutions", ["tasks/%s.cc" % hunt["name"] for hunt in HUNTS], [":hunt_steps"], copts = ["-O0"])
+    tasks = ["tasks/%s.cc" % hunt["name"] for hunt in hunts]
+    _library("hunt_solutions", tasks, solutions_need + [library], copts = ["-O0"])
     raft_cc_test(
         name = "hunt_solutions_test",
         srcs = [],
         args = ["raft::hunt::"],
-        tags = ["learn/hunts"],
+        tags = ["learn/hunts"] + tags,
         deps = [":hunt_solutions"],
     )
 
-    for hunt in HUNTS:
-        deps = ([":" + hunt["library"]] if "library" in hunt else []) + [":hunt_runner"]
-        variants = {"course": deps}
-        for core in hunt["right"] + hunt["bugs"].keys():
-            variants[core] = [":mutant_" + core] + deps
-        practice_variants("hunt_" + hunt["name"], variants)
+def _variants(name, cores, libraries):
+    """Declares a program with the course's core, and with each of `cores`."""
+    variants = {"course": libraries + [_RUNNER]}
+    for core in cores:
+        if core in STAGE_CORES:
+            variants[core] = ["//" + core + library for library in libraries] + [_RUNNER]
+        else:
+            variants[core] = [":mutant_" + core] + libraries + [_RUNNER]
+    practice_variants(name, variants)
 
-    # For the tests that the levels print: see //learn/levels:proofs_test.
-    variants = {core: [":mutant_" + core, ":hunt_runner"] for core in LEVEL_BUGS}
-    practice_variants("levels", dict(variants, course = [":hunt_runner"]))
+def _first_library(name, deps):
+    """For hunt A or B. Without the helpers of the course's tests, it is built sooner."""
+    combined_library(
+        name = "hunt_" + name,
+        testonly = True,
+        srcs = ["//learn/hunts:%s.cc" % name],
+        alwayslink = True,
+        tags = ["manual"],
+        visibility = ["//:__subpackages__"],
+        deps = deps + ["//learn/hunts:calls"],
+    )
 
 def _library(name, srcs, deps, **kwargs):
     each_stage(

@@ -6,7 +6,7 @@ import tempfile
 import unittest
 
 from learn.hunts import hunts, ladder
-from learn.hunts.ladder import HUNTS, STAGE
+from learn.hunts.ladder import HUNTS
 from learn.practice import kits, released
 from learn.practice.course import Course
 from learn.practice.mine import Mine
@@ -16,14 +16,18 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 A_VOTE = "node.grants({.term = 5, .candidate_id = 2})"
 
 
-def with_code(number, code):
+def hunt_of(label):
+    return ladder.get(str(label))
+
+
+def with_code(label, code):
     """The hunt's file at its start, with more code at its end."""
-    return HUNTS[number - 1].start.replace("}  // namespace", code + "\n}  // namespace")
+    return hunt_of(label).start.replace("}  // namespace", code + "\n}  // namespace")
 
 
-def with_body(number, last_line, body):
+def with_body(label, last_line, body):
     """The same, with more code before a line of its function."""
-    return HUNTS[number - 1].start.replace(last_line, f"{body}\n{last_line}")
+    return hunt_of(label).start.replace(last_line, f"{body}\n{last_line}")
 
 
 def line_of(text, part):
@@ -37,11 +41,11 @@ class VerdictsTest(unittest.TestCase):
         self.work = ladder.Work(Mine(pathlib.Path(scratch.name).resolve(), Course(ROOT)))
         self.work.prepare()
 
-    def expect(self, number, text, *patterns, is_done=False, **environment):
-        hunt = HUNTS[number - 1]
+    def expect(self, label, text, *patterns, is_done=False, **environment):
+        hunt = hunt_of(label)
         self.work.begin(hunt).write_bytes(text.encode())
-        table = pathlib.Path(f"{STAGE}/practice_hunt_{hunt.name}.json").resolve()
-        verdict = hunts.verdict_on(self.work, kits.load_kits(table, STAGE), hunt, environment)
+        table = pathlib.Path(f"{hunt.stage}/practice_hunt_{hunt.name}.json").resolve()
+        verdict = hunts.verdict_on(self.work, kits.load_kits(table, hunt.stage), hunt, environment)
         self.assertEqual(is_done, verdict.is_done, verdict.text)
         self.assertEqual(is_done, self.work.progress.count([hunt.exercise]) == 1)
         for pattern in patterns:
@@ -50,8 +54,8 @@ class VerdictsTest(unittest.TestCase):
     def test_each_hunt_is_open_at_the_start_and_done_by_its_solution(self):
         for hunt in HUNTS:
             with self.subTest(hunt.name):
-                self.expect(hunt.number, hunt.start, r"^(Not right yet|Bug 1 hides(?s:.*)Found: 0)")
-                self.expect(hunt.number, hunt.solution, r"Done\.$", is_done=True)
+                self.expect(hunt.label, hunt.start, r"^(Not right yet|Bug 1 hides(?s:.*)Found: 0)")
+                self.expect(hunt.label, hunt.solution, r"Done\.$", is_done=True)
 
     def test_the_solutions_of_each_release_are_still_done(self):
         for release in released.RELEASES:
@@ -60,17 +64,50 @@ class VerdictsTest(unittest.TestCase):
                     ["git", "show", f"{release}:{hunt.task.relative_to(ROOT)}"], cwd=ROOT,
                     capture_output=True, encoding="utf-8", check=False)
                 if old.returncode == 0:
-                    self.expect(hunt.number, old.stdout, is_done=True)
+                    self.expect(hunt.label, old.stdout, is_done=True)
 
     def test_no_hunt_needs_a_lucky_seed(self):
-        for number in 7, 8:
+        for label in 7, 8:
             for first in range(10_000, 60_000, 10_000):
-                with self.subTest(hunt=number, first=first):
-                    self.expect(number, HUNTS[number - 1].solution, is_done=True,
+                with self.subTest(hunt=label, first=first):
+                    self.expect(label, hunt_of(label).solution, is_done=True,
                                 HUNT_FIRST_SEED=str(first))
 
+    def test_tests_of_the_store(self):
+        def said(body, *patterns):
+            self.expect("A", with_code("A", "TEST(mine) { KvStore store; %s; }" % body), *patterns)
+        said('store.apply(put("k", "v")); CPPUNIT_ASSERT(store.get("k") == store.get("k"))',
+             "mine cannot fail: it passes even if the store responds at random", "put_wrote is valid")
+        for claim in 'store.get("other") != "v"', "store.size() > 0":
+            said(f'store.apply(put("k", "v")); CPPUNIT_ASSERT({claim})', "mine is valid")
+        said('CPPUNIT_ASSERT(store.get("k") == "")', "^Not valid: mine fails on a correct store",
+             r'get\("k"\) returns std::nullopt')
+        said('store.apply(put("k", "v")); CPPUNIT_ASSERT(!store.apply(remove("k")).value)',
+             "^Too strict: mine .* a delete also returns the value")
+
+    def test_each_test_of_the_stores_solution_finds_one_bug(self):
+        self.expect("A", hunt_of("A").solution, r"^(?!(?s:.*)also by)", is_done=True)
+
+    def test_tests_of_the_lost_write(self):
+        def said(body, *patterns, is_done=False):
+            self.expect("B", with_code("B", "TEST(mine) { KvCluster c; %s; }" % body), *patterns,
+                        is_done=is_done)
+        said('c.crash(3); if (c.put("k", "v")) { c.restart(3); CPPUNIT_ASSERT(c.get(3, "k") == "v"); }',
+             "Bug 1 is found by mine", is_done=True)
+        said('c.put("k", "v"); c.restart(1); c.get(1, "k")', "mine cannot fail")
+        said('c.put("k", "v"); c.crash(1); CPPUNIT_ASSERT(c.get(2, "k") == "v")', "mine is valid")
+        said('c.put("k", "v"); c.restart(1); CPPUNIT_ASSERT(!c.get(1, "k"))',
+             "^Not valid: mine fails", r'get\(1, "k"\) returns "v"')
+        said('c.put("k", "v"); c.restart(1); c.get(1, "k").value()', "Bug 1 only crashes mine")
+        unknown = 'c.crash(2); c.crash(3); c.put("k", "v"); c.restart(2); CPPUNIT_ASSERT(%sc.get(1, "k"))'
+        said(unknown % "", "^Too strict: mine .* drops a put", "Found: 0")
+        said(unknown % "!", "^Not valid: mine fails")
+        for step, why in {'c.crash(1); c.get(1, "k")': "Node 1 is down", "c.crash(4)": "no node 4",
+                          'c.crash(1); c.restart(2); c.get(2, "k")': "can't know yet"}.items():
+            said(step, "^Not valid: mine crashes", why)
+
     def test_a_find_names_the_line_the_rule_and_a_real_project(self):
-        text = HUNTS[1].solution
+        text = hunt_of(2).solution
         self.expect(2, text, f"Bug 5 is found by .*, called from line {line_of(text, 'beyond')}"
                     r"\. .* rule: min\(leaderCommit.* Copycat:\n  https://", is_done=True)
 
@@ -84,8 +121,8 @@ class VerdictsTest(unittest.TestCase):
               CPPUNIT_ASSERT(!{A_VOTE});
             }}"""), "empty cannot fail", "no_assertion cannot fail", "always cannot fail",
                     "two_faults is valid, and finds no bug", "gets_the_vote is valid", "Found: 0")
-        self.expect(7, HUNTS[6].start, "your_invariants is valid")
-        self.expect(7, HUNTS[6].start.replace("CPPUNIT_ASSERT(", "CPPUNIT_ASSERT(true || "),
+        self.expect(7, hunt_of(7).start, "your_invariants is valid")
+        self.expect(7, hunt_of(7).start.replace("CPPUNIT_ASSERT(", "CPPUNIT_ASSERT(true || "),
                     "cannot fail")
 
     def test_a_test_that_fails_on_a_right_core_finds_nothing_and_holds_the_hunt_up(self):
@@ -93,7 +130,7 @@ class VerdictsTest(unittest.TestCase):
         text = with_code(1, wrong)
         self.expect(1, text, f"^Not valid: wrong fails on a correct core, at line {line_of(text, wrong)}",
                     "S1  follower   term 5  voted for S2", "Found: 0")
-        self.expect(1, HUNTS[0].solution + "namespace raft::hunt { %s }" % wrong, "Found: 4 of 4.$")
+        self.expect(1, hunt_of(1).solution + "namespace raft::hunt { %s }" % wrong, "Found: 4 of 4.$")
 
     def test_a_test_that_asks_for_more_than_the_paper_is_too_strict(self):
         self.expect(4, with_code(4, """TEST(eager) {
@@ -127,13 +164,13 @@ class VerdictsTest(unittest.TestCase):
     def test_a_program_without_tests_is_not_done(self):
         self.expect(1, "int x = ;", "^It does not compile:\n  1_vote.cc:1")
         self.expect(1, "int main() {}", "Found: 0")
-        self.expect(9, HUNTS[8].start + "int main() {}", "No test has run")
+        self.expect(9, hunt_of(9).start + "int main() {}", "No test has run")
 
     def test_other_styles_count(self):
-        as_saved = "\ufeff" + HUNTS[0].solution.replace("\n", "\r\n")
+        as_saved = "\ufeff" + hunt_of(1).solution.replace("\n", "\r\n")
         self.expect(1, as_saved, is_done=True)
         for header, macro in ("<cassert>", "assert"), ('"common/check.h"', "CHECK"):
-            self.expect(1, f"#include {header}\n" + HUNTS[0].solution.replace(
+            self.expect(1, f"#include {header}\n" + hunt_of(1).solution.replace(
                 "CPPUNIT_ASSERT", macro), is_done=True)
         self.expect(1, with_code(1, """namespace own {
             struct Fixture : Test { Follower node{{.term = 4, .log = {2, 2}}}; };
@@ -258,7 +295,7 @@ class VerdictsTest(unittest.TestCase):
             self.expect(8, with_body(8, "  return steps;", body), told)
 
     def test_checkers(self):
-        right = HUNTS[8].solution
+        right = hunt_of(9).solution
         for wrong, told in [
                 (with_body(9, "  return true;", "return false;"), "returns false, but"),
                 (right.replace("must_wait || ", ""), "returns true, but"),
@@ -272,7 +309,7 @@ class VerdictsTest(unittest.TestCase):
         self.work.recordings.mkdir(parents=True)
         file = self.work.recordings / "run.txt"
         file.write_text("k put a 0 10\nk get - 20 30\nl put a 0 ?\nl get - 20 30\n")
-        self.expect(9, HUNTS[8].solution, r"stage5_rpc: [1-9]\d* of", "stage6_election: 0 of",
+        self.expect(9, hunt_of(9).solution, r"stage5_rpc: [1-9]\d* of", "stage6_election: 0 of",
                     "your run.txt: 1 of 2 histories", r"put a  \[-\]\n *get -      \[-\]", is_done=True)
 
 

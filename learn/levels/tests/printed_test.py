@@ -12,7 +12,7 @@ import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
 
-from learn.hunts.ladder import HUNTS, STAGE
+from learn.hunts.ladder import STAGE, get
 from learn.hunts.trials import Program
 from learn.practice import kits
 from learn.practice.course import Course
@@ -27,7 +27,7 @@ class PrintedTest(unittest.TestCase):
         cores = kits.load_kits(pathlib.Path(f"{STAGE}/practice_levels.json").resolve(), STAGE)
         for name, tests in printed.items():
             with self.subTest(name), tempfile.TemporaryDirectory() as scratch:
-                work, hunt = pathlib.Path(scratch).resolve(), HUNTS[LEVELS[name]["hunt"] - 1]
+                work, hunt = pathlib.Path(scratch).resolve(), get(str(LEVELS[name]["hunt"]))
                 source, bench = work / "tests.cc", kits.Workbench(Course(ROOT), work)
                 numbered = "".join(text.replace("TEST(level_", f"TEST(level_{i}_") for i, text in enumerate(tests))
                 source.write_text(hunt.start.replace("}  // namespace", numbered + "}  // namespace"))

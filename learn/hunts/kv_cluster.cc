@@ -1,0 +1,118 @@
+#include "learn/hunts/kv_cluster.h"
+
+#include <array>
+#include <deque>
+#include <set>
+
+#include "learn/hunts/calls.h"
+#include "learn/hunts/kv_node.h"
+
+namespace raft::hunt {
+namespace {
+
+using calls::literal;
+
+constexpr NodeId kLeaderId = 1;
+constexpr NodeId kNodes = 3;
+// More than ten heartbeats: by then a leader knows which followers are down.
+constexpr int kSettleTicks = 60;
+
+// A put's command is this, followed by the value.
+std::string prefix_of(const std::string& key) {
+  return std::to_string(key.size()) + ":" + key;
+}
+
+}  // namespace
+
+struct KvCluster::Nodes {
+  KvNode& at(NodeId id) {
+    if (id < 1 || id > kNodes) {
+      end_test("There is no node " + std::to_string(id) +
+               ": they are 1, 2 and 3.");
+    }
+    return all.at(id - 1);
+  }
+
+  void start(NodeId id) {
+    at(id).applied.clear();
+    at(id).start({.id = id, .members = {1, 2, 3}, .leader = kLeaderId});
+    uninformed.insert(id);
+  }
+
+  void settle() {
+    std::deque<Envelope> network;
+    for (int i = 0; i < kSettleTicks && at(kLeaderId).core; ++i) {
+      at(kLeaderId).tick();
+      at(kLeaderId).process(network);
+      for (; !network.empty(); network.pop_front()) {
+        KvNode& receiver = at(network.front().to);
+        if (!receiver.core) continue;
+        receiver.core->receive(network.front());
+        receiver.process(network);
+      }
+    }
+    if (at(kLeaderId).core && (at(2).core || at(3).core)) uninformed.clear();
+    moment = new_moment();
+  }
+
+  std::array<KvNode, kNodes> all = {};
+  std::set<NodeId> uninformed = {};  // can't know yet what is committed
+  Moment moment = {};
+};
+
+KvCluster::KvCluster() : nodes_(std::make_shared<Nodes>()) {
+  for (NodeId id = 1; id <= kNodes; ++id) nodes_->start(id);
+  nodes_->settle();
+}
+
+bool KvCluster::put(const std::string& key, const std::string& value) {
+  KvNode& leader = nodes_->at(kLeaderId);
+  const std::size_t applied_before = leader.applied.size();
+  if (leader.core) leader.core->propose(prefix_of(key) + value);
+  nodes_->settle();
+  // The leader acknowledges a put when it applies it. No other put waits for a
+  // majority that runs, so a new entry is this one.
+  const bool is_acknowledged = leader.applied.size() > applied_before;
+  calls::note("put(" + literal(key) + ", " + literal(value) + ") returns " +
+              (is_acknowledged ? "true" : "false"));
+  calls::add_value(value);
+  std::optional<Random> liar = liar_for(nodes_->moment, 0);
+  return liar ? liar->below(2) == 0 : is_acknowledged;
+}
+
+std::optional<std::string> KvCluster::get(NodeId id,
+                                          const std::string& key) const {
+  const KvNode& node = nodes_->at(id);
+  const std::string name = std::to_string(id);
+  if (!node.core) {
+    end_test("Node " + name + " is down. Restart it, or ask another node.");
+  }
+  if (nodes_->uninformed.contains(id)) {
+    end_test("Node " + name +
+             " has restarted, and can't know yet which puts are committed. "
+             "For that, node 1 and one follower must run.");
+  }
+  const std::string prefix = prefix_of(key);
+  std::optional<std::string> value;
+  for (const Entry& entry : node.applied) {
+    if (!entry.command.starts_with(prefix)) continue;
+    value = entry.command.substr(prefix.size());
+  }
+  calls::note("get(" + name + ", " + literal(key) + ") returns " +
+              literal(value));
+  return calls::observed(value, nodes_->moment, name + key);
+}
+
+void KvCluster::crash(NodeId id) {
+  calls::note("crash(" + std::to_string(id) + ")");
+  nodes_->at(id).core.reset();
+  nodes_->settle();
+}
+
+void KvCluster::restart(NodeId id) {
+  calls::note("restart(" + std::to_string(id) + ")");
+  nodes_->start(id);
+  nodes_->settle();
+}
+
+}  // namespace raft::hunt

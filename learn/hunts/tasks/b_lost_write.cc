@@ -1,0 +1,43 @@
+// Hunt B: the lost write.
+//
+// Stage 2 passes the test below, and yet it loses writes. Write a test that
+// shows it. Your test must fail on stage 2's real core, and pass on correct
+// ones, such as stage 3's. They keep this promise:
+//
+//   If a put is acknowledged, each node returns its value from then on, until
+//   another put replaces it. Nodes may crash and restart meanwhile.
+//
+// A KvCluster has the nodes 1, 2 and 3, and node 1 leads. After each call, the
+// nodes have time to exchange all their messages. You can call these:
+//
+//   cluster.put("k", "v")   true if the leader acknowledges it; otherwise the
+//                           put may take effect later, or never
+//   cluster.get(2, "k")     node 2's value, or std::nullopt if it has none
+//   cluster.crash(2)        kills node 2
+//   cluster.restart(2)      starts it again, with only what is on its disk
+#include "learn/hunts/kv_cluster.h"
+
+namespace raft::hunt {
+
+TEST(a_put_survives_the_crash_of_a_follower) {
+  KvCluster cluster;
+  CPPUNIT_ASSERT(cluster.put("color", "blue"));
+
+  cluster.crash(3);
+
+  CPPUNIT_ASSERT(cluster.get(1, "color") == "blue");
+}
+
+// solution
+TEST(a_restarted_leader_has_what_it_acknowledged) {
+  KvCluster cluster;
+  CPPUNIT_ASSERT(cluster.put("color", "blue"));
+
+  cluster.crash(1);
+  cluster.restart(1);
+
+  CPPUNIT_ASSERT(cluster.get(1, "color") == "blue");
+}
+
+// end
+}  // namespace raft::hunt
