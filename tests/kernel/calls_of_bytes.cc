@@ -1,7 +1,6 @@
 // send() and recv(), and their relatives.
 #include <algorithm>
 #include <cerrno>
-#include <csignal>
 #include <span>
 #include <sys/socket.h>
 #include <sys/uio.h>
@@ -9,6 +8,7 @@
 #include <utility>
 
 #include "tests/kernel/calls.h"
+#include "tests/kernel/sandbox.h"
 
 namespace raft::simulated {
 namespace {
@@ -19,14 +19,6 @@ std::size_t size_of(Parts parts) {
   std::size_t size = 0;
   for (const iovec& part : parts) size += part.iov_len;
   return size;
-}
-
-bool survives_sigpipe() {
-  struct sigaction action = {};
-  sigset_t blocked;
-  ::sigaction(SIGPIPE, nullptr, &action);
-  ::pthread_sigmask(SIG_BLOCK, nullptr, &blocked);
-  return action.sa_handler != SIG_DFL || sigismember(&blocked, SIGPIPE) == 1;
 }
 
 void check_sent(const std::string& got, const std::string& due) {

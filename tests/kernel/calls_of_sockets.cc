@@ -116,7 +116,7 @@ int __wrap_accept(int descriptor, sockaddr* address, socklen_t* size) {
 int __wrap_getsockopt(
     int descriptor, int level, int option, void* value, socklen_t* size) {
   const std::string name = name_of_option(level, option);
-  if (name.starts_with("option")) leave_the_model();
+  if (name.starts_with("option")) leave_the_model("this getsockopt() option");
   int number = 0;
   const auto act = [&](Socket& socket) {
     number = option == SO_ERROR ? std::exchange(socket.error, 0)
@@ -158,7 +158,7 @@ int __wrap_fcntl(int descriptor, int command, ...) {
     flags = va_arg(arguments, int);
     va_end(arguments);
   } else if (command != F_GETFL && command != F_GETFD) {
-    leave_the_model();
+    leave_the_model("this fcntl() command");
   }
   return call("fcntl", descriptor, "...", [&](Socket& socket) {
     if (command == F_GETFL)

@@ -148,7 +148,9 @@ int __wrap_epoll_ctl(int epoll,
                      epoll_event* wanted) {
   const bool is_second = operation == EPOLL_CTL_ADD && watched.contains(epoll);
   const bool is_edge = wanted && wanted->events & (EPOLLET | EPOLLONESHOT);
-  if (kernel.is_running && (is_second || is_edge)) leave_the_model();
+  if (kernel.is_running && (is_second || is_edge)) {
+    leave_the_model("epoll_ctl() with EPOLLET, EPOLLONESHOT or two sockets");
+  }
   return call("epoll_ctl", epoll, std::to_string(descriptor), [&](Socket&) {
     watched.erase(epoll);
     if (operation != EPOLL_CTL_DEL) watched[epoll] = {descriptor, *wanted};
@@ -168,7 +170,7 @@ int __wrap_epoll_wait(int epoll, epoll_event* ready, int, int ms) {
 
 // For the course's Poller, which the function finds ready.
 int __wrap_eventfd(unsigned, int) {
-  if (kernel.is_running) leave_the_model();
+  if (kernel.is_running) leave_the_model("eventfd()");
   return open_new(Socket::kIdle);
 }
 
@@ -188,11 +190,11 @@ int __wrap_clock_gettime(clockid_t, timespec* time) {
 
 // Linux answers these without a system call, so the sandbox would miss them.
 int __wrap_gettimeofday(timeval*, void*) {
-  leave_the_model();
+  leave_the_model("gettimeofday()");
 }
 
 std::time_t __wrap_time(std::time_t*) {
-  leave_the_model();
+  leave_the_model("time()");
 }
 
 // steady_clock::now() and system_clock::now(). They are in a shared library,

@@ -144,7 +144,9 @@ void leave(const std::string& result) {
   for (const auto& [descriptor, socket] : kernel.open) {
     const std::string name = "Socket " + std::to_string(descriptor);
     // The function may keep it for its next call, but the next trial boots.
-    if (!socket.is_callers && socket.state == Socket::kEpoll) leave_the_model();
+    if (!socket.is_callers && socket.state == Socket::kEpoll) {
+      leave_the_model("an epoll descriptor that stays open");
+    }
     if (!socket.is_callers) {
       broken(Rule::kOwnership, name + " leaks: nobody will close it.");
     }

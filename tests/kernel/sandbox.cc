@@ -2,6 +2,7 @@
 
 #include <array>
 #include <atomic>
+#include <csetjmp>
 #include <csignal>
 #include <cstdint>
 #include <cstdio>
@@ -43,6 +44,8 @@ constexpr std::array kHarmless = {SYS_brk,
                                   SYS_gettid,
                                   SYS_tgkill,
                                   SYS_exit_group};
+
+thread_local std::jmp_buf way_out;
 
 void confine() {
   const auto load = [](std::size_t offset) -> sock_filter {
@@ -123,7 +126,7 @@ bool can_confine() {
 #endif
 }
 
-void leave_the_model() {
+void leave_the_model(const char*) {
   std::raise(SIGSYS);
   std::abort();
 }
@@ -162,6 +165,22 @@ void run_on_second_thread(const std::function<void()>& job) {
   signal_to(begun);
   await(ended);
   CHECK(next == nullptr);
+}
+
+void attempt(const std::function<void()>& job) {
+  if (setjmp(way_out) == 0) job();
+}
+
+void abandon() {
+  std::longjmp(way_out, 1);
+}
+
+bool survives_sigpipe() {
+  struct sigaction action = {};
+  sigset_t blocked;
+  ::sigaction(SIGPIPE, nullptr, &action);
+  ::pthread_sigmask(SIG_BLOCK, nullptr, &blocked);
+  return action.sa_handler != SIG_DFL || sigismember(&blocked, SIGPIPE) == 1;
 }
 
 }  // namespace raft::simulated

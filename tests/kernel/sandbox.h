@@ -1,9 +1,12 @@
 // A child process in which no system call about sockets, files, threads or time
 // can reach the real kernel unnoticed.
 //
-// syscalls.cc replaces the calls that the model has. Any other one would act on
-// a descriptor that does not exist, and a right function would seem wrong. So
-// Linux is told to end the process at such a call (seccomp(2)).
+// calls_of_*.cc replace the calls that the model has. Any other one would act
+// on a descriptor that does not exist, and a right function would seem wrong.
+// So Linux is told to end the process at such a call (seccomp(2)).
+//
+// The judge needs nothing else from its host. book/write/sandbox.cc implements
+// this header for a web page.
 #pragma once
 
 #include <cstddef>
@@ -20,8 +23,9 @@ End run_in_sandbox(const std::function<void()>& job);
 // calls of its own. Then no job ends with kLeftTheModel.
 bool can_confine();
 
-// Ends the job with kLeftTheModel. REQUIRES: it runs in a sandbox.
-[[noreturn]] void leave_the_model();
+// Ends the job with kLeftTheModel. A web page tells the learner what is
+// `missing`. REQUIRES: the job runs in a sandbox.
+[[noreturn]] void leave_the_model(const char* missing);
 
 // The job counts as crashed if it computes for a second after the last call.
 void renew_time_limit();
@@ -32,5 +36,13 @@ void* share(std::size_t bytes);
 // Returns when a second thread has run `job`. In a sandbox, a job that would
 // wait for a lock has left the model.
 void run_on_second_thread(const std::function<void()>& job);
+
+// Runs `job` until it returns or calls abandon(), which runs no destructor. An
+// exception could not pass the system calls that are declared noexcept.
+void attempt(const std::function<void()>& job);
+[[noreturn]] void abandon();
+
+// Whether this thread ignores, handles or blocks SIGPIPE.
+bool survives_sigpipe();
 
 }  // namespace raft::simulated

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 #include <cppunit/TestAssert.h>
-#include <csetjmp>
 #include <cstdio>
 #include <cstdlib>
 #include <random>
@@ -53,16 +52,10 @@ struct Record {
 Run run;
 std::optional<Draws> script;  // is replayed, and followed by zeros
 std::mt19937 random_bits;
-thread_local std::jmp_buf way_out;
 
 Record& record() {
   static Record* const shared = static_cast<Record*>(share(sizeof(Record)));
   return *shared;
-}
-
-// An exception could not pass the system calls that are declared noexcept.
-void attempt(const std::function<void()>& job) {
-  if (setjmp(way_out) == 0) job();
 }
 
 bool fails(void (*trial)()) {
@@ -197,7 +190,7 @@ void broken(Rule rule, const std::string& why) {
 }
 
 void pass() {
-  std::longjmp(way_out, 1);
+  abandon();
 }
 
 void on_another_thread(const std::function<void()>& job) {
