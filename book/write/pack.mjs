@@ -2,7 +2,7 @@
 // DIRECTORY WORK LLVM, as make.sh calls it.
 import {execFileSync} from "node:child_process";
 import {cpSync, existsSync, readFileSync, readdirSync, writeFileSync} from "node:fs";
-import {basename} from "node:path";
+import {basename, join} from "node:path";
 import {gunzipSync, gzipSync} from "node:zlib";
 import * as tools from "@yowasp/clang";
 import {LIBRARY, compileGiven, link} from "./page/compiler.js";
@@ -46,13 +46,17 @@ const early = Object.values(imports).map(
 writeFileSync(`${out}/index.html`, text(`${out}/index.html`).replace("IMPORTS</script>",
   `${JSON.stringify({imports})}</script>\n${early}`));
 
+// The compiler's file system has no "..".
+const header = (name) => text(name).replace(/(?<=^#include ")\.\.\/[^"]+/gm,
+  (relative) => join(name, "..", relative));
+
 /** The headers in a folder, and in those below it. */
 function folder(path) {
   const files = {};
   for (const one of readdirSync(path, {withFileTypes: true})) {
     const name = `${path}/${one.name}`;
     if (one.isDirectory()) files[one.name] = folder(name);
-    else if (/\.h(pp)?$|^[^.]+$/.test(one.name) && one.isFile()) files[one.name] = text(name);
+    else if (/\.h(pp)?$|^[^.]+$/.test(one.name) && one.isFile()) files[one.name] = header(name);
   }
   return files;
 }
@@ -63,7 +67,8 @@ const given = {
   book: {live: folder("book/live")},
   common: folder("common"),
   system: {"c++": folder(`${llvm}/include/wasm32-wasi/c++/v1`),
-    c: folder("/usr/include/wasm32-wasi"), tl: folder("/usr/include/tl")},
+    linux: folder("book/write/linux"), c: folder("/usr/include/wasm32-wasi"),
+    tl: folder("/usr/include/tl")},
   ...Object.fromEntries(stages.map((stage) =>
     [stage, {...folder(stage), course: folder(`${work}/${stage}/course`)}])),
 };

@@ -1,10 +1,11 @@
 // Compiles a learner's function, and links it with all that is there already, in the
 // page and in prove.mjs.
+import {withLongOfLinux} from "./linux.js";
 
 // As book/live/clang.sh has them. A std::size_t has 32 bits here.
 const FLAGS = ["--target=wasm32-wasi", "-std=c++20", "-fno-rtti", "-fignore-exceptions",
-  "-Wno-c++11-narrowing", "-nostdinc++", "-nostdlibinc", ...["c++", "c", ""].flatMap((folder) =>
-    ["-isystem", `system/${folder}`]), "-iquote", "."];
+  "-Wno-c++11-narrowing", "-nostdinc++", "-nostdlibinc", ...["c++", "linux", "c", ""].flatMap(
+    (folder) => ["-isystem", `system/${folder}`]), "-iquote", "."];
 
 export const LIBRARY = ["crt1-reactor.o", "libc++.a", "libc++abi.a", "libc.a",
   "libclang_rt.builtins-wasm32.a"];
@@ -37,11 +38,16 @@ const COUNTED = ["-fsanitize-coverage-type=3", "-fsanitize-coverage-trace-pc",
   "-fsanitize-coverage-no-prune"].flatMap(
   (one) => ["-Xclang", one]);
 
+// A socket exercise fills arrays, and searches lines of 8 MiB. COUNTED would make that ten
+// times slower, so a clock ends its endless loops: see checker.js.
+const FOR_SOCKETS = ["-fsanitize=array-bounds", "-fsanitize-trap=array-bounds", "-O1",
+  "-fno-finite-loops"];
+
 // What a text begins with takes longer than the rest, so the latest one is kept.
 let head = {around: "", made: null};
 
 // Errors name the learner's own lines.
-async function compile({runClang}, {stage, around}, files, text, isTest) {
+async function compile({runClang}, {stage, around, detour}, files, text, isTest) {
   const begin = "namespace raft {\n";
   // What the text includes comes before the namespace, and a second time it is empty.
   // Views need no #include, as in ./practice.
@@ -50,7 +56,8 @@ async function compile({runClang}, {stage, around}, files, text, isTest) {
   const included = Array.from(headers, ([, name]) =>
     `#if __has_include(${name})\n#include ${name}\n#endif\n`).join("");
   const all = {...files, "head.h": around.replace(begin, ""),
-    "mine.cc": `${included}${begin}#line 1 "yours"\n${text}\n}  // namespace raft\n`};
+    "mine.cc": `${included}${begin}#line 1 "yours"\n${
+      detour ? withLongOfLinux(text) : text}\n}  // namespace raft\n`};
   const run = (given, ...more) => make(runClang, ["clang++", ...FLAGS, ...flagsOf(stage),
     "-include-pch", given, "-Xclang", "-fno-validate-pch", ...more], all);
   if (head.around !== around) {
@@ -59,7 +66,7 @@ async function compile({runClang}, {stage, around}, files, text, isTest) {
   }
   all["head.pch"] = head.made;
   return run("head.pch", "-Wall", "-Werror=return-type", "-fsanitize=null",
-    "-fsanitize-trap=null", ...isTest ? COUNTED : [], "-c", "mine.cc");
+    "-fsanitize-trap=null", ...detour ? FOR_SOCKETS : isTest ? COUNTED : [], "-c", "mine.cc");
 }
 
 /**
@@ -67,21 +74,23 @@ async function compile({runClang}, {stage, around}, files, text, isTest) {
  * "tests", or a "live" cluster. part(name) is what make.sh has written.
  */
 export async function link(tools, part, exercise, text, program) {
-  const {stage} = exercise;
+  const {stage, detour, calls} = exercise;
   const files = {...JSON.parse(new TextDecoder().decode(await part("system/headers"))),
     "given.pch": await part("system/given")};
   const objects = {}, hasTape = program === "tests" && exercise.runs > 0;
   if (text !== null) {
     objects["mine.o"] = await compile(tools, exercise, files, text, program === "tests");
   }
-  for (const name of ["core.o", `${program}.o`, ...hasTape ? ["sim.o"] : []]) {
-    objects[name] = await part(`${stage}/${name}`);
-  }
+  const kit = detour ? ["trials.o"] : ["core.o", `${program}.o`, ...hasTape ? ["sim.o"] : []];
+  for (const name of kit) objects[name] = await part(`${stage}/${name}`);
+  // A call that the simulated kernel lacks does not link, even if WASI's library has it.
+  const wraps = detour ? [...calls.simulated, ...calls.missing].map((call) => `--wrap=${call}`)
+    : hasTape ? exercise.tape : [];
   for (const name of LIBRARY) objects[name] = await part(`system/${name}`);
   // Where the stack is first, an endless recursion ends, and destroys nothing.
   return make(tools.runLLVM, ["wasm-ld", "--entry=_initialize", "--strip-all",
-    "--export-table", "--max-memory=1073741824", "--stack-first", "-z", "stack-size=1000000", ...hasTape ? exercise.tape : [],
-    ...Object.keys(objects)],
+    "--export-table", "--max-memory=1073741824", "--stack-first", "-z", "stack-size=1000000",
+    ...wraps, ...Object.keys(objects)],
   objects);
 }
 

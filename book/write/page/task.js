@@ -25,10 +25,11 @@ export function claim({tests, elsewhere}, all, passed, failed) {
 }
 
 /** An exercise. `takeAway` gets a rule that is to be missed. */
-export function describe({id, title, paper, task, contract, helpers, places, hint, solution, given,
-  answers, levels}, takeAway) {
+export function describe({id, title, paper, task, contract, helpers, places, hint, plan, solution,
+  given, answers, levels, detour}, takeAway) {
   $("title").textContent = `${id} ${title}`;
-  $("paper").textContent = `The Raft paper, ${paper}`;
+  $("paper").textContent = detour ? `Linux's manual: ${paper}. ` : `The Raft paper, ${paper}`;
+  if (detour) tag("a", "Read the detour first", "", $("paper")).href = `../${detour.replace(/md$/, "html")}`;
   $("words").replaceChildren(...[task, ...contract, ...helpers.map(([head, comment]) =>
     `You can call ${head}: ${comment}`)].map((text) => tag("p", text)));
   $("given").replaceChildren(...given.map(([type, members]) => {
@@ -39,8 +40,10 @@ export function describe({id, title, paper, task, contract, helpers, places, hin
   $("places").replaceChildren(...places.map(([file, line]) => Object.assign(
     tag("a", file.split("/").pop()), {href: `../${file}.html#L-${line}`, target: "_blank"})));
   $("hint").querySelector("p").textContent = hint;
+  $("plan").hidden = !plan.length;
+  $("plan").querySelector("ol").replaceChildren(...plan.map((step) => tag("li", step)));
   $("solution").querySelector("pre").textContent = solution;
-  $("hint").open = $("solution").open = false;
+  $("hint").open = $("plan").open = $("solution").open = false;
   // The first stages have no cluster.
   const wrong = answers.filter(({isRight, scene}) => !isRight && scene);
   $("rules").hidden = !wrong.length && !levels.length;

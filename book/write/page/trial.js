@@ -3,10 +3,14 @@
 
 class Failed extends Error {}
 
+// See sandbox.cc.
+class Missing extends Error {}
+const ABANDONED = Symbol();
+
 // What the engine says, in the learner's words.
 /** @type {[RegExp, string][]} */
 const ENDS = [
-  [/unreachable/i, "The program aborted: it used a missing value, or " +
+  [/unreachable/i, "The program aborted: it used a missing value or an index outside an array, or " +
     "reached the end of the function without a return."],
   [/out of bounds|null function|signature/i, "Invalid memory access."],
   [/call stack|recursion/i, "Stack overflow: is there an endless recursion?"],
@@ -21,11 +25,12 @@ const TAPE = 9;  // The file of trial.cc.
 /**
  * Returns what the test says if it fails, and what was printed. "sim.5 loss" is
  * the simulator with seed 5, and only this fault. With `callsMax`, there is a tape of so many calls of the core,
- * or of all for 0.
+ * or of all for 0. There is no verdict if something is `missing` in the simulated kernel,
+ * which calls `onTrial` before each of its trials.
  * @param {WebAssembly.Module} program
  * @param {string} test
  */
-export function runTest(program, test, callsMax = -1) {
+export function runTest(program, test, callsMax = -1, onTrial = () => {}) {
   let printed = "", words = "", tape = "", host = /** @type {any} */ (null);
   const bytes = (at, size) => new Uint8Array(host.memory.buffer, at, size);
   const text = (at, size) => new TextDecoder().decode(bytes(at, size));
@@ -47,6 +52,19 @@ export function runTest(program, test, callsMax = -1) {
       return words.length;
     },
     last_words(at) { bytes(at, words.length).set(new TextEncoder().encode(words)); },
+    attempt(act, what) {
+      try {
+        host.__indirect_function_table.get(act)(what);
+      } catch (error) {
+        if (error !== ABANDONED) throw error;
+      }
+    },
+    abandon() { throw ABANDONED; },
+    lack(at, size) { throw new Missing(text(at, size)); },
+    begin_trial() {
+      printed = "";  // The learner sees only what the last one prints.
+      onTrial();
+    },
   };
   const system = {
     fd_write(file, parts, count, written) {
@@ -78,6 +96,7 @@ export function runTest(program, test, callsMax = -1) {
     return {said: "", printed, tape};
   } catch (error) {
     const more = {tape, calls: host.calls?.()};
+    if (error instanceof Missing) return {said: "", printed, missing: error.message};
     if (error instanceof Failed) return {said: error.message, printed, ...more};
     const said = ENDS.find(([name]) => name.test(error.message))?.[1] ||
       error.message || "It throws an exception.";
@@ -89,7 +108,7 @@ export function runTest(program, test, callsMax = -1) {
 }
 
 /** All tests of a program: those of the exercise first, and the simulator last. */
-export const testsOf = (program, {tests, one_way: oneWay, runs, faults}) => [...new Set([
+export const testsOf = (program, {tests, one_way: oneWay, runs, faults, detour}) => detour ? tests : [...new Set([
   ...tests, ...WebAssembly.Module.exports(program)
     .filter(({name}) => name.includes(".cc.")).map(({name}) => name.replace(".cc.", "."))
     .filter((name) => !oneWay.includes(name)),

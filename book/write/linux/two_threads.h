@@ -1,0 +1,40 @@
+// What a socket exercise may use of threads, in a web page that has only one.
+// book/write/sandbox.cc lets that thread play a second one.
+#pragma once
+
+#include <chrono>
+#include <time.h>
+
+#include "book/live/one_thread.h"
+
+namespace raft::simulated {
+[[noreturn]] void wait_for_lock();
+}
+
+namespace std {
+
+template <typename Mutex>
+struct waiting_guard {
+  Mutex& held;
+  explicit waiting_guard(Mutex& mutex) : held(mutex) {
+    if (held.is_held) raft::simulated::wait_for_lock();
+    held.is_held = true;
+  }
+  ~waiting_guard() { held.is_held = false; }
+};
+
+namespace this_thread {
+inline void sleep_for(chrono::nanoseconds time) {
+  const timespec nap = {time / 1s, static_cast<long>((time % 1s).count())};
+  if (time > 0s) nanosleep(&nap, nullptr);
+}
+}  // namespace this_thread
+
+}  // namespace std
+
+#undef lock_guard
+#define lock_guard waiting_guard
+#define scoped_lock waiting_guard
+
+// The linker defines __start_per_thread if there is such a variable.
+#define thread_local thread_local __attribute__((section("per_thread")))

@@ -1,0 +1,49 @@
+"""What the page needs for a socket exercise, besides what exercises.py has for all."""
+import pathlib
+import re
+from typing import Any
+
+from learn.practice import contracts, functions
+from learn.practice.course import Course, Exercise
+
+# The others need Poco, protobuf or an event loop.
+EXERCISES = ("0.3", "0.4", "1.3", "1.4")
+
+# Linux's list of system calls lacks older ones, and the C library's names for some.
+SYSTEM_CALLS = pathlib.Path("/usr/include/asm-generic/unistd.h")
+MORE_CALLS = """alarm clock dup2 epoll_create fork getaddrinfo open pause pipe pselect pthread_create
+    pthread_sigmask sigaction signal sigprocmask sleep syscall""".split()
+
+# In a checkout, a learner has the headers open instead.
+TYPES = [
+    ("Deadline", "a point in time; Clock::now() is the present"),
+    ("Result<T>", "a T or an error: test it with if (!result), then use *result or result.error()"),
+]
+MEMBERS = {"0.4": [
+    ("LineConnection", "std::string input_; std::unique_ptr<Stream> stream_; kLongestLineBytes"),
+    ("Stream", "owns the descriptor, and closes it in its destructor: don't close it"),
+]}
+
+
+def calls(root: pathlib.Path) -> dict[str, list[str]]:
+    """The system calls that the simulated kernel has, and those that it lacks."""
+    simulated = {name for file in root.glob("tests/kernel/calls_of_*.cc")
+                 for name in re.findall(r"__wrap_(\w+)", file.read_text(encoding="utf-8"))}
+    linux = {*re.findall(r"#define __NR_(\w+)", SYSTEM_CALLS.read_text(encoding="utf-8")),
+             *MORE_CALLS}
+    return {"simulated": sorted(simulated), "missing": sorted(linux - simulated - {"exit"})}
+
+
+def helpers(course: Course, exercise: Exercise) -> list[tuple[str, str]]:
+    """The other functions of the course's file that its solution calls, with their contracts."""
+    called = {token.text for body in course.bodies(exercise).values()
+              for token in functions.tokens(body)}
+    declared = {name: contracts.declaration(course, exercise.stage, name)
+                for name in course.shipped(exercise.stage, exercise.file)
+                if functions.name_of(name) in called and name not in exercise.functions}
+    return [(name, one.comment) for name, one in declared.items() if one]
+
+
+def shown(course: Course, exercise: Exercise) -> dict[str, Any]:
+    return {"calls": calls(course.root), "helpers": helpers(course, exercise),
+            "given": MEMBERS.get(exercise.id, []) + TYPES}
