@@ -1,20 +1,35 @@
 // Hunt 1: one rule.
 //
-// Four cores grant a vote when they must not. Read "RequestVote RPC" in Figure
-// 2, and §5.4.1. Then write a test for each reason to refuse a vote.
+// A candidate asks each node for its vote. The node must refuse if:
 //
-// learn/hunts/hunt.h describes the Follower.
+//   - the candidate's term is lower than its own;
+//   - it has voted for another candidate in that term;
+//   - the candidate's log is less up-to-date than its own: the last entry has a
+//     lower term, or it has the same term and the log is shorter.
+//
+// That is "RequestVote RPC" in Figure 2, and §5.4.1, of the Raft paper:
+// https://raft.github.io/raft.pdf. The "core" is the code that decides. Four
+// cores grant a vote when they must not. Write a test for each reason to
+// refuse. You find a bug when one of your assertions fails on its core, but
+// holds on the correct ones.
+//
+// A Follower is node 1, and candidates are 2 to 5. It starts with a `term`, a
+// `log`, and perhaps a vote in that term: `.voted_for = 3`. A log lists the
+// terms of its entries. learn/hunts/hunt.h has the details.
 #include "learn/hunts/hunt.h"
 
 namespace raft::hunt {
 
+// Copy this test, and give each copy a name of its own.
 TEST(the_first_candidate_gets_the_vote) {
   // Its log has two entries, of the terms 1 and 3.
   Follower node({.term = 4, .log = {1, 3}});
 
+  // The request names the index and the term of the candidate's last entry.
   const bool is_granted = node.grants(
       {.term = 5, .candidate_id = 2, .last_log_index = 2, .last_log_term = 3});
 
+  // The test fails if this is false. For a refusal, assert !is_granted.
   CPPUNIT_ASSERT(is_granted);
 }
 

@@ -1,8 +1,21 @@
 // Hunt 2: boundaries.
 //
-// Five cores get a step of "AppendEntries RPC" in Figure 2 wrong, but only
-// where two cases meet. Add rows to the table: for each comparison in the five
-// steps, one just on either side of it.
+// A follower handles AppendEntries in five steps (Figure 2 of the Raft paper):
+//
+//   1. It rejects a request whose term is lower than its own.
+//   2. It rejects one unless its entry at prevLogIndex has prevLogTerm.
+//   3. If a new entry has the index of an existing one, but another term, it
+//      deletes the existing entry and all that follow.
+//   4. It appends the entries that it does not have.
+//   5. It raises commitIndex to leaderCommit, but not beyond the request's last
+//      entry. Without entries, that is the one at prevLogIndex.
+//
+// Five cores get a step wrong, but only where two cases meet. Add rows to the
+// table: for each comparison in the steps, one just on either side of it.
+//
+// Here leaders change, so entries have different terms. A log lists them: in
+// {1, 1, 2}, entry 3 has term 2. Indexes begin at 1. Send only what a leader
+// could: terms that never decrease, and none above the request's own.
 #include "learn/hunts/hunt.h"
 
 namespace raft::hunt {
