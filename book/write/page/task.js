@@ -33,7 +33,7 @@ export function describe({id, title, paper, task, contract, helpers, places, hin
   $("words").replaceChildren(...[task, ...contract, ...helpers.map(([head, comment]) =>
     `You can call ${head}: ${comment}`)].map((text) => tag("p", text)));
   $("given").replaceChildren(...given.map(([type, members]) => {
-    const line = tag("p", ` {${members}}`);
+    const line = tag("p", detour ? `: ${members}` : ` {${members}}`);
     line.prepend(tag("b", type));
     return line;
   }));
