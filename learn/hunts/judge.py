@@ -3,6 +3,8 @@
 A test is valid if each correct core passes it. A valid test finds a bug if that core
 fails one of the learner's own assertions. Some hunts also have an exam: a test of the
 course for a function of the learner.
+
+The web site has the same steps in book/hunt/page/hunt_judge.js: change both.
 """
 import concurrent.futures
 import dataclasses
@@ -13,6 +15,7 @@ import tempfile
 from collections.abc import Callable
 
 from learn.hunts.ladder import Bug, Hunt
+from learn.hunts.sentences import EXHAUSTED, say
 from learn.hunts.trials import EXAM, Program, Trial
 from learn.practice import claims
 from learn.practice.kits import BuildError, Kits, Workbench
@@ -21,12 +24,7 @@ _LINES_MAX = 24  # of what a compiler or a test says
 _LINES_MIN = 3  # of each objection but the first: enough for its reason
 _STEP_LINES_MAX = 100  # of a test that fails on a correct core: hunt 7 prints a whole run
 _CALLS_MAX = 3
-_ANNOUNCING = "its leader announces a commit at once, and not with the next heartbeat (Fig. 2)"
 _LONG_NUMBER = re.compile(r"\b(?:\d[\d']{8,}|0[xX][\da-fA-F']{7,})")
-# How an endless loop ends, by what the test's trial says.
-_EXHAUSTED = {"CPU time limit": "uses up its CPU time", "std::bad_alloc": "uses up its memory",
-              "It printed without end": "prints without end",
-              "It did not end within": "does not end"}
 
 
 @dataclasses.dataclass(frozen=True)
@@ -49,7 +47,7 @@ def judge(bench: Workbench, kits: Kits, hunt: Hunt, source: pathlib.Path,
                 kits.kits)))
         except BuildError as error:
             said = str(error).replace(f"{source.parent}/", "").splitlines()
-            return Verdict("It does not compile:\n" + _indented(said[:_LINES_MAX]))
+            return Verdict(say("does_not_compile", said=_indented(said[:_LINES_MAX])))
         return _Judge(hunt, programs, pool).verdict()
 
 
@@ -64,7 +62,7 @@ class _Judge:
     def verdict(self) -> Verdict:
         names = self.course.tests()
         if isinstance(names, Trial):
-            return Verdict(f"The program ends before any test{_where(names)}:\n{_said(names)}")
+            return Verdict(say("ends_early", **_about(names)))
         exams = [name for name in names if name.startswith(EXAM)]
         bugs = self.hunt.bugs
         examined = self.run([bug.core for bug in bugs] or ["course"], exams)
@@ -92,11 +90,12 @@ class _Judge:
                   if not any(trial.is_assertion for trial in trials)]
         is_done = not hidden and not objections
         parts = objections[:1] + ["\n".join(one.splitlines()[:_LINES_MIN]) for one in objections[1:]]
-        parts += [f"Bug {number} {_fate(self.hunt.subject, *each)}"
+        parts += [_fate(self.hunt.subject, number, *each)
                   for number, each in enumerate(zip(bugs, broken, examined), 1)]
         failing = {trial.name for trials in broken for trial in trials if not trial.has_passed}
         parts += self.about_idle([trial for trial in valid if trial.name not in failing])
-        parts.append(f"Found: {len(bugs) - len(hidden)} of {len(bugs)}.{' Done.' * is_done}")
+        parts.append(say("found", count=len(bugs) - len(hidden), all=len(bugs))
+                     + say("done") * is_done)
         return Verdict("\n\n".join(parts), is_done, hidden[0] if hidden else None)
 
     def validate(self, names: list[str]) -> tuple[list[Trial], list[str]]:
@@ -106,36 +105,33 @@ class _Judge:
         right, passed = self.hunt.right, [trial.name for trial in valid]
         others = list(zip(right.values(), self.run(list(right), passed)))
         if self.hunt.settles:
-            others.append((_ANNOUNCING, self.course.run(passed, "announce")))
+            others.append((say("announcing"), self.course.run(passed, "announce")))
         for difference, trials in others:
             for trial in trials:
                 if not trial.has_passed and any(one.name == trial.name for one in valid):
                     valid = [one for one in valid if one.name != trial.name]
-                    objections.append(
-                        f"Too strict: {trial.title} passes on the course's {self.hunt.subject}, "
-                        f"but fails{_where(trial).removeprefix(',')} on another correct one. "
-                        f"There, {difference}:\n{_said(trial, _STEP_LINES_MAX)}")
+                    objections.append(say(
+                        "too_strict", title=trial.title, subject=self.hunt.subject,
+                        where=_where(trial).removeprefix(","), difference=difference,
+                        said=_said(trial, _STEP_LINES_MAX)))
         return valid, objections
 
     def about_idle(self, idle: list[Trial]) -> list[str]:
         """Of the tests that pass on every core."""
         lied_to = self.course.run([trial.name for trial in idle], "lie")
-        liars = "the store responds" if self.hunt.subject == "store" else "the nodes respond"
-        return [(f"{trial.title} cannot fail: it passes even if {liars} at random."
-                 if lie.has_passed else f"{trial.title} is valid, and finds no bug.")
-                + (f" It prints:\n{_said(trial)}" if trial.said else "")
+        return [say(f"{self.hunt.subject}_cannot_fail" if lie.has_passed else "finds_nothing",
+                    title=trial.title) + (say("prints", said=_said(trial)) if trial.said else "")
                 for trial, lie in zip(idle, lied_to)]
 
 
 def _why_invalid(trial: Trial, subject: str) -> str:
-    for sign, fate in _EXHAUSTED.items():
+    fields = _about(trial, _STEP_LINES_MAX)
+    for sign, fate in EXHAUSTED.items():
         if sign in trial.said and not trial.is_assertion:
-            return (f"Too slow: {trial.title} {fate} on a correct {subject}{_where(trial)}. Look "
-                    "for an endless loop, or for work that is repeated though nothing has changed.")
-    text = (f"Not valid: {trial.title} {'fails' if trial.is_assertion else 'crashes'} on a "
-            f"correct {subject}{_where(trial)}:\n{_said(trial, _STEP_LINES_MAX)}")
+            return say("too_slow", subject=subject, fate=fate, **fields)
+    text = say("fails" if trial.is_assertion else "crashes", subject=subject, **fields)
     if not trial.is_assertion and "CHECK failed" in trial.said:
-        text += "\nThat CHECK is the core's. Would a correct node send your request?"
+        text += say("cores_check")
     return text
 
 
@@ -151,32 +147,33 @@ def _checksums(broken: list[list[Trial]]) -> dict[str, str]:
                    set(_LONG_NUMBER.findall(trial.said.partition("Assertion")[2]))]
         for number in sorted(set(numbers)):
             if numbers.count(number) > 1:
-                objections[trials[0].name] = (
-                    f"Copied from the output: {trials[0].title} expects {number}, which looks "
-                    "like a checksum of the core's behaviour. Such a test would pass on a buggy "
-                    "core too, had you copied the number from that one, so its finds do not "
-                    "count. Work out each expected value from the paper, and assert it.")
+                objections[trials[0].name] = say("copied", title=trials[0].title, number=number)
     return objections
 
 
-def _fate(subject: str, bug: Bug, trials: list[Trial], exams: list[Trial]) -> str:
+def _fate(subject: str, number: int, bug: Bug, trials: list[Trial], exams: list[Trial]) -> str:
     finds, crashes = _split([trial for trial in trials if not trial.has_passed],
                             lambda trial: trial.is_assertion)
     if finds:
-        also = f" (also by {', '.join(one.title for one in finds[1:])})" if finds[1:] else ""
-        return (f"is found by {finds[0].title}{_where(finds[0])}{also}. Its {subject} breaks "
-                f"this rule: {bug.rule}. {bug.shipped}").rstrip()
+        also = say("also", titles=", ".join(one.title for one in finds[1:])) if finds[1:] else ""
+        return say("is_found", number=number, also=also, subject=subject, rule=bug.rule,
+                   shipped=bug.shipped, **_about(finds[0])).rstrip()
     if crashes:
-        return (f"only crashes {crashes[0].title}{_where(crashes[0])}. That does not count: "
-                f"an assertion of yours must fail first.\n{_said(crashes[0])}")
+        return say("only_crashes", number=number, **_about(crashes[0]))
     if exams:
-        return f"has no test yet. Your shrink() has made this of it:\n{_said(exams[0])}"
-    return f"hides. Read {bug.place}."
+        return (f"Bug {number} has no test yet. Your shrink() has made this of it:\n"
+                f"{_said(exams[0])}")
+    return say("hides", number=number, place=bug.place)
 
 
 def _split(trials: list[Trial],
            is_first: Callable[[Trial], bool]) -> tuple[list[Trial], list[Trial]]:
     return [one for one in trials if is_first(one)], [one for one in trials if not is_first(one)]
+
+
+def _about(trial: Trial, lines_max: int = _LINES_MAX) -> dict[str, str]:
+    """The fields that a sentence may take from a trial."""
+    return {"title": trial.title, "where": _where(trial), "said": _said(trial, lines_max)}
 
 
 def _where(trial: Trial) -> str:
