@@ -16,14 +16,14 @@ const flagsOf = (stage) => ["", "raft", "store", "disk", "replica"].flatMap(
 /** What the compiler or the linker says. */
 export class BuildError extends Error {}
 
-// Runs a tool, and returns the file that it makes.
-async function make(tool, command, files) {
+/** Runs a tool, and returns the file that it makes. */
+export async function make(tool, command, files) {
   let said = "";
   const text = new TextDecoder();
   const hear = (bytes) => { if (bytes) said += text.decode(bytes, {stream: true}); };
   try {
     return (await tool([...command, "-o", "result"], files,
-      {stdout: hear, stderr: hear})).result;
+      {stdout: hear, stderr: hear, decodeASCII: false})).result;
   } catch (error) {
     throw said ? new BuildError(said) : error;
   }
@@ -33,8 +33,12 @@ async function make(tool, command, files) {
 export const compileGiven = ({runClang}, files) =>
   make(runClang, ["clang++", ...FLAGS, "-x", "c++-header", "given.h"], files);
 
+/** Compiles on top of the precompiled header `given`. */
+export const compileOn = ({runClang}, given, files, ...options) => make(runClang,
+  ["clang++", ...FLAGS, "-include-pch", given, "-Xclang", "-fno-validate-pch", ...options], files);
+
 // See __sanitizer_cov_trace_pc() in suite.h.
-const COUNTED = ["-fsanitize-coverage-type=3", "-fsanitize-coverage-trace-pc",
+export const COUNTED = ["-fsanitize-coverage-type=3", "-fsanitize-coverage-trace-pc",
   "-fsanitize-coverage-no-prune"].flatMap(
   (one) => ["-Xclang", one]);
 
@@ -47,7 +51,7 @@ const FOR_SOCKETS = ["-fsanitize=array-bounds", "-fsanitize-trap=array-bounds", 
 let head = {around: "", made: null};
 
 // Errors name the learner's own lines.
-async function compile({runClang}, {stage, around, detour}, files, text, isTest) {
+async function compile(tools, {stage, around, detour}, files, text, isTest) {
   const begin = "namespace raft {\n";
   // What the text includes comes before the namespace, and a second time it is empty.
   // Views need no #include, as in ./practice.
@@ -58,8 +62,7 @@ async function compile({runClang}, {stage, around, detour}, files, text, isTest)
   const all = {...files, "head.h": around.replace(begin, ""),
     "mine.cc": `${included}${begin}#line 1 "yours"\n${
       detour ? withLongOfLinux(text) : text}\n}  // namespace raft\n`};
-  const run = (given, ...more) => make(runClang, ["clang++", ...FLAGS, ...flagsOf(stage),
-    "-include-pch", given, "-Xclang", "-fno-validate-pch", ...more], all);
+  const run = (given, ...more) => compileOn(tools, given, all, ...flagsOf(stage), ...more);
   if (head.around !== around) {
     head = {around, made: await run("given.pch", "-fpch-instantiate-templates",
       "-x", "c++-header", "head.h")};
