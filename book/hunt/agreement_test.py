@@ -1,0 +1,94 @@
+#!/usr/bin/python3
+"""The page gives the verdicts of ./practice hunt, word for word. Started by hunt_test.sh with
+the directory of the site, in a directory that has Bazel's programs for the hunts."""
+import pathlib
+import re
+import sys
+import tempfile
+import unittest
+
+from book.hunt.visitor import Visitor
+from learn.hunts import hunts, ladder, verdicts_test
+from learn.hunts.verdicts_test import with_code
+from learn.practice import kits
+from learn.practice.course import Course
+from learn.practice.mine import Mine
+
+SITE = pathlib.Path(sys.argv.pop(1))
+
+# For what the page does in its own way: runner.cc, hunt_program.js, checked.cc and stand_ins/.
+OWN_WAYS = [
+    ("1", """
+    int deep(int depth) { return depth < 0 ? 0 : 1 + deep(depth + 1); }
+    TEST(sizes) { CPPUNIT_ASSERT_EQUAL_MESSAGE("why", Index{2}, Log{1}.size()); }
+    TEST(recursion) { deep(0); }
+    TEST(division) { volatile int zero = 0; CPPUNIT_ASSERT(7 / zero); }
+    TEST(talks) { std::puts("hello"); }
+    TEST(roles) { CPPUNIT_ASSERT_EQUAL(Role::kLeader, Follower({}).state().role); }
+    TEST(less) { CPPUNIT_ASSERT_LESS(1, 2); }
+    TEST(less_equal) { CPPUNIT_ASSERT_LESSEQUAL(1, 2); }
+    TEST(greater) { CPPUNIT_ASSERT_GREATER(2, 1); }
+    TEST(greater_equal) { CPPUNIT_ASSERT_GREATEREQUAL(2, 1); }
+    TEST(message) { CPPUNIT_ASSERT_MESSAGE("why", 1 > 2); }
+    TEST(beyond) { CPPUNIT_ASSERT(Follower({}).state().log[5] == 1); }
+    TEST(chatters) { for (;;) std::puts(std::string(9999, 'x').c_str()); }"""),
+    ("6", "TEST(unanswered) { Cluster c(3); CPPUNIT_ASSERT(c.answer(c.read(1))->empty()); }"),
+    ("1", "Follower early({.term = 1, .log = {2}});"),
+    ("1", "TEST(types) { CPPUNIT_ASSERT_EQUAL(1, Follower({}).state().current_term); }")]
+
+# The page has another compiler and another standard library, which have their own words.
+OF_TOOLS = [r"(?<=^It does not compile:\n)(?s:.*)", r"(?<=An exception is not caught: ).*",
+            r"/usr/.*/c\+\+/.*"]
+
+
+def answers():
+    """The label and the text of each file that the terminal's tests try."""
+    tried = [(label, with_code(label, code)) for label, code in OWN_WAYS]
+
+    class Recorder(verdicts_test.VerdictsTest):
+        def expect(self, label, text, *_, **__):
+            tried.append((str(label), text))
+
+    recorded = unittest.defaultTestLoader.loadTestsFromTestCase(Recorder).run(unittest.TestResult())
+    assert recorded.wasSuccessful(), recorded.errors
+    return sorted(set(tried))
+
+
+def without_words_of_tools(verdict):
+    return re.sub("|".join(OF_TOOLS), "...", verdict)
+
+
+class AgreementTest(unittest.TestCase):
+    maxDiff = None
+
+    def setUp(self):
+        scratch = tempfile.TemporaryDirectory()
+        self.addCleanup(scratch.cleanup)
+        self.work = ladder.Work(Mine(pathlib.Path(scratch.name).resolve(), Course(verdicts_test.ROOT)))
+        self.work.prepare()
+
+    def in_terminal(self, label, text):
+        hunt = ladder.get(label)
+        self.work.begin(hunt).write_bytes(text.encode())
+        table = pathlib.Path(f"{ladder.STAGE}/practice_hunt_{hunt.name}.json").resolve()
+        return hunts.verdict_on(self.work, kits.load_kits(table, ladder.STAGE), hunt)
+
+    def test_both_say_the_same(self):
+        visitor = Visitor(SITE, self.addCleanup)
+        for label in visitor.hunts:
+            texts = [text for one, text in answers() if one == label]
+            self.assertLessEqual({ladder.get(label).start, ladder.get(label).solution}, set(texts))
+            visitor.visit(label)
+            for text in texts:
+                with self.subTest(hunt=label, end=text[-200:]):
+                    visitor.open_file(text)
+                    visitor.browser.click("#run")
+                    expected = self.in_terminal(label, text)
+                    self.assertEqual(without_words_of_tools(expected.text),
+                                     without_words_of_tools(visitor.verdict()))
+                    self.assertEqual(expected.is_done, visitor.sees("#verdict.good"))
+            print(f"hunt {label}: {len(texts)} files", flush=True)
+
+
+if __name__ == "__main__":
+    unittest.main()

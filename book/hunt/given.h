@@ -1,0 +1,19 @@
+// hunt.h takes longer to compile than a learner's tests. So it is compiled when
+// the site is made, on top of book/write/given.h.
+#pragma once
+
+#include "learn/hunts/hunt.h"
+
+// Never called. It instantiates the templates that most tests use.
+inline void instantiate_for_hunts(raft::hunt::Cluster cluster) {
+  using namespace raft::hunt;
+  Follower node({.log = {1}});
+  node.accepts({.entries = {1}});
+  cluster.elect(1, {2});
+  NodeState state = cluster.state(1);
+  const std::optional<Log> answer = cluster.answer(0);
+  CPPUNIT_ASSERT(state == node.state());
+  CPPUNIT_ASSERT_EQUAL(state.log, Log(*answer));
+  CPPUNIT_ASSERT_EQUAL(state.match_index[2], state.commit_index);
+  CPPUNIT_ASSERT_EQUAL(true, false);
+}

@@ -1,0 +1,28 @@
+// Puts the page into DIRECTORY, with the headers of a learner's tests: pack.mjs DIRECTORY,
+// as make.sh calls it.
+import {cpSync, readFileSync, writeFileSync} from "node:fs";
+import {gunzipSync, gzipSync} from "node:zlib";
+import * as tools from "../write/node_modules/@yowasp/clang/gen/bundle.js";
+import {compileOn} from "../write/page/compiler.js";
+
+const [out] = process.argv.slice(2);
+const text = (path) => readFileSync(path, "utf8");
+const files = (folder, ...names) => Object.fromEntries(names.map((one) => [one, text(`${folder}/${one}`)]));
+const write = (name, data) => writeFileSync(`${out}/hunt/${name}.bin`, gzipSync(data));
+
+cpSync("book/hunt/page", out, {recursive: true});
+const [libraries] = text(`${out}/index.html`).match(/<script type="importmap">[^]*modulepreload.*/);
+writeFileSync(`${out}/hunt.html`, text(`${out}/hunt.html`).replace("<!-- libraries -->", libraries));
+
+const headers = {
+  "hunt_given.h": text("book/hunt/given.h"),
+  learn: {hunts: files("learn/hunts", "assertion.h", "hunt.h")},
+  raft: files("stage6_election/raft", "raft_log.h", "raft_message.h", "raft_state.h"),
+  stand_ins: {cppunit: files("book/hunt/stand_ins/cppunit", "TestAssert.h"),
+    tests: {support: files("book/hunt/stand_ins/tests/support", "test.h")}},
+};
+const system = (name) => gunzipSync(readFileSync(`${out}/system/${name}.bin`));
+write("headers", JSON.stringify(headers));
+write("given", await compileOn(tools, "given.pch",
+  {...JSON.parse(system("headers")), ...headers, "given.pch": system("given")},
+  "-isystem", "stand_ins", "-fpch-instantiate-templates", "-x", "c++-header", "hunt_given.h"));

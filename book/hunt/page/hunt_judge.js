@@ -1,0 +1,130 @@
+// The verdict on a learner's tests. It follows learn/hunts/judge.py step by step, and has
+// its sentences. page_test.py checks that both say the same.
+
+const LINES_MAX = 24, LINES_MIN = 3, STEP_LINES_MAX = 100, CALLS_MAX = 3, LINE_MAX = 300;
+const LONG_NUMBER = /\b(?:\d[\d']{8,}|0[xX][\da-fA-F']{7,})/g;
+
+const indented = (lines) => lines.filter((line) => line.trim()).map((line) => `  ${line}`)
+  .map((line) => line.length > LINE_MAX ? `${line.slice(0, LINE_MAX)}…` : line).join("\n");
+
+/** The fields that a sentence may take from a trial. */
+function about({title, said, lines}, linesMax = LINES_MAX) {
+  const calls = lines.slice(0, CALLS_MAX).map((line) => `line ${line}`).join(", called from ");
+  return {title, where: calls && `, at ${calls}`, said: indented(said.split("\n").slice(-linesMax))};
+}
+
+const testsOf = (trials) => trials.map(({test}) => test);
+
+/**
+ * A verdict has `parts`, its paragraphs. Each has a `text`, and a `kind`: "objection", a bug
+ * that is "found" or "hidden", a "remark", or the "total".
+ */
+export class Judge {
+  /** `words` is hunt/words.json. */
+  constructor(hunt, words) {
+    this.hunt = hunt;
+    this.words = words;
+  }
+
+  /** `isDone`: the learner has finished the hunt on an earlier visit. */
+  beforeAnyRun(isDone) {
+    const {bugs} = this.hunt;
+    return {isDone, parts: isDone ? [this.total(bugs.length, true)]
+      : [...bugs.map((bug, i) => this.fate(bug, i + 1, [])), {kind: "total", text: `${bugs.length} bugs to find`}]};
+  }
+
+  onErrors(said) {
+    return this.refusal("does_not_compile", {said: indented(said.split("\n").slice(0, LINES_MAX))});
+  }
+
+  /** `programs` has a Program for each core, by its name. */
+  async onTests(programs) {
+    const {bugs} = this.hunt, {tests, failure} = await programs.course.tests();
+    if (failure) return this.refusal("ends_early", about(failure));
+    const {valid, objections} = await this.validate(programs, tests);
+    const all = await Promise.all(bugs.map(({core}) => programs[core].run(testsOf(valid))));
+    const copied = this.checksums(all), counts = ({test}) => !copied.has(test);
+    objections.push(...copied.values());
+    const broken = all.map((trials) => trials.filter(counts));
+    const fates = bugs.map((bug, i) => this.fate(bug, i + 1, broken[i]));
+    const failing = testsOf(broken.flat().filter(({hasPassed}) => !hasPassed));
+    const idle = valid.filter(counts).filter(({test}) => !failing.includes(test));
+    const count = fates.filter(({kind}) => kind === "found").length;
+    const isDone = count === bugs.length && !objections.length;
+    return {isDone, parts: [
+      ...objections.map((text, i) =>
+        ({kind: "objection", text: i ? text.split("\n").slice(0, LINES_MIN).join("\n") : text})),
+      ...fates, ...await this.aboutIdle(programs.course, idle), this.total(count, isDone)]};
+  }
+
+  /** The hunt has the fields that are not given. */
+  say(name, fields = {}) {
+    return this.words.sentences[name].replace(/{(\w+)}/g, (_, field) => fields[field] ?? this.hunt[field]);
+  }
+
+  total(count, isDone) {
+    return {kind: "total",
+      text: this.say("found", {count, all: this.hunt.bugs.length}) + (isDone ? this.say("done") : "")};
+  }
+
+  refusal(name, fields) {
+    return {isDone: false, parts: [{kind: "objection", text: this.say(name, fields)}]};
+  }
+
+  /** The valid tests as they ran on the course's core, and why the others are not. */
+  async validate(programs, tests) {
+    const first = await programs.course.run(tests), {right, settles} = this.hunt;
+    let valid = first.filter(({hasPassed}) => hasPassed);
+    const objections = first.filter(({hasPassed}) => !hasPassed).map((one) => this.whyInvalid(one));
+    const others = Object.entries(right).map(([core, difference]) => [core, difference, "run"]);
+    if (settles) others.push(["course", this.say("announcing"), "announce"]);
+    for (const [core, difference, mode] of others) {
+      for (const trial of await programs[core].run(testsOf(valid), mode)) {
+        if (trial.hasPassed) continue;
+        valid = valid.filter(({test}) => test !== trial.test);
+        const fields = about(trial, STEP_LINES_MAX);
+        objections.push(this.say("too_strict", {...fields, where: fields.where.slice(1), difference}));
+      }
+    }
+    return {valid, objections};
+  }
+
+  whyInvalid(trial) {
+    const fields = about(trial, STEP_LINES_MAX);
+    if (trial.isAssertion) return this.say("fails", fields);
+    const [, fate] = Object.entries(this.words.exhausted).find(([sign]) => trial.said.includes(sign)) || [];
+    if (fate) return this.say("too_slow", {...fields, fate});
+    return this.say("crashes", fields) + (trial.said.includes("CHECK failed") ? this.say("cores_check") : "");
+  }
+
+  /** An objection to each test in which several bugs miss the same long number. */
+  checksums(broken) {
+    const objections = new Map();
+    broken[0].forEach(({test, title}, i) => {
+      const numbers = broken.map((trials) => trials[i]).filter(({isAssertion}) => isAssertion)
+        .flatMap(({said}) => [...new Set(said.match(/Assertion[^]*/)?.[0].match(LONG_NUMBER))]);
+      const number = numbers.sort().findLast((one, at) => numbers.indexOf(one) < at);
+      if (number) objections.set(test, this.say("copied", {title, number}));
+    });
+    return objections;
+  }
+
+  fate(bug, number, trials) {
+    const [find, ...more] = trials.filter(({isAssertion}) => isAssertion);
+    if (find) {
+      const also = more.length ? this.say("also", {titles: more.map(({title}) => title).join(", ")}) : "";
+      return {kind: "found", text: this.say("is_found", {...bug, ...about(find), number, also}).trimEnd()};
+    }
+    const crash = trials.find(({hasPassed}) => !hasPassed);
+    return {kind: "hidden", text: crash ? this.say("only_crashes", {...about(crash), number})
+      : this.say("hides", {...bug, number})};
+  }
+
+  /** Of the tests that pass on every core. */
+  async aboutIdle(course, idle) {
+    const liedTo = await course.run(testsOf(idle), "lie");
+    return idle.map((trial, i) => ({kind: "remark", text:
+      this.say(liedTo[i].hasPassed ? "core_cannot_fail" : "finds_nothing", about(trial)) +
+      (trial.said ? this.say("prints", about(trial)) : "")}));
+  }
+}

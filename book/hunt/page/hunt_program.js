@@ -1,0 +1,103 @@
+// Runs a learner's tests with one core, as learn/hunts/trials.py does. Each test has an
+// instance of its own: so it has a new memory, and can be ended anywhere. See runner.cc.
+
+// As in ./practice.
+const TIME_MAX_MS = 3000, PRINTED_MAX = 4 << 20, LYING_RUNS = 50, CALLS_MAX = 64;
+// After a longer pause, the test was probably not running: its tab was frozen.
+const PAUSE_MAX_MS = 250;
+const BAD_FILE = 8;  // The result of every system call that a page lacks.
+
+Error.stackTraceLimit = CALLS_MAX;
+
+/** Ends a test. Its message is the last line of the test's output. */
+class End extends Error {}
+
+/** The same, where ./practice names no line. */
+const placeless = (message) => Object.assign(new End(message), {stack: ""});
+
+// What Linux says when the engine says this. Only a null pointer leads to "unreachable".
+const signalOf = ({message}) =>
+  /zero|overflow|unrepresentable/i.test(message) && !/stack/i.test(message)
+    ? "Floating point exception" : "Segmentation fault";
+
+/** Calls act(exports) in a new instance. `calls` are the addresses on the stack of a failure. */
+function attempt(module, act) {
+  let said = "", spent = 0, last = performance.now(), host = /** @type {any} */ (null);
+  const decoder = new TextDecoder();
+  const page = {
+    end() { throw new End(); },
+    exit() { throw placeless("The test has called exit()."); },
+    check_time() {
+      const now = performance.now();
+      spent += Math.min(now - last, PAUSE_MAX_MS);
+      last = now;
+      if (spent > TIME_MAX_MS) throw new End("CPU time limit exceeded");
+    },
+  };
+  const system = {
+    fd_write(file, parts, count, written) {
+      const {buffer} = host.memory, view = new DataView(buffer);
+      let total = 0;
+      for (let at = parts; at < parts + 8 * count; at += 8) {
+        const size = view.getUint32(at + 4, true);
+        said += decoder.decode(new Uint8Array(buffer, view.getUint32(at, true), size), {stream: true});
+        total += size;
+      }
+      if (said.length > PRINTED_MAX) {
+        said = "";
+        throw placeless("It printed without end");
+      }
+      view.setUint32(written, total, true);
+      return 0;
+    },
+  };
+  host = new WebAssembly.Instance(module, {page, wasi_snapshot_preview1: new Proxy(
+    system, {get: (all, name) => all[name] || (() => BAD_FILE)})}).exports;
+  try {
+    host._initialize();
+    act(host);
+    return {hasPassed: true, said, calls: []};
+  } catch (error) {
+    if (error instanceof TypeError) throw error;  // A bug of this page.
+    // Safari's stack has no addresses.
+    const calls = Array.from(error.stack.matchAll(/wasm-function\[\d+\]:(0x\w+)/g), ([, at]) => Number(at));
+    return {hasPassed: false, said: said + (error instanceof End ? error.message : signalOf(error)), calls};
+  }
+}
+
+export class Program {
+  /** linesOf(calls) returns the lines of the learner's `file` at these addresses. */
+  constructor(module, file, linesOf) {
+    this.module = module;
+    this.linesOf = linesOf;
+    // CppUnit's assertions, CHECK and assert, in the learner's file.
+    this.own = new RegExp(`${file}:(\\d+): (CHECK failed|.*Assertion)`);
+  }
+
+  /** The `tests`, each with its number and title; or the `failure` that comes before any of them. */
+  async tests() {
+    const outcome = attempt(this.module, (host) => host.print_names());
+    if (!outcome.hasPassed) return {failure: await this.trial({}, {...outcome, calls: []})};
+    const tests = Array.from(outcome.said.matchAll(/^hunt: .*T = (.*::)?(.*)]$/gm),
+      ([, scope = "", title], number) => ({number, title, name: scope + title}));
+    return {tests: tests.sort((a, b) => a.name < b.name ? -1 : 1)};  // as CppUnit does
+  }
+
+  /** A trial for each test. `mode` is one of learn/hunts/runner.cc. */
+  async run(tests, mode = "run") {
+    const trials = [];
+    for (const test of tests) {
+      const once = (seed) => attempt(this.module, (host) => host.run(test.number, mode === "announce", seed));
+      if (mode !== "lie") trials.push(await this.trial(test, once(0)));
+      else trials.push({hasPassed: Array(LYING_RUNS).fill(0).every((_, i) => once(i + 1).hasPassed)});
+    }
+    return trials;
+  }
+
+  async trial(test, {hasPassed, said, calls}) {
+    const [, line] = !hasPassed && said.match(this.own) || [];
+    return {test, title: test.title, hasPassed, isAssertion: Boolean(line),
+      said: said.replace(/^\n+/, "").replace(/(?<!\n)\n+$/, ""),
+      lines: calls.length ? await this.linesOf(calls) : line ? [Number(line)] : []};
+  }
+}

@@ -1,0 +1,100 @@
+#!/usr/bin/python3
+"""The first hunt in a real browser, on a phone's screen. Started by hunt_test.sh with the
+directory of the site."""
+import pathlib
+import sys
+import unittest
+
+import console_browser_test as console
+from selenium.webdriver.support.wait import WebDriverWait
+
+from book.hunt.visitor import Visitor
+
+SITE = pathlib.Path(sys.argv.pop(1))
+HINTS = "[...document.querySelectorAll('.hint')].map((one) => one.textContent)"
+
+
+class PageTest(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.visitor = Visitor(SITE, cls.addClassCleanup)
+        cls.browser, cls.hunt = cls.visitor.browser, cls.visitor.hunts["1"]
+        cls.browser.begin_anew(console.PHONE)
+
+    def setUp(self):
+        self.visitor.visit("1")
+        self.browser.value("localStorage.clear()")
+        self.visitor.visit("1")
+
+    def run_tests(self):
+        self.browser.click("#run")
+        return self.visitor.verdict()
+
+    def type_over(self, old, new):
+        """At its last place in the editor."""
+        self.browser.driver.execute_async_script("""const [old, done] = arguments;
+            import("@codemirror/view").then(({EditorView}) => {
+              const view = EditorView.findFromDOM(document.body);
+              const anchor = view.state.doc.toString().lastIndexOf(old);
+              view.dispatch({selection: {anchor, head: anchor + old.length}, scrollIntoView: true});
+              done();
+            })""", old)
+        self.browser.press(new)
+
+    def test_a_first_visitor_follows_the_steps_to_a_bug_and_finishes(self):
+        browser, visitor = self.browser, self.visitor
+        browser.click("#add")
+        browser.press("too_old")
+        self.type_over("5", "3")
+        self.assertRegex(self.run_tests(), r"^Not valid: too_old fails on a correct core, at line \d+")
+        self.assertEqual(console.PHONE[0], browser.value("document.documentElement.scrollWidth"))
+
+        self.type_over("is_granted", "!is_granted")
+        self.assertTrue(visitor.sees("#ahead"))
+        self.assertIn("Bug 2 is found by too_old, at line", self.run_tests())
+        self.assertFalse(visitor.kept("hunt-1")["isDone"])
+
+        visitor.open_file(self.hunt["solution"])
+        self.assertRegex(self.run_tests(), r"Found: 4 of 4\. Done\.$")
+        self.assertTrue(visitor.kept("hunt-1")["isDone"])
+        visitor.visit("1")
+        self.assertEqual("Found: 4 of 4. Done.", visitor.verdict())
+        self.assertEqual("next", browser.value("document.querySelector('#verdict > :last-child').id"))
+
+    def test_after_a_stop_an_error_is_marked_in_the_editor(self):
+        self.visitor.open_file("int x = y;")
+        self.browser.click("#run")
+        self.browser.click("#stop")
+        self.assertIn("4 bugs to find", self.visitor.verdict())
+
+        self.assertRegex(self.run_tests(), "^It does not compile:\n  1_vote.cc:1:9: error: .*'y'")
+        self.assertTrue(self.visitor.sees(".cm-lintRange-error"))
+
+    def test_hints_come_one_at_a_time_and_the_solution_on_request(self):
+        self.assertEqual([], self.browser.value(HINTS))
+        self.assertFalse(self.visitor.sees("#solution pre"))
+        for selector in "#hints button", ".part:nth-of-type(3) button", ".part:nth-of-type(3) button":
+            self.browser.click(selector)
+        self.browser.click("#solution summary")
+
+        self.assertEqual(self.hunt["hints"][:1] + self.hunt["bugs"][2]["hints"], self.browser.value(HINTS))
+        self.assertTrue(self.visitor.sees("#solution pre"))
+
+    def test_the_saved_file_is_the_terminals(self):
+        self.browser.click("#save")
+
+        file = self.visitor.folder / "1_vote.cc"
+        WebDriverWait(self.browser.driver, 60).until(lambda _: file.exists())
+        self.assertEqual(self.hunt["start"], file.read_text("utf-8"))
+
+    def test_a_hunt_keeps_the_learners_text_and_place_among_the_exercises(self):
+        self.browser.value("localStorage['write '] = '3.1'")
+        self.visitor.open_file("// mine")
+        self.browser.click("#anew")
+
+        self.assertEqual("// mine", self.visitor.kept("hunt-1")["former"][0]["text"])
+        self.assertEqual("3.1", self.browser.value("localStorage['write ']"))
+
+
+if __name__ == "__main__":
+    unittest.main()

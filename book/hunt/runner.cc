@@ -1,0 +1,124 @@
+// The counterpart of learn/hunts/runner.cc in a web page. hunt_program.js runs
+// each test in an instance of its own, and calls the exported functions.
+#include <cstdio>
+#include <cstdlib>
+#include <exception>
+#include <new>
+#include <string>
+#include <string_view>
+#include <typeinfo>
+#include <vector>
+
+#include "learn/hunts/assertion.h"
+#include "learn/hunts/trial.h"
+
+#define OF_PAGE(name) [[clang::import_module("page"), clang::import_name(name)]]
+
+// Ends the test, and notes the calls that are under way.
+extern "C" OF_PAGE("end") [[noreturn]] void end_in_page();
+extern "C" OF_PAGE("exit") [[noreturn]] void exit_in_page();
+// Ends the test if its time is up.
+extern "C" OF_PAGE("check_time") void check_time();
+
+namespace raft::hunt {
+namespace {
+
+constexpr unsigned kBranchesPerCheck = 256;
+
+struct Registered {
+  const char* name = "";
+  Test* (*make)() = nullptr;
+};
+
+std::vector<Registered>& tests() {
+  static std::vector<Registered> all;
+  return all;
+}
+
+// Before the learner's variables are made, which may print or allocate.
+[[gnu::constructor(101)]] void prepare() {
+  std::setvbuf(stdout, nullptr, _IONBF, 0);
+  std::set_new_handler([] {
+    std::puts("An exception is not caught: std::bad_alloc");
+    std::abort();
+  });
+}
+
+}  // namespace
+
+[[clang::export_name("print_names")]] void print_names() {
+  for (const Registered& test : tests()) std::printf("\nhunt: %s", test.name);
+}
+
+// With a seed other than 0, the nodes lie.
+[[clang::export_name("run")]] void run(std::size_t number,
+                                       bool announces,
+                                       unsigned seed) {
+  if (announces) trial_mode = TrialMode::kAnnounce;
+  if (seed != 0) trial_mode = TrialMode::kLie;
+  liars_seed = seed;
+  Test* test = tests()[number].make();
+  test->setUp();
+  test->runTest();
+  test->tearDown();
+  delete test;
+}
+
+}  // namespace raft::hunt
+
+raft::Registration::Registration(const char* name, Test* (*make)()) {
+  hunt::tests().push_back({name, make});
+}
+
+void CppUnit::Asserter::fail(const std::string& detail,
+                             SourceLine place,
+                             const std::string& message) {
+  raft::hunt::end_test(std::string(place.file) + ":" +
+                       std::to_string(place.line) + ": Assertion failed:\n- " +
+                       detail + (message.empty() ? "" : "\n- " + message));
+}
+
+// These take the place of the library's.
+extern "C" {
+
+// The compiler calls this at each branch: see COUNTED in compiler.js.
+[[clang::no_sanitize("coverage")]] void __sanitizer_cov_trace_pc() {
+  static unsigned branches = 0;
+  if (++branches % raft::hunt::kBranchesPerCheck == 0) check_time();
+  // A page may write to address 0, and -fsanitize=null ignores volatile values.
+  if (*static_cast<volatile int*>(nullptr) != 0) __builtin_trap();
+}
+
+void abort() {
+  end_in_page();
+}
+
+void exit(int) {
+  exit_in_page();
+}
+
+// The core's fatal() ends here.
+void _Exit(int) {
+  end_in_page();
+}
+
+void __assert_fail(const char* claim, const char* file, int line, const char*) {
+  std::printf("%s:%d: Assertion `%s' failed.\n", file, line, claim);
+  end_in_page();
+}
+
+void* __cxa_allocate_exception(std::size_t size) noexcept {
+  return std::malloc(size);
+}
+
+// Nothing can be caught here. Only the standard library's exceptions are known
+// to have a what().
+void __cxa_throw(void* thrown, std::type_info* type, void (*)(void*)) {
+  const std::string_view name = type->name();
+  if (!name.starts_with("St")) {
+    raft::hunt::end_test("An exception is not caught.");
+  }
+  raft::hunt::end_test(std::string("An exception is not caught: ") +
+                       static_cast<std::exception*>(thrown)->what());
+}
+}

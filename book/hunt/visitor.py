@@ -1,0 +1,43 @@
+"""A visitor of the hunts' page in a real browser, for its tests."""
+import json
+import pathlib
+from collections.abc import Callable
+from typing import Any
+
+import console_browser_test as console
+
+_SECONDS = 300  # A busy machine first has to compile the compiler.
+
+# As the terminal has it: the total is last, and no hint is in between.
+_VERDICT = """[...document.querySelectorAll(".part"), ...document.querySelectorAll("#parts h2")].map(
+  (part) => part.matches("h2") ? part.textContent : [...part.querySelectorAll("p:not(.hint), pre")]
+    .map((block) => block.textContent).join("")).join("\\n\\n")"""
+
+
+class Visitor:
+    def __init__(self, site: pathlib.Path, add_cleanup: Callable[..., None]) -> None:
+        self.hunts = {one["label"]: one for one in json.loads((site / "write/hunts.json").read_bytes())}
+        self.browser = console.Browser()
+        add_cleanup(self.browser.close)
+        self.address = console.serve(site, add_cleanup) + "write/"
+        self.folder = pathlib.Path(self.browser.profile.name)  # of downloads
+
+    def visit(self, label: str) -> None:
+        self.browser.driver.get(f"{self.address}hunt.html?hunt={label}")
+        self.browser.wait_for("document.querySelector('#parts h2') !== null")
+
+    def open_file(self, text: str) -> None:
+        (self.folder / "mine.cc").write_bytes(text.encode())
+        self.browser.driver.find_element("id", "file").send_keys(str(self.folder / "mine.cc"))
+        self.browser.wait_for("!document.getElementById('file').value")
+
+    def verdict(self) -> str:
+        """Waits until the tests have run."""
+        self.browser.wait_for("!document.getElementById('run').disabled", _SECONDS)
+        return str(self.browser.value(_VERDICT))
+
+    def sees(self, selector: str) -> bool:
+        return bool(self.browser.value(f"document.querySelector('{selector}')?.checkVisibility()"))
+
+    def kept(self, key: str) -> Any:
+        return json.loads(self.browser.value(f"localStorage['write {key}']") or "{}")
