@@ -2,6 +2,11 @@
 
 Loopback is no model of a network: its segments have 64 KiB, it has no speed limit, and
 a dead process's kernel still responds. A Link supplies what is missing, without root.
+
+A Link differs from a real one in two ways. Each node has its own, so the leader's
+followers don't share a speed. And the relay's kernel acknowledges every byte, so a
+silent link simulates only a power failure after the ACK. tests/net/real_links_test.py
+repeats the experiments on real links.
 """
 import contextlib
 import socket
