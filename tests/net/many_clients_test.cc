@@ -8,6 +8,7 @@
 
 #include "common/net/http/http_server_connection.h"
 #include "common/net/loop/accept.h"
+#include "tests/net/drawn_requests.h"
 #include "tests/net/socket_pair.h"
 #include "tests/net/watched_call.h"
 #include "tests/support/test.h"
@@ -279,6 +280,16 @@ TEST(chunk_extensions_have_a_limit) {
 
   CPPUNIT_ASSERT(!reader.next());
   CPPUNIT_ASSERT_EQUAL(431, reader.error().value_or(HttpError{}).status);
+}
+
+// The result has each body in brackets. The input arrives in random pieces.
+TEST(a_thousand_valid_requests_yield_their_bodies) {
+  check_drawn_requests(LastRequest::kValid);
+}
+
+// The limits are 40 bytes for a body, and 100 for its extensions.
+TEST(a_thousand_faulty_requests_get_the_status_of_their_fault) {
+  check_drawn_requests(LastRequest::kFaulty);
 }
 
 }  // namespace raft::many_clients_test

@@ -1,0 +1,153 @@
+// Tests HttpRequestReader with random requests, in all the ways that a body may
+// be framed. A draw knows what it contains, so the test needs no second parser.
+//
+// Belongs to one thread at a time.
+#pragma once
+
+#include <cstdint>
+#include <initializer_list>
+#include <optional>
+#include <random>
+#include <sstream>
+#include <string>
+
+#include "common/net/http/http_request_reader.h"
+#include "tests/support/test.h"
+
+namespace raft {
+
+enum class LastRequest { kValid, kFaulty };
+
+class DrawnRequests {
+ public:
+  DrawnRequests(unsigned seed, LastRequest last) : random_(seed) {
+    while (below(2) == 0) add_request(LastRequest::kValid);
+    add_request(last);
+  }
+
+  // The meaning that a reader finds, when the bytes arrive in random pieces.
+  std::string read() {
+    HttpRequestReader reader(kHeadBytesMax, kBodyBytesMax);
+    std::string found;
+    const auto piece_max = one_of<std::size_t>({1, 7, 1000});
+    for (std::size_t at = 0, size = 0; at < bytes.size(); at += size) {
+      size = 1 + below(piece_max);
+      reader.append(bytes.substr(at, size));
+      while (const auto one = reader.next()) found += "[" + one->body + "]";
+      if (const auto& error = reader.error()) {
+        return found + "status " + std::to_string(error->status);
+      }
+    }
+    return found;
+  }
+
+  std::string bytes;
+  std::string meaning;  // each body in brackets, and then the status of a fault
+  std::string rule = "Each body must arrive unchanged.";
+
+ private:
+  static constexpr std::size_t kHeadBytesMax = 100;
+  static constexpr std::size_t kBodyBytesMax = 40;
+
+  std::size_t below(std::size_t count) { return random_() % count; }
+
+  template <typename T>
+  T one_of(std::initializer_list<T> all) {
+    return all.begin()[below(all.size())];
+  }
+
+  // It looks like framing.
+  std::string data(std::size_t size) {
+    std::string all;
+    while (all.size() < size)
+      all += one_of<std::string>({"a", "\r\n", "0", ";", {'\0'}});
+    return all.substr(0, size);
+  }
+
+  std::string size_line(std::uint64_t size) {
+    std::ostringstream line;
+    if (below(2) == 0) line << std::uppercase;
+    line << one_of({"", "", "0", "00000000000000000"}) << std::hex << size
+         << one_of({"", "", ";x", ";x=1;y=2", " ;x", "\t;x=\";\""});
+    return line.str();
+  }
+
+  void add_request(LastRequest kind) {
+    bytes += "PUT / HTTP/1.1\r\nHost: a\r\n";
+    const std::string body =
+        data(one_of<std::size_t>({0, 1, 3, 11, 17, kBodyBytesMax}));
+    if (kind == LastRequest::kValid && below(3) == 0) {
+      bytes += "Content-Length: " + std::to_string(body.size()) + "\r\n\r\n";
+      bytes += body;
+    } else {
+      add_chunks(body);
+      if (kind == LastRequest::kFaulty) return add_fault(body.size());
+      bytes += size_line(0) + "\r\n" + one_of({"", "A: b\r\n"}) + "\r\n";
+    }
+    meaning += "[" + body + "]";
+  }
+
+  void add_chunks(const std::string& body) {
+    bytes += "Transfer-Encoding: chunked\r\n\r\n";
+    std::size_t sent = 0;
+    for (int left = 3; sent < body.size(); --left) {
+      const std::size_t rest = body.size() - sent;
+      const std::size_t size = left == 1 ? rest : 1 + below(rest);
+      bytes += size_line(size) + "\r\n" + body.substr(sent, size) + "\r\n";
+      sent += size;
+    }
+  }
+
+  void add_fault(std::size_t body_bytes) {
+    const std::size_t room = kBodyBytesMax - body_bytes;
+    const std::size_t kind = below(3);
+    if (kind == 0) {
+      rule = "A chunk's size must be a hexadecimal number, and nothing else.";
+      bytes += one_of({"", "g", "1g", "-1", "+1", "0x1", " 1", "1 2"});
+      bytes += one_of({"", ";x"});
+      meaning += "status 400";
+    } else if (kind == 1) {
+      rule = "The chunks together must not exceed body_bytes_max_.";
+      bytes += size_line(one_of<std::uint64_t>(
+          {room + 1, 1ULL << 31, 1ULL << 32, 1ULL << 63, UINT64_MAX}));
+      meaning += "status 413";
+    } else {
+      rule = "The extensions of each chunk count, also those of the last one.";
+      bytes += size_line(below(2) == 0 ? 0 : room);
+      bytes += ";" + std::string(kHeadBytesMax, 'x');
+      meaning += "status 431";
+    }
+    bytes += "\r\n";
+  }
+
+  std::mt19937 random_;
+};
+
+inline std::string escaped(const std::string& bytes) {
+  std::string text;
+  for (const char byte : bytes) {
+    if (byte >= ' ') text += byte;
+    if (byte == '\0') text += "\\0";
+    if (byte == '\t') text += "\\t";
+    if (byte == '\n') text += "\\n";
+    if (byte == '\r') text += "\\r";
+  }
+  return text;
+}
+
+// Tries a thousand draws, and fails with the shortest one that is misread.
+inline void check_drawn_requests(LastRequest last) {
+  std::optional<DrawnRequests> shortest;
+  for (unsigned seed = 0; seed < 1000; ++seed) {
+    const DrawnRequests one(seed, last);
+    if (shortest && shortest->bytes.size() <= one.bytes.size()) continue;
+    if (DrawnRequests(one).read() != one.meaning) shortest = one;
+  }
+  if (!shortest) return;
+  CPPUNIT_ASSERT_EQUAL_MESSAGE(
+      shortest->rule + "\nThe input: " + escaped(shortest->bytes),
+      escaped(shortest->meaning),
+      escaped(shortest->read()));
+}
+
+}  // namespace raft
