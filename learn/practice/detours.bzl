@@ -357,6 +357,7 @@ DETOURS = [
             ["a new connection that breaks is a real failure", " && was_kept", ""],
             ["a call is sent again only once", "if (!answer && was_kept", "while (!answer && was_kept"],
             ["a connection is kept", "if (answer && answer->status != 200) disconnect();", "disconnect();"],
+            ["a response may be impossible to decode", "return decode(answer, response);", "const auto decoded = decode(answer, response);\n  return answer && answer->status == 200 ? Result<void>() : decoded;"],
             ["both tries share the deadline", "    answer = exchange(http, deadline);", "    answer = exchange(http, deadline_in_ms(1000));"],
         ],
         right = [["a loop of attempts", "  Result<HttpResponse> answer;\n  for (int attempts = connection_ ? 2 : 1; attempts > 0; --attempts) {\n    answer = exchange(request_of(method, request), deadline);\n    if (answer) break;\n  }\n  if (answer && answer->status != 200) disconnect();\n  return decode(answer, response);\n"]],

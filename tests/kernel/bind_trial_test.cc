@@ -23,6 +23,9 @@ void try_bind_to(const Socket& socket, int due, const std::string& why) {
               static_cast<socklen_t>(socket.address.size()));
   leave(name_of(result));
 
+  if (result < 0) {
+    broken(Rule::kTruth, "The result must be 0, or the value of errno.");
+  }
   if (result != due) {
     broken(Rule::kTruth, why + ", so the result must be " + name_of(due) + ".");
   }

@@ -20,6 +20,7 @@ struct Exchange {
   bool was_kept = false;  // one that owes a response is not used again
   bool is_late = false;
   int status = 0;  // 0: it has failed
+  bool is_garbled = false;  // decode() fails, although the status is 200
   std::string text = {};  // the response's value, or what the caller must learn
 };
 std::vector<Exchange> exchanges;  // of this call
@@ -51,6 +52,10 @@ Result<HttpResponse> draw_outcome(Exchange& one, Time left) {
   const Time pause = draw_pause();
   sleep_until([] { return 0; }, std::min(pause, left));
   one.is_late = pause >= left;
+  if (one.is_late && !is_late()) {
+    broken(Rule::kDeadline,
+           "exchange() times out early: it must get the caller's deadline.");
+  }
   if (one.is_late) one.status = 0;
   if (one.status == 0) {
     one.text = one.is_late ? "timed out"
@@ -60,7 +65,12 @@ Result<HttpResponse> draw_outcome(Exchange& one, Time left) {
     return failure(one.text);
   }
   one.text = "status " + std::to_string(one.status);
-  note("  exchange() = " + one.text);
+  one.is_garbled = one.status == 200 && one_in(8);
+  note("  exchange() = " + one.text + (one.is_garbled ? ", not protobuf" : ""));
+  if (one.is_garbled) {
+    one.text = "not a protobuf message";
+    return HttpResponse{.status = 200, .body = "<html>"};
+  }
   if (one.status == 200) one.text = "response " + std::to_string(kernel.now);
   return HttpResponse{
       .status = one.status,
@@ -75,13 +85,17 @@ void check_result(bool is_success, const std::string& got, bool is_connected) {
     broken(Rule::kRetry,
            "A kept connection has broken, and there is time to try a new one.");
   }
-  if (is_success != (last.status == 200)) {
+  if (is_success && last.is_garbled) {
+    broken(Rule::kTruth, "Your function hides a failure of decode().");
+  }
+  const bool has_worked = last.status == 200 && !last.is_garbled;
+  if (is_success != has_worked) {
     broken(Rule::kTruth, "That is not the result of the last exchange.");
   }
   if (got.find(last.text) == std::string::npos && (is_success || !is_late())) {
     broken(Rule::kTruth, "The caller does not get \"" + last.text + "\".");
   }
-  if (last.status == 200 && !is_connected) {
+  if (has_worked && !is_connected) {
     broken(Rule::kLatency, "A connection that works must be kept.");
   }
   if (last.status > 200 && is_connected) {

@@ -92,8 +92,9 @@ int receive_parts(const char* name, int descriptor, Parts parts, int flags) {
     }
     return static_cast<int>(taken);
   };
-  const int size =
-      call(name, descriptor, std::to_string(size_of(parts)) + " bytes", act);
+  const std::string arguments = std::to_string(size_of(parts)) + " bytes" +
+                                (flags & MSG_PEEK ? ", MSG_PEEK" : "");
+  const int size = call(name, descriptor, arguments, act);
   if (size > 0 && kernel.after_recv) std::exchange(kernel.after_recv, {})();
   return size;
 }

@@ -1,5 +1,6 @@
 // The judge itself: it finds a broken rule and shrinks its trial, survives a
 // crash, and leaves alone what the model lacks.
+#include <csignal>
 #include <poll.h>
 #include <sys/socket.h>
 #include <unistd.h>
@@ -52,6 +53,37 @@ TEST(a_sleep_past_the_deadline_takes_no_real_time) {
       verdict.report,
       verdict.report.ends_with(
           "The deadline has passed, but your function keeps sleeping.\n"));
+}
+
+// A timeout that is rounded up does that.
+TEST(a_late_caller_may_sleep_for_a_millisecond) {
+  const Verdict verdict = judge([] {
+    boot();
+    kernel.deadline = kernel.now - kSecond;
+    enter("wait()");
+    pollfd wanted = {kernel.descriptor, POLLIN, 0};
+    ::poll(&wanted, 1, 1);
+  });
+
+  CPPUNIT_ASSERT_EQUAL(std::string(), verdict.report);
+}
+
+TEST(sigpipe_counts_even_if_the_program_has_blocked_it) {
+  sigset_t blocked, before;
+  sigemptyset(&blocked);
+  sigaddset(&blocked, SIGPIPE);
+  ::pthread_sigmask(SIG_BLOCK, &blocked, &before);
+
+  const Verdict verdict = judge([] {
+    boot().fail(EPIPE);
+    enter("send()");
+    ::send(kernel.descriptor, "a", 1, 0);
+  });
+  ::pthread_sigmask(SIG_SETMASK, &before, nullptr);
+
+  CPPUNIT_ASSERT_MESSAGE(
+      verdict.report,
+      verdict.report.ends_with("The signal SIGPIPE ends the process.\n"));
 }
 
 TEST(a_crash_ends_only_the_sandbox) {

@@ -68,7 +68,7 @@ void check_failure(const Error& failure, bool is_done) {
 }
 
 // The function has decided to sleep until `next`.
-void check_sleep(Time began, Time next) {
+void check_sleep(Time next) {
   if (kernel.is_reactor) {
     broken(Rule::kReactor,
            "Your function sleeps, and all other clients wait with it.");
@@ -80,7 +80,8 @@ void check_sleep(Time began, Time next) {
                (kernel.needed & POLLOUT ? "POLLOUT" : "POLLIN") +
                ", but your function keeps sleeping.");
   }
-  if (next - kLateMax > std::max(kernel.deadline, began - kLateMax)) {
+  // A function that is called after its deadline has the same tolerance.
+  if (next - kLateMax > std::max(kernel.deadline, kernel.entered_at)) {
     advance_to(kernel.deadline);
     broken(Rule::kDeadline,
            "The deadline has passed, but your function keeps sleeping.");
@@ -125,6 +126,7 @@ Socket& boot() {
 void enter(const std::string& call) {
   advance_to(kernel.now);
   kernel.is_running = true;
+  kernel.entered_at = kernel.now;
   kernel.cause = kernel.fruitless_calls = kernel.refused_calls = 0;
   kernel.napped = 0;
   // A call that succeeds leaves errno as it was.
@@ -217,7 +219,7 @@ int sleep_until(const std::function<int()>& count_ready, Time timeout) {
     const Time next = kernel.events.empty()
                           ? end
                           : std::min(end, kernel.events.begin()->first);
-    check_sleep(began, next);
+    check_sleep(next);
     advance_to(next);
   }
 }

@@ -68,6 +68,7 @@ struct Kernel {
 
   // What the function has done and learned.
   bool is_running = false;
+  Time entered_at = 0;
   int cause = 0;  // the first real error that it has been told
   bool has_seen_fin = false;
   bool is_signalled = false;

@@ -69,7 +69,9 @@ void check_failure(const Error& error, std::string_view unread) {
     broken(Rule::kTruth, "The stream has ended: that is no timeout.");
   }
   if (kernel.cause == 0 && !kernel.has_seen_fin && unread.size() < kLimit) {
-    broken(Rule::kTruth, "Nothing has failed, and there is time left.");
+    broken(Rule::kTruth,
+           "Nothing has failed, there is time left, and the line is within "
+           "kLongestLineBytes.");
   }
 }
 

@@ -70,7 +70,7 @@ bool try_receive_some(Socket& socket, std::string& input, Deadline deadline) {
   }
   leave(error_in(result),
         bytes > 0 || kernel.has_seen_fin,
-        "no byte has been received, and the stream has not ended");
+        "no byte has left the receive buffer, and the stream has not ended");
   const std::string due = before + socket.arrived.substr(from, bytes);
   if (input != due) {
     broken(Rule::kBytes,
