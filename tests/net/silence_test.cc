@@ -42,7 +42,8 @@ TEST(a_silent_peer_is_given_up_at_the_deadline) {
   const Deadline deadline = deadline_in_ms(50);
   WatchedCall call([&] { return receive_some(ours, input, deadline); });
 
-  CPPUNIT_ASSERT_EQUAL("it fails: timed out"s, call.end());
+  const std::string does = call.end();
+  CPPUNIT_ASSERT_MESSAGE(does, is_failure_with(ETIMEDOUT, does));
 }
 
 // poll() fails with EINTR when a signal's handler has run.
@@ -54,15 +55,18 @@ TEST(a_signal_does_not_end_a_wait) {
   CPPUNIT_ASSERT_EQUAL(kSleeps, call.next());
 }
 
-// Signals come until the deadline, and one more after it.
+// A signal comes every 20 ms, for ten times as long as the timeout.
 TEST(signals_do_not_move_a_deadline) {
   const Deadline deadline = deadline_in_ms(200);
   WatchedCall call([&] { return wait_for(ours, POLLIN, deadline); });
 
-  while (Clock::now() < deadline) call.interrupt();
-  call.interrupt();
+  std::string does = kSleeps;
+  for (int signals = 0; signals < 100 && does == kSleeps; ++signals) {
+    does = call.interrupt();
+    ::usleep(20'000);
+  }
 
-  CPPUNIT_ASSERT_EQUAL("it returns false"s, call.next());
+  CPPUNIT_ASSERT_EQUAL("it returns false"s, does);
 }
 
 TEST(a_receiver_sleeps_until_bytes_arrive) {
@@ -94,7 +98,8 @@ TEST(a_reset_is_not_the_end_of_the_stream) {
 
   WatchedCall call([&] { return receive_some(ours, input, patience()); });
 
-  CPPUNIT_ASSERT_EQUAL("it fails: the connection was reset"s, call.end());
+  const std::string does = call.end();
+  CPPUNIT_ASSERT_MESSAGE(does, is_failure_with(ECONNRESET, does));
 }
 
 // The result of connect_to(), with a new socket for IPv4.
@@ -119,8 +124,8 @@ TEST(a_refused_connection_is_a_failure) {
   const ReservedPort port;
   const Poco::Net::SocketAddress nobody(port.address());
 
-  CPPUNIT_ASSERT_EQUAL("it fails: connection refused (no server there?)"s,
-                       connecting(nobody, patience()));
+  const std::string does = connecting(nobody, patience());
+  CPPUNIT_ASSERT_MESSAGE(does, is_failure_with(ECONNREFUSED, does));
 }
 
 // Linux drops a SYN when the queue of the listening socket is full.
@@ -129,8 +134,8 @@ TEST(a_handshake_without_a_response_is_given_up_at_the_deadline) {
   listening.listen(0);
   const Poco::Net::StreamSocket fills_the_queue(listening.address());
 
-  CPPUNIT_ASSERT_EQUAL("it fails: timed out"s,
-                       connecting(listening.address(), deadline_in_ms(50)));
+  const std::string does = connecting(listening.address(), deadline_in_ms(50));
+  CPPUNIT_ASSERT_MESSAGE(does, is_failure_with(ETIMEDOUT, does));
 }
 
 // Here the address is too short. No handshake begins, and none can fail.

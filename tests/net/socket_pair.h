@@ -28,9 +28,9 @@ struct SocketPair {
 
   // All that has arrived.
   std::string they_read() const {
-    std::string bytes(1024 * 1024, '\0');
-    const ssize_t size = ::read(theirs, bytes.data(), bytes.size());
-    return bytes.substr(0, static_cast<std::size_t>(std::max(size, 0L)));
+    char bytes[128 * 1024];  // more than the buffer takes
+    const ssize_t size = ::read(theirs, bytes, sizeof bytes);
+    return {bytes, static_cast<std::size_t>(std::max(size, 0L))};
   }
 
   int ours = -1;

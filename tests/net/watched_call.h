@@ -10,6 +10,7 @@
 #pragma once
 
 #include <atomic>
+#include <cerrno>
 #include <csignal>
 #include <ctime>
 #include <exception>
@@ -22,11 +23,24 @@
 #include <unistd.h>
 
 #include "common/deadline.h"
+#include "common/net/socket/tcp.h"
 #include "common/result.h"
 
 namespace raft {
 
 inline const std::string kSleeps = "it sleeps";
+
+// A function may use its own words for `error`, but not those of another one.
+inline bool is_failure_with(int error, const std::string& does) {
+  const auto names = [&](int one) {
+    return does == "it fails: " + failure_of(one).value().message;
+  };
+  if (names(error)) return true;
+  for (int other = 0; other <= EHWPOISON; ++other) {
+    if (names(other)) return false;
+  }
+  return does.starts_with("it fails");
+}
 
 class WatchedCall {
  public:
@@ -57,10 +71,12 @@ class WatchedCall {
   // Waits until the function has returned, or seems never to.
   std::string end() { return watch(false); }
 
-  // When the function sleeps next, a signal comes that has a handler.
-  void interrupt() {
+  // Like next(). If the function sleeps, a signal comes that has a handler.
+  std::string interrupt() {
     std::signal(SIGUSR1, [](int) {});
-    if (next() == kSleeps) pthread_kill(thread_.native_handle(), SIGUSR1);
+    const std::string does = next();
+    if (does == kSleeps) pthread_kill(thread_.native_handle(), SIGUSR1);
+    return does;
   }
 
  private:
@@ -82,14 +98,17 @@ class WatchedCall {
   std::string watch(bool until_sleep) {
     Deadline rest_until = deadline_in_ms(kSleepMsMax);
     for (; !has_ended_; ::usleep(200)) {
-      const std::int64_t work_ns = processor_time();
+      if (processor_time() > kWorkNsMax) {
+        return "it spins: it waits without sleeping";
+      }
+      const std::string sleeps = status("voluntary_ctxt_switches:");
       // The thread may run between two looks.
-      const bool is_asleep = has_state('S') && processor_time() == work_ns;
-      if (work_ns > kWorkNsMax) return "it spins: it waits without sleeping";
-      if (!is_asleep || work_ns != slept_at_ns_) {
+      const bool is_asleep = status("State:") == "S" &&
+                             status("voluntary_ctxt_switches:") == sleeps;
+      if (!is_asleep || sleeps != sleeps_) {
         rest_until = deadline_in_ms(kSleepMsMax);
         if (!is_asleep || has_ended_) continue;
-        slept_at_ns_ = work_ns;
+        sleeps_ = sleeps;
         if (until_sleep) return kSleeps;
       } else if (Clock::now() > rest_until) {
         return "it does not wake up";
@@ -98,11 +117,14 @@ class WatchedCall {
     return result_;
   }
 
-  // See proc(5).
-  bool has_state(char state) const {
-    std::ifstream file("/proc/self/task/" + std::to_string(id_) + "/stat");
-    std::string line;
-    return std::getline(file, line) && line[line.rfind(')') + 2] == state;
+  // A field of the thread's status, see proc(5). Empty when it has ended.
+  std::string status(const std::string& field) const {
+    std::ifstream file("/proc/self/task/" + std::to_string(id_) + "/status");
+    std::string word, value;
+    while (file >> word && word != field) {
+    }
+    file >> value;
+    return value;
   }
 
   // In nanoseconds; 0 when the thread has ended.
@@ -117,7 +139,7 @@ class WatchedCall {
   std::atomic<long> id_ = 0;  // the kernel's, of the thread
   std::atomic<bool> has_ended_ = false;
   std::string result_;
-  std::int64_t slept_at_ns_ = -1;  // processor_time() at its last sleep
+  std::string sleeps_;  // how often it had slept when it was last seen asleep
   std::thread thread_;  // last: it uses the rest
 };
 
