@@ -7,6 +7,7 @@
 #include <poll.h>
 #include <set>
 #include <sys/socket.h>
+#include <thread>
 #include <utility>
 
 #include <Poco/Exception.h>
@@ -32,6 +33,7 @@ constexpr std::int64_t kDrainTimeoutMs = 30'000;
 constexpr int kSpareThreads = 16;
 
 constexpr std::int64_t kThreadIdleMs = 100;
+constexpr int kPoolIdleSeconds = 1;
 
 // The open connections, so that stop() can end their wait for a next line.
 class Connections {
@@ -241,7 +243,7 @@ class LineServer::Impl {
         limits_(connection_limits(
             {.served = options_.connections_max, .refused = kSpareThreads})),
         connections_(limits_.served),
-        threads_(1, open_max()),
+        threads_(1, open_max(), kPoolIdleSeconds),
         listening_(listen_or_die(options_.address)),
         port_(listening_.address().port()),
         server_(new Factory(*this), threads_, listening_, parameters()) {
@@ -305,6 +307,20 @@ class LineServer::Impl {
     return result;
   }
 
+  // Poco ends idle threads only while it starts others. So after a crowd of
+  // clients has left, their threads would keep their stacks forever.
+  void end_idle_threads(const std::stop_token& stop) {
+    std::mutex mutex;
+    std::unique_lock lock(mutex);
+    std::condition_variable_any pause;
+    while (!pause.wait_for(
+        lock, stop, std::chrono::seconds(kPoolIdleSeconds), [&stop] {
+          return stop.stop_requested();
+        })) {
+      threads_.collect();
+    }
+  }
+
   const LineServerOptions options_;
   const ConnectionLimits limits_;
   Connections connections_;
@@ -312,6 +328,8 @@ class LineServer::Impl {
   Poco::Net::ServerSocket listening_;
   const std::uint16_t port_;
   Poco::Net::TCPServer server_;
+  std::jthread collector_{
+      [this](const std::stop_token& stop) { end_idle_threads(stop); }};
 };
 
 LineServer::LineServer(LineServerOptions options)

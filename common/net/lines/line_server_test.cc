@@ -3,6 +3,7 @@
 
 #include <atomic>
 #include <deque>
+#include <filesystem>
 #include <future>
 #include <sys/resource.h>
 #include <thread>
@@ -169,6 +170,24 @@ TEST(five_hundred_silent_clients_keep_no_other_out) {
   CPPUNIT_ASSERT_EQUAL("<x>"s, Client(server.port()).ask_line("x"));
   CPPUNIT_ASSERT_EQUAL("<y>"s, silent.front().ask_line("y"));
   CPPUNIT_ASSERT_EQUAL("<z>"s, silent.back().ask_line("z"));
+}
+
+// Each has a stack, which is more memory than an idle connection may hold.
+TEST(the_threads_of_clients_that_have_left_end) {
+  const auto threads = [] {
+    return std::ranges::distance(
+        std::filesystem::directory_iterator("/proc/self/task"));
+  };
+  const LineServer server(on_any_port());
+  const auto before = threads();
+  std::deque<Client> clients;
+  for (int i = 0; i < 50; ++i) {
+    clients.emplace_back(server.port()).ask_line("x");
+  }
+
+  clients.clear();
+
+  wait_until("the threads end", [&] { return threads() <= before; });
 }
 
 // It is told why, and the next one is served when a place is free again.
