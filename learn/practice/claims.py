@@ -91,6 +91,8 @@ def message(said: str) -> str:
              and not line.startswith("Test name:")]
     text = short([_ENDED.sub("The test's process ended ", line)
                   for line in lines[:_REPORT_LINES_MAX]])
+    # See -fsanitize=bounds in kits.py.
+    text = text.replace("Illegal instruction", "Illegal instruction: is an index outside its array?")
     return text.replace("CPU time limit exceeded", "CPU time limit exceeded: an "
                         "endless loop, or too many steps?")
 

@@ -139,6 +139,9 @@ def _find(text: str, found: list[Token]) -> Iterator[Function]:
         else:
             words = [token.text for token in found[first:at]]
             end = end_of_group(found, at)
+            has_try = words[-1:] == ["try"]  # `f() try {...} catch (...) {...}`
+            while has_try and [one.text for one in found[end + 1:end + 2]] == ["catch"]:
+                end = end_of_group(found, end_of_group(found, end + 2) + 1)
             if _opens_scope(words):
                 hidden.append(words[-1:] == ["namespace"])
                 at = first = at + 1
@@ -148,7 +151,7 @@ def _find(text: str, found: list[Token]) -> Iterator[Function]:
                 return  # not finished
             else:
                 yield Function(found[first].start,
-                               _signature(text, found[first:at]),
+                               _signature(text, found[first:at - has_try]),
                                found[at].end, found[end].start, any(hidden))
                 at = first = end + 1
 

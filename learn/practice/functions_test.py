@@ -114,6 +114,10 @@ class FunctionsTest(unittest.TestCase):
                       "bool f(Index index, const T* p, const std::map<K, const V>& all)"]:
             self.assertNotEqual(functions.key_of(course), functions.key_of(other))
 
+    def test_a_function_try_block_is_one_function(self):
+        found = functions.find("int f() try { return 1; } catch (int) { return 2; } catch (...) {}\nint g() {}")
+        self.assertEqual(["int f()", "int g()"], [one.signature for one in found])
+
     def test_an_unnamed_namespace_hides_its_functions(self):
         found = functions.find("namespace raft {\nnamespace {\nint f() { return 1; }"
                                "\n}\nint g() { return 2; }\n}\n")

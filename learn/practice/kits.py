@@ -170,6 +170,8 @@ class Workbench:
         return ["-std=c++20", *kits.copts, "-fPIC", "-O0", "-g1", *WARNINGS,
                 # What back() of an empty vector finds may be right by luck.
                 "-D_GLIBCXX_ASSERTIONS",
+                # So may an index after an array's end.
+                "-fsanitize=bounds", "-fsanitize-undefined-trap-on-error",
                 *self.include_flags(kits)]
 
     def _headers(self, stage: str) -> pathlib.Path:

@@ -9,7 +9,7 @@ import pathlib
 import re
 from collections.abc import Callable, Collection
 
-from learn.practice import limits
+from learn.practice import claims, limits
 from learn.practice.kits import Kit, Kits
 from learn.practice.verdicts import (TAPE_ENVIRONMENT, Checker, Failed, Verdict, failed_tests,
                                      run_test)
@@ -105,7 +105,8 @@ class Rest:
         """The first test that fails of the suites that the exercise names. Leaves
         out programs that run as a whole."""
         for kit in self.checker.kits.kits:
-            if kit.program in left_out:
+            # The trials have all run.
+            if kit.program in left_out or all(map(claims.is_trial, kit.suites)):
                 continue
             program = self.work / "mine" / kit.program
             done = limits.run(["sh", "-c", _SIDE_BY_SIDE, str(program),

@@ -104,6 +104,10 @@ class VerdictsTest(unittest.TestCase):
         self.assertIn("CHECK failed", claims.message(verdict.failed.said))
         self.assertFalse(claims.is_wrong_answer(verdict.failed.said))
 
+    def test_an_index_outside_an_array_fails_though_it_harms_nothing(self):
+        verdict = self.check("  int all[2] = {};\n  volatile int at = 2, one = all[at];\n" + RIGHT)
+        self.assertIn("outside its array", claims.message(verdict.failed.said))
+
     def test_a_segmentation_fault_has_a_place(self):
         """Also when it is in a header of the course, or of the library."""
         for wrong in ("*static_cast<volatile int*>(nullptr) = 1;",
