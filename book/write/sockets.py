@@ -21,7 +21,6 @@ TYPES = [
 ]
 MEMBERS = {"0.4": [
     ("LineConnection", "std::string input_; std::unique_ptr<Stream> stream_; kLongestLineBytes"),
-    ("Stream", "owns the descriptor, and closes it in its destructor: don't close it"),
 ]}
 
 

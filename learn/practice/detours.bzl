@@ -50,7 +50,7 @@ DETOURS = [
     ),
     dict(
         id = "0.4", title = "Detour: framing by lines",
-        task = "stream_->receive(input_, deadline) calls recv(): it appends whatever has arrived to input_, and returns how many bytes that was, or an error(). 0 is the end of the stream. input_ stays from one call to the next, also after a timeout. Pass an error on with tl::make_unexpected(size.error()), and make your own with failure(\"why\").",
+        task = "stream_->receive(input_, deadline) calls recv(): it appends whatever has arrived to input_, and returns how many bytes that was, or an error(). 0 is the end of the stream. input_ stays from one call to the next, also after a timeout. stream_ owns the descriptor, and closes it. Pass an error on with tl::make_unexpected(size.error()), and make your own with failure(\"why\").",
         paper = "recv(2)", detour = "docs/detour_stream.md", servers = [2, 3, 4],
         file = "line_connection.cc", home = "common/net/lines/line_connection.cc",
         functions = ["Result<std::string> LineConnection::receive(Deadline deadline)"],
@@ -127,7 +127,7 @@ DETOURS = [
     ),
     dict(
         id = "1.4", title = "Detour: connect, with a deadline",
-        task = "On a non-blocking socket, ::connect(socket, address, size) only begins the handshake, and returns -1 with errno EINPROGRESS. wait_for(socket, POLLOUT, deadline) sleeps until the handshake has ended. ::getsockopt(socket, SOL_SOCKET, SO_ERROR, &error, &bytes) sets the int error to 0 or a value of errno; bytes is a socklen_t set to sizeof error. The socket belongs to the caller: don't close it, even after a failure. To fail, pass that value, errno or ETIMEDOUT to failure_of(); to succeed, return {}.",
+        task = "On a non-blocking socket, ::connect(socket, address, size) only begins the handshake, and returns -1 with errno EINPROGRESS. It may also succeed or fail at once. wait_for(socket, POLLOUT, deadline) sleeps until the handshake has ended. ::getsockopt(socket, SOL_SOCKET, SO_ERROR, &error, &bytes) sets the int error to 0 or a value of errno; bytes is a socklen_t set to sizeof error. The socket belongs to the caller: don't close it, even after a failure. To fail, pass that value, errno or ETIMEDOUT to failure_of(); to succeed, return {}.",
         paper = "connect(2)", detour = "docs/detour_silence.md", servers = [2, 3, 4, 5, 6, 7, 8],
         file = "tcp.cc", home = "common/net/socket/tcp.cc",
         functions = ["Result<void> connect_to(int socket, const sockaddr* address, socklen_t size, Deadline deadline)"],

@@ -261,7 +261,7 @@ TEST(a_chunk_size_that_is_not_a_number_is_refused) {
   }
 }
 
-// Here it is 20 bytes, 0x14. A huge size must not overflow a sum.
+// The limit here is 20 bytes, 0x14. A huge size must not overflow a sum.
 TEST(all_chunks_together_have_a_limit) {
   const std::string first = kChunked + "1\r\na\r\n";
 

@@ -40,7 +40,7 @@ class HttpConnection {
   // may have received all of it, or a part.
   Result<void> send(const HttpRequest& request, Deadline deadline);
 
-  // The same with several requests, one behind the other.
+  // Sends several requests, one after the other, each as send() would.
   Result<void> send_all(std::span<const HttpRequest> requests,
                         Deadline deadline);
 

@@ -158,7 +158,8 @@ class ServerStep(ListenerStep):
 
     def short_write(self) -> None:
         client = self.start("ignores how many bytes a write has taken, or treats EAGAIN as an "
-                            "error. Keep the rest, and write it when there is room", LARGE)
+                            "error. Keep the rest, and write it when there is room. With "
+                            "epoll, wait for that by EPOLL_CTL_MOD", LARGE)
         ask(self.stop_reading(client), b"", *[found(LARGE)] * UNREAD_MIB)
         self.hint = "sends a new response while the rest of an earlier one is still waiting"
         self.stop_reading(client)
