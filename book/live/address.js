@@ -11,9 +11,11 @@ import {leaveScene, titleOfScene} from "./scenes.js";
 import {cluster} from "./state.js";
 import {card, welcome} from "./welcome.js";
 
-/** Links of earlier releases have other words in two titles. */
+/** Links of earlier releases have other words in some titles. */
 export const sceneInAddress = () => (new URLSearchParams(location.search).get("scene") || "")
-  .replace("A copy", "A replica").replace("whose answer", "whose response");
+  .replace("A copy", "A replica").replace("whose answer", "whose response")
+  .replace("replica forgets", "replica misses a write").replace("replica is repaired", "replica restarts")
+  .replace("A snapshot for a follower", "A follower falls far behind").replace(/^Figure 8:.*/, "Figure 8");
 
 /** @type {(how: "pushState" | "replaceState", scene: string, moment?: string) => void} */
 function write(how, scene, moment = "") {

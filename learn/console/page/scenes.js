@@ -39,6 +39,32 @@ function begin(data, phase = "") {
     tries: 0, isOver: false};
 }
 
+// The browser remembers the scenes that were played to their end, if it may.
+function isPlayed({title}) {
+  try {
+    return localStorage.getItem(`scene ${title}`) !== null;
+  } catch {
+    return false;
+  }
+}
+
+let offered = [];  // the scenes of this stage
+
+function start(data) {
+  begin(data);
+  nextStep();
+}
+
+/** Where "Next" leads after a scene. `following` is the next one that was not played, if any. */
+export const afterScene = {go: (following) => following ? start(following) : choose()};
+
+function leadOn({title}) {
+  try {
+    localStorage.setItem(`scene ${title}`, "played");
+  } catch { /* The list just has no mark. */ }
+  afterScene.go(offered.slice(offered.findIndex((one) => one.title === title) + 1).find((one) => !isPlayed(one)));
+}
+
 async function choose() {
   const {number, can} = cluster.info;
   const items = tag("ol");
@@ -53,12 +79,10 @@ async function choose() {
     return [];
   });
   if (!all.length) return;
-  for (const data of all) {
-    if (number < data.stages[0] || number > data.stages[1]) continue;
-    const one = button(data.title, () => {
-      begin(data);
-      nextStep();
-    });
+  offered = all.filter(({stages}) => number >= stages[0] && number <= stages[1]);
+  for (const data of offered) {
+    const one = button(data.title, () => start(data));
+    if (isPlayed(data)) one.append(" ✓");
     tag("small", data.about, "", one);
     tag("li", "", "", items).append(one);
   }
@@ -118,7 +142,7 @@ function show(text, ...more) {
 function nextStep() {
   const step = scene.data.steps[++scene.step];
   if (!step) {
-    if (view.isSaved) location.reload(); else choose();
+    if (view.isSaved) location.reload(); else leadOn(scene.data);
     return;
   }
   scene.phase = "ask";
@@ -262,15 +286,14 @@ function tell() {
     : guess === step.right ? "Right. " : "No. ";
   const isLast = scene.step + 1 === data.steps.length;
   show(judgement + fill(failure || step.then), button(!isLast ? "Continue"
-    : view.isSaved ? "Replay" : "Done", nextStep, "go"));
+    : view.isSaved ? "Replay" : "Next", nextStep, "go"));
 }
 
 /** Plays a scene that was saved. Its nodes are there from the beginning. */
 export function replay(data) {
   data.steps[0].events.splice(0, cluster.info.size + 1).forEach(learn);
   look(end());
-  begin(data);
-  nextStep();
+  start(data);
 }
 
 export function listenToScenes() {
