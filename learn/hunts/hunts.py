@@ -1,6 +1,6 @@
 """You write the tests, and they must find the bugs of broken cores.
 
-  ./practice hunt              the first hunt that is not done
+  ./practice hunt              the first hunt that is not done; n stays with testing
   ./practice hunt 3            one hunt: A, B, or 1 to 9; in a terminal, each
                                save is judged
   ./practice hunt 3 hint       hints for the hunt
@@ -12,7 +12,7 @@
 
 Your files are in mine/hunts/. Delete one to start over. See docs/testing.md.
 """
-import contextlib
+import concurrent.futures
 import pathlib
 import re
 import time
@@ -32,24 +32,22 @@ _POLL_SECONDS = 0.1
 _LOCAL_CLUSTER = ",".join(f"127.0.0.1:{port}" for port in range(7001, 7006))
 _RECORDED_KEYS = 300
 _KEYS = "h hint   s solution   e editor   n next   q quit.   Each save is judged."
-_MARKS = {State.OPEN: " ", State.DONE: "\u2713", State.DONE_AFTER_SOLUTION: "s"}
 
 
 def main(mine: Mine, words: list[str], home: pathlib.Path) -> int:
-    """Returns the exit status. Names of files begin in `home`."""
+    """Returns the exit status. Names of files begin in `home`. At a terminal, a hunt
+    itself is a step of learn/practice/walk.py."""
     work, terminal = Work(mine), Terminal()
     if {"-h", "--help", "help"} & set(words):
         terminal.write(__doc__)
         return 0
     is_record = words[:1] == ["record"]
-    hunt = HUNTS[-1] if is_record else ladder.get(words[0]) if words else _first(work, terminal)
+    hunt = HUNTS[-1] if is_record else ladder.get(words[0]) if words else _first(work)
     if hunt.stage not in mine.course.stages:
         raise Failure(f"hunt {hunt.label} needs {hunt.stage}")
     if is_record:
         return _record(work, terminal, words[1:], home)
     match words[1:]:
-        case [] if terminal.is_interactive:
-            Session(work, terminal, home, hunt).run()
         case []:
             return Session(work, terminal, home, hunt).judge_once()
         case ["hint"]:
@@ -67,19 +65,9 @@ def main(mine: Mine, words: list[str], home: pathlib.Path) -> int:
     return 0
 
 
-def _first(work: Work, terminal: Terminal) -> Hunt:
+def _first(work: Work) -> Hunt:
     """The first hunt that is not done. Scripts rely on getting one with a number."""
-    among = HUNTS if terminal.is_interactive else NUMBERED
-    return work.next_open(among=among) or among[0]
-
-
-def listed(mine: Mine, terminal: Terminal) -> list[str]:
-    """For ./practice list."""
-    progress = Work(mine).progress
-    here = [hunt for hunt in HUNTS if hunt.stage in mine.course.stages]
-    return ["", terminal.paint("bold", "Hunts, in which you write the tests: ./practice hunt N"),
-            *(f"  {_MARKS[progress.state(hunt.exercise)]} {hunt.label:<5} {hunt.title}"
-              for hunt in here)] if here else []
+    return work.next_open(NUMBERED) or NUMBERED[0]
 
 
 def verdict_on(work: Work, kits: Kits, hunt: Hunt,
@@ -136,57 +124,65 @@ def _wrapped(terminal: Terminal, paragraphs: list[str]) -> str:
 
 
 class Session:
-    """One hunt after the other. The file's time is polled, as for the exercises."""
+    """One hunt in the terminal. The file's time is polled, as for the exercises."""
 
     def __init__(self, work: Work, terminal: Terminal, home: pathlib.Path, hunt: Hunt) -> None:
         self.work = work
         self.terminal = terminal
         self.home = home
-        self.open(hunt)
-
-    def open(self, hunt: Hunt) -> None:
         self.hunt = hunt
-        self.file = self.work.begin(hunt)
+        self.file = work.begin(hunt)
         self.verdict = Verdict(f"You can write. The {hunt.subject}s are being built.")
         self.hints = 0  # that are shown
-        if self.terminal.clears:
-            self.show()
-        try:
-            self.kits = Bazel(self.work.course.root).build(
-                hunt.stage, f"hunt_{hunt.name}", self.terminal.status)
-        except BuildError as error:
-            raise Failure(str(error)) from None
+        self.bazel = Bazel(work.course.root)
+        self.progress = ""  # of the build
+        self.kits: Kits | None = None
         self.judged: Stamp | None = None  # the file's stamp
 
+    def build(self) -> None:
+        try:
+            self.kits = self.bazel.build(self.hunt.stage, f"hunt_{self.hunt.name}",
+                                         lambda text: setattr(self, "progress", text))
+        except BuildError as error:
+            self.verdict = Verdict(f"This hunt can't be built:\n{error}")
+            self.terminal.has_changed = True
+
     def judge_once(self) -> int:
-        self.judge()
+        self.build()
+        if not self.kits:
+            raise Failure(self.verdict.text)
+        self.judge(self.kits)
         self.show()
         if self.verdict.hidden:
             self.terminal.write(f"  For hints: ./practice hunt {self.hunt.label} hint [BUG]\n")
         return 0 if self.verdict.is_done else 1
 
-    def run(self) -> None:
-        with self.terminal:
+    def run(self) -> str:
+        """Until the key `n` or `q`, which it returns."""
+        self.show()
+        built = concurrent.futures.ThreadPoolExecutor(1).submit(self.build)
+        try:
             seen = None
-            while (key := self.terminal.key(_POLL_SECONDS)) != "q":
+            while (key := self.terminal.key(_POLL_SECONDS)) not in ("n", "q"):
                 self.press(key)
                 # An editor saves in several steps.
                 before, seen = seen, stamp(self.file)
-                is_saved = seen and seen == before and seen != self.judged
-                if is_saved:
-                    self.judge()
-                if is_saved or key in ("h", "n", " ") or self.terminal.has_changed:
+                if self.kits and seen and seen == before and seen != self.judged:
+                    self.judge(self.kits)
+                    self.terminal.has_changed = True
+                if key in ("h", " ") or self.terminal.has_changed:
                     self.terminal.has_changed = False
                     self.show()
-                self.terminal.status(f"  {_KEYS}")
-        with contextlib.suppress(OSError):  # Its window is closed.
-            self.terminal.write("\n")
+                self.terminal.status(f"  {_KEYS}" if built.done() else f"  Building: {self.progress}.   {_KEYS}")
+            return key
+        finally:
+            self.bazel.stop()
 
-    def judge(self) -> None:
+    def judge(self, kits: Kits) -> None:
         self.terminal.status("  Your tests run.")
         self.judged = stamp(self.file)
         hidden = self.verdict.hidden
-        self.verdict = verdict_on(self.work, self.kits, self.hunt)
+        self.verdict = verdict_on(self.work, kits, self.hunt)
         if self.verdict.is_done:
             self.hints = 0
         elif self.verdict.hidden not in (hidden, None):  # The next bug is not given away.
@@ -195,9 +191,6 @@ class Session:
     def press(self, key: str) -> None:
         if key == "h":
             self.hints = min(self.hints + 1, len(self.all_hints()))
-        elif key == "n":
-            following = HUNTS[(HUNTS.index(self.hunt) + 1) % len(HUNTS)]
-            self.open(self.work.next_open(self.hunt) or following)
         elif key == "s":
             self.solution()
         elif key == "e":

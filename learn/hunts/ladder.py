@@ -106,7 +106,7 @@ class Work(Mine):
             write_atomically(file, hunt.start.encode())
         return file
 
-    def next_open(self, last: Hunt | None = None, among: list[Hunt] = HUNTS) -> Hunt | None:
+    def next_open(self, among: list[Hunt] = HUNTS) -> Hunt | None:
         exercises = [hunt.exercise for hunt in among]
-        found = self.progress.next_open(exercises, last.exercise if last else None)
+        found = self.progress.next_open(exercises)
         return among[exercises.index(found)] if found else None

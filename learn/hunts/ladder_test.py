@@ -10,7 +10,7 @@ from unittest import mock
 from learn.hunts import hunts, ladder
 from learn.practice.course import Course, Failure
 from learn.practice.mine import Mine
-from learn.practice.terminal import Terminal
+from learn.practice.progress import State
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 
@@ -28,7 +28,8 @@ class LadderTest(unittest.TestCase):
         self.work.progress.mark_done(hunt.exercise, hunt.solution)
 
     def marks(self):
-        return "".join(line[2] for line in hunts.listed(self.work, Terminal())[2:])
+        marks = {State.OPEN: " ", State.DONE: "\u2713", State.DONE_AFTER_SOLUTION: "s"}
+        return "".join(marks[self.work.progress.state(hunt.exercise)] for hunt in ladder.HUNTS)
 
     def said(self, *words):
         with contextlib.redirect_stdout(io.StringIO()) as output:

@@ -60,7 +60,11 @@ def main() -> None:
     parser.add_argument("--port", type=int, default=_PORT,
                         help="of the page; the browser keeps your progress for each port (default: %(default)s)")
     parser.add_argument("--no-open", action="store_true", help="only print the address")
+    parser.add_argument("numbers", type=int, nargs="*", metavar="LEVEL", help="play only these, by their numbers")
     options = parser.parse_args()
+    if not all(0 < number <= len(LEVELS) for number in options.numbers):
+        parser.error(f"the levels are 1 to {len(LEVELS)}")
+    chosen = [LEVELS[number - 1] for number in options.numbers]
     out = cache_in(pathlib.Path(os.environ["LEVELS_CACHE"]))
     try:
         server = http.server.ThreadingHTTPServer(("127.0.0.1", options.port), functools.partial(Handler, directory=out))
@@ -70,10 +74,13 @@ def main() -> None:
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     with tempfile.TemporaryDirectory() as work:
         builder = Builder(out, pathlib.Path(work))
-        for name, stage in {name: stage for level in LEVELS for name, stage in cores_of(level).items()}.items():
+        cores = {name: stage for level in chosen + LEVELS for name, stage in cores_of(level).items()}
+        for name, stage in cores.items():
             if not (out / f"{name}.wasm").exists():
                 Handler.building[f"/{name}.wasm"] = builder.build(name, stage)
         address = f"http://127.0.0.1:{server.server_port}/"
+        if chosen:
+            address += f"?only={','.join(map(str, options.numbers))}#{chosen[0]['id']}"
         print(f"The levels are at {address} until Ctrl-C.", flush=True)
         if not options.no_open and (os.environ.get("DISPLAY") or os.environ.get("WAYLAND_DISPLAY") or
                                     os.environ.get("BROWSER")):

@@ -5,7 +5,7 @@ import pathlib
 from learn.practice import claims, contracts, drawing, functions
 from learn.practice.course import BLANK, Course, Exercise
 from learn.practice.mine import Mine
-from learn.practice.progress import Progress, State
+from learn.practice.progress import Progress
 from learn.practice.questions import Question
 from learn.practice.tapes import Difference
 from learn.practice.terminal import Terminal
@@ -16,7 +16,6 @@ KEYS = [("h", "hint"), ("s", "solution"), ("t", "timeline"), ("c", "test's code"
         ("e", "editor"), ("n", "next"), ("l", "list"), ("q", "quit")]
 _COMPILER_LINES_MAX = 18
 _PRINTED_LINES_MAX = 8
-_MARKS = {State.OPEN: " ", State.DONE: "\u2713", State.DONE_AFTER_SOLUTION: "s"}
 
 
 class Pages:
@@ -165,13 +164,13 @@ class Pages:
         lines = [terminal.paint("green", "  Done.") + " One question. This is the "
                  "course's function, with one rule removed:", "",
                  *[f"    {line}" for line in question.text.split("\n")], "",
-                 "  Which of these does the node get wrong now?", ""]
+                 "  Which of these is no longer true?", ""]
         for number, test in enumerate(question.tests, 1):
             mark = "\u25b6" if answer and number == question.right else " "
             lines += self._listed(f"{mark} {number}", claims.claim(test))
         if not answer:
             return [*lines, "", f"  Press 1 to {len(question.tests)}, or n for the "
-                    "next exercise."]
+                    "next step."]
         said = ("Yes." if answer == question.right else
                 f"No, it is {question.right}.")
         lines += ["", *terminal.wrap(f"{said} The rule: {question.rule}.")]
@@ -287,33 +286,3 @@ class Pages:
             return ["Yours:", *mine, "", "The course's:", *course]
         return [f"{one:{half}}{other}".rstrip() for one, other in itertools.zip_longest(
             ["Yours", "", *mine], ["The course's", "", *course], fillvalue="")]
-
-    def end(self, exercise: Exercise, course: Course) -> list[str]:
-        """All that the learner has chosen is done."""
-        left = len(course.exercises) - self.progress.count(course.exercises)
-        stage = exercise.id.split(".")[0]
-        rows = [(f"./practice play {stage}", "a cluster with your functions in it"),
-                ("./practice again", "starts an exercise over")]
-        if left:
-            rows.insert(1, ("./practice", f"continues with the others: {left} are left"))
-        done = (f"all {len(self.chosen)} exercises" if len(self.chosen) > 1
-                else exercise.title)
-        return [self.terminal.paint("green", f"  Done: {done}."), "",
-                "  What next?", "", *(f"    {name:19}{text}" for name, text in rows)]
-
-    def all_exercises(self) -> list[str]:
-        lines = []
-        stage = ""
-        for exercise in self.course.exercises:
-            if exercise.stage != stage:
-                stage = exercise.stage
-                lines += ["", self.terminal.paint("bold", stage)]
-            state = self.progress.state(exercise)
-            star = " *" if exercise.evening else ""
-            lines.append(f"  {_MARKS[state]} {exercise.id:5} "
-                         f"{exercise.title}{star}")
-        wholes = ", ".join(one.id for one in self.course.whole_files)
-        return [*lines, "", *self.terminal.wrap(
-            "\u2713 done   s done after seeing the solution   "
-            "* part of ./practice evening", 0),
-            *self.terminal.wrap(f"All of a file at once: {wholes}", 0)]

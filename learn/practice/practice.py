@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
-"""You write Raft, one function at a time. Each save is checked.
+"""Takes you along the course's path: levels, chapters, exercises and hunts.
 
-  ./practice                 continues where you stopped
-  ./practice evening         the twelve exercises of a first evening
-  ./practice list            all exercises, and which are done
-  ./practice 6.4             one exercise
+  ./practice                 the next step; n leads to the one after it
+  ./practice list            all steps, and which are done
+  ./practice networks        only one subject: raft, networks or testing; or all
+  ./practice 6.4             one step, by its name in the list. Each save is checked
   ./practice 3.all           all functions of a file
   ./practice again [6.4]     starts one over; by default one whose solution you saw
   ./practice hunt [1]        you write the tests: see ./practice hunt --help
@@ -27,14 +27,16 @@ import sys
 signal.signal(signal.SIGINT, signal.SIG_DFL)  # until main() can handle Ctrl-C
 
 from learn import processes
-from learn.hunts import hunts
+from learn.hunts import hunts, ladder
+from learn.path import steps
+from learn.path.steps import Step
+from learn.path.table import SUBJECTS, TESTING
 from learn.practice import breaking, play, verify
-from learn.practice.course import Course, Exercise, Failure
+from learn.practice.course import WHOLE, Course, Exercise, Failure
 from learn.practice.mine import Mine, write_atomically
-from learn.practice.pages import Pages
 from learn.practice.progress import Progress, State
-from learn.practice.session import Session
 from learn.practice.terminal import Terminal
+from learn.practice.walk import Walk
 
 _LAST = "last.txt"  # in mine/.build: where the learner stopped
 
@@ -54,6 +56,8 @@ class Practice:
         self.mine.prepare()
         self.progress = Progress(self.mine)
         self.last = self.mine.build / _LAST
+        self.terminal = Terminal()
+        self.path = steps.load(self.course)
 
     def run(self, words: list[str]) -> int:
         """Returns the exit status."""
@@ -61,7 +65,7 @@ class Practice:
         if what == "verify":
             return verify.verify(self.course, self.mine, rest, self.directory)
         if what == "hunt":
-            return hunts.main(self.mine, rest, self.home)
+            return self.hunt(rest)
         if what == "play":
             return play.play(self.course, self.mine, rest, self.directory)
         if what == "break":
@@ -69,55 +73,70 @@ class Practice:
         if len(rest) > (what == "again"):
             raise Failure(f"one exercise at a time, not {' '.join(words)}")
         if what == "list":
-            return self.show(self.pages(self.course.exercises).all_exercises()[1:]
-                             + hunts.listed(self.mine, Terminal()))
+            return self.show(self.walk(self.path).listed())
         if what == "again":
-            return self.practise("all", self.again(rest))
+            return self.take("all", self.again(rest).id)
         if not what:
-            return self.practise(*self.where_it_stopped())
-        chosen = self.course.pick(what)
-        if len(chosen) > 1:
-            following = self.progress.next_open(chosen)
-            if following:
-                return self.practise(what, following)
-            return self.show(self.pages(chosen).end(chosen[-1], self.course))
-        return self.practise("all", chosen[0])
+            return self.take(*self.where_it_stopped())
+        if name := self.name_of(what):
+            return self.take("all", name)
+        return self.take(what.lower())
+
+    def hunt(self, words: list[str]) -> int:
+        if not self.terminal.is_interactive or words[1:] or {"record", "-h", "--help", "help"} & set(words):
+            return hunts.main(self.mine, words, self.home)
+        hunt = ladder.get(words[0]) if words else ladder.Work(self.mine).next_open() or ladder.HUNTS[0]
+        if not self.name_of(hunt.exercise.id):
+            raise Failure(f"hunt {hunt.label} needs {hunt.stage}")
+        return self.take("all" if words else TESTING, hunt.exercise.id)
 
     def show(self, lines: list[str]) -> int:
-        Terminal().write("\n".join(lines) + "\n")
+        self.terminal.write("\n".join(lines) + "\n")
         return 0
 
-    def pages(self, chosen: list[Exercise]) -> Pages:
-        return Pages(self.course, self.mine, self.progress, Terminal(), self.home, chosen)
+    def name_of(self, word: str) -> str:
+        """The id of the step that `word` names, in any letter case; else nothing."""
+        return next((one.id for one in self.path if one.id.lower() == word.lower()), "")
 
-    def practise(self, which: str, exercise: Exercise) -> int:
-        """Goes through the exercises that `which` stands for, from this one."""
-        chosen = self.course.pick(which)
-        if exercise not in chosen:  # a whole file
-            chosen = [exercise]
-        session = Session(self.course, self.mine, Terminal(), self.home, chosen)
-        if not session.terminal.is_interactive:
-            return 0 if session.check_once(exercise) else 1
-        try:
-            session.run(exercise)
-        finally:
-            with contextlib.suppress(OSError):  # a full disk
-                write_atomically(self.last, f"{which} {session.exercise.id}\n".encode())
-        return 0
+    def walk(self, chosen: list[Step]) -> Walk:
+        return Walk(self.mine, self.terminal, self.home, chosen)
 
-    def where_it_stopped(self) -> tuple[str, Exercise]:
+    def steps_of(self, which: str) -> list[Step]:
+        """The path, a subject's steps, or the exercises that `which` stands for. Where
+        nobody can press n after reading, "all" is the exercises."""
+        chosen = [one for one in self.path
+                  if which == one.subject or which == "all" and self.terminal.is_interactive]
+        return chosen or [steps.step_of(one) for one in self.course.pick(which)]
+
+    def take(self, which: str, name: str = "") -> int:
+        """Walks from the step of this name on; by default from the first open one."""
+        walk = self.walk(self.steps_of(which))
+        first = next((one for one in walk.steps + self.path if one.id == name), None)
+        first = first or (walk.first_open() if len(walk.steps) > 1 else walk.steps[0])
+        if first and not self.terminal.is_interactive:
+            return walk.once(first)
+        if first:
+            try:
+                if not walk.run(first):
+                    return 0
+            finally:
+                with contextlib.suppress(OSError):  # a full disk
+                    write_atomically(self.last, f"{which} {walk.step.id}\n".encode())
+        return self.show(walk.end(is_whole_path=which == "all"))
+
+    def where_it_stopped(self) -> tuple[str, str]:
+        """What the learner has chosen, and its first open step from the last one on."""
         try:
             which, name = self.last.read_text().split()
-            exercise, chosen = self.course.get(name), self.course.pick(which)
+            which = name if name.endswith(f".{WHOLE}") else which
+            choices = {which: self.steps_of(which)}
         except (OSError, ValueError, Failure):  # another course, or none yet
-            which, exercise, chosen = "all", None, self.course.exercises
-        if exercise and self.progress.state(exercise) == State.OPEN:
-            return which, exercise
-        following = self.progress.next_open(chosen, exercise)
-        if following:
-            return which, following
-        every = self.course.exercises
-        return "all", self.progress.next_open(every, exercise) or every[0]
+            choices, name = {}, ""
+        for which, chosen in {**choices, "all": self.steps_of("all")}.items():
+            start = next((at for at, one in enumerate(chosen) if one.id == name), 0)
+            if step := self.walk(chosen).first_open(start):
+                return which, step.id
+        return "all", "" if self.terminal.is_interactive else self.course.exercises[0].id
 
     def again(self, words: list[str]) -> Exercise:
         """An exercise that is done, as if it were not begun."""

@@ -5,8 +5,9 @@
 "seen" stands for an exercise whose solution was shown before it was done. The
 digest is that of the learner's function, and of the learner's own that it calls,
 without spaces and comments: if one of them changes, the exercise is open again
-until it is checked. Lines that say something else are left out, so two machines'
-files can be merged line by line.
+until it is checked. A step of the path that nothing judges, such as a stretch of
+reading, is "done unjudged". Lines that say something else are left out, so two
+machines' files can be merged line by line.
 """
 import collections
 import enum
@@ -19,6 +20,7 @@ from learn.practice.course import Exercise
 from learn.practice.mine import Mine, write_atomically
 
 FILE = "progress.txt"
+_UNJUDGED = "done unjudged"
 
 
 class State(enum.Enum):
@@ -45,19 +47,26 @@ class Progress:
 
     def mark_done(self, exercise: Exercise, written: str) -> None:
         """`written` is what was checked. The file may have changed since."""
-        self._change(exercise, lambda notes: notes & {"seen"} | {_done(written)})
+        self._change(exercise.id, lambda notes: notes & {"seen"} | {_done(written)})
 
     def mark_wrong(self, exercise: Exercise, written: str) -> None:
         """What was done may fail when the course has changed."""
-        self._change(exercise, lambda notes: notes - {_done(written)})
+        self._change(exercise.id, lambda notes: notes - {_done(written)})
 
     def mark_seen(self, exercise: Exercise) -> None:
         if self.state(exercise) == State.OPEN:
-            self._change(exercise, lambda notes: notes | {"seen"})
+            self._change(exercise.id, lambda notes: notes | {"seen"})
 
     def forget(self, exercise: Exercise) -> None:
         """It begins anew."""
-        self._change(exercise, lambda notes: set())
+        self._change(exercise.id, lambda notes: set())
+
+    def is_ticked(self, step: str) -> bool:
+        return _UNJUDGED in self._read()[step]
+
+    def tick(self, step: str) -> None:
+        """The learner has left behind a step that nothing judges."""
+        self._change(step, lambda notes: {_UNJUDGED})
 
     def count(self, exercises: list[Exercise]) -> int:
         """How many of them are done."""
@@ -73,15 +82,14 @@ class Progress:
                 return one
         return None
 
-    def _change(self, exercise: Exercise,
-                change: Callable[[set[str]], set[str]]) -> None:
+    def _change(self, name: str, change: Callable[[set[str]], set[str]]) -> None:
         with self._lock:
             notes = self._read()
-            before = notes[exercise.id]
-            notes[exercise.id] = change(before)
-            if notes[exercise.id] == before:
+            before = notes[name]
+            notes[name] = change(before)
+            if notes[name] == before:
                 return
-            lines = sorted(f"{name} {note}\n" for name, all_notes in notes.items()
+            lines = sorted(f"{one} {note}\n" for one, all_notes in notes.items()
                            for note in all_notes)
             write_atomically(self.path, "".join(lines).encode())
 

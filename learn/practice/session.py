@@ -1,9 +1,9 @@
-"""One exercise after the other, checked at each save.
+"""An exercise in the terminal, checked at each save. walk.py chooses the next one.
 
 The file's time is polled: inotify does not see a Windows editor under WSL2.
 """
-import contextlib
 import pathlib
+from collections.abc import Callable
 
 from learn.practice import editor, questions, tapes, timeline_page
 from learn.practice.builds import Builds
@@ -23,11 +23,14 @@ _POLLS_UNTIL_GONE = 20
 
 class Session:
     def __init__(self, course: Course, mine: Mine, terminal: Terminal,
-                 home: pathlib.Path, chosen: list[Exercise]) -> None:
+                 home: pathlib.Path, chosen: list[Exercise],
+                 listed: Callable[[], list[str]] = list) -> None:
         self.course = course
         self.mine = mine
         self.terminal = terminal
-        self.chosen = chosen  # `n` goes through these
+        self.chosen = chosen  # in the order in which they will be opened
+        self.listed = listed  # what `l` shows
+        self.last_key = ""
         self.progress = Progress(mine)
         self.pages = Pages(course, mine, self.progress, terminal, home, chosen)
         self.builds = Builds(course, Workbench(course, mine.build))
@@ -47,22 +50,20 @@ class Session:
         self.is_reading = False  # something else than the verdict
         self.has_news = False    # meanwhile
 
-    def run(self, exercise: Exercise) -> None:
-        """Until `q`, or the end of the exercises."""
-        try:
-            with self.terminal:
-                self.open(exercise)
-                while self.step():
-                    pass
-        finally:
-            if self.check:
-                self.check.stop()
-            self.mine.commit(f"{self.exercise.id}: the end of a session")
-            self.builds.close()
-            if self.check:
-                self.check.wait()
-            with contextlib.suppress(OSError):  # its window is closed
-                self.terminal.write("\n")
+    def run(self, exercise: Exercise) -> str:
+        """Until the key `n` or `q`, which it returns. A check goes on until close()."""
+        self.open(exercise)
+        while self.step():
+            pass
+        return self.last_key
+
+    def close(self) -> None:
+        if self.check:
+            self.check.stop()
+        self.mine.commit(f"{self.exercise.id}: the end of a session")
+        self.builds.close()
+        if self.check:
+            self.check.wait()
 
     def check_once(self, exercise: Exercise) -> bool:
         """Where nobody presses keys: one verdict. Returns whether it is done."""
@@ -78,7 +79,7 @@ class Session:
 
     def step(self) -> bool:
         """Looks for a key, and at the file. Returns whether to go on."""
-        key = self.terminal.key(_POLL_SECONDS)
+        key = self.last_key = self.terminal.key(_POLL_SECONDS)
         try:
             if key and not self.press(key):
                 return False
@@ -200,12 +201,12 @@ class Session:
                 f"  Checked in {verdict.seconds:.1f} s. Save to try again."]
 
     def press(self, key: str) -> bool:
-        """Does what the key stands for. Returns False for the end."""
-        if key == "q":
+        """Does what the key stands for. Returns False to leave the exercise."""
+        if key in ("n", "q"):
             return False
         actions = {"h": self.hint, "s": self.solution, "t": self.timeline,
-                   "c": self.test_code, "e": self.edit, "n": self.next,
-                   "l": self.show_list, "r": self.restore}
+                   "c": self.test_code, "e": self.edit, "l": self.show_list,
+                   "r": self.restore}
         if key in actions:
             actions[key]()
         elif key in "123" and self.question:
@@ -258,23 +259,13 @@ class Session:
         if not found:
             self.terminal.write("\n  Set EDITOR to the name of your editor.\n")
 
-    def next(self) -> None:
-        following = self.progress.next_open(self.chosen, self.exercise)
-        if following:
-            self.open(following)
-        elif self.progress.state(self.exercise) == State.OPEN:
-            self.say("This is the last unfinished exercise.")
-        else:
-            self.show_other(self.pages.end(self.exercise, self.course), "slq")
-
     def say(self, text: str) -> None:
         """Below the page."""
         self.terminal.write("\n" + "\n".join(self.terminal.wrap(text)) + "\n")
 
     def show_list(self) -> None:
         self.is_reading = True
-        self.terminal.show([*self.pages.all_exercises(), *self.pages.keys("nq"),
-                            "  Any other key goes back."])
+        self.terminal.show([*self.listed(), *self.pages.keys("nq"), "  Space goes back."])
 
     def restore(self) -> None:
         """The function is not in the file any more."""

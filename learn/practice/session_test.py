@@ -109,7 +109,8 @@ class SessionTest(unittest.TestCase):
             while not self.session.check:
                 self.session.step()
             self.terminal.typed = "q"
-            self.session.run(self.session.exercise)
+            self.assertEqual("q", self.session.run(self.session.exercise))
+            self.session.close()
         self.assertEqual(["ended"], self.judged)
 
     def test_a_stray_file_is_nobodys_function(self):

@@ -73,7 +73,7 @@ function drawLeads(won) {
   $("test").textContent = asTest(won);
 }
 
-/** Fills the result's sections. */
+/** Fills the result's sections. On the site, it returns the next step of the path. */
 export async function drawResult(won) {
   const {level} = won, hasReplay = Boolean(level.mutant ?? level.fixed_in);
   const runs = hasReplay && replay(won, await fetchCore(correctCoreOf(level)));
@@ -86,4 +86,5 @@ export async function drawResult(won) {
   $("replay").hidden = !hasReplay;
   if (hasReplay) drawReplay(won, runs);
   drawLeads(won);
+  return leads[level.id].next;
 }

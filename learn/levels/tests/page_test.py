@@ -132,6 +132,16 @@ class LevelsPageTest(unittest.TestCase):
             self.browser.click(".hinted")
         self.says("Solved")
 
+    def test_the_levels_that_practice_has_chosen_lead_to_each_other_and_then_back(self):
+        self.visit("?only=7,9" + LINKS["amnesia"])
+        self.browser.click("#onward")
+        self.says("Next", "onward")
+        self.browser.click("#onward")
+        self.says("The leader who missed it", "title")
+        self.visit("?only=7,9" + LINKS["empty-leader"])
+        self.browser.click("#onward")
+        self.says("press Ctrl-C")
+
     def test_a_win_leads_on_and_shows_the_saving_line_only_on_request(self):
         self.visit(LINKS["empty-leader"])
         self.browser.click("#onward")

@@ -1,0 +1,27 @@
+// The way from one step of the path to the next, in each page of the site. The browser
+// remembers the steps that a learner has left by their "Next". Later releases read that.
+
+/** What the browser keeps under a key; null if it keeps nothing. */
+export function stored(key) {
+  try {
+    return localStorage.getItem(key);
+  } catch {
+    return null;
+  }
+}
+
+export const isPassed = (step) => stored(`path ${step}`) !== null;
+
+export function pass(step) {
+  try {
+    localStorage.setItem(`path ${step}`, "passed");
+  } catch { /* It is blocked, or full. The link leads on all the same. */ }
+}
+
+/** A link for what next_of() of learn/path/site.py has made. */
+export function nextLink({from, title, href}) {
+  const link = Object.assign(document.createElement("a"),
+    {className: "button next", textContent: `Next: ${title}`, href, target: "_top"});
+  link.addEventListener("click", () => pass(from));
+  return link;
+}

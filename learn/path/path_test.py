@@ -1,0 +1,192 @@
+#!/usr/bin/env python3
+"""The path has everything once, in an order that a learner can follow."""
+import json
+import os
+import pathlib
+import pty
+import re
+import select
+import subprocess
+import sys
+import tempfile
+import unittest
+
+from learn.hunts.ladder import HUNTS
+from learn.path import reading, site, table
+from learn.practice.course import Course
+from learn.practice.experiments import EXPERIMENTS
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+COURSE = Course(ROOT)
+LEVELS = [one for one in json.loads((ROOT / "learn/levels/page/levels.json").read_bytes()) if "solution" in one]
+PATH = site.path()
+
+
+def at(kind, name):
+    return next(place for place, step in enumerate(PATH) if (step.kind, step.name) == (kind, name))
+
+
+def stretches(page):
+    return [step.stretch for step in PATH if step.name == page]
+
+
+class TableTest(unittest.TestCase):
+    def test_everything_is_on_the_path_once(self):
+        for kind, names in {"exercise": [one.id for one in COURSE.exercises], "level": [one["id"] for one in LEVELS],
+                            "hunt": [one.label for one in HUNTS], "experiment": [one.name for one in EXPERIMENTS],
+                            "project": list(table.PROJECTS)}.items():
+            self.assertCountEqual(names, [step.name for step in PATH if step.kind == kind])
+        self.assertEqual(len(PATH), len({step.id.lower() for step in PATH}))
+
+    def test_each_chapter_and_detour_is_read_whole_and_in_order(self):
+        for kind in "chapter", "detour":
+            pages = [name for name in table.PAGES if name.startswith(kind)]
+            self.assertEqual(sorted(pages), sorted(pages, key=lambda page: at("read", page)))
+            for page in pages:
+                self.assertEqual((ROOT / table.PAGES[page][1]).read_text(),
+                                 "\n".join(one.text for one in stretches(page)))
+        self.assertEqual([], [step.id for step in PATH if step.stretch and len(step.stretch.text.split()) < 25])
+
+    def test_an_exercise_follows_the_text_or_the_level_that_explains_it(self):
+        for place, step in enumerate(PATH):
+            if step.kind in ("exercise", "experiment"):
+                row = table.Row(step.kind, step.name)
+                is_read = any(reading.is_named(row, paragraph + "\n") for one in PATH[:place] if one.stretch
+                              for paragraph in one.stretch.text.split("\n\n"))
+                is_played = step.length != "The whole course" and any(
+                    one["exercise"] == step.name and at("level", one["id"]) < place for one in LEVELS)
+                self.assertTrue(is_read or is_played, step.id)
+
+    def test_an_experiment_follows_the_exercise_that_it_gives_away(self):
+        for one in EXPERIMENTS:
+            if one.name != "no-keep-alive":  # It shows no line of its exercise, and leads up to it.
+                self.assertLess(at("exercise", one.exercise), at("experiment", one.name))
+
+    def test_a_level_follows_the_tutorials_before_it(self):
+        for number, level in enumerate(LEVELS):
+            for tutorial in LEVELS[:number]:
+                if tutorial.get("kind") == "tutorial" and tutorial["stage"] <= level["stage"]:
+                    self.assertLess(at("level", tutorial["id"]), at("level", level["id"]))
+
+    def test_the_numbered_hunts_follow_each_other_and_the_first_election(self):
+        places = [at("level", "election")] + [at("hunt", one.label) for one in HUNTS if one.label.isdigit()]
+        self.assertEqual(sorted(places), places)
+
+    def test_each_hunt_is_named_by_a_chapter(self):
+        paragraphs = [part for step in PATH if step.stretch for part in step.stretch.text.split("\n\n")]
+        for one in HUNTS:
+            self.assertTrue(any(reading.is_named(table.Row("hunt", one.label), text) for text in paragraphs), one.label)
+
+    def test_the_first_two_lengths_need_only_a_browser_and_take_their_time(self):
+        short = [step for step in PATH if step.length != "The whole course"]
+        self.assertEqual([], [step.id for step in short if not step.in_browser])
+        self.assertEqual(set(table.SUBJECTS), {step.subject for step in short})
+        self.assertIn("figure-8", [step.name for step in short])
+        self.assertEqual(10, sum(step.minutes for step in short if step.length == "Ten minutes"))
+        self.assertEqual(3, round(sum(step.minutes for step in short) / 60))  # As docs/plans.md says.
+
+    def test_a_page_ends_with_the_next_step_and_the_next_page(self):
+        for place, step in enumerate(PATH):
+            if step.stretch and step.stretch.is_last:
+                last = step.stretch.text.strip().rpartition("\n\n")[2]
+                self.assertRegex(last, "^Next: ", step.page)
+                links = [os.path.normpath(f"{step.page}/../{file}") for file in re.findall(r"\]\(([^)#]+)", last)]
+                rest = PATH[place + 1:]
+                pages = [rest[0].page.partition("#")[0] or "docs/levels.md",
+                         *[one.page for one in rest if one.name.startswith(("chapter", "detour"))][:1]]
+                self.assertEqual(list(dict.fromkeys(pages)), links, step.page)
+
+
+class Practice:
+    """./practice at a terminal, with a mine/ of its own. Its Bazel builds nothing."""
+
+    def __init__(self, home, *words):
+        (home / "bazel").write_text("#!/bin/sh\nexit 1\n")
+        (home / "bazel").chmod(0o755)
+        self.terminal, its = pty.openpty()
+        self.process = subprocess.Popen(
+            [sys.executable, "-B", "-m", "learn.practice.practice", *words], cwd=ROOT, stdin=its, stdout=its, stderr=its,
+            env=os.environ | {"PRACTICE_HOME": str(home), "PATH": f"{home}:{os.environ['PATH']}", "TERM": "xterm",
+                              "PAGER": "cat", "LANG": "C.UTF-8", "NO_COLOR": ""})
+        os.close(its)
+        self.said = b""
+
+    def wait_for(self, text):
+        """What it has said up to this text."""
+        while text.encode() not in self.said:
+            assert select.select([self.terminal], [], [], 60)[0], f"no {text!r} in {self.said[-2000:]!r}"
+            self.said += os.read(self.terminal, 1 << 16)
+        before, _, self.said = self.said.partition(text.encode())
+        return before.decode(errors="replace")
+
+    def titles(self):
+        """The bold lines at the top of its next page."""
+        self.wait_for("\x1b[2J")
+        return re.findall(r"\x1b\[1m(.*?)\x1b", self.wait_for("\r\n\r\n"))
+
+    def press(self, key):
+        os.write(self.terminal, key.encode())
+
+    def __enter__(self):
+        return self
+
+    def __exit__(self, *_):
+        self.press("q")
+        try:
+            while os.read(self.terminal, 1 << 16):
+                pass
+        except OSError:  # It has ended.
+            os.close(self.terminal)
+        assert self.process.wait() == 0
+
+
+class TerminalTest(unittest.TestCase):
+    def setUp(self):
+        scratch = tempfile.TemporaryDirectory()
+        self.addCleanup(scratch.cleanup)
+        self.home = pathlib.Path(scratch.name)
+
+    def walk(self, practice, steps):
+        """Presses n until it has seen these steps, and no other."""
+        seen, before = [], None
+        while len(seen) < len(steps):
+            titles = practice.titles()
+            if titles != before:  # A page may be drawn again.
+                seen += (before := titles)
+                practice.press("n")
+        for step, title in zip(steps, seen, strict=True):
+            self.assertRegex(title, f"{re.escape(step.label.removeprefix('Exercise '))}.*{re.escape(step.title)}")
+
+    def test_n_leads_through_the_whole_path(self):
+        with Practice(self.home) as practice:
+            self.walk(practice, PATH)
+            self.assertIn("6.4", practice.titles()[0])  # Skipped steps come back, unlike those that were read.
+
+    def test_n_stays_within_a_subject_also_on_the_next_day(self):
+        steps = [step for step in PATH if step.subject == "networks"]
+        with Practice(self.home, "Networks") as practice:
+            self.walk(practice, steps[:8])
+        with Practice(self.home) as practice:
+            self.walk(practice, steps[8:])
+
+    def test_a_learner_of_an_earlier_release_continues_at_the_same_exercise(self):
+        (self.home / "mine/.build").mkdir(parents=True)
+        for last, title in ("all 3.4", "3.4"), ("evening 6.2", "6.2"), ("all 3.all", "3.all"):
+            (self.home / "mine/.build/last.txt").write_text(last + "\n")
+            with Practice(self.home) as practice:
+                self.assertEqual(title, practice.titles()[0].split()[0])
+
+    def test_a_stretch_is_shown_up_to_its_exercise_and_then_listed_as_done(self):
+        with Practice(self.home, "chapter-0a") as practice:
+            practice.titles()
+            practice.press("\n")
+            shown = practice.wait_for("n next   Enter again")
+            practice.press("n")
+        self.assertIn("./practice 0.1", shown)
+        self.assertNotIn("holds the mutex", shown)
+        with Practice(self.home, "list") as practice:
+            self.assertEqual(["chapter-0a"], re.findall(r"✓ (\S+)", practice.wait_for("✓ done")))
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,65 @@
+"""A page of the course, cut into the stretches that the path has a learner read."""
+import dataclasses
+import pathlib
+import re
+
+from learn.path.table import Row
+
+# How a paragraph sends its reader to a step.
+_MENTIONS = {
+    "exercise": r"\*\*Write it.*[ `]NAME`",
+    "hunt": r"\*\*Test it.*[ `]NAME`",
+    "experiment": r"```sh\n\./practice break NAME\n",
+}
+
+
+@dataclasses.dataclass(frozen=True)
+class Stretch:
+    """The lines [start, end) of a page, from 0."""
+    start: int
+    end: int
+    text: str
+    title: str  # mostly that of its last section
+    minutes: int
+    is_last: bool
+
+
+class Page:
+    """Hands out its stretches one after the other."""
+
+    def __init__(self, file: pathlib.Path, minutes: int) -> None:
+        text = file.read_text(encoding="utf-8", errors="replace")
+        stated = re.search(r"^\| Time \| ([\d.]+) hours", text, re.MULTILINE)
+        self.minutes_per_word = (60 * float(stated[1]) if stated else minutes) / max(len(text.split()), 1)
+        self.lines = text.split("\n")
+        self.paragraphs = [(text.count("\n", 0, one.start()), one[0])
+                           for one in re.finditer(r"(?:.+\n)+", text)]
+        self.at = 0
+
+    def cut(self, row: Row, following: list[Row]) -> Stretch:
+        """The stretch of `row`, after which the learner takes the steps `following`."""
+        start = self._line_of(row.since) if row.since else self.at
+        end = self.at = self._line_of(row.until) if row.until else self._after_mention(start, following)
+        text = "\n".join(self.lines[start:end])
+        is_last = end == len(self.lines)
+        headings = re.findall(r"^###? (?:Part \d+.*?: )?(.*)", "\n".join(self.lines[:end]), re.MULTILINE) or [""]
+        title = "The rest" if is_last else headings[0 if row.until else -1]
+        return Stretch(start, end, text, title, max(1, round(len(text.split()) * self.minutes_per_word)), is_last)
+
+    def _line_of(self, heading: str) -> int:
+        return next((at for at, text in self.paragraphs if text.startswith(heading)), len(self.lines))
+
+    def _after_mention(self, start: int, rows: list[Row]) -> int:
+        """Behind the first paragraphs that name one of these steps; else the page's end."""
+        end = 0
+        for at, text in self.paragraphs:
+            if at >= start and any(is_named(row, text) for row in rows):
+                end = at + text.count("\n")
+            elif end:
+                break
+        return end or len(self.lines)
+
+
+def is_named(row: Row, paragraph: str) -> bool:
+    return row.kind in _MENTIONS and bool(re.match(
+        _MENTIONS[row.kind].replace("NAME", re.escape(row.name)), paragraph, re.DOTALL))

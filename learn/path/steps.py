@@ -1,0 +1,103 @@
+"""The steps of table.py, with what the course's other tables and its pages say of each."""
+import collections
+import dataclasses
+import itertools
+import json
+import string
+from typing import Any
+
+from learn.hunts import ladder
+from learn.path import table
+from learn.path.reading import Page, Stretch
+from learn.path.table import NETWORKS, RAFT, TESTING, Row
+from learn.practice.course import Course, Exercise
+from learn.practice.experiments import EXPERIMENTS
+
+_STAGES = 9
+
+
+@dataclasses.dataclass(frozen=True)
+class Step:
+    id: str  # in learners' progress, and a word for ./practice
+    kind: str
+    name: str  # in its own table
+    label: str  # as in "Level 3"
+    title: str
+    subject: str = RAFT
+    command: str = ""  # that takes it in a terminal
+    page: str = ""  # that describes it, as a path from the course's directory
+    stretch: Stretch | None = None
+    minutes: int = 0
+    in_browser: bool = False
+    idea: str = ""
+    length: str = ""
+
+    def __str__(self) -> str:
+        return f"{self.label} \u00b7 {self.title}"
+
+
+def load(course: Course) -> list[Step]:
+    """The whole path. The tag of an early stage has only the exercises and hunts of its stages."""
+    if len(course.stages) < _STAGES:
+        return [step_of(exercise) for exercise in course.exercises] + [
+            _step_of_hunt(hunt) for hunt in ladder.HUNTS if hunt.stage in course.stages]
+    placed = [(length, idea, row) for length, ideas in table.LENGTHS.items()
+              for idea, rows in ideas.items() for row in rows]
+    rows, reader, steps = [row for _, _, row in placed], _Reader(course), []
+    for at, (length, idea, row) in enumerate(placed):
+        following = list(itertools.takewhile(lambda one: one.kind != "read", rows[at + 1:]))
+        step = reader.stretch(row, following) if row.kind == "read" else reader.activity(row)
+        steps.append(dataclasses.replace(step, minutes=row.minutes or step.minutes,
+                                         in_browser=row.in_browser, idea=idea, length=length))
+    return steps
+
+
+def step_of(exercise: Exercise) -> Step:
+    return Step(exercise.id, "exercise", exercise.id, f"Exercise {exercise.id}", exercise.title,
+                NETWORKS if exercise.detour else RAFT, f"./practice {exercise.id}")
+
+
+def _step_of_hunt(hunt: ladder.Hunt) -> Step:
+    return Step(hunt.exercise.id, "hunt", hunt.label, f"Hunt {hunt.label}", hunt.title, TESTING,
+                f"./practice hunt {hunt.label}")
+
+
+def duration(minutes: int) -> str:
+    return f"{minutes} min" if minutes < 100 else f"{round(minutes / 60)} h"
+
+
+class _Reader:
+    """Looks each row up."""
+
+    def __init__(self, course: Course) -> None:
+        self.course = course
+        self.levels: list[dict[str, Any]] = json.loads(
+            (course.root / "learn/levels/page/levels.json").read_text(encoding="utf-8"))
+        self.pages = {name: Page(course.root / file, minutes)
+                      for name, (_, file, _, minutes) in table.PAGES.items()}
+        self.letters = collections.defaultdict[str, Any](lambda: iter(string.ascii_lowercase))
+
+    def stretch(self, row: Row, following: list[Row]) -> Step:
+        label, file, subject, _ = table.PAGES[row.name]
+        stretch = self.pages[row.name].cut(row, following)
+        return Step(row.name + next(self.letters[row.name]), row.kind, row.name, label, stretch.title,
+                    subject, page=file, stretch=stretch, minutes=stretch.minutes)
+
+    def activity(self, row: Row) -> Step:
+        kind, name = row.kind, row.name
+        match kind:
+            case "cluster":
+                return Step(name, kind, name, "A live cluster", "Kill the leader", RAFT, "./play stage6_election")
+            case "level":
+                number, title = next((at, one["title"]) for at, one in enumerate(self.levels, 1)
+                                     if one["id"] == name)
+                return Step(f"level-{number}", kind, name, f"Level {number}", title, RAFT, f"./play levels {number}")
+            case "exercise":
+                return step_of(self.course.get(name))
+            case "hunt":
+                return _step_of_hunt(ladder.get(name))
+            case "experiment":
+                title = next(one.title for one in EXPERIMENTS if one.name == name)
+                return Step(name, kind, name, "Experiment", title, NETWORKS, f"./practice break {name}")
+        title, page, subject, command = table.PROJECTS[name]
+        return Step(name, kind, name, "Optional project", title, subject, command, page)

@@ -1,0 +1,176 @@
+"""The path: everything that a learner does, in its order.
+
+For each idea, the learner breaks it, reads it, writes it and tests it. The first two
+lengths run in a browser, and each length continues the one before it. ./practice, the
+web site's map, its sidebar and every "Next" come from this table.
+
+The number in a row is an estimate in minutes. A stretch of reading has none: it gets its
+share of the time that its page states.
+"""
+from typing import NamedTuple
+
+
+class Row(NamedTuple):
+    kind: str
+    name: str
+    minutes: int = 0
+    in_browser: bool = True
+    since: str = ""
+    until: str = ""
+
+
+def level(name: str, minutes: int) -> Row:
+    return Row("level", name, minutes)
+
+
+def experiment(name: str) -> Row:
+    return Row("experiment", name, 10, in_browser=False)
+
+
+def read(page: str, since: str = "", until: str = "") -> Row:
+    """The next stretch of one of PAGES. It ends where the page names the exercise, hunt or
+    experiment that follows here, or else with the page. Headings can cut it shorter."""
+    return Row("read", page, since=since, until=until)
+
+
+def write(exercise: str, minutes: int, in_browser: bool = True) -> Row:
+    return Row("exercise", exercise, minutes, in_browser)
+
+
+def hunt(label: str, minutes: int, in_browser: bool = True) -> Row:
+    return Row("hunt", label, minutes, in_browser)
+
+
+def project(name: str, minutes: int) -> Row:
+    return Row("project", name, minutes, in_browser=False)
+
+
+RAFT, NETWORKS, TESTING = SUBJECTS = "raft", "networks", "testing"
+
+# Each page's label, file, subject and minutes. A chapter states its own time.
+PAGES = {
+    "chapter-0": ("Chapter 0", "stage0_kv/README.md", RAFT, 0),
+    "chapter-1": ("Chapter 1", "stage1_client/README.md", RAFT, 0),
+    "chapter-2": ("Chapter 2", "stage2_naive_repl/README.md", RAFT, 0),
+    "chapter-3": ("Chapter 3", "stage3_log_repl/README.md", RAFT, 0),
+    "chapter-4": ("Chapter 4", "stage4_cluster_client/README.md", RAFT, 0),
+    "chapter-5": ("Chapter 5", "stage5_rpc/README.md", RAFT, 0),
+    "chapter-6": ("Chapter 6", "stage6_election/README.md", RAFT, 0),
+    "chapter-7": ("Chapter 7", "stage7_compaction/README.md", RAFT, 0),
+    "chapter-8": ("Chapter 8", "stage8_membership/README.md", RAFT, 0),
+    "extras-8": ("Extras of chapter 8", "stage8_membership/EXTRAS.md", RAFT, 360),
+    "detour-1": ("Detour 1", "docs/detour_stream.md", NETWORKS, 25),
+    "detour-2": ("Detour 2", "docs/detour_silence.md", NETWORKS, 25),
+    "detour-3": ("Detour 3", "docs/detour_reactor.md", NETWORKS, 25),
+    "detour-4": ("Detour 4", "docs/detour_latency.md", NETWORKS, 25),
+    "testing-1": ("Testing", "docs/testing.md", TESTING, 45),
+}
+
+# Each project's title, page and subject, and the command that tries the learner's program.
+PROJECTS = {
+    "own-server": ("Your own TCP server", "docs/own_network.md#the-protocol", NETWORKS, "./practice server COMMAND"),
+    "own-client": ("Your own client", "docs/own_network.md#your-client", NETWORKS, "./practice client COMMAND"),
+    "own-relay": ("A cluster on your own network", "docs/own_network.md#your-relay", NETWORKS,
+                  "./practice relay COMMAND"),
+    "own-node": ("Your own Raft node", "docs/own_node.md", RAFT, "./practice --node COMMAND"),
+    "own-tests": ("Test a program of your own", "docs/testing.md#test-a-program-of-your-own", TESTING,
+                  "./practice hunt record --server HOST:PORT"),
+    "own-program": ("Replicate a program of your own", "docs/own_machine.md", RAFT, "./play --state-machine COMMAND"),
+}
+
+TEN_MINUTES = {
+    "Replicas": [Row("cluster", "cluster", 2), level("lost-message", 3), level("twice", 5)],
+}
+
+AN_EVENING = {
+    "A fixed leader": [level("stale-read", 5), level("one-crash", 3)],
+    "Elections": [
+        level("election", 5), level("two-votes", 6), write("6.4", 20),
+        level("amnesia", 6), level("empty-leader", 7), write("6.5", 10), hunt("1", 25)],
+    "Bytes on a socket": [read("detour-1"), write("0.3", 20)],
+    "Logs, and Figure 8": [
+        level("repair", 6), level("ghost", 8), level("figure-8", 15), write("6.9", 15)],
+}
+
+THE_WHOLE_COURSE = {
+    "A key/value store": [
+        read("chapter-0"), write("0.1", 20),
+        read("chapter-0"), write("0.2", 20, in_browser=False),
+        read("chapter-0"), hunt("A", 20, in_browser=False), read("chapter-0")],
+    "Framing": [
+        read("detour-1"), write("0.4", 25),
+        read("detour-1"), experiment("short-write"), read("detour-1")],
+    "Retries": [
+        read("chapter-1"), write("1.1", 20, in_browser=False), write("1.2", 20, in_browser=False),
+        read("chapter-1")],
+    "Deadlines": [
+        read("detour-2"), write("1.4", 20),
+        read("detour-2"), write("1.3", 25),
+        read("detour-2"), experiment("no-deadline"),
+        read("detour-2"), write("1.5", 10, in_browser=False), experiment("time-wait"), read("detour-2")],
+    "Naive replication": [
+        read("chapter-2"), write("2.1", 15), write("2.2", 10),
+        read("chapter-2"), hunt("B", 20, in_browser=False), read("chapter-2")],
+    "The consistency check": [read("chapter-3"), write("3.1", 5), write("3.2", 20), write("3.3", 20)],
+    "Store, then acknowledge": [level("slow-disk", 8), read("chapter-3"), write("3.7", 15), write("3.8", 15)],
+    "Repair and commit": [
+        read("chapter-3"), write("3.4", 20), write("3.5", 25), write("3.6", 15), write("3.9", 10),
+        write("3.10", 10)],
+    "The write-ahead log": [read("chapter-3"), write("3.11", 20), write("3.12", 15)],
+    "Testing a core": [
+        read("chapter-3"), hunt("2", 30), read("chapter-3"),
+        read("testing-1", until="## Write the tests yourself")],
+    "Exactly-once writes": [
+        read("chapter-4"), write("4.1", 25), write("4.2", 15),
+        read("chapter-4"), write("4.3", 10)],
+    "A client for the cluster": [
+        read("chapter-4"), write("4.4", 15, in_browser=False), write("4.5", 35, in_browser=False),
+        read("chapter-4")],
+    "The event loop": [
+        read("detour-3"), write("4.6", 20, in_browser=False), experiment("blocking-socket"),
+        read("detour-3"), write("4.7", 25, in_browser=False), experiment("no-backpressure"),
+        read("detour-3"), write("4.8", 30, in_browser=False), read("detour-3")],
+    "Asynchronous RPC": [
+        read("chapter-5"), write("5.1", 20, in_browser=False),
+        read("chapter-5"), write("5.2", 10, in_browser=False), read("chapter-5")],
+    "Latency": [
+        read("detour-4"), write("5.3", 10, in_browser=False), experiment("nagle"),
+        read("detour-4"), experiment("no-keep-alive"),
+        read("detour-4"), write("5.4", 20, in_browser=False),
+        read("detour-4"), experiment("head-of-line"), read("detour-4")],
+    "Your own network": [project("own-server", 180), project("own-client", 120), project("own-relay", 180)],
+    "Terms": [read("chapter-6"), write("6.1", 15), write("6.7", 15)],
+    "Counting votes": [
+        level("late-vote", 8), level("echo", 6),
+        read("chapter-6"), write("6.2", 20), write("6.3", 10), write("6.6", 15), hunt("3", 40), hunt("4", 30)],
+    "Entries of earlier terms": [read("chapter-6"), write("6.8", 20), hunt("5", 45)],
+    "Linearizable reads": [
+        level("deposed", 10), read("chapter-6"), write("6.11", 10), write("6.12", 15),
+        read("chapter-6"), write("6.13", 15), hunt("6", 40)],
+    "The leader's disk": [read("chapter-6"), write("6.10", 25), read("chapter-6")],
+    "Snapshots": [
+        level("behind", 6), level("snapshot", 6), read("chapter-7"), write("7.1", 20),
+        read("chapter-7"), write("7.2", 20)],
+    "Log compaction": [
+        read("chapter-7"), write("7.3", 15), write("7.4", 15), write("7.5", 30),
+        read("chapter-7"), write("7.11", 20)],
+    "InstallSnapshot": [
+        level("late-snapshot", 10), read("chapter-7"), write("7.8", 20), write("7.9", 20), write("7.10", 20),
+        read("chapter-7"), write("7.6", 10), write("7.7", 20)],
+    "Simulation": [
+        read("chapter-7"), hunt("7", 45, in_browser=False), hunt("8", 45, in_browser=False), read("chapter-7")],
+    "Your own node": [project("own-node", 600)],
+    "Joint consensus": [
+        level("figure-10", 15), read("chapter-8"), write("8.1", 5),
+        read("chapter-8"), write("8.2", 25), write("8.3", 15), write("8.11", 15),
+        read("chapter-8"), write("8.4", 25), write("8.6", 25),
+        read("chapter-8"), write("8.5", 20), write("8.7", 15), write("8.8", 10)],
+    "Disruptive servers": [read("chapter-8"), write("8.9", 15), write("8.10", 15)],
+    "Leadership transfer": [read("chapter-8"), write("8.12", 15), write("8.13", 10)],
+    "Black-box testing": [
+        read("chapter-8"), hunt("9", 60, in_browser=False), read("chapter-8"), project("own-tests", 180)],
+    "Raft at work": [
+        read("extras-8", since="### Part 18"), write("8.14", 20), project("own-program", 60)],
+}
+
+LENGTHS = {"Ten minutes": TEN_MINUTES, "An evening": AN_EVENING, "The whole course": THE_WHOLE_COURSE}

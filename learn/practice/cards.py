@@ -1,0 +1,78 @@
+"""A step of the path that ./practice does not judge: it says what to do, and Enter starts it."""
+import pathlib
+import pydoc
+import signal
+import subprocess
+from collections.abc import Callable
+
+from learn.path.steps import Step, duration
+from learn.practice.terminal import Terminal
+
+_TASKS = {
+    "cluster": "Raft is a consensus algorithm: it replicates data, and keeps working when some machines fail. "
+               "See that first, in five real processes. The first build takes a few minutes. Then open the "
+               'address in the last line, choose "Scenes", and play "The leader dies". Ctrl-C leads back here.',
+    "level": "In a level, you are the network and the clock of a cluster, and try to break it. It runs in your "
+             "browser. When the page says that you are through, Ctrl-C leads back here.",
+    "experiment": "Predict what this mistake does to a real cluster, and then watch it.",
+    "project": "You are ready for a program of your own, in any language. No later step needs it.",
+    "read": "The commands in it are for another terminal.",
+}
+
+
+class Card:
+    """For one step, or for levels in a row. Commands run in `root`."""
+
+    def __init__(self, root: pathlib.Path, terminal: Terminal, steps: list[Step]) -> None:
+        self.root = root
+        self.terminal = terminal
+        self.steps = steps
+        self.step = steps[0]
+        # A project's command is for the learner to complete.
+        self.command = [] if self.step.page else [
+            *self.step.command.split(), *(one.command.split()[-1] for one in steps[1:])]
+
+    def lines(self) -> list[str]:
+        step, stretch = self.step, self.step.stretch
+        where = (f"Run   {' '.join(self.command)}" if self.command else
+                 f"Read  {step.page}" + (f", lines {stretch.start + 1} to {stretch.end}" if stretch else ""))
+        return [*(self.terminal.paint("bold", str(one)) for one in self.steps),
+                f"     {step.idea}, about {duration(sum(one.minutes for one in self.steps))}", "",
+                f"  {where}", *[f"  Try   {step.command}"] * (step.kind == "project"),
+                "", *self.terminal.wrap(_TASKS[step.kind])]
+
+    def run(self, nearby: Callable[[], list[str]]) -> str:
+        """Until the key `n` or `q`, which it returns. `l` shows `nearby()`."""
+        keys = ["", f"  Enter {'runs' if self.command else 'shows'} it   n next   l list   q quit"]
+        key = " "
+        while key not in ("n", "q"):
+            if key == "\n":
+                self._start()
+                # Below what the command has said: that may be an error.
+                self.terminal.write("\n\n  n next   Enter again   q quit\n")
+            elif key == "l":
+                self.terminal.show([*nearby(), "  Space goes back."])
+            elif key == " " or self.terminal.has_changed:
+                self.terminal.show(self.lines() + keys)
+            self.terminal.has_changed = False
+            key = self.terminal.key(0.2)
+        return key
+
+    def _text(self) -> str:
+        if self.step.stretch:
+            return self.step.stretch.text
+        file, _, section = self.step.page.partition("#")
+        text = (self.root / file).read_text(encoding="utf-8", errors="replace")
+        return text[max(text.lower().find(f"# {section.replace('-', ' ')}"), 0):]
+
+    def _start(self) -> None:
+        self.terminal.restore()
+        before = signal.signal(signal.SIGINT, lambda *_: None)  # Ctrl-C is for the command.
+        try:
+            if self.command:
+                subprocess.Popen(self.command, cwd=self.root).wait()
+            else:
+                pydoc.pager(self._text())
+        finally:
+            signal.signal(signal.SIGINT, before)
+            self.terminal.resume()

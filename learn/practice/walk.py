@@ -1,0 +1,124 @@
+"""One step of the path after the other, whatever its kind: `n` leads on, and `q` ends it."""
+import contextlib
+import itertools
+import pathlib
+
+from learn.hunts import hunts, ladder
+from learn.path.steps import Step, duration
+from learn.practice import cards
+from learn.practice.mine import Mine
+from learn.practice.progress import State
+from learn.practice.session import Session
+from learn.practice.terminal import Terminal
+
+_MARKS = {State.OPEN: " ", State.DONE: "\u2713", State.DONE_AFTER_SOLUTION: "s"}
+
+
+class Walk:
+    """Along `steps`: the whole path, or a selection. Names of files begin in `home`."""
+
+    def __init__(self, mine: Mine, terminal: Terminal, home: pathlib.Path, steps: list[Step]) -> None:
+        self.course = mine.course
+        self.terminal = terminal
+        self.home = home
+        self.steps = steps
+        self.step = steps[0]  # where the learner is
+        self.hunts = ladder.Work(mine)
+        exercises = [self.course.get(one.name) for one in steps if one.kind == "exercise"]
+        self.session = Session(self.course, mine, terminal, home, exercises or self.course.exercises, self.nearby)
+        self.progress = self.session.progress
+
+    def state(self, step: Step) -> State:
+        if step.kind == "exercise":
+            return self.progress.state(self.course.get(step.name))
+        if step.kind == "hunt":
+            return self.hunts.progress.state(ladder.get(step.name).exercise)
+        return State.DONE if self.progress.is_ticked(step.id) else State.OPEN
+
+    def first_open(self, start: int = 0) -> Step | None:
+        """From the step at `start` on. Behind the end, those follow that were skipped."""
+        return next((one for one in self.steps[start:] + self.steps[:start]
+                     if self.state(one) == State.OPEN), None)
+
+    def run(self, first: Step) -> bool:
+        """Until `q`, or until all steps are done. Returns whether they are."""
+        step: Step | None = first
+        try:
+            with self.terminal:
+                while step:
+                    self.step = step
+                    if self._take(step) == "q":
+                        return False
+                    step = self.first_open(self.steps.index(self.step) + 1)
+            return True
+        finally:
+            self.session.close()
+            with contextlib.suppress(OSError):  # Its window is closed.
+                self.terminal.write("\n")
+
+    def once(self, step: Step) -> int:
+        """Where nobody presses keys: a verdict, or what to do. Returns the exit status."""
+        if step.kind == "exercise":
+            return 0 if self.session.check_once(self.course.get(step.name)) else 1
+        if step.kind == "hunt":
+            return self._hunt(step).judge_once()
+        self.terminal.show(self._card([step]).lines())
+        return 0
+
+    def end(self, is_whole_path: bool) -> list[str]:
+        """All steps are done."""
+        last = next((one.name for one in reversed(self.steps) if one.kind == "exercise"), "8")
+        rows = [(f"./practice play {last.split('.')[0]}", "a cluster with your functions in it"),
+                ("./practice list", "all steps; each can be taken again"),
+                ("./practice again", "starts an exercise over")]
+        if not is_whole_path:
+            rows.insert(0, ("./practice", "continues on the path"))
+        done = f"all {len(self.steps)} steps" if len(self.steps) > 1 else self.step.title
+        return [self.terminal.paint("green", f"  Done: {done}."), "",
+                *(f"    {command:19}{text}" for command, text in rows)]
+
+    def listed(self) -> list[str]:
+        lines: list[str] = []
+        for length, steps in itertools.groupby(self.steps, lambda one: one.length):
+            if length:
+                lines += ["", self.terminal.paint("bold", length.upper())]
+            for idea, same in itertools.groupby(steps, lambda one: one.idea):
+                lines += ["", self.terminal.paint("bold", idea), *map(self._line, same)]
+        wholes = ", ".join(one.id for one in self.course.whole_files)
+        return [*lines[1:], "", *self.terminal.wrap(
+            "\u2713 done   s done after seeing the solution   * also runs on the web site\n"
+            f"./practice NAME goes to a step. All of a file at once: {wholes}", 0)]
+
+    def nearby(self) -> list[str]:
+        """The steps around the present one, as many as fit the window."""
+        count = max(self.terminal.height - 6, 3)
+        start = max(self.steps.index(self.step) - count // 3, 0)
+        return [self.terminal.paint("blue", self._line(one)) if one == self.step else self._line(one)
+                for one in self.steps[start:start + count]] + [
+                    "", "  * also runs on the web site. ./practice list shows the whole path."]
+
+    def _line(self, step: Step) -> str:
+        time = duration(step.minutes) if step.minutes else ""
+        return (f"  {_MARKS[self.state(step)]} {step.id:15} {step.title:46} {time:>6}"
+                f"{' *' * step.in_browser}").rstrip()
+
+    def _take(self, step: Step) -> str:
+        """Returns the key with which the learner leaves it."""
+        if step.kind == "exercise":
+            return self.session.run(self.course.get(step.name))
+        if step.kind == "hunt":
+            return self._hunt(step).run()
+        # Levels that follow each other are played in one page.
+        levels = itertools.takewhile(lambda one: one.kind == "level", self.steps[self.steps.index(step):])
+        together = list(levels) or [step]
+        key = self._card(together).run(self.nearby)
+        if key == "n":
+            for self.step in together:
+                self.progress.tick(self.step.id)
+        return key
+
+    def _hunt(self, step: Step) -> hunts.Session:
+        return hunts.Session(self.hunts, self.terminal, self.home, ladder.get(step.name))
+
+    def _card(self, steps: list[Step]) -> cards.Card:
+        return cards.Card(self.course.root, self.terminal, steps)
