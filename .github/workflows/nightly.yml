@@ -12,7 +12,7 @@ jobs:
         with: {fetch-depth: 0}
       - run: >-
           CI=true ./check //... //tests:mutants //tests:practice //tests:examples
-          //tests:seeds //book:scenes_test //book:write_all_test //tools:conda_test
+          //tests:seeds //book:scenes_test //book:write_all_test //book:walk_test //tools:conda_test
           //learn/levels:proofs_test
       - run: python3 tests/chapters.py --nightly
       - run: examples/patroni/demo.sh

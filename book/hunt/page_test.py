@@ -59,7 +59,7 @@ class PageTest(unittest.TestCase):
         self.assertTrue(visitor.kept("hunt-1")["isDone"])
         visitor.visit("1")
         self.assertEqual("Found: 4 of 4. Done.", visitor.verdict())
-        self.assertEqual("next", browser.value("document.querySelector('#verdict > :last-child').id"))
+        self.assertRegex(browser.value("document.querySelector('#next.done a').text"), "^Next: Detour 1")
 
     def test_after_a_stop_an_error_is_marked_in_the_editor(self):
         self.visitor.open_file("int x = y;")

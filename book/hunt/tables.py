@@ -11,6 +11,7 @@ import sys
 from typing import Any
 
 from learn.hunts import ladder, sentences
+from learn.path.site import next_of
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 _MUTANTS = runpy.run_path(str(ROOT / "tests/sim/mutants.py"))
@@ -22,6 +23,7 @@ def _shown(hunt: ladder.Hunt) -> dict[str, Any]:
     return {"id": hunt.exercise.id, "label": hunt.label, "title": hunt.title,
             "file": hunt.task.name, "start": hunt.start, "solution": hunt.solution,
             "hints": hunt.hints, "right": hunt.right, "settles": hunt.settles,
+            "next": next_of(hunt.exercise.id),
             "subject": hunt.subject, "bugs": [{**vars(bug), "place": bug.place} for bug in hunt.bugs]}
 
 

@@ -97,8 +97,7 @@ async function copy({target}) {
 export function keepAddress() {
   const link = button("Copy link", copy);
   link.title = "A link to this moment, or to this scene";
-  // On a phone, the header has no room for either.
-  if ($("save").offsetWidth) $("save").before(link); else $("below").append(link);
+  $("save").before(link);
   addEventListener("popstate", () => {
     kept = "";
     if (sceneInAddress()) openScene(sceneInAddress()); else leaveScene();

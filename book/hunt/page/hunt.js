@@ -6,6 +6,7 @@ import {makeTestEditor, openingOf} from "./hunt_editor.js";
 import {Judge} from "./hunt_judge.js";
 import {drawComment, drawVerdict, offerHints} from "./hunt_words.js";
 import {decode, kept} from "./kept.js";
+import {leadOn} from "./task.js";
 import {complaintsOf, sayAbsence} from "./verdict.js";
 
 const [hunts, words] = await Promise.all(["hunts", "hunt/words"].map(
@@ -66,6 +67,7 @@ function update(id, text) {
 }
 
 function drawState() {
+  leadOn(hunt);
   $("hunt").replaceChildren(...hunts.map(({id, label, title}) => new Option(
     `${kept.of(id).isDone ? "✓ " : ""}Hunt ${label}: ${title}`, label, false, id === hunt.id)));
   update("ahead", tested === undefined || tested === latest ? "" : "You have edited your tests: run them again.");

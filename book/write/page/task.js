@@ -1,6 +1,13 @@
 // What the learner reads: the exercises, and what one of them asks for.
 import {$, button, tag} from "./dom.js";
 import {kept} from "./kept.js";
+import {nextLink} from "../live/path.js";
+
+/** The way to the next step of the path. It stands out once this one is done. */
+export function leadOn({id, next}) {
+  $("next").replaceChildren(nextLink(next));
+  $("next").className = kept.of(id).isDone ? "done" : "";
+}
 
 /** The list of exercises. */
 export function offer(exercises, chosen) {
@@ -13,6 +20,7 @@ export function offer(exercises, chosen) {
     tag("option", `${mark}${id} ${title}`, "", choice.lastChild).value = id;
   }
   choice.value = chosen.id;
+  leadOn(chosen);
   const done = exercises.filter(({id}) => kept.of(id).isDone).length;
   $("count").textContent = `${done} of ${exercises.length} done`;
 }

@@ -1,0 +1,46 @@
+"""What the path adds to the pages of the web site: "Next" links, the map and the sidebar."""
+import re
+
+from learn.path import site, table
+
+_TREE = "\n```{toctree}\n:hidden:\n:glob:\n%s\n\n%s\n```\n"
+# Pages that the README's tables leave out, by their group.
+_UNLISTED = {"Networks": ["common/net/README"], "Testing": ["tests/*"],
+             "Reference": ["book/scenes", "learn/levels/README", "common/README", "examples/*/*"]}
+
+
+def with_steps(name: str, page: str) -> str:
+    """Each stretch of this page begins with its address, and ends with its "Next"."""
+    lines, top = page.split("\n"), "../" * name.count("/")
+    for step in reversed(site.path()):
+        if step.stretch and step.page == f"{name}.md":
+            start, end = step.stretch.start, step.stretch.end
+            text = step.stretch.text
+            if step.stretch.is_last:  # That sentence is for readers of the Markdown.
+                text = text.rpartition("\nNext: ")[0]
+            anchor = [f'\n<span id="{step.id}"></span>\n'] * (start > 0)
+            lines[start:end] = [*anchor, text, f"\n<p>{site.next_html(step, top)}</p>\n"]
+    page = "\n".join(lines)
+    if f"{name}.html" == site.MAP:
+        page = page.replace("\n", '\n\n<p id="continue"></p>\n', 1)
+        for length in table.LENGTHS:
+            page = re.sub(rf"^## {length}\n.*?(?=^## |\Z)", lambda section: f"{section[0]}\n{site.map_html(length)}\n\n",
+                          page, flags=re.MULTILINE | re.DOTALL)
+    return page
+
+
+def sidebar(readme: str) -> str:
+    """The groups of the README's table of pages. Each begins with the path's pages, in their order."""
+    trees = ""
+    groups = re.findall(r"^\| \*\*(\w+)\*\*(.*?)(?=^\| \*\*|\Z)", readme, re.MULTILINE | re.DOTALL)
+    for group, rows in groups:
+        on_path = [step.page for step in site.path() if step.page and step.subject == group.lower()]
+        pages = re.findall(r"(\S+)\.md", " ".join(on_path + re.findall(r"\]\((\S+)\)", rows)))
+        pages = [page for page in dict.fromkeys(pages + _UNLISTED.get(group, [])) if "EXTRAS" not in page]
+        trees += _TREE % (f":caption: {group}", "\n".join(sorted(pages, key=lambda page: f"{page}.html" != site.MAP)))
+    return trees
+
+
+def below_chapter(has_extras: bool) -> str:
+    """The pages that the sidebar folds into a chapter."""
+    return _TREE % ("", "EXTRAS\n" * has_extras + "TESTS")

@@ -1,0 +1,95 @@
+#!/usr/bin/python3
+"""A visitor follows "Next" through the whole web site: walk_test.py DIRECTORY, as make.sh has made it."""
+import json
+import pathlib
+import sys
+import unittest
+
+import console_browser_test as console
+
+from learn.path import site
+
+SITE = pathlib.Path(sys.argv.pop(1))
+WINS = {line[1:].partition("/")[0]: line for line in (
+    pathlib.Path(__file__).resolve().parents[1] / "learn/levels/tests/released_links.txt").read_text().split()}
+SEEN = "[...document.querySelectorAll('%s')].filter((one) => one.checkVisibility())"
+CONTROLS = SEEN % "a[href], button, input, select, textarea, [role=slider], #picture .node"
+
+
+class WalkTest(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.browser = console.Browser()
+        cls.addClassCleanup(cls.browser.close)
+
+    def setUp(self):
+        self.site = console.serve(str(SITE), self.addCleanup)  # A new port has no progress.
+        self.browser.begin_anew(console.LAPTOP)
+
+    def find(self, selector):
+        return self.browser.wait_for(f"{SEEN % selector}[0]")
+
+    def says(self, selector, text):
+        self.browser.wait_for(f"document.querySelector('{selector}').textContent.includes({json.dumps(text)})")
+
+    def next_of(self, step):
+        """Takes the step, as far as its "Next" needs it, and returns that."""
+        if step.kind == "cluster":
+            self.find("#scene .go").click()
+        elif step.kind == "level":
+            self.says("#title", step.title)
+            self.browser.value(f"location.hash = '{WINS[step.name]}'")
+            self.says("#onward", "Continue")
+            self.find("#onward").click()
+            self.says("#onward", "Next")
+            return self.find("#onward")
+        elif step.in_browser and not step.stretch:
+            self.says("#title", step.title)
+        else:
+            return self.find(f'a[data-from="{step.id}"]')
+        return self.find("a.next")
+
+    def test_next_leads_through_every_step_once(self):
+        self.browser.driver.get(self.site)
+        for step in site.path():
+            if step.kind != "cluster":
+                self.browser.wait_for(f"location.href === {json.dumps(self.site + site.address(step))}")
+            self.browser.driver.execute_script("arguments[0].click()", self.next_of(step))
+        self.says("#continue", "You have reached the end")
+
+    def test_the_front_page_has_one_button_and_few_other_controls(self):
+        for size in console.LAPTOP, console.PHONE:
+            self.browser.begin_anew(size)
+            self.browser.driver.get(self.site)
+            self.find("#scene .go")
+            self.find("#picture .node")
+            self.assertEqual(1, self.browser.value(f"{SEEN % '#scene button, #scene a'}.length"))
+            self.assertLessEqual(self.browser.value(f"{CONTROLS}.length"), 15)
+            self.find("header button").click()  # All controls.
+            self.find("#acts button")
+            self.assertLessEqual(self.browser.value(f"{SEEN % 'header :is(a, button, select)'}.length"), 4)
+
+    def test_a_visitor_who_returns_continues_at_the_next_step(self):
+        self.browser.driver.get(self.site)
+        self.next_of(site.path()[0]).click()
+        self.says("#title", "One lost message")
+        # As the levels and the editor have kept it, the editor since an earlier release.
+        self.browser.value("localStorage['raft-levels'] = JSON.stringify({'lost-message': {best: 3}})")
+        self.browser.value("localStorage['write 3.1'] = JSON.stringify({isDone: true})")
+        self.browser.driver.get(self.site)
+        self.find("#scene .next").click()
+        self.says("#continue", "Next: Level 2")
+        self.assertEqual(["cluster", "level-1", "3.1"], self.browser.value(f"{SEEN % '.map .done'}.map(({{id}}) => id)"))
+
+    def test_the_path_knows_all_that_the_editor_offers(self):
+        offered = [one["id"] for file in ("exercises", "hunts") for one in json.loads((SITE / f"write/{file}.json").read_bytes())]
+        self.assertCountEqual(offered, [step.id for step in site.path() if step.kind in ("exercise", "hunt") and step.in_browser])
+
+    def test_the_sidebar_has_four_groups(self):
+        self.browser.driver.get(self.site + "README.html")
+        self.assertEqual(["Raft", "Networks", "Testing", "Reference"], self.browser.value(
+            "[...document.querySelectorAll('.sidebar-tree .caption')].map((one) => one.textContent)"))
+
+
+if __name__ == "__main__":
+    unittest.main()
