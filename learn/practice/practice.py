@@ -18,6 +18,7 @@ Your solutions are in mine/, your own git repository. No command of the
 course changes or deletes it.
 """
 import contextlib
+import functools
 import io
 import os
 import pathlib
@@ -57,7 +58,10 @@ class Practice:
         self.progress = Progress(self.mine)
         self.last = self.mine.build / _LAST
         self.terminal = Terminal()
-        self.path = steps.load(self.course)
+
+    @functools.cached_property
+    def path(self) -> list[Step]:
+        return steps.load(self.course)
 
     def run(self, words: list[str]) -> int:
         """Returns the exit status."""
@@ -128,7 +132,10 @@ class Practice:
         """What the learner has chosen, and its first open step from the last one on."""
         try:
             which, name = self.last.read_text().split()
-            which = name if name.endswith(f".{WHOLE}") else which
+            if name.endswith(f".{WHOLE}"):
+                which = name
+            elif which in SUBJECTS and not self.terminal.is_interactive:
+                which = "all"  # A script wants a verdict on an exercise.
             choices = {which: self.steps_of(which)}
         except (OSError, ValueError, Failure):  # another course, or none yet
             choices, name = {}, ""
