@@ -5,6 +5,7 @@ built in the order of the levels. They are kept until a source changes.
 """
 import argparse
 import concurrent.futures
+import contextlib
 import functools
 import hashlib
 import http.server
@@ -92,4 +93,5 @@ def main() -> None:
 
 
 if __name__ == "__main__":
-    main()
+    with contextlib.suppress(KeyboardInterrupt):  # before the page is served
+        main()
