@@ -31,8 +31,15 @@ function drawMap() {
   box.append(Object.assign(document.createElement("a"), {className: "next", href, textContent: `Next: ${textContent}`}));
 }
 
+// A page has a "Next" after each of its stretches. That of the stretch in the address stands out.
+function markStop() {
+  const here = document.querySelector(":target"), stops = [...document.querySelectorAll(".stop")];
+  const own = stops.find((stop) => !here || here.compareDocumentPosition(stop) & Node.DOCUMENT_POSITION_FOLLOWING);
+  for (const stop of stops) stop.classList.toggle("other", stop !== own);
+}
+
 for (const link of document.querySelectorAll("a[data-from]")) {
   link.addEventListener("click", () => pass(/** @type {any} */ (link).dataset.from));
 }
 for (const type of ["pageshow", "hashchange", "storage"]) addEventListener(type, drawMap);
-drawMap();
+for (const type of ["pageshow", "hashchange"]) addEventListener(type, markStop);

@@ -2,11 +2,19 @@
 import re
 
 from learn.path import site, table
+from learn.path.steps import Step
 
 _TREE = "\n```{toctree}\n:hidden:\n:glob:\n%s\n\n%s\n```\n"
 # Pages that the README's tables leave out, by their group.
 _UNLISTED = {"Networks": ["common/net/README"], "Testing": ["tests/*"],
              "Reference": ["book/scenes", "learn/levels/README", "common/README", "examples/*/*"]}
+_AFTER_THE_EVENING = ("**The evening ends here, and the whole course begins.** Its commands need "
+                      "[the course on your machine](../README.md#on-your-machine). Most exercises still run "
+                      "in your browser.")
+
+
+def _first_at_home() -> Step:
+    return next(step for step in site.path() if step.length == list(table.LENGTHS)[-1])
 
 
 def with_steps(name: str, page: str) -> str:
@@ -19,7 +27,10 @@ def with_steps(name: str, page: str) -> str:
             if step.stretch.is_last:  # That sentence is for readers of the Markdown.
                 text = text.rpartition("\nNext: ")[0]
             anchor = [f'\n<span id="{step.id}"></span>\n'] * (start > 0)
-            lines[start:end] = [*anchor, text, f"\n<p>{site.next_html(step, top)}</p>\n"]
+            if step is _first_at_home():
+                text = text.replace("\n", f"\n\n{_AFTER_THE_EVENING}\n", 1)
+            later = "" if step.stretch.is_last else "The path returns to the rest of this page later."
+            lines[start:end] = [*anchor, text, f'\n<p class="stop">{site.next_html(step, top)}{later}</p>\n']
     page = "\n".join(lines)
     if f"{name}.html" == site.MAP:
         page = page.replace("\n", '\n\n<p id="continue"></p>\n', 1)

@@ -45,8 +45,8 @@ class WalkTest(unittest.TestCase):
             return self.find("#onward")
         elif step.in_browser and not step.stretch:
             self.says("#title", step.title)
-        else:
-            return self.find(f'a[data-from="{step.id}"]')
+        else:  # It is the only one that stands out.
+            return self.find(f':is(dd, .stop:not(.other)) a[data-from="{step.id}"]')
         return self.find("a.next")
 
     def test_next_leads_through_every_step_once(self):

@@ -19,7 +19,7 @@ class Stretch:
     start: int
     end: int
     text: str
-    title: str  # mostly that of its last section
+    title: str  # that of the page at first, and then of the stretch's last section
     minutes: int
     is_last: bool
 
@@ -42,8 +42,8 @@ class Page:
         end = self.at = self._line_of(row.until) if row.until else self._after_mention(start, following)
         text = "\n".join(self.lines[start:end])
         is_last = end == len(self.lines)
-        headings = re.findall(r"^###? (?:Part \d+.*?: )?(.*)", "\n".join(self.lines[:end]), re.MULTILINE) or [""]
-        title = "The rest" if is_last else headings[0 if row.until else -1]
+        headings = re.findall(r"^#{1,3} (?:\w+ \d+.*?: )?(.*)", "\n".join(self.lines[:end]), re.MULTILINE) or [""]
+        title = "The rest" if is_last else headings[-1 if start else 0]
         return Stretch(start, end, text, title, max(1, round(len(text.split()) * self.minutes_per_word)), is_last)
 
     def _line_of(self, heading: str) -> int:

@@ -5,8 +5,9 @@ import {nextLink} from "../live/path.js";
 
 /** The way to the next step of the path. It stands out once this one is done. */
 export function leadOn({id, next}) {
-  $("next").replaceChildren(nextLink(next));
-  $("next").className = kept.of(id).isDone ? "done" : "";
+  const {isDone} = kept.of(id);
+  $("next").replaceChildren(...isDone ? [tag("b", "✓ Done.")] : [], nextLink(next));
+  $("next").className = isDone ? "done" : "";
 }
 
 /** The list of exercises. */
@@ -37,7 +38,7 @@ export function describe({id, title, paper, task, contract, helpers, places, hin
   given, answers, levels, detour}, takeAway) {
   $("title").textContent = `${id} ${title}`;
   $("paper").textContent = detour ? `Linux's manual: ${paper}. ` : `The Raft paper, ${paper}`;
-  if (detour) tag("a", "Read the detour first", "", $("paper")).href = `../${detour.replace(/md$/, "html")}`;
+  if (detour) tag("a", "Its detour", "", $("paper")).href = `../${detour.replace(/md$/, "html")}`;
   $("words").replaceChildren(...[task, ...contract, ...helpers.map(([head, comment]) =>
     `You can call ${head}: ${comment}`)].map((text) => tag("p", text)));
   $("given").replaceChildren(...given.map(([type, members]) => {
