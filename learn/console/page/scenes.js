@@ -34,7 +34,6 @@ const fill = (text, state = view.state, {old, other} = scene) =>
 
 function begin(data, phase = "") {
   if (scene) scene.isOver = true;
-  if (data) kept = {...data, steps: []};
   scene = {data, step: -1, phase, began: 0, reached: 0, waitedMs: 0, looked: 0,
     tries: 0, isOver: false};
 }
@@ -186,6 +185,8 @@ export const playedScene = () => scene && kept.steps[0]?.ended ? kept : null;
 
 async function play() {
   const mine = scene, step = scene.data.steps[scene.step];
+  // Until here, "Save" has the scene before, whose "Next" has led to this one.
+  if (!scene.step) kept = {...scene.data, steps: []};
   if (!step.do) {
     tell();
     return;
