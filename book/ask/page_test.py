@@ -38,8 +38,7 @@ class AskPageTest(unittest.TestCase):
         return self.wait_for("^✓ Right|^✗ Not quite")
 
     def test_a_newcomer_comes_to_ten_questions(self):
-        self.open("live/", console.PHONE)
-        self.follow("#scene a[href*=ask]")
+        self.open("ask/", console.PHONE)
         for number in range(1, 11):
             self.answer()
             self.wait_for(f"of {number} right", "score")

@@ -6,6 +6,7 @@ load("//tools:stages.bzl", "needs_stage")
 python_test(
     name = "path_test",
     size = "medium",
+    data = glob(["*.py"]) + ["//learn/hunts:sources"],
     reads_tree = True,
     tags = ["thorough"] + needs_stage(8),
 )
