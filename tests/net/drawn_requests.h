@@ -8,6 +8,7 @@
 #include <initializer_list>
 #include <optional>
 #include <random>
+#include <set>
 #include <sstream>
 #include <string>
 
@@ -44,6 +45,7 @@ class DrawnRequests {
   std::string bytes;
   std::string meaning;  // each body in brackets, and then the status of a fault
   std::string rule = "Each body must arrive unchanged.";
+  std::set<std::string> remarks;  // on what is special about the bytes
 
  private:
   static constexpr std::size_t kHeadBytesMax = 100;
@@ -64,15 +66,43 @@ class DrawnRequests {
     return all.substr(0, size);
   }
 
+  // One time in six, `text`; `remark` explains it to the reader of a failure.
+  std::string seldom(const char* text, const char* remark) {
+    if (below(6) != 0) return "";
+    remarks.insert(remark);
+    return text;
+  }
+
   std::string size_line(std::uint64_t size) {
-    std::ostringstream line;
-    if (below(2) == 0) line << std::uppercase;
-    line << one_of({"", "", "0", "00000000000000000"}) << std::hex << size
-         << one_of({"", "", ";x", ";x=1;y=2", " ;x", "\t;x=\";\""});
-    return line.str();
+    std::ostringstream digits;
+    if (below(2) == 0) digits << std::uppercase;
+    digits << seldom(one_of({"0", "00000000000000000"}),
+                     "A size may have leading zeros: only its value counts.")
+           << std::hex << size;
+    if (size > 9) remarks.insert("A size is hexadecimal, in either case.");
+    std::string extra =
+        seldom(one_of({" ", "\t"}), "Blanks may follow a size.");
+    extra += seldom(one_of({";", ";x"}),
+                    "A ';' begins an extension, which is ignored.");
+    extra += seldom(one_of({";x=1;y=2", ";x=\";\""}),
+                    "A line may have several ';': its size ends at the first.");
+    extra_bytes_ += extra.size();
+    return digits.str() + extra;
+  }
+
+  // Fills a size line until the request has `total` bytes that are not digits.
+  void add_extra(std::size_t total) {
+    remarks.insert("Besides digits, the size lines have " +
+                   std::to_string(total) + " bytes; the limit is " +
+                   std::to_string(kHeadBytesMax) + ".");
+    std::string extra(total - extra_bytes_, one_of({' ', '\t', 'x', ';'}));
+    if (extra[0] == 'x') extra[0] = ';';
+    if (below(2) == 0) extra.back() = ';';
+    bytes += extra;
   }
 
   void add_request(LastRequest kind) {
+    extra_bytes_ = 0;
     bytes += "PUT / HTTP/1.1\r\nHost: a\r\n";
     const std::string body =
         data(one_of<std::size_t>({0, 1, 3, 11, 17, kBodyBytesMax}));
@@ -82,7 +112,11 @@ class DrawnRequests {
     } else {
       add_chunks(body);
       if (kind == LastRequest::kFaulty) return add_fault(body.size());
-      bytes += size_line(0) + "\r\n" + one_of({"", "A: b\r\n"}) + "\r\n";
+      bytes += size_line(0);
+      const bool is_full = below(8) == 0;
+      if (is_full) add_extra(kHeadBytesMax);
+      bytes += is_full ? "" : seldom("\r\nA: b", "Trailers follow size 0.");
+      bytes += "\r\n\r\n";
     }
     meaning += "[" + body + "]";
   }
@@ -102,8 +136,11 @@ class DrawnRequests {
     const std::size_t room = kBodyBytesMax - body_bytes;
     const std::size_t kind = below(3);
     if (kind == 0) {
-      rule = "A chunk's size must be a hexadecimal number, and nothing else.";
-      bytes += one_of({"", "g", "1g", "-1", "+1", "0x1", " 1", "1 2"});
+      rule =
+          "A chunk's size must be a hexadecimal number of 64 bits, and nothing "
+          "else.";
+      bytes += one_of(
+          {"", "g", "1g", "-1", "+1", "0x1", " 1", "1 2", "10000000000000000"});
       bytes += one_of({"", ";x"});
       meaning += "status 400";
     } else if (kind == 1) {
@@ -112,15 +149,16 @@ class DrawnRequests {
           {room + 1, 1ULL << 31, 1ULL << 32, 1ULL << 63, UINT64_MAX}));
       meaning += "status 413";
     } else {
-      rule = "The extensions of each chunk count, also those of the last one.";
+      rule = "Extensions and blanks count in each size line, also the last.";
       bytes += size_line(below(2) == 0 ? 0 : room);
-      bytes += ";" + std::string(kHeadBytesMax, 'x');
+      add_extra(kHeadBytesMax + 1);
       meaning += "status 431";
     }
     bytes += "\r\n";
   }
 
   std::mt19937 random_;
+  std::size_t extra_bytes_ = 0;  // of this request
 };
 
 inline std::string escaped(const std::string& bytes) {
@@ -144,10 +182,13 @@ inline void check_drawn_requests(LastRequest last) {
     if (DrawnRequests(one).read() != one.meaning) shortest = one;
   }
   if (!shortest) return;
+  std::string message = shortest->rule;
+  for (const std::string& remark : shortest->remarks) message += "\n" + remark;
+  const std::string found = escaped(shortest->read());
   CPPUNIT_ASSERT_EQUAL_MESSAGE(
-      shortest->rule + "\nThe input: " + escaped(shortest->bytes),
+      message + "\nThe input: " + escaped(shortest->bytes),
       escaped(shortest->meaning),
-      escaped(shortest->read()));
+      found.empty() ? "no request, and no error" : found);
 }
 
 }  // namespace raft
