@@ -17,6 +17,7 @@
 #include <sys/wait.h>
 #include <thread>
 #include <unistd.h>
+#include <utility>
 #include <vector>
 
 #include "common/check.h"
@@ -151,7 +152,8 @@ void* share(std::size_t bytes) {
 void run_on_second_thread(const std::function<void()>& job) {
   static std::array<int, 2> begun, ended;
   static std::atomic<const std::function<void()>*> next;
-  [[maybe_unused]] static const bool is_started = [] {
+  static pid_t started_in = 0;  // a thread does not survive fork()
+  if (std::exchange(started_in, ::getpid()) != ::getpid()) {
     CHECK(::pipe(begun.data()) == 0);
     CHECK(::pipe(ended.data()) == 0);
     std::thread([] {
@@ -162,8 +164,7 @@ void run_on_second_thread(const std::function<void()>& job) {
         signal_to(ended);
       }
     }).detach();
-    return true;
-  }();
+  }
   next = &job;
   signal_to(begun);
   await(ended);
