@@ -38,9 +38,11 @@ void trial() {
     socket.queue.push_back(one_of({0, 0, ECONNABORTED, EINTR}));
   }
   if (one_in(30)) socket.queue.resize(one_of<std::size_t>({1100, 1024, 3000}));
-  if (one_in(3)) socket.queue.push_back(one_of({EMFILE, ENFILE}));
+  if (one_in(3))
+    socket.queue.push_back(one_of({EMFILE, ENFILE, ENOBUFS, ENOMEM}));
   const std::size_t queued = socket.queue.size();
   const int errno_of_take = one_of({0, EAGAIN, EINVAL});
+  const bool take_closes = one_in(4);  // then the next one has the same number
   int taken = 0;
 
   enter("accept_all(a queue of " + std::to_string(queued) + ")");
@@ -49,6 +51,10 @@ void trial() {
     if (++taken > kTakenMax) {
       broken(Rule::kReactor,
              "That is connection 1,025: the open ones do not get their turn.");
+    }
+    if (take_closes) {
+      note("  (take() closes it)");
+      kernel.open.erase(descriptor);
     }
     if (errno_of_take != 0) errno = errno_of_take;
   });

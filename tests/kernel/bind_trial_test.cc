@@ -10,8 +10,9 @@ namespace raft::bind_trial_test {
 using namespace simulated;
 
 Socket& add_socket(const std::string& address) {
-  return kernel.open[++kernel.descriptor] = {.state = Socket::kIdle,
-                                             .address = address};
+  kernel.descriptor = open_new(Socket::kIdle);
+  kernel.open[kernel.descriptor].address = address;
+  return kernel.open[kernel.descriptor];
 }
 
 // `why` says why the result must be `due`.
@@ -37,7 +38,8 @@ void try_bind_to(const Socket& socket, int due, const std::string& why) {
 void trial() {
   boot();
   Socket& first = add_socket(draw_address());
-  first.refusal = one_of({0, 0, EACCES, EADDRNOTAVAIL});
+  first.refusal =
+      one_in(3) ? one_of({EACCES, EADDRNOTAVAIL, EINVAL, EAFNOSUPPORT}) : 0;
   if (first.refusal != 0) {
     return try_bind_to(first, first.refusal, "bind() has failed");
   }
@@ -52,7 +54,8 @@ void trial() {
     note("(the first server crashes; TIME-WAIT keeps its port and options)");
     try_bind_to(add_socket(first.address),
                 0,
-                "A server that restarts needs its port back");
+                "A server that restarts needs its port back (both sockets must "
+                "have SO_REUSEADDR on)");
   }
 }
 

@@ -24,6 +24,7 @@ struct Exchange {
   std::string text = {};  // the response's value, or what the caller must learn
 };
 std::vector<Exchange> exchanges;  // of this call
+std::string method, question;  // likewise
 
 StringValue value_of(const std::string& text) {
   StringValue message;
@@ -48,7 +49,9 @@ void check_retry(const Exchange& last) {
 }
 
 Result<HttpResponse> draw_outcome(Exchange& one, Time left) {
-  one.status = one_of({200, 0, 0, 200, 503, 404, 204});
+  one.status = one_of({200, 0, 0, 200, 200, 503});
+  if (one.status == 503)
+    one.status = one_of({503, 404, 204, 307, 400, 408, 429, 500});
   const Time pause = draw_pause();
   sleep_until([] { return 0; }, std::min(pause, left));
   one.is_late = pause >= left;
@@ -60,7 +63,9 @@ Result<HttpResponse> draw_outcome(Exchange& one, Time left) {
   if (one.status == 0) {
     one.text = one.is_late ? "timed out"
                            : one_of({"the connection was reset",
-                                     "the server closed the connection"});
+                                     "the server closed the connection",
+                                     "No route to host",
+                                     "timed out"});
     note("  exchange() fails: " + one.text);
     return failure(one.text);
   }
@@ -107,16 +112,20 @@ void check_result(bool is_success, const std::string& got, bool is_connected) {
 void trial() {
   boot();
   kernel.may_nap = true;
-  ConnectClient client("localhost:7001", "Service");
-  for (int calls = 0; calls < 4; ++calls) {
+  ConnectClient first("localhost:7001", "Service");
+  ConnectClient second("localhost:7002", "Service");
+  for (int calls = 0; calls < 6; ++calls) {
+    ConnectClient& client = one_in(4) ? second : first;
+    method = one_of({"Method", "Append", "Vote"});
+    question = one_in(4) ? "" : "request " + std::to_string(calls);
     exchanges.clear();
     const bool could_reuse = client.connection_ && !client.is_late_;
     const Deadline deadline = draw_deadline();
     StringValue response;
 
-    enter("call()");
+    enter(&client == &first ? "call()" : "call() of a second client");
     const auto result =
-        client.call("Method", value_of("request"), response, deadline);
+        client.call(method, value_of(question), response, deadline);
     leave(result ? "success" : "the failure \"" + result.error().message + '"');
 
     if (exchanges.empty() && !result && is_late()) continue;
@@ -141,8 +150,8 @@ raft::Result<raft::HttpResponse> raft::ConnectClient::exchange(
     const HttpRequest& request, Deadline deadline) {
   using namespace call_trial_test;
   spend_a_call();
-  if (request.target != "/Service/Method" ||
-      request.body != value_of("request").SerializeAsString()) {
+  if (request.target != "/Service/" + method ||
+      request.body != value_of(question).SerializeAsString()) {
     broken(Rule::kBytes, "That is not the caller's request.");
   }
   const Time left = microseconds_until(deadline);

@@ -15,6 +15,7 @@ int finish(const std::string& call, int result, const std::string& more) {
            "Your function tries again after EAGAIN. It must return to the "
            "event loop.");
   }
+  let_others_run();
   errno = result < 0 ? -result : before;
   return result < 0 ? -1 : result;
 }
@@ -23,6 +24,7 @@ int call(const std::string& name,
          int descriptor,
          const std::string& arguments,
          const std::function<int(Socket&)>& act) {
+  let_others_run();
   spend_a_call();
   const auto found = kernel.open.find(descriptor);
   const int result = found == kernel.open.end() ? -EBADF : act(found->second);
@@ -42,12 +44,6 @@ int would_block(const Socket& socket) {
            "The socket is blocking, so this call may sleep forever.");
   }
   return -EAGAIN;
-}
-
-int open_new(Socket::State state) {
-  const int descriptor = kernel.open.rbegin()->first + 1;
-  kernel.open[descriptor] = {.state = state, .is_callers = !kernel.is_running};
-  return descriptor;
 }
 
 }  // namespace raft::simulated

@@ -24,7 +24,4 @@ int report(int error);
 // The result for a call that would have to wait.
 int would_block(const Socket& socket);
 
-// Returns the descriptor of a new socket.
-int open_new(Socket::State state);
-
 }  // namespace raft::simulated

@@ -94,9 +94,7 @@ int receive_parts(const char* name, int descriptor, Parts parts, int flags) {
   };
   const std::string arguments = std::to_string(size_of(parts)) + " bytes" +
                                 (flags & MSG_PEEK ? ", MSG_PEEK" : "");
-  const int size = call(name, descriptor, arguments, act);
-  if (size > 0 && kernel.after_recv) std::exchange(kernel.after_recv, {})();
-  return size;
+  return call(name, descriptor, arguments, act);
 }
 
 }  // namespace

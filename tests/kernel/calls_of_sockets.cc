@@ -98,7 +98,9 @@ int __wrap_accept4(int descriptor, sockaddr*, socklen_t*, int flags) {
     if (flags & ~(SOCK_NONBLOCK | SOCK_CLOEXEC)) return -EINVAL;
     if (socket.queue.empty()) return would_block(socket);
     const int error = socket.queue.front();
-    if (error == EMFILE || error == ENFILE) return report(error);  // it stays
+    for (const int shortage : {EMFILE, ENFILE, ENOBUFS, ENOMEM}) {
+      if (error == shortage) return report(error);  // it stays
+    }
     socket.queue.pop_front();
     kernel.fruitless_calls = 0;
     if (error != 0) return -error;
@@ -138,14 +140,16 @@ int __wrap_getsockopt(
 
 int __wrap_setsockopt(
     int descriptor, int level, int option, const void* value, socklen_t size) {
+  const bool has_int = value != nullptr && size >= sizeof(int);
+  int number = 0;
+  if (has_int) std::memcpy(&number, value, sizeof number);
   const std::string arguments =
-      name_of_option(level, option) + ", " + std::to_string(size) + " bytes";
+      name_of_option(level, option) +
+      (has_int ? " = " + std::to_string(number)
+               : ", " + std::to_string(size) + " bytes");
   return call("setsockopt", descriptor, arguments, [&](Socket& socket) {
-    if (size < sizeof(int)) return -EINVAL;
-    if (value == nullptr) return -EFAULT;
-    if (level == SOL_SOCKET) {
-      std::memcpy(&socket.options[option], value, sizeof(int));
-    }
+    if (!has_int) return size < sizeof(int) ? -EINVAL : -EFAULT;
+    if (level == SOL_SOCKET) socket.options[option] = number;
     return 0;
   });
 }
@@ -185,6 +189,7 @@ int __wrap_close(int descriptor) {
     broken(Rule::kOwnership, name + " had a client, which is dropped.");
   }
   kernel.open.erase(descriptor);
+  kernel.free_from = std::min(kernel.free_from, descriptor);
   return 0;
 }
 

@@ -21,6 +21,8 @@ std::string names_of(int events) {
   if (events & POLLOUT) names += " POLLOUT";
   if (events & POLLERR) names += " POLLERR";
   if (events & POLLHUP) names += " POLLHUP";
+  if (events & POLLRDHUP) names += " POLLRDHUP";
+  if (events & POLLNVAL) names += " POLLNVAL";
   return names;
 }
 
@@ -40,6 +42,7 @@ int count_ready(std::span<pollfd> all) {
 
 // A negative `timeout` is invalid.
 int wait(const std::string& name, std::span<pollfd> all, Time timeout) {
+  let_others_run();
   spend_a_call();
   std::string text = name + "(";
   for (const pollfd& one : all) {

@@ -13,13 +13,15 @@ using namespace simulated;
 
 void draw_handshake(Socket& socket) {
   constexpr int kSilence = -1;
-  const int outcome =
-      one_of({0, ECONNREFUSED, kSilence, EHOSTUNREACH, ETIMEDOUT});
-  const auto end = [&socket, outcome] {
+  const int outcome = one_of(
+      {0, ECONNREFUSED, kSilence, 0, EHOSTUNREACH, ENETUNREACH, ETIMEDOUT});
+  const bool greets = one_in(4);
+  const auto end = [&socket, outcome, greets] {
     if (outcome == kSilence) return;
     if (outcome != 0) return socket.fail(outcome);
     socket.state = Socket::kConnected;
     socket.room = 1000;
+    if (greets) socket.arrived = "hello";
   };
   socket.on_connect = end;
   if (one_in(8)) return;
@@ -32,7 +34,17 @@ void trial() {
   Socket& socket = boot();
   socket.state = Socket::kIdle;
   socket.address = draw_address();
-  socket.refusal = one_of({0, 0, 0, 0, ENETUNREACH, EADDRNOTAVAIL});
+  if (one_in(4)) {
+    socket.refusal = one_of({ENETUNREACH,
+                             EADDRNOTAVAIL,
+                             EAGAIN,
+                             ECONNREFUSED,
+                             EHOSTUNREACH,
+                             EACCES,
+                             EPERM,
+                             EINVAL,
+                             EAFNOSUPPORT});
+  }
   draw_handshake(socket);
   draw_signals();
   const Deadline deadline = draw_deadline();
@@ -40,6 +52,13 @@ void trial() {
   const auto* address =
       reinterpret_cast<const sockaddr*>(socket.address.data());
   const auto size = static_cast<socklen_t>(socket.address.size());
+  draw_second_thread([&](int other) {
+    Socket& second = kernel.open[other];
+    second.state = Socket::kIdle;
+    second.address = socket.address;
+    second.on_connect = [&second] { second.state = Socket::kConnected; };
+    (void)connect_to(other, address, size, deadline_in_ms(1000));
+  });
 
   enter(address->sa_family == AF_INET ? "connect_to(an IPv4 address)"
                                       : "connect_to(an IPv6 address)");

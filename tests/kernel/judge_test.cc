@@ -31,13 +31,12 @@ TEST(a_failure_is_shrunk_and_names_its_rule) {
       report,
       report.starts_with(
           "This rule is broken: The result says what has happened.\n"));
-  CPPUNIT_ASSERT_EQUAL(
-      std::string("):\n"
-                  "     0.0 ms  send_once()\n"
-                  "     0.0 ms    send(5, 10 bytes) = -1 EAGAIN\n"
-                  "     0.0 ms  returns success\n"
-                  "That is no success: bytes are missing.\n"),
-      report.substr(report.find("):\n")));
+  CPPUNIT_ASSERT_EQUAL(std::string("):\n"
+                                   "     0.0 ms  send_once()\n"
+                                   "     0.0 ms    send(5, 10 bytes) = 3\n"
+                                   "     0.0 ms  returns success\n"
+                                   "That is no success: bytes are missing.\n"),
+                       report.substr(report.find("):\n")));
 }
 
 TEST(a_sleep_past_the_deadline_takes_no_real_time) {

@@ -57,11 +57,18 @@ void check_failure(const Error& failure, bool is_done) {
     broken(Rule::kTruth, "Nothing has failed: the work is done.");
   }
   if (is_late()) return check_words(failure, ETIMEDOUT);
+  const int pending = kernel.open[kernel.descriptor].error;
+  if (!says_timeout && pending != 0) {
+    broken(Rule::kTruth,
+           "The cause is " + name_of(pending) +
+               ", but your function has only guessed: the error still waits "
+               "in the socket, as SO_ERROR.");
+  }
   if (!says_timeout) {
     broken(Rule::kTruth,
            "No call has reported a real error, and there is time left.");
   }
-  if (kernel.open[kernel.descriptor].error != 0) {
+  if (pending != 0) {
     broken(Rule::kTruth, "The connection has failed: that is no timeout.");
   }
   broken(Rule::kDeadline, "Your function gives up before the deadline.");
@@ -118,9 +125,22 @@ int Socket::ready() const {
 
 Socket& boot() {
   kernel = {.now = kBootTime};
-  // A busy server's descriptors do not fit into the fd_set of select().
-  kernel.descriptor = one_of({5, 5, 5, 1030});
+  // A busy server's descriptors do not fit into the fd_set of select(). In a
+  // process that has closed its standard input, 0 is one like any other.
+  kernel.descriptor = one_of({5, 5, 0, 1030});
+  kernel.free_from = one_of({5, 5, 0, 1023, 70'000});
   return kernel.open[kernel.descriptor];
+}
+
+int open_new(Socket::State state) {
+  int& descriptor = kernel.free_from;
+  // 1 and 2 stay open, for what the function prints.
+  while (kernel.open.contains(descriptor) || descriptor == 1 ||
+         descriptor == 2) {
+    ++descriptor;
+  }
+  kernel.open[descriptor] = {.state = state, .is_callers = !kernel.is_running};
+  return descriptor;
 }
 
 void enter(const std::string& call) {
@@ -205,6 +225,17 @@ void spend_a_call() {
   }
   broken(Rule::kWaiting,
          "Your function spins: it neither sleeps nor moves a byte.");
+}
+
+void let_others_run() {
+  if (!kernel.is_running || !kernel.second_thread) return;
+  if (kernel.chances_to_skip-- > 0) return;
+  // Both belong to the first thread. A web page has only one errno.
+  const int error = errno;
+  const Time sent_at = kernel.sent_at;
+  on_another_thread(std::exchange(kernel.second_thread, {}));
+  kernel.sent_at = sent_at;
+  errno = error;
 }
 
 int sleep_until(const std::function<int()>& count_ready, Time timeout) {

@@ -57,6 +57,9 @@ struct Kernel {
   Time deadline = kNever;
   std::map<int, Socket> open = {};
   std::multimap<Time, std::function<void()>> events = {};
+  int free_from = 0;  // the rest of the process has the descriptors below it
+  std::function<void()> second_thread = {};  // see let_others_run()
+  std::size_t chances_to_skip = 0;
 
   // What the trial says of the function.
   int descriptor = 0;  // its socket
@@ -64,7 +67,6 @@ struct Kernel {
   bool is_reactor = false;
   bool may_nap = false;
   bool is_hangup_bare = false;  // without POLLIN or POLLOUT, as POSIX allows
-  std::function<void()> after_recv = {};
 
   // What the function has done and learned.
   bool is_running = false;
@@ -83,6 +85,9 @@ extern Kernel kernel;
 
 // Begins a trial, and returns the function's socket, which is connected.
 Socket& boot();
+
+// Returns the descriptor of a new socket: the lowest one that is free.
+int open_new(Socket::State state);
 
 // Around the call of the function; both texts are for the trace.
 void enter(const std::string& call);
@@ -110,6 +115,9 @@ std::string name_of(int error);
 
 // Each system call takes time, and a function must not make them for nothing.
 void spend_a_call();
+
+// Before and after each system call, the second thread has a chance to run.
+void let_others_run();
 
 // Returns what `count_ready` does, 0 at the timeout, or -EINTR.
 int sleep_until(const std::function<int()>& count_ready, Time timeout);

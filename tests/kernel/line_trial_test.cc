@@ -1,4 +1,6 @@
 // LineConnection::receive(), with lines that are cut anywhere, or very long.
+// Two connections may take turns.
+#include <array>
 #include <memory>
 
 #include "common/net/lines/line_connection.h"
@@ -19,8 +21,8 @@ void draw_lines(Socket& socket) {
     all += draw_bytes(one_of<std::size_t>({3, 0, 1, 10, 5000}));
     all += one_in(8) ? "\r\n" : "\n";
   }
-  if (!one_in(150)) {
-    all += draw_bytes(one_of<std::size_t>({0, 4}));
+  if (!one_in(200)) {
+    all += draw_bytes(one_of<std::size_t>({0, 4, 20}));
     draw_end_of_receiving(socket, draw_arrivals(socket, all));
   } else if (one_in(2)) {  // such trials are slow, and so they are few
     socket.arrived = "first\n" + std::string(kLimit - 1, 'x') + "\nlast\n";
@@ -75,39 +77,64 @@ void check_failure(const Error& error, std::string_view unread) {
   }
 }
 
-void trial() {
-  Socket& socket = boot();
-  draw_lines(socket);
-  draw_signals();
-  // It may hold megabytes, and broken() runs no destructor.
-  static std::optional<LineConnection> connection;
-  auto* const stream = new SocketStream;
-  connection = LineConnection(std::unique_ptr<Stream>(stream));
-  std::size_t returned = 0;
-  const auto unread = [&] {
+struct Client {
+  std::string_view unread() const {
+    const Socket& socket = kernel.open[stream->number];
     return std::string_view(socket.arrived)
         .substr(returned, socket.received - returned);
-  };
-  stream->before_receive = [&] {
-    check_need_of_more(connection->input_, unread());
-  };
+  }
 
-  for (int calls = 0; calls < 8; ++calls) {
-    const Deadline deadline = draw_deadline();
-    stream->error.clear();
-    enter("receive()");
-    const auto line = connection->receive(deadline);
-    leave(line ? shown(*line) : "the failure \"" + line.error().message + '"');
-    if (line) {
-      check_line(*line, unread());
-      returned += line->size() + 1;
-      continue;
-    }
-    stream->check_passed_on(&line.error());
-    check_failure(line.error(), unread());
-    // Only after a timeout can the connection go on.
-    if (kernel.cause != 0 || kernel.has_seen_fin || unread().size() >= kLimit)
+  SocketStream* stream = nullptr;
+  std::optional<LineConnection> connection = {};
+  std::size_t returned = 0;
+};
+
+void connect(Client& client, int descriptor) {
+  draw_lines(kernel.open[descriptor]);
+  client = {.stream = new SocketStream(descriptor)};
+  client.connection = LineConnection(std::unique_ptr<Stream>(client.stream));
+  client.stream->before_receive = [&client] {
+    check_need_of_more(client.connection->input_, client.unread());
+  };
+}
+
+// False when the connection is over: only after a timeout can it go on.
+bool try_receive(Client& client, const std::string& call) {
+  const Deadline deadline = draw_deadline();
+  client.stream->error.clear();
+  kernel.descriptor = client.stream->number;
+  kernel.has_seen_fin = false;
+
+  enter(call);
+  const auto line = client.connection->receive(deadline);
+  leave(line ? shown(*line) : "the failure \"" + line.error().message + '"');
+
+  if (line) {
+    check_line(*line, client.unread());
+    client.returned += line->size() + 1;
+    return true;
+  }
+  client.stream->check_passed_on(&line.error());
+  check_failure(line.error(), client.unread());
+  return kernel.cause == 0 && !kernel.has_seen_fin &&
+         client.unread().size() < kLimit;
+}
+
+void trial() {
+  boot();
+  // They may hold megabytes, and broken() runs no destructor.
+  static std::array<Client, 2> clients;
+  connect(clients[0], kernel.descriptor);
+  const bool has_two = one_in(2);
+  if (has_two) connect(clients[1], open_new(Socket::kConnected));
+  draw_signals();
+  for (int calls = 0; calls < (has_two ? 12 : 8); ++calls) {
+    const bool is_second = has_two && one_in(2);
+    if (!try_receive(
+            clients[is_second],
+            is_second ? "receive() of a second connection" : "receive()")) {
       return;
+    }
   }
 }
 

@@ -2,6 +2,7 @@
 #include <cerrno>
 #include <poll.h>
 #include <sys/epoll.h>
+#include <utility>
 
 #include "common/net/http/http_server_connection.h"
 #include "tests/kernel/world.h"
@@ -11,6 +12,22 @@ namespace raft::output_trial_test {
 
 using namespace simulated;
 
+std::string names_of(std::uint32_t events) {
+  constexpr std::pair<std::uint32_t, const char*> kNames[] = {
+      {EPOLLIN, " EPOLLIN"},
+      {EPOLLOUT, " EPOLLOUT"},
+      {EPOLLRDHUP, " EPOLLRDHUP"},
+      {EPOLLET, " EPOLLET"},
+      {EPOLLONESHOT, " EPOLLONESHOT"}};
+  std::string names;
+  for (const auto& [bit, name] : kNames) {
+    if (events & bit) names += name;
+    events &= ~bit;
+  }
+  if (events != 0 || names.empty()) names += " " + std::to_string(events);
+  return names;
+}
+
 void try_wanted_events(const HttpServerConnection& connection) {
   const std::uint32_t events = connection.wanted_events();
 
@@ -19,9 +36,7 @@ void try_wanted_events(const HttpServerConnection& connection) {
   const bool may_read = !connection.has_ended_ && !is_backlogged;
   note(std::string("wanted_events() with ") + (has_output ? "some" : "no") +
        " output" + (connection.has_ended_ ? ", has_ended_" : "") +
-       (is_backlogged ? ", is_backlogged()" : "") + " =" +
-       (events & EPOLLIN ? " EPOLLIN" : "") +
-       (events & EPOLLOUT ? " EPOLLOUT" : "") + (events == 0 ? " 0" : ""));
+       (is_backlogged ? ", is_backlogged()" : "") + " =" + names_of(events));
   if (has_output && !(events & EPOLLOUT)) {
     broken(Rule::kBytes,
            "Without EPOLLOUT, the rest of the output is never sent.");
@@ -35,7 +50,8 @@ void try_wanted_events(const HttpServerConnection& connection) {
   }
   if (connection.has_ended_ && events & (EPOLLIN | EPOLLRDHUP)) {
     broken(Rule::kWaiting,
-           "The end of a stream is always readable, so the event loop spins.");
+           "After the end of a stream, epoll reports EPOLLIN and EPOLLRDHUP in "
+           "each turn, so the event loop spins.");
   }
   if (!may_read && events & EPOLLIN) {
     broken(
@@ -95,7 +111,8 @@ void trial() {
   HttpServerConnection connection(kernel.descriptor, options);
   for (int turns = 0; turns < 6; ++turns) {
     const std::string response = draw_bytes(
-        one_in(100) ? 300'000 : one_of<std::size_t>({10, 0, 1, 1000, 5000}));
+        one_in(100) ? one_of<std::size_t>({300'000, 300'000, 3 << 20})
+                    : one_of<std::size_t>({10, 0, 1, 1000, 5000}));
     connection.output_ += response;
     socket.to_send += response;
     connection.reader_.input_.assign(
@@ -104,7 +121,8 @@ void trial() {
     if (one_in(4)) connection.waiting_[1] = {};
     if (one_in(6)) connection.has_ended_ = true;
     socket.room += one_of<std::size_t>({1 << 20, 0, 0, 3, 700});
-    if (one_in(8)) socket.fail(one_of({ECONNRESET, EPIPE, ETIMEDOUT}));
+    if (one_in(8))
+      socket.fail(one_of({ECONNRESET, EPIPE, ETIMEDOUT, EHOSTUNREACH}));
 
     try_wanted_events(connection);
     if (!try_send_output(connection, socket)) return;

@@ -13,20 +13,59 @@ namespace raft::request_trial_test {
 using namespace simulated;
 
 std::string bytes_of(const HttpRequest& request) {
-  const std::string size = std::to_string(request.body.size());
-  return "PUT / HTTP/1.1\r\nHost: host\r\nContent-Length: " + size +
-         "\r\n\r\n" + request.body;
+  std::string head =
+      request.method + " " + request.target + " HTTP/1.1\r\nHost: host\r\n";
+  for (const auto& [name, value] : request.headers) {
+    head += name + ": " + value + "\r\n";
+  }
+  if (!request.body.empty() || request.method != "GET") {
+    head += "Content-Length: " + std::to_string(request.body.size()) + "\r\n";
+  }
+  return head + "\r\n" + request.body;
+}
+
+HttpRequest draw_request(std::size_t body_bytes) {
+  HttpRequest request = {
+      .method = one_of({"PUT", "GET", "POST", "DELETE", "HEAD"}),
+      .target = one_of({"/", "/kv/a%20b?c=d"}),
+      .body = draw_bytes(body_bytes)};
+  if (one_in(3)) request.headers.emplace_back("Content-Type", "text/plain");
+  if (one_in(6)) request.headers.emplace_back("Connection", "close");
+  if (one_in(6)) request.headers.emplace_back("Expect", "100-continue");
+  return request;
+}
+
+// A long batch repeats its first three requests.
+std::vector<HttpRequest> draw_requests() {
+  const std::size_t count =
+      one_in(100) ? 1100 : one_of<std::size_t>({1, 2, 3, 0, 40});
+  std::vector<HttpRequest> all;
+  for (std::size_t i = 0; i < count; ++i) {
+    all.push_back(i < 3 ? draw_request(count > 3 ? 5 : draw_size())
+                        : all[i % 3]);
+  }
+  return all;
+}
+
+void send_on_another_connection(int descriptor) {
+  const HttpRequest request = {.target = "/another/thread"};
+  kernel.open[descriptor].to_send = bytes_of(request);
+  HttpConnection connection(std::make_unique<SocketStream>(descriptor), "host");
+  (void)connection.send_all({&request, 1}, deadline_in_ms(1000));
 }
 
 void trial() {
   Socket& socket = boot();
-  std::vector<HttpRequest> requests(one_of<std::size_t>({1, 2, 3, 0, 40}));
-  for (HttpRequest& request : requests) {
-    request.method = "PUT";
-    request.target = "/";
-    request.body = draw_bytes(requests.size() > 3 ? 5 : draw_size());
+  // They may hold megabytes, and broken() runs no destructor.
+  static std::vector<HttpRequest> requests;
+  requests = draw_requests();
+  for (const HttpRequest& request : requests) {
     socket.to_send += bytes_of(request);
+    if (requests.size() > 3) continue;
+    note("(a " + request.method + " with a body of " +
+         std::to_string(request.body.size()) + " bytes)");
   }
+  draw_second_thread(send_on_another_connection);
   draw_end_of_sending(socket, draw_reader(socket));
   const Deadline deadline = draw_deadline();
   auto* const stream = new SocketStream;

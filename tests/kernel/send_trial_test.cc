@@ -15,7 +15,12 @@ void trial() {
   socket.arrived = one_in(3) ? "unread" : "";
   const Time last_read = draw_reader(socket);
   draw_end_of_sending(socket, one_in(2) ? last_read : kernel.now);
+  socket.has_fin = one_in(6);  // a peer that has half-closed still reads
   draw_signals();
+  draw_second_thread([](int other) {
+    kernel.open[other].to_send = "OTHER BYTES";
+    (void)send_all(other, "OTHER BYTES", deadline_in_ms(1000));
+  });
   const Deadline deadline = draw_deadline();
   kernel.needed = POLLOUT;
   // A view has no zero at its end.

@@ -12,24 +12,26 @@
 namespace raft::simulated {
 
 struct SocketStream : Stream {
+  explicit SocketStream(int of = kernel.descriptor) : number(of) {}
+
   Result<void> send(std::string_view data, Deadline deadline) override {
     if (!data.empty()) ++sends;
-    return remember(send_all(kernel.descriptor, data, deadline));
+    return remember(send_all(number, data, deadline));
   }
 
   Result<std::size_t> receive(std::string& input, Deadline deadline) override {
     before_receive();
-    auto size = remember(receive_some(kernel.descriptor, input, deadline));
+    auto size = remember(receive_some(number, input, deadline));
     // With large pieces, a function that searches all input each time is fast.
-    const Socket& socket = kernel.open[kernel.descriptor];
+    const Socket& socket = kernel.open[number];
     while (size && *size < 1 << 20 && socket.received < socket.arrived.size()) {
-      *size += *receive_some(kernel.descriptor, input, deadline);
+      *size += *receive_some(number, input, deadline);
     }
     return size;
   }
 
   void set_silence_max(std::int64_t) override {}
-  int descriptor() const override { return kernel.descriptor; }
+  int descriptor() const override { return number; }
 
   void check_passed_on(const Error* got) const {
     if (error.empty()) return;
@@ -45,6 +47,7 @@ struct SocketStream : Stream {
     return result;
   }
 
+  int number;  // the descriptor
   int sends = 0;
   std::string error;  // the first
   std::function<void()> before_receive = [] {};

@@ -19,6 +19,8 @@ void try_wait_for(Socket& socket, Deadline deadline) {
     at(kernel.now + draw_pause(), [&] { socket.fail(ECONNRESET); });
   }
   draw_reader(socket);
+  draw_second_thread(
+      [](int other) { wait_for(other, POLLIN, deadline_in_ms(1000)); });
 
   enter(events == POLLIN    ? "wait_for(POLLIN)"
         : events == POLLOUT ? "wait_for(POLLOUT)"
@@ -39,19 +41,6 @@ void try_wait_for(Socket& socket, Deadline deadline) {
            "timeout.");
   }
   broken(Rule::kDeadline, "Your function gives up before the deadline.");
-}
-
-// Just after this thread's recv(), another one receives on its own socket.
-void interleave() {
-  const int other = kernel.descriptor + 1;
-  kernel.open[other].arrived = "ANOTHER CLIENT'S BYTES";
-  kernel.after_recv = [other] {
-    on_another_thread([other] {
-      note("(another thread calls receive_some)");
-      std::string input;
-      (void)receive_some(other, input, deadline_in_ms(1000));
-    });
-  };
 }
 
 // False when the stream is over.
@@ -107,8 +96,13 @@ TEST(receiving_keeps_the_rules_in_a_thousand_simulated_worlds) {
     const Deadline deadline = draw_deadline();
     kernel.needed = POLLIN;
     socket.room = 1000;
-    if (one_in(16)) interleave();
-    std::string input = one_in(2) ? "old" : "";
+    draw_second_thread([](int other) {
+      std::string input;
+      (void)receive_some(other, input, deadline_in_ms(1000));
+    });
+    std::string input =
+        one_in(2) ? "old" + draw_bytes(one_of<std::size_t>({0, 4, 70'001}))
+                  : "";
     for (int calls = 0; calls < 8; ++calls) {
       if (!try_receive_some(socket, input, deadline)) return;
     }

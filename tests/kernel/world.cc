@@ -24,16 +24,20 @@ void fail_after(Socket& socket, Time after, int error) {
 
 Deadline draw_deadline() {
   constexpr Time kBeyondAnInt = ((Time{1} << 32) + 20) * kMs;
-  const auto left = one_of<Time>({kSecond,
-                                  100 * kMs,
-                                  2'500'700,
-                                  30 * kSecond,
-                                  400,
-                                  -kSecond,
-                                  kBeyondAnInt,
-                                  kNever});
-  // By then, all has happened.
-  if (left >= kBeyondAnInt) at(kernel.now + 200 * kSecond, pass);
+  const auto left = one_in(5) ? draw_pause() + 1500
+                              : one_of<Time>({kSecond,
+                                              100 * kMs,
+                                              2'500'700,
+                                              30 * kSecond,
+                                              400,
+                                              -kSecond,
+                                              kBeyondAnInt,
+                                              kNever});
+  // After 200 seconds, all has happened. The silence may go on for almost as
+  // long as one poll() can sleep.
+  if (left >= kBeyondAnInt) {
+    at(kernel.now + (one_in(4) ? 24 * 86'400 : 200) * kSecond, pass);
+  }
   kernel.deadline = left == kNever ? kNever : kernel.now + left;
   if (left == kNever) return Deadline::max();
   return Deadline(std::chrono::microseconds(kernel.deadline));
@@ -44,17 +48,21 @@ Time draw_pause() {
 }
 
 std::size_t draw_size() {
+  if (one_in(150)) return (5 << 20) + 1;  // slow, and so it is rare
   return one_of<std::size_t>({10, 1, 0, 1000, 4096, 65'536, 70'001, 7});
 }
 
 std::string draw_bytes(std::size_t size) {
   const bool is_binary = one_in(2);
-  std::string bytes(size, '\0');
-  for (std::size_t i = 0; i < size; ++i) {
+  constexpr std::size_t kPeriod = 26 * 26 * 3;
+  std::string bytes(std::min(size, kPeriod), '\0');
+  for (std::size_t i = 0; i < bytes.size(); ++i) {
     bytes[i] = is_binary && i % 3 == 1
                    ? "\0\xff\r "[i / 3 % 4]
                    : static_cast<char>('a' + (i + i / 26) % 26);
   }
+  bytes.reserve(size);
+  while (bytes.size() < size) bytes.append(bytes, 0, size - bytes.size());
   return bytes;
 }
 
@@ -62,7 +70,7 @@ std::string draw_address() {
   const bool is_ipv6 = one_in(2);
   sockaddr_in6 address = {};
   address.sin6_family = is_ipv6 ? AF_INET6 : AF_INET;
-  address.sin6_port = htons(7001);
+  address.sin6_port = htons(one_of<std::uint16_t>({7001, 80, 65'535}));
   return {reinterpret_cast<const char*>(&address),
           is_ipv6 ? sizeof(sockaddr_in6) : sizeof(sockaddr_in)};
 }
@@ -101,12 +109,18 @@ Time draw_arrivals(Socket& socket, const std::string& bytes) {
 
 void draw_end_of_sending(Socket& socket, Time after) {
   if (!one_in(3)) return;
-  fail_after(socket, after, one_of({ECONNRESET, EPIPE, EHOSTUNREACH}));
+  fail_after(socket,
+             after,
+             one_of({ECONNRESET, EPIPE, EHOSTUNREACH, ENETUNREACH, ETIMEDOUT}));
 }
 
 void draw_end_of_receiving(Socket& socket, Time after) {
   const std::size_t end = draw(3);
-  if (end == 1) fail_after(socket, after, one_of({ECONNRESET, EHOSTUNREACH}));
+  if (end == 1) {
+    fail_after(socket,
+               after,
+               one_of({ECONNRESET, EHOSTUNREACH, ENETUNREACH, ETIMEDOUT}));
+  }
   if (end == 2) at(after + draw_pause(), [&socket] { socket.has_fin = true; });
 }
 
@@ -116,6 +130,20 @@ void draw_signals() {
     time += draw_pause();
     at(time, [] { kernel.is_signalled = true; });
   }
+}
+
+void draw_second_thread(const std::function<void(int descriptor)>& job) {
+  if (!one_in(6)) return;
+  const int other = open_new(Socket::kConnected);
+  kernel.open[other].arrived = "ANOTHER CLIENT'S BYTES";
+  kernel.open[other].room = 1 << 20;
+  kernel.chances_to_skip = draw(6);
+  kernel.second_thread = [job, other] {
+    note("(another thread calls your function for socket " +
+         std::to_string(other) + ", and shares its static variables)");
+    job(other);
+    note("(the first thread goes on)");
+  };
 }
 
 }  // namespace raft::simulated

@@ -5,6 +5,7 @@
 // never sleeps, so it never gets EINTR, and readiness is never spurious.
 #pragma once
 
+#include <functional>
 #include <string>
 
 #include "common/deadline.h"
@@ -12,7 +13,8 @@
 
 namespace raft::simulated {
 
-// Also tells the kernel. It may have passed, or never come.
+// Also tells the kernel. It may have passed, never come, or come just after a
+// pause of draw_pause() ends.
 Deadline draw_deadline();
 
 Time draw_pause();
@@ -35,5 +37,9 @@ void draw_end_of_sending(Socket& socket, Time after);
 void draw_end_of_receiving(Socket& socket, Time after);
 
 void draw_signals();
+
+// Now and then, a second thread runs `job` at one of the function's system
+// calls. It gets a socket of its own, on which it never has to wait.
+void draw_second_thread(const std::function<void(int descriptor)>& job);
 
 }  // namespace raft::simulated
