@@ -22,7 +22,8 @@ constexpr Time kCallTime = 10;
 constexpr Time kEarlyMax = kMs;
 constexpr Time kLateMax = 20 * kMs;
 constexpr int kFruitlessCallsMax = 300;
-constexpr int kCallsMax = 5000;
+constexpr int kCallsMax = 2000;
+constexpr int kReactorCallsMax = 5000;  // enough to accept 1,025 clients
 
 void advance_to(Time time) {
   kernel.now = std::max(kernel.now, time);
@@ -209,7 +210,8 @@ std::string name_of(int error) {
 
 void spend_a_call() {
   // A long job in very small steps is slow, but not wrong.
-  if (++kernel.calls > kCallsMax) pass();
+  const int calls_max = kernel.is_reactor ? kReactorCallsMax : kCallsMax;
+  if (++kernel.calls > calls_max) pass();
   if (++kernel.fruitless_calls <= kFruitlessCallsMax) {
     return advance_to(kernel.now + kCallTime);
   }
