@@ -217,7 +217,6 @@ DETOURS = [
         ],
         right = [["fcntl() instead of flags", "#include <fcntl.h>\n  for (int count = 0; count < 64; ++count) {\n    const int socket = ::accept(listening, nullptr, nullptr);\n    if (socket < 0 && errno == EAGAIN) return {};\n    if (socket < 0 && (errno == EINTR || concerns_one_connection(errno))) continue;\n    if (socket < 0) return failure(\"cannot accept\");\n    ::fcntl(socket, F_SETFL, O_NONBLOCK);\n    ::fcntl(socket, F_SETFD, FD_CLOEXEC);\n    take(socket);\n  }\n  return {};\n"]],
         is_drawn = False,
-        equal = [["descriptor 0 is the standard input", "descriptor >= 0", "descriptor > 0"]],
     ),
     dict(
         id = "4.7", title = "Detour: a write buffer, and backpressure",
