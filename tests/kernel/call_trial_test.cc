@@ -105,7 +105,7 @@ void check_result(bool is_success, const std::string& got, bool is_connected) {
   }
   if (last.status > 200 && is_connected) {
     broken(Rule::kRetry,
-           "After an error status, the next call must connect again.");
+           "After a status other than 200, the next call must reconnect.");
   }
 }
 
