@@ -108,7 +108,7 @@ class VerdictsTest(unittest.TestCase):
 
     def test_a_find_names_the_line_the_rule_and_a_real_project(self):
         text = hunt_of(2).solution
-        self.expect(2, text, f"Bug 5 is found by .*, called from line {line_of(text, 'beyond')}"
+        self.expect(2, text, f"Bug 5 is found by .*, called from line {line_of(text, 'commit beyond')}"
                     r"\. .* rule: min\(leaderCommit.* Copycat:\n  https://", is_done=True)
 
     def test_a_test_that_cannot_fail_is_told_from_one_that_misses_the_bugs(self):
