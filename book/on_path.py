@@ -5,9 +5,10 @@ from learn.path import site, table
 from learn.path.steps import Step
 
 _TREE = "\n```{toctree}\n:hidden:\n:glob:\n%s\n\n%s\n```\n"
+TESTS_OF_STAGES = _TREE % ("", "../stage*/TESTS")  # The sidebar folds them into one entry.
 # Pages that the README's tables leave out, by their group.
 _UNLISTED = {"Networks": ["common/net/README"], "Testing": ["tests/*"],
-             "Reference": ["book/scenes", "learn/levels/README", "common/README", "examples/*/*"]}
+             "Reference": ["stage*/EXTRAS", "book/scenes", "learn/levels/README", "common/README", "examples/*/*"]}
 _AFTER_THE_EVENING = ("**The evening ends here, and the whole course begins.** Its commands need "
                       "[the course on your machine](../README.md#on-your-machine). Most exercises still run "
                       "in your browser.")
@@ -47,11 +48,6 @@ def sidebar(readme: str) -> str:
     for group, rows in groups:
         on_path = [step.page for step in site.path() if step.page and step.subject == group.lower()]
         pages = re.findall(r"(\S+)\.md", " ".join(on_path + re.findall(r"\]\((\S+)\)", rows)))
-        pages = [page for page in dict.fromkeys(pages + _UNLISTED.get(group, [])) if "EXTRAS" not in page]
+        pages = list(dict.fromkeys([page for page in pages if "EXTRAS" not in page] + _UNLISTED.get(group, [])))
         trees += _TREE % (f":caption: {group}", "\n".join(sorted(pages, key=lambda page: f"{page}.html" != site.MAP)))
     return trees
-
-
-def below_chapter(has_extras: bool) -> str:
-    """The pages that the sidebar folds into a chapter."""
-    return _TREE % ("", "EXTRAS\n" * has_extras + "TESTS")

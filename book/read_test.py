@@ -14,6 +14,19 @@ def main(directory):
         browser.driver.get((page / "README.html").as_uri())
         texts = browser.value("[...document.images].map((one) => one.alt).join()")
         assert "event loop" in texts and not re.search(r"eventloop|andS\d", texts), texts
+
+        # The right arrow scrolls a box of code for who has clicked into it, and else it
+        # turns the page.
+        box = browser.value("[...document.querySelectorAll('pre')].find((one) => "
+                            "one.scrollWidth > one.clientWidth + 20 && one.offsetWidth)")
+        browser.driver.execute_script("arguments[0].scrollIntoView({block: 'center'})", box)
+        box.click()
+        browser.press(console.Keys.ARROW_RIGHT)
+        browser.driver.execute_async_script("setTimeout(arguments[0], 300)")
+        assert "stage6" in browser.driver.current_url, browser.driver.current_url
+        browser.driver.find_element("css selector", "h1").click()
+        browser.press(console.Keys.ARROW_RIGHT)
+        browser.wait_for("/stage7/.test(location.href)")
     finally:
         browser.close()
 

@@ -16,3 +16,12 @@ for (const link of document.querySelectorAll(".scene a")) {
     frame.focus();
   });
 }
+
+// The arrows turn pages, but not for who scrolls a box that is too wide.
+let clicked = /** @type {Element | null} */ (null);
+addEventListener("pointerdown", ({target}) => { clicked = /** @type {Element} */ (target); });
+addEventListener("keydown", (event) => {
+  const {activeElement: focused, body} = document;
+  const box = (focused === body ? clicked : focused)?.closest("pre, .table-wrapper");
+  if (box?.scrollWidth > box?.clientWidth) event.stopPropagation();
+}, true);
