@@ -11,10 +11,11 @@ import sys
 import tempfile
 import unittest
 
-from learn.hunts.ladder import HUNTS
+from learn.hunts.ladder import HUNTS, Work
 from learn.path import reading, site, table
 from learn.practice.course import Course
 from learn.practice.experiments import EXPERIMENTS
+from learn.practice.mine import Mine
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 COURSE = Course(ROOT)
@@ -175,6 +176,26 @@ class TerminalTest(unittest.TestCase):
             (self.home / "mine/.build/last.txt").write_text(last + "\n")
             with Practice(self.home) as practice:
                 self.assertEqual(title, practice.titles()[0].split()[0])
+
+    def test_a_visit_to_the_hunts_does_not_move_the_learner_on_the_path(self):
+        for words, title in (["3.4"], "3.4"), (["hunt"], "Hunt A"), ([], "3.4"):
+            with Practice(self.home, *words) as practice:
+                self.assertIn(title, practice.titles()[0])
+
+    def test_the_list_marks_a_hunt_that_is_done_and_one_whose_solution_was_seen(self):
+        work = Work(Mine(self.home / "mine", COURSE))
+        work.prepare()
+        work.progress.mark_seen(HUNTS[1].exercise)
+        for hunt in HUNTS[:2]:
+            work.begin(hunt).write_text(hunt.solution)
+            work.progress.mark_done(hunt.exercise, hunt.solution)
+        with Practice(self.home, "list") as practice:
+            self.assertEqual([("✓", "hunt-A"), ("s", "hunt-B")],
+                             re.findall(r"\n  (\S) (\S+)", practice.wait_for("✓ done")))
+
+    def test_levels_in_a_row_have_one_command(self):
+        with Practice(self.home, "level-7") as practice:
+            practice.wait_for("Run   ./play levels 7 9\r\n")
 
     def test_a_stretch_is_shown_up_to_its_exercise_and_then_listed_as_done(self):
         with Practice(self.home, "chapter-0a") as practice:

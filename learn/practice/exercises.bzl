@@ -1333,5 +1333,5 @@ WHOLE_FILES = {
     "8.all": "raft_membership.cc",
 }
 
-# `./practice evening`: those of a first evening.
+# `./practice evening`: the central ones.
 EVENING = ["0.1", "2.2", "3.1", "3.2", "3.3", "3.6", "6.2", "6.3", "6.4", "6.5", "6.6", "6.9"]

@@ -5,6 +5,7 @@
   ./practice list            all steps, and which are done
   ./practice networks        only one subject: raft, networks or testing; or all
   ./practice 6.4             one step, by its name in the list. Each save is checked
+  ./practice evening         only the twelve central exercises
   ./practice 3.all           all functions of a file
   ./practice again [6.4]     starts one over; by default one whose solution you saw
   ./practice hunt [1]        you write the tests: see ./practice hunt --help
@@ -92,7 +93,7 @@ class Practice:
         hunt = ladder.get(words[0]) if words else ladder.Work(self.mine).next_open() or ladder.HUNTS[0]
         if not self.name_of(hunt.exercise.id):
             raise Failure(f"hunt {hunt.label} needs {hunt.stage}")
-        return self.take("all" if words else TESTING, hunt.exercise.id)
+        return self.take("all" if words else TESTING, hunt.exercise.id, is_remembered=bool(words))
 
     def show(self, lines: list[str]) -> int:
         self.terminal.write("\n".join(lines) + "\n")
@@ -112,8 +113,9 @@ class Practice:
                   if which == one.subject or which == "all" and self.terminal.is_interactive]
         return chosen or [steps.step_of(one) for one in self.course.pick(which)]
 
-    def take(self, which: str, name: str = "") -> int:
-        """Walks from the step of this name on; by default from the first open one."""
+    def take(self, which: str, name: str = "", is_remembered: bool = True) -> int:
+        """Walks from the step of this name on; by default from the first open one.
+        If the walk `is_remembered`, a bare ./practice continues it."""
         walk = self.walk(self.steps_of(which))
         first = next((one for one in walk.steps + self.path if one.id == name), None)
         first = first or (walk.first_open() if len(walk.steps) > 1 else walk.steps[0])
@@ -124,8 +126,9 @@ class Practice:
                 if not walk.run(first):
                     return 0
             finally:
-                with contextlib.suppress(OSError):  # a full disk
-                    write_atomically(self.last, f"{which} {walk.step.id}\n".encode())
+                if is_remembered:
+                    with contextlib.suppress(OSError):  # a full disk
+                        write_atomically(self.last, f"{which} {walk.step.id}\n".encode())
         return self.show(walk.end(is_whole_path=which == "all"))
 
     def where_it_stopped(self) -> tuple[str, str]:

@@ -194,6 +194,15 @@ class LevelsPageTest(unittest.TestCase):
         self.assertIn("stage2.wasm", names)
         self.assertLess(sum(len(gzip.compress((PAGE / name).read_bytes())) for name in names), 100_000)
 
+    def test_the_command_of_practice_opens_only_its_levels(self):
+        home = self.enterContext(tempfile.TemporaryDirectory())
+        with subprocess.Popen([ROOT / "play", "levels", "7", "9", "--port", "0", "--no-open"], stdout=subprocess.PIPE,
+                              text=True, env=os.environ | {"HOME": home}, start_new_session=True) as server:
+            try:
+                self.assertRegex(server.stdout.readline(), r"/\?only=7,9#amnesia ")
+            finally:
+                os.killpg(server.pid, 15)
+
     def test_one_command_builds_and_serves_the_levels(self):
         home = tempfile.TemporaryDirectory()
         self.addCleanup(home.cleanup)
