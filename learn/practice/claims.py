@@ -91,8 +91,8 @@ def message(said: str) -> str:
              and not line.startswith("Test name:")]
     text = short([_ENDED.sub("The test's process ended ", line)
                   for line in lines[:_REPORT_LINES_MAX]])
-    # See -fsanitize=bounds in kits.py.
-    text = text.replace("Illegal instruction", "Illegal instruction: is an index outside its array?")
+    # The trap of -fsanitize=bounds (see kits.py), on x86-64 and on ARM.
+    text = re.sub("Illegal instruction|Trace/breakpoint trap", r"\g<0>: is an index outside its array?", text)
     return text.replace("CPU time limit exceeded", "CPU time limit exceeded: an "
                         "endless loop, or too many steps?")
 

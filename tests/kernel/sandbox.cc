@@ -94,8 +94,8 @@ void await(const std::array<int, 2>& pipe) {
   ::prctl(PR_SET_PDEATHSIG, SIGKILL);
   ::prctl(PR_SET_DUMPABLE, 0);  // its end is no reason for a core file
   for (const int number : {SIGSEGV, SIGPIPE}) std::signal(number, SIG_DFL);
-  const sigset_t none =
-      {};  // Poco blocks SIGPIPE in each program that links it
+  // Poco blocks SIGPIPE in each program that links it.
+  const sigset_t none = {};
   ::pthread_sigmask(SIG_SETMASK, &none, nullptr);
   for (std::FILE* stream : {stdout, stderr}) {
     CHECK(std::freopen("/dev/null", "w", stream) != nullptr);

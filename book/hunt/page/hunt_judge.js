@@ -1,5 +1,5 @@
 // The verdict on a learner's tests. It follows learn/hunts/judge.py step by step, and has
-// its sentences. page_test.py checks that both say the same.
+// its sentences. agreement_test.py checks that both say the same.
 
 const LINES_MAX = 24, LINES_MIN = 3, STEP_LINES_MAX = 100, CALLS_MAX = 3, LINE_MAX = 300;
 const LONG_NUMBER = /\b(?:\d[\d']{8,}|0[xX][\da-fA-F']{7,})/g;

@@ -23,7 +23,8 @@
 //   store.size()                          the number of keys
 //
 // The result of apply() has a `status`: ApplyStatus::kDone, kNotFound or
-// kConflict. After a conflict, its `value` is what the key holds.
+// kConflict. After a conflict, its `value` is what the key holds. Otherwise
+// nothing is promised of `value`.
 #include "learn/hunts/store.h"
 
 namespace raft::hunt {
