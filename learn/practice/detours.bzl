@@ -60,6 +60,7 @@ DETOURS = [
             "stream_test.lines_that_arrive_together_are_returned_one_by_one",
             "stream_test.half_a_line_is_no_line",
             "stream_test.a_line_that_is_late_is_given_up_at_the_deadline",
+            "stream_test.a_line_has_a_limit",
         ],
         about = 3,
         without = "A response is lost, and the client waits for bytes that have already arrived.",

@@ -15,5 +15,6 @@ def _detour(name, stage, deps):
         folder = "//tests/net",
         of = "raft",  # the least that a stage has: these tests use none of it
         deps = deps + ["//tests/net:headers"],
+        suite_copts = ["-fno-access-control"],
         suites = [suite(name + "_test", since = stage, until = stage)],
     )

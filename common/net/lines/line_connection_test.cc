@@ -72,6 +72,18 @@ TEST(a_deadline_that_has_passed_sends_and_receives_nothing) {
                        complaint_of(pair.connection.receive(Clock::now())));
 }
 
+// The exercises allow a millisecond less, but the course's code needs none.
+TEST(a_peer_that_never_reads_is_not_given_up_before_the_deadline) {
+  Pair pair;
+  const std::string too_much(std::size_t{32} << 20, 'x');
+  const Deadline deadline = deadline_in_ms(50);
+
+  const auto sent = pair.connection.send(too_much, deadline);
+
+  CPPUNIT_ASSERT_EQUAL("cannot send: timed out"s, complaint_of(sent));
+  CPPUNIT_ASSERT(Clock::now() >= deadline);
+}
+
 // It came in time.
 TEST(a_line_that_has_arrived_is_there_after_the_deadline) {
   Pair pair;
