@@ -1,10 +1,10 @@
 // All that the tests of hunt B need: three nodes, as their clients see them.
 // Node 1 is the leader. Each node has a stage's real core, and a map. After
-// each call, the running nodes talk until they have nothing new to say. One
-// thread at a time. A copy of a KvCluster drives the same nodes.
+// each call, the running nodes talk until they have nothing new to say. A
+// KvCluster is not thread-safe, and its copies drive the same nodes.
 //
-// Learners' files include this one, so later releases only add to it, and only
-// inside its class: any other name may be a learner's.
+// For maintainers: learners' files include this one. So add only members of its
+// class; any other new name could clash with a learner's.
 #pragma once
 
 #include <memory>

@@ -1,8 +1,8 @@
 // All that the tests of hunt A need: the KvStore of stage0_kv/store/kv_store.h,
-// and put(), remove() and cas(), which make its commands. Any thread may call.
+// and put(), remove() and cas(), which make its commands. It is thread-safe.
 //
-// Learners' files include this one, so later releases only add to it, and only
-// inside its class: any other name may be a learner's.
+// For maintainers: learners' files include this one. So add only members of its
+// class; any other new name could clash with a learner's.
 #pragma once
 
 #include <cstddef>

@@ -16,7 +16,7 @@ _TASKS = {
              "browser. When the page says that you are through, Ctrl-C leads back here.",
     "experiment": "Predict what this mistake does to a real cluster, and then watch it.",
     "project": "You are ready for a program of your own, in any language. No later step needs it.",
-    "read": "The commands in it are for another terminal.",
+    "read": "Run this page's commands in another terminal.",
 }
 
 

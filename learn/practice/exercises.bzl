@@ -622,7 +622,7 @@ EXERCISES = [
     ),
     dict(
         id = "6.4", title = "One vote per term",
-        task = "A candidate asks for this node's vote. Refuse if its term is over, if this node has voted for another one in this term, or if the candidate's log is behind. Always respond: send() a RequestVoteResult with this node's term. If you grant the vote, store it in hard_state_.voted_for, and call reset_election_timer(). voted_for is kNoNode as long as this node has not voted in its term. If args.term was later than this node's, the node has already entered that term. log_.is_up_to_date() is true if the candidate's log is not behind. hard_state_ is written to disk for you.",
+        task = "A candidate asks for this node's vote. Refuse if args.term is earlier than this node's term, if this node has voted for another candidate in this term, or if the candidate's log is behind. Always respond: send() a RequestVoteResult with this node's term. If you grant the vote, store it in hard_state_.voted_for, and call reset_election_timer(). voted_for is kNoNode as long as this node has not voted in its term. If args.term was later than this node's, the node has already entered that term. log_.is_up_to_date() is true if the candidate's log is not behind. hard_state_ is written to disk for you.",
         paper = "§5.2, Fig. 2 RequestVote 1, 2", file = "raft_election.cc",
         functions = ["void RaftNode::handle(NodeId from, const RequestVote& args)"],
         tests = [
@@ -642,7 +642,7 @@ EXERCISES = [
     ),
     dict(
         id = "6.5", title = "Whose log is more up-to-date?",
-        task = "Return whether the candidate's log is at least as up-to-date as this one. The candidate's last entry has the index other_last_index and the term other_last_term. This log ends with last_index() and last_term(). The term counts first, because a long log of an old leader may lack what a later leader has committed.",
+        task = "Return whether the candidate's log is at least as up-to-date as this one. The candidate's last entry has the index other_last_index and the term other_last_term. This log ends with last_index() and last_term(). The later last term wins; with equal terms, the longer log. An old leader's long log may lack what a later leader has committed.",
         paper = "§5.4.1", file = "raft_log.cc",
         functions = ["bool RaftLog::is_up_to_date(Index other_last_index, Term other_last_term) const"],
         tests = [

@@ -10,8 +10,8 @@
 //   1. After a put, get returns its value, whatever the key held before.
 //   2. A delete makes its key absent. If the key is absent already, the status
 //      is kNotFound.
-//   3. A cas writes only if the key holds the expected value. Otherwise the
-//      status is kConflict, and nothing changes.
+//   3. A cas (compare-and-swap) writes only if the key holds the expected
+//      value. Otherwise the status is kConflict, and nothing changes.
 //   4. The empty string is a value like any other: its key is not absent.
 //
 // You can call these. std::nullopt stands for "absent".

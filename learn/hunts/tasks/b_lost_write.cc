@@ -15,6 +15,9 @@
 //   cluster.get(2, "k")     node 2's value, or std::nullopt if it has none
 //   cluster.crash(2)        kills node 2
 //   cluster.restart(2)      starts it again, with only what is on its disk
+//
+// Call get() only on a running node. If that node has restarted, node 1 and a
+// follower must have run together with it since.
 #include "learn/hunts/kv_cluster.h"
 
 namespace raft::hunt {
