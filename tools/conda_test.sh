@@ -12,7 +12,7 @@ fi
 install_by_conda
 enter_tree "$tree"
 # Bazel's links in the tree are another one's.
-bazel build --symlink_prefix=/ --copt=-O0 //stage6_election:server
+bazel build --symlink_prefix=/ //stage6_election:server
 cd "$(bazel info bazel-bin)"
 PYTHONPATH=$tree/tests/console python3 -B - <<'END'
 from console_process import Console

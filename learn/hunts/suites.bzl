@@ -35,7 +35,7 @@ def _hunts(stage, library, solutions_need = [], tags = []):
 
     # The solutions pass on the course's core. All else is proved each night.
     tasks = ["tasks/%s.cc" % hunt["name"] for hunt in hunts]
-    _library("hunt_solutions", tasks, solutions_need + [library], copts = ["-O0"])
+    _library("hunt_solutions", tasks, solutions_need + [library])
     raft_cc_test(
         name = "hunt_solutions_test",
         srcs = [],
@@ -66,7 +66,7 @@ def _first_library(name, deps):
         deps = deps + ["//learn/hunts:calls"],
     )
 
-def _library(name, srcs, deps, **kwargs):
+def _library(name, srcs, deps):
     each_stage(
         name = name,
         folder = "//learn/hunts",
@@ -77,5 +77,4 @@ def _library(name, srcs, deps, **kwargs):
         tags = ["manual"],
         deps = deps + ["//learn/hunts:headers"],
         of = "raft",
-        **kwargs
     )

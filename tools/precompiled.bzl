@@ -1,0 +1,38 @@
+"""The standard headers that most sources include, parsed once for all of them.
+
+cc.bzl includes them before each source. g++ loads the precompiled file if it fits the
+compilation's flags, and otherwise reads the headers as usual. A source must still include
+what it uses: other workspaces, the linter and --config=opt compile it without them.
+"""
+
+load("@rules_cc//cc:defs.bzl", "cc_library")
+
+_HEADERS = """
+    algorithm array atomic chrono condition_variable deque filesystem fstream functional future map
+    memory mutex optional random set sstream string thread unordered_map variant vector tl/expected.hpp
+"""
+
+# Those of .bazelrc, and of Bazel's own, that g++ compares.
+_FLAGS = "-std=c++20 -Og -fPIC -fstack-protector"
+
+def precompiled_header(name):
+    """A library with NAME.h and NAME.h.gch. It is empty without --define=files=precompiled."""
+    native.genrule(
+        name = name + "_files",
+        outs = [name + ".h", name + ".h.gch"],
+        cmd = "printf '#include <%s>\\n' {headers} >{header} && g++ {flags} {header}".format(
+            flags = _FLAGS,
+            header = "$(location %s.h)" % name,
+            headers = _HEADERS.replace("\n", ""),
+        ),
+        message = "Precompiling",
+        tags = ["manual"],
+    )
+    cc_library(
+        name = name,
+        textual_hdrs = select({
+            "//tools:files_precompiled": [name + "_files"],
+            "//conditions:default": [],
+        }),
+        visibility = ["//:__subpackages__"],
+    )
