@@ -136,11 +136,13 @@ class LevelsPageTest(unittest.TestCase):
         self.visit("?only=7,9" + LINKS["amnesia"])
         self.browser.click("#onward")
         self.says("Next", "onward")
+        self.assertEqual("Next: The leader who missed it", self.find("#status").text)  # as far as it is visible
         self.browser.click("#onward")
         self.says("The leader who missed it", "title")
         self.visit("?only=7,9" + LINKS["empty-leader"])
         self.browser.click("#onward")
         self.says("press Ctrl-C")
+        self.assertIn("press Ctrl-C", self.find("#status").text)
 
     def test_a_win_leads_on_and_shows_the_saving_line_only_on_request(self):
         self.visit(LINKS["empty-leader"])
