@@ -2,6 +2,9 @@
 
 The page is there at once. A request for a core waits until that is built, and the cores are
 built in the order of the levels. They are kept until a source changes.
+
+If $LEVELS_WON names a file, the page reports the levels that are won, and their numbers are
+appended there, one on each line. ./practice reads them.
 """
 import argparse
 import concurrent.futures
@@ -11,6 +14,7 @@ import hashlib
 import http.server
 import os
 import pathlib
+import re
 import shutil
 import signal
 import sys
@@ -24,6 +28,7 @@ from learn.levels.make import make_page
 
 # A container passes on one port only: see tools/setup.sh.
 _PORT = 7000 if " exec " in os.environ.get("RAFT_BAZEL", "") else 6999
+_WON = os.environ.get("LEVELS_WON")
 _SOURCES = ["stage*/**/*", "common/**/*", "tests/sim/*", "tests/support/*", "book/live/*", "learn/levels/*"]
 
 
@@ -47,6 +52,15 @@ class Handler(http.server.SimpleHTTPRequestHandler):
         if self.path in self.building:
             concurrent.futures.wait([self.building[self.path]])
         super().do_GET()
+
+    def do_PUT(self) -> None:
+        """Unlike a POST, a browser does not send it for another site's page."""
+        if not _WON or not re.fullmatch("/won/[0-9,]*", self.path):
+            return self.send_error(http.HTTPStatus.NOT_FOUND)
+        with open(_WON, "a", encoding="ascii") as file:
+            file.writelines(f"{number}\n" for number in re.findall("[0-9]+", self.path))
+        self.send_response(http.HTTPStatus.NO_CONTENT)
+        self.end_headers()
 
     def end_headers(self) -> None:
         self.send_header("Cache-Control", "no-store")
@@ -81,7 +95,7 @@ def main() -> None:
                 Handler.building[f"/{name}.wasm"] = builder.build(name, stage)
         address = f"http://127.0.0.1:{server.server_port}/"
         if chosen:
-            address += f"?only={','.join(map(str, options.numbers))}#{chosen[0]['id']}"
+            address += f"?only={','.join(map(str, options.numbers))}{'&report' if _WON else ''}#{chosen[0]['id']}"
         print(f"The levels are at {address} until Ctrl-C.", flush=True)
         if not options.no_open and (os.environ.get("DISPLAY") or os.environ.get("WAYLAND_DISPLAY") or
                                     os.environ.get("BROWSER")):

@@ -101,14 +101,14 @@ class TableTest(unittest.TestCase):
 class Practice:
     """./practice at a terminal, with a mine/ of its own. Its Bazel builds nothing."""
 
-    def __init__(self, home, *words):
+    def __init__(self, home, *words, tree=ROOT):
         (home / "bazel").write_text("#!/bin/sh\nexit 1\n")
         (home / "bazel").chmod(0o755)
         self.terminal, its = pty.openpty()
         self.process = subprocess.Popen(
             [sys.executable, "-B", "-m", "learn.practice.practice", *words], cwd=ROOT, stdin=its, stdout=its, stderr=its,
             env=os.environ | {"PRACTICE_HOME": str(home), "PATH": f"{home}:{os.environ['PATH']}", "TERM": "xterm",
-                              "PAGER": "cat", "LANG": "C.UTF-8", "NO_COLOR": ""})
+                              "PAGER": "cat", "LANG": "C.UTF-8", "NO_COLOR": "", "PRACTICE_TREE": str(tree)})
         os.close(its)
         self.said = b""
 
@@ -161,7 +161,7 @@ class TerminalTest(unittest.TestCase):
     def test_n_leads_through_the_whole_path(self):
         with Practice(self.home) as practice:
             self.walk(practice, PATH)
-            self.assertIn("6.4", practice.titles()[0])  # Skipped steps come back, unlike those that were read.
+            self.assertIn("Level 1 ", practice.titles()[0])  # Skipped steps come back, unlike those that were read.
 
     def test_n_stays_within_a_subject_also_on_the_next_day(self):
         steps = [step for step in PATH if step.subject == "networks"]
@@ -196,6 +196,21 @@ class TerminalTest(unittest.TestCase):
     def test_levels_in_a_row_have_one_command(self):
         with Practice(self.home, "level-7") as practice:
             practice.wait_for("Run   ./play levels 7 9\r\n")
+
+    def test_only_a_level_that_is_won_is_done(self):
+        tree = self.home / "tree"  # Its ./play reports a win, as learn/levels/tests/page_test.py sees the real one do.
+        tree.mkdir()
+        for one in set(ROOT.iterdir()) - {ROOT / "play"}:
+            (tree / one.name).symlink_to(one)
+        (tree / "play").write_text('#!/bin/sh\necho 9 >>"$LEVELS_WON"\n')
+        (tree / "play").chmod(0o755)
+        with Practice(self.home, "level-7", tree=tree) as practice:
+            practice.titles()
+            practice.press("\n")
+            self.assertRegex(practice.wait_for("n next   Enter again"), r"Level 7 .*: not won yet\s+Level 9 .*: won")
+            practice.press("n")
+        with Practice(self.home, "list") as practice:
+            self.assertEqual(["level-9"], re.findall(r"✓ (\S+)", practice.wait_for("✓ done")))
 
     def test_a_stretch_is_shown_up_to_its_exercise_and_then_listed_as_done(self):
         with Practice(self.home, "chapter-0a") as practice:

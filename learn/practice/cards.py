@@ -1,19 +1,22 @@
-"""A step of the path that ./practice does not judge: it says what to do, and Enter starts it."""
+"""A step of the path without a file to write: it says what to do, and Enter starts it."""
+import os
 import pathlib
 import pydoc
 import signal
 import subprocess
+import tempfile
 from collections.abc import Callable
 
 from learn.path.steps import Step, duration
+from learn.practice.progress import Progress
 from learn.practice.terminal import Terminal
 
 _TASKS = {
     "cluster": "Raft is a consensus algorithm: it replicates data, and keeps working when some machines fail. "
                "See that first, in five real processes. The first build takes a few minutes. Then open the "
                'address in the last line, choose "Scenes", and play "The leader dies". Ctrl-C leads back here.',
-    "level": "In a level, you are the network and the clock of a cluster, and try to break it. It runs in your "
-             "browser. When the page says that you are through, Ctrl-C leads back here.",
+    "level": "In a level, you are the network and the clock of a cluster, and try to break it. Enter starts it "
+             "in your browser, and counts your wins. When the page says that you are through, Ctrl-C leads back here.",
     "experiment": "Predict what this mistake does to a real cluster, and then watch it.",
     "project": "You are ready for a program of your own, in any language. No later step needs it.",
     "read": "Run this page's commands in another terminal.",
@@ -23,8 +26,9 @@ _TASKS = {
 class Card:
     """For one step, or for levels in a row. Commands run in `root`."""
 
-    def __init__(self, root: pathlib.Path, terminal: Terminal, steps: list[Step]) -> None:
+    def __init__(self, root: pathlib.Path, terminal: Terminal, progress: Progress, steps: list[Step]) -> None:
         self.root = root
+        self.progress = progress
         self.terminal = terminal
         self.steps = steps
         self.step = steps[0]
@@ -49,14 +53,29 @@ class Card:
             if key == "\n":
                 self._start()
                 # Below what the command has said: that may be an error.
-                self.terminal.write("\n\n  n next   Enter again   q quit\n")
+                self.terminal.write(f"\n\n{self._score()}  n next   Enter again   q quit\n")
             elif key == "l":
                 self.terminal.show([*nearby(), "  Space goes back."])
             elif key == " " or self.terminal.has_changed:
                 self.terminal.show(self.lines() + keys)
             self.terminal.has_changed = False
             key = self.terminal.key(0.2)
+        if key == "n" and self.step.kind != "level":
+            self.progress.tick(self.step.id)
         return key
+
+    def _score(self) -> str:
+        return "".join(f"  {one}: {'won' if self.progress.is_ticked(one.id) else 'not won yet'}\n"
+                       for one in self.steps if one.kind == "level")
+
+    def _run_command(self) -> None:
+        """A level is done when its page reports a win: see learn/levels/serve.py."""
+        with tempfile.NamedTemporaryFile("r", encoding="ascii") as won:
+            try:
+                subprocess.Popen(self.command, cwd=self.root, env=os.environ | {"LEVELS_WON": won.name}).wait()
+            finally:
+                for number in set(won.read().split()):
+                    self.progress.tick(f"level-{number}")
 
     def _text(self) -> str:
         if self.step.stretch:
@@ -70,7 +89,7 @@ class Card:
         before = signal.signal(signal.SIGINT, lambda *_: None)  # Ctrl-C is for the command.
         try:
             if self.command:
-                subprocess.Popen(self.command, cwd=self.root).wait()
+                self._run_command()
             else:
                 pydoc.pager(self._text())
         finally:

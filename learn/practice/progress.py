@@ -5,7 +5,7 @@
 "seen" stands for an exercise whose solution was shown before it was done. The
 digest is that of the learner's function, and of the learner's own that it calls,
 without spaces and comments: if one of them changes, the exercise is open again
-until it is checked. A step of the path that nothing judges, such as a stretch of
+until it is checked. A step of the path without a function, such as a stretch of
 reading, is "done unjudged". Lines that say something else are left out, so two
 machines' files can be merged line by line.
 """
@@ -65,7 +65,7 @@ class Progress:
         return _UNJUDGED in self._read()[step]
 
     def tick(self, step: str) -> None:
-        """The learner has left behind a step that nothing judges."""
+        """The learner has won a level, or left behind a step that nothing judges."""
         self._change(step, lambda notes: {_UNJUDGED})
 
     def count(self, exercises: list[Exercise]) -> int:

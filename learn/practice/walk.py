@@ -113,12 +113,11 @@ class Walk:
         together = list(levels) or [step]
         key = self._card(together).run(self.nearby)
         if key == "n":
-            for self.step in together:
-                self.progress.tick(self.step.id)
+            self.step = together[-1]
         return key
 
     def _hunt(self, step: Step) -> hunts.Session:
         return hunts.Session(self.hunts, self.terminal, self.home, ladder.get(step.name))
 
     def _card(self, steps: list[Step]) -> cards.Card:
-        return cards.Card(self.course.root, self.terminal, steps)
+        return cards.Card(self.course.root, self.terminal, self.progress, steps)

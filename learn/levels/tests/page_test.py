@@ -205,6 +205,24 @@ class LevelsPageTest(unittest.TestCase):
             finally:
                 os.killpg(server.pid, 15)
 
+    def test_practice_hears_of_the_players_own_wins(self):
+        home = self.enterContext(tempfile.TemporaryDirectory())
+        won = pathlib.Path(home, "won")
+        with subprocess.Popen([ROOT / "play", "levels", "1", "--port", "0", "--no-open"], stdout=subprocess.PIPE, text=True,
+                              env=os.environ | {"HOME": home, "LEVELS_WON": str(won)}, start_new_session=True) as server:
+            try:
+                self.address = server.stdout.readline().split()[4].partition("#")[0]
+                reports = "performance.getEntriesByType('resource').filter(({name}) => name.includes('/won/')).length"
+                self.visit(LINKS["lost-message"])
+                self.browser.wait_for(f"{reports} === 2")  # at the start, and for somebody else's win
+                self.assertEqual("", won.read_text())
+                self.browser.click("#again")
+                self.play(*SOLUTIONS["lost-message"])
+                self.browser.wait_for(f"{reports} === 3")
+                self.assertEqual("1\n", won.read_text())
+            finally:
+                os.killpg(server.pid, 15)
+
     def test_one_command_builds_and_serves_the_levels(self):
         home = tempfile.TemporaryDirectory()
         self.addCleanup(home.cleanup)
