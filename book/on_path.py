@@ -9,7 +9,7 @@ TESTS_OF_STAGES = _TREE % ("", "../stage*/TESTS")  # The sidebar folds them into
 # Pages that the README's tables leave out, by their group.
 _UNLISTED = {"Networks": ["common/net/README"], "Testing": ["tests/*"],
              "Reference": ["stage*/EXTRAS", "book/scenes", "learn/levels/README", "common/README", "examples/*/*"]}
-_AFTER_THE_EVENING = ("**The evening ends here, and the whole course begins.** Its commands need "
+_AFTER_THE_EVENING = ("**The whole course begins here.** Its commands need "
                       "[the course on your machine](../README.md#on-your-machine). Most exercises still run "
                       "in your browser.")
 

@@ -81,6 +81,14 @@ class WalkTest(unittest.TestCase):
         self.says("#continue", "Next: Level 2")
         self.assertEqual(["cluster", "level-1", "3.1"], self.browser.value(f"{SEEN % '.map .done'}.map(({{id}}) => id)"))
 
+    def test_the_end_of_a_length_is_announced(self):
+        self.browser.driver.get(self.site + site.address(site.path()[2]))
+        self.next_of(site.path()[2])
+        self.assertIn("The first ten minutes end here", self.find("#said").text)
+        self.browser.value("localStorage['write 6.9'] = JSON.stringify({isDone: true})")
+        self.browser.driver.get(self.site + "write/?exercise=6.9")
+        self.assertIn("The evening ends here", self.find("#next b").text)
+
     def test_the_path_knows_all_that_the_editor_offers(self):
         offered = [one["id"] for file in ("exercises", "hunts") for one in json.loads((SITE / f"write/{file}.json").read_bytes())]
         self.assertCountEqual(offered, [step.id for step in site.path() if step.kind in ("exercise", "hunt") and step.in_browser])

@@ -197,6 +197,13 @@ class TerminalTest(unittest.TestCase):
         with Practice(self.home, "level-7") as practice:
             practice.wait_for("Run   ./play levels 7 9\r\n")
 
+    def test_the_end_of_a_length_is_announced(self):
+        for last, words in ("level-1", "The first ten minutes end here"), ("6.9", "The evening ends here"):
+            with Practice(self.home, last) as practice:
+                self.assertNotIn(words, practice.wait_for("quit"))
+                practice.press("n")
+                practice.wait_for(words)
+
     def test_only_a_level_that_is_won_is_done(self):
         tree = self.home / "tree"  # Its ./play reports a win, as learn/levels/tests/page_test.py sees the real one do.
         tree.mkdir()

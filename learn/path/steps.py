@@ -31,6 +31,7 @@ class Step:
     in_browser: bool = False
     idea: str = ""
     length: str = ""
+    opening: str = ""  # if a new length begins with it
 
     def __str__(self) -> str:
         return f"{self.label} \u00b7 {self.title}"
@@ -47,8 +48,9 @@ def load(course: Course) -> list[Step]:
     for at, (length, idea, row) in enumerate(placed):
         following = list(itertools.takewhile(lambda one: one.kind != "read", rows[at + 1:]))
         step = reader.stretch(row, following) if row.kind == "read" else reader.activity(row)
+        opening = table.OPENINGS[length] if at and length != placed[at - 1][0] else ""
         steps.append(dataclasses.replace(step, minutes=row.minutes or step.minutes,
-                                         in_browser=row.in_browser, idea=idea, length=length))
+                                         in_browser=row.in_browser, idea=idea, length=length, opening=opening))
     return steps
 
 

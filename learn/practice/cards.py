@@ -40,8 +40,10 @@ class Card:
         step, stretch = self.step, self.step.stretch
         where = (f"Run   {' '.join(self.command)}" if self.command else
                  f"Read  {step.page}" + (f", lines {stretch.start + 1} to {stretch.end}" if stretch else ""))
+        opening = [*self.terminal.wrap(step.opening), ""] if step.opening else []
         return [*(self.terminal.paint("bold", str(one)) for one in self.steps),
                 f"     {step.idea}, about {duration(sum(one.minutes for one in self.steps))}", "",
+                *(self.terminal.paint("green", line) for line in opening),
                 f"  {where}", *[f"  Try   {step.command}"] * (step.kind == "project"),
                 "", *self.terminal.wrap(_TASKS[step.kind])]
 

@@ -108,8 +108,9 @@ class Walk:
             return self.session.run(self.course.get(step.name))
         if step.kind == "hunt":
             return self._hunt(step).run()
-        # Levels that follow each other are played in one page.
-        levels = itertools.takewhile(lambda one: one.kind == "level", self.steps[self.steps.index(step):])
+        # Levels that follow each other within a length are played in one page.
+        levels = itertools.takewhile(lambda one: one.kind == "level" and one.length == step.length,
+                                     self.steps[self.steps.index(step):])
         together = list(levels) or [step]
         key = self._card(together).run(self.nearby)
         if key == "n":

@@ -6,7 +6,7 @@ import {nextLink} from "../live/path.js";
 /** The way to the next step of the path. It stands out once this one is done. */
 export function leadOn({id, next}) {
   const {isDone} = kept.of(id);
-  $("next").replaceChildren(...isDone ? [tag("b", "✓ Done.")] : [], nextLink(next));
+  $("next").replaceChildren(...isDone ? [tag("b", `✓ Done. ${next.opening}`)] : [], nextLink(next));
   $("next").className = isDone ? "done" : "";
 }
 
