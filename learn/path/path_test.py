@@ -13,6 +13,7 @@ import unittest
 
 from learn.hunts.ladder import HUNTS, Work
 from learn.path import reading, site, table
+from learn.practice import pager
 from learn.practice.course import Course
 from learn.practice.experiments import EXPERIMENTS
 from learn.practice.mine import Mine
@@ -96,6 +97,19 @@ class TableTest(unittest.TestCase):
                 pages = [rest[0].page.partition("#")[0] or "docs/levels.md",
                          *[one.page for one in rest if one.name.startswith(("chapter", "detour"))][:1]]
                 self.assertEqual(list(dict.fromkeys(pages)), links, step.page)
+
+
+class PagerTest(unittest.TestCase):
+    def test_prose_fits_the_window(self):
+        self.assertEqual("one two\nthree four\n\n1. five six\n   seven\n2. eight\n\n| a long row |\n\nPicture\n(p.svg): A\nlog",
+                         pager.wrapped("one two three\nfour\n\n1. five six seven\n2. eight\n\n| a long row |\n\n![A\nlog](p.svg)", 11))
+
+    def test_no_page_loses_a_word_or_has_its_code_changed(self):
+        for width, step in enumerate((one for one in PATH if one.stretch), 30):
+            text = step.stretch.text.replace("![", "[")
+            shown = pager.wrapped(text, width)
+            self.assertEqual(text.split(), shown.split(), step.id)
+            self.assertEqual(text.split("```")[1::2], shown.split("```")[1::2], step.id)
 
 
 class Practice:

@@ -1,13 +1,13 @@
 """A step of the path without a file to write: it says what to do, and Enter starts it."""
 import os
 import pathlib
-import pydoc
 import signal
 import subprocess
 import tempfile
 from collections.abc import Callable
 
 from learn.path.steps import Step, duration
+from learn.practice import pager
 from learn.practice.progress import Progress
 from learn.practice.terminal import Terminal
 
@@ -93,7 +93,7 @@ class Card:
             if self.command:
                 self._run_command()
             else:
-                pydoc.pager(self._text())
+                pager.show(self._text(), self.terminal.width)
         finally:
             signal.signal(signal.SIGINT, before)
             self.terminal.resume()
