@@ -207,6 +207,13 @@ class TerminalTest(unittest.TestCase):
             self.assertEqual([("✓", "hunt-A"), ("s", "hunt-B")],
                              re.findall(r"\n  (\S) (\S+)", practice.wait_for("✓ done")))
 
+    def test_the_first_exercise_names_the_fields_that_no_chapter_has_shown_yet(self):
+        with Practice(self.home, "6.4") as practice:
+            practice.titles()
+        text = (self.home / "mine/stage6_election/raft_election.cc").read_text()
+        for name in "last_log_term", "vote_granted", "other_last_index":
+            self.assertIn(name, text)
+
     def test_levels_in_a_row_have_one_command(self):
         with Practice(self.home, "level-7") as practice:
             practice.wait_for("Run   ./play levels 7 9\r\n")

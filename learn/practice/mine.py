@@ -18,7 +18,7 @@ import textwrap
 import time
 from collections.abc import Callable
 
-from learn.practice import contracts, earlier, functions, written
+from learn.practice import contracts, earlier, functions, given, written
 from learn.practice.course import Course, Exercise, Failure
 
 BUILD = ".build"  # What the tool can make again: below mine/, not committed.
@@ -298,8 +298,10 @@ def _comment(course: Course, exercise: Exercise, name: str) -> str:
         f"{exercise.id} {exercise.title} ({exercise.paper})")
     task = exercise.task if name == exercise.functions[0] else ""
     said = contracts.contract(course, exercise, name)
-    parts = [part for part in [title, task, said] if part]
+    types = given.types_of(course, exercise) if task and not exercise.is_whole_file and not exercise.detour else []
+    have = "".join("\n    ".join([f"\n  {owner}", *members.split("; ")]) for owner, members in types)
+    parts = [part for part in [title, task, said, have and f"You have:{have}"] if part]
     lines = "\n\n".join(parts).split("\n") if parts else []
     wrapped = [piece for line in lines
-               for piece in textwrap.wrap(line, 77) or [""]]
+               for piece in textwrap.wrap(line, 77, subsequent_indent="      " * line.startswith("  ")) or [""]]
     return "".join(f"// {line}".rstrip() + "\n" for line in wrapped)
