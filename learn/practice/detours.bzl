@@ -17,7 +17,7 @@ DETOURS = [
     # The byte stream.
     dict(
         id = "0.3", title = "Detour: short writes",
-        task = "The socket is non-blocking, and belongs to the caller: don't close it. ::send(socket, pointer, bytes, flags) returns how many bytes the kernel has taken, or -1 with the reason in errno. EAGAIN means that the send buffer is full: wait_for(socket, POLLOUT, deadline) sleeps until it has room, and returns false at the deadline. To fail, return failure_of(errno) or failure_of(ETIMEDOUT); to succeed, return {}. The flag MSG_NOSIGNAL prevents SIGPIPE.",
+        task = "Send all of the data before the deadline. The socket is non-blocking, and belongs to the caller: don't close it. ::send(socket, pointer, bytes, flags) returns how many bytes the kernel has taken, or -1 with the reason in errno. EAGAIN means that the send buffer is full: wait_for(socket, POLLOUT, deadline) sleeps until it has room, and returns false at the deadline. To fail, return failure_of(errno) or failure_of(ETIMEDOUT); to succeed, return {}. The flag MSG_NOSIGNAL prevents SIGPIPE.",
         paper = "send(2)", detour = "docs/detour_stream.md", servers = [2, 3, 4, 5, 6, 7, 8],
         file = "tcp.cc", home = "common/net/socket/tcp.cc",
         functions = ["Result<void> send_all(int socket, std::string_view data, Deadline deadline)"],

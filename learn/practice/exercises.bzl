@@ -622,7 +622,7 @@ EXERCISES = [
     ),
     dict(
         id = "6.4", title = "One vote per term",
-        task = "A candidate asks for this node's vote. Refuse if args.term is earlier than this node's term, if this node has voted for another candidate in this term, or if the candidate's log is behind. Always respond: send() a RequestVoteResult with this node's term. If you grant the vote, store it in hard_state_.voted_for, and call reset_election_timer(). voted_for is kNoNode as long as this node has not voted in its term. If args.term was later than this node's, the node has already entered that term. log_.is_up_to_date() is true if the candidate's log is not behind. hard_state_ is written to disk for you.",
+        task = "A candidate asks for this node's vote. Refuse if args.term is earlier than this node's term, if this node has voted for another candidate in this term, or if the candidate's log is behind. Always respond: send() a RequestVoteResult with this node's term; reject(from, args) sends one that refuses. If you grant the vote, store it in hard_state_.voted_for, and call reset_election_timer(). voted_for is kNoNode as long as this node has not voted in its term. If args.term was later than this node's, the node has already entered that term. log_.is_up_to_date() is true if the candidate's log is not behind. hard_state_ is written to disk for you.",
         paper = "§5.2, Fig. 2 RequestVote 1, 2", file = "raft_election.cc",
         functions = ["void RaftNode::handle(NodeId from, const RequestVote& args)"],
         tests = [
@@ -719,7 +719,7 @@ EXERCISES = [
     ),
     dict(
         id = "6.9", title = "A majority is not enough",
-        task = "The function in your file is right for a leader that never changes: it commits whatever a majority has stored. match_index says how far each node has stored the log, and reached_by_majority() returns the highest index that a majority has. In Fig. 8, where leaders change, that loses a committed entry. Add the missing rule. The leader's term is hard_state_.current_term, and log_.matches(index, term) tells whether that entry has that term.",
+        task = "The function in your file is right for a leader that never changes: it commits whatever a majority has stored. match_index says how far each node has stored the log (the leader itself up to durable_index_), and reached_by_majority() returns the highest index that a majority has. In Fig. 8, where leaders change, that loses a committed entry. Add the missing rule. The leader's term is hard_state_.current_term, and log_.matches(index, term) tells whether that entry has that term.",
         paper = "§5.4.2, Fig. 8", file = "raft_replication.cc",
         functions = ["void RaftNode::advance_commit_index()"],
         tests = [

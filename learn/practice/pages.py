@@ -131,7 +131,7 @@ class Pages:
             lines += ["", *terminal.wrap(self._with_names(exercise, warning))]
         part = self.about(exercise, verdict)
         if part and part.about == verdict.failed.test:
-            lines += ["", *terminal.wrap(f"What is at stake: {part.without}")]
+            lines += ["", *terminal.wrap(f"The danger that this rule guards against: {part.without}")]
         waiting = len(exercise.tests) - len(verdict.passed) - 1
         if waiting > 0 and verdict.failed.test in exercise.tests:
             tests = "test waits" if waiting == 1 else "tests wait"

@@ -40,6 +40,9 @@ Elections figure_8_c() {
   return cluster;
 }
 
+// Node 1 leads term 4. Three of five nodes have entry 2, which is of term 2;
+// only node 1 has entry 3, of term 4. Node 5 can still win and replace entry 2,
+// so the commit index must not advance.
 TEST(L_01_figure_8_c_a_majority_of_an_old_entry_is_no_commit) {
   Elections cluster = figure_8_c();
   CPPUNIT_ASSERT_EQUAL(Index{2}, cluster.node(1).match_index(2));

@@ -30,7 +30,7 @@ export function offer(exercises, chosen) {
 export function claim({tests, elsewhere}, all, passed, failed) {
   $("claims").replaceChildren(...tests.map((name) => tag("li", all[name].claim,
     name === failed ? "failed" : passed.includes(name) ? "passed" : "")),
-  ...elsewhere.map((one) => tag("li", `${one}: only ./practice checks this`)));
+  ...elsewhere.map((one) => tag("li", `${one} (this test runs only in a terminal)`)));
 }
 
 /** An exercise. `takeAway` gets a rule that is to be missed. */

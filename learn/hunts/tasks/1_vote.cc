@@ -3,7 +3,8 @@
 // A candidate asks each node for its vote. The node must refuse if:
 //
 //   - the candidate's term is lower than its own;
-//   - it has voted for another candidate in that term;
+//   - it has voted for another candidate in that term (a later term starts
+//     without a vote);
 //   - the candidate's log is less up-to-date than its own: the last entry has a
 //     lower term, or it has the same term and the log is shorter.
 //
