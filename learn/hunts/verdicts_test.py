@@ -78,6 +78,8 @@ class VerdictsTest(unittest.TestCase):
             self.expect("A", with_code("A", "TEST(mine) { KvStore store; %s; }" % body), *patterns)
         said('store.apply(put("k", "v")); CPPUNIT_ASSERT(store.get("k") == store.get("k"))',
              "mine cannot fail: it passes even if the store responds at random", "put_wrote is valid")
+        for write in 'put("k", "v")', 'cas("k", std::nullopt, "v")':
+            said(f"CPPUNIT_ASSERT(!store.apply({write}).value)", r"returns\s+the\s+value\s+that\s+it\s+writes")
         for claim in 'store.get("other") != "v"', "store.size() > 0":
             said(f'store.apply(put("k", "v")); CPPUNIT_ASSERT({claim})', "mine is valid")
         said('CPPUNIT_ASSERT(store.get("k") == "")', "^Not valid: mine fails on a correct store",
