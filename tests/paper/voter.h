@@ -47,7 +47,7 @@ inline void receive(RaftNode& node, NodeId from, Message message) {
 inline RequestVote request_of(NodeId candidate_id,
                               Term term,
                               Index last_log_index = 9,
-                              Term last_log_term = 9) {
+                              Term last_log_term = kTerm - 1) {
   return favored({.term = term,
                   .candidate_id = candidate_id,
                   .last_log_index = last_log_index,
