@@ -34,8 +34,9 @@ function drawMap() {
 // A page has a "Next" after each of its stretches. That of the stretch in the address stands out.
 function markStop() {
   const here = document.querySelector(":target"), stops = [...document.querySelectorAll(".stop")];
-  const own = stops.find((stop) => !here || here.compareDocumentPosition(stop) & Node.DOCUMENT_POSITION_FOLLOWING);
-  for (const stop of stops) stop.classList.toggle("other", stop !== own);
+  const own = stops.find((stop) => !here || here === stop ||
+    here.compareDocumentPosition(stop) & Node.DOCUMENT_POSITION_FOLLOWING);
+  for (const stop of stops) stop.className = stop === own ? "stop own" : "stop other";
 }
 
 for (const link of document.querySelectorAll("a[data-from]")) {

@@ -27,11 +27,13 @@ def with_steps(name: str, page: str) -> str:
             text = step.stretch.text
             if step.stretch.is_last:  # That sentence is for readers of the Markdown.
                 text = text.rpartition("\nNext: ")[0]
-            anchor = [f'\n<span id="{step.id}"></span>\n'] * (start > 0)
             if step is _first_at_home():
                 text = text.replace("\n", f"\n\n{_AFTER_THE_EVENING}\n", 1)
-            later = "" if step.stretch.is_last else "The path returns to the rest of this page later."
-            lines[start:end] = [*anchor, text, f'\n<p class="stop">{site.next_html(step, top)}{later}</p>\n']
+            anchor = f'\n\n<div id="{step.id}" class="stretch{"" if start else " first"}"></div>\n\n'
+            text = anchor + text if start else text.replace("\n", anchor, 1)  # The title stays first.
+            later = "" if step.stretch.is_last else (
+                f'The path returns to <a href="#after-{step.id}">the rest of this page</a> later.')
+            lines[start:end] = [text, f'\n<p class="stop" id="after-{step.id}">{site.next_html(step, top)}{later}</p>\n']
     page = "\n".join(lines)
     if f"{name}.html" == site.MAP:
         page = page.replace("\n", '\n\n<p id="continue"></p>\n', 1)

@@ -45,8 +45,9 @@ class WalkTest(unittest.TestCase):
             return self.find("#onward")
         elif step.in_browser and not step.stretch:
             self.says("#title", step.title)
-        else:  # It is the only one that stands out.
-            return self.find(f':is(dd, .stop:not(.other)) a[data-from="{step.id}"]')
+        else:  # It is the only one.
+            self.browser.wait_for(f"{SEEN % 'a[data-from]'}.length === 1")
+            return self.find(f'a[data-from="{step.id}"]')
         return self.find("a.next")
 
     def test_next_leads_through_every_step_once(self):
@@ -88,6 +89,13 @@ class WalkTest(unittest.TestCase):
         self.browser.value("localStorage['write 6.9'] = JSON.stringify({isDone: true})")
         self.browser.driver.get(self.site + "write/?exercise=6.9")
         self.assertIn("The evening ends here", self.find("#next b").text)
+
+    def test_a_page_ends_with_its_stretch_until_the_reader_asks_for_the_rest(self):
+        self.browser.driver.get(self.site + "docs/detour_stream.html#detour-1a")
+        rest = self.find(".stop.own a:not(.next)")
+        self.assertEqual([], self.browser.value(SEEN % "#framing"))
+        self.browser.driver.execute_script("arguments[0].click()", rest)
+        self.find("#framing")
 
     def test_the_path_knows_all_that_the_editor_offers(self):
         offered = [one["id"] for file in ("exercises", "hunts") for one in json.loads((SITE / f"write/{file}.json").read_bytes())]

@@ -22,7 +22,7 @@ def address(step: Step) -> str:
     if not step.in_browser:
         return f"{MAP}#{step.id}"
     if step.stretch:
-        return step.page.replace(".md", ".html") + (f"#{step.id}" if step.stretch.start else "")
+        return step.page.replace(".md", ".html") + f"#{step.id}"
     return {"cluster": "live/", "level": f"levels/#{step.name}", "exercise": f"write/?exercise={step.name}",
             "hunt": f"write/hunt.html?hunt={step.name}"}[step.kind]
 
