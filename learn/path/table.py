@@ -178,6 +178,5 @@ LENGTHS = {"Ten minutes": TEN_MINUTES, "An evening": AN_EVENING, "The whole cour
 # What a learner reads on the way from one length into the next.
 OPENINGS = {
     "An evening": "The first ten minutes end here. The evening begins: elections, a socket, and tests of your own.",
-    "The whole course": "The evening ends here: it led you through elections and Figure 8, Raft's hardest rule. "
-                        "The whole course begins, and builds the store from a single server.",
+    "The whole course": "The evening ends here. The whole course begins, with a single server.",
 }

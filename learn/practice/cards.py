@@ -14,12 +14,13 @@ from learn.practice.terminal import Terminal
 _TASKS = {
     "cluster": "Raft is a consensus algorithm: it replicates data, and keeps working when some machines fail. "
                "See that first, in five real processes. The first build takes a few minutes. Then open the "
-               'address in the last line, choose "Scenes", and play "The leader dies". Ctrl-C leads back here.',
+               'address in the last line, choose "Scenes", and play "The leader dies". After that scene, '
+               "Ctrl-C leads back here.",
     "level": "In a level, you are the network and the clock of a cluster, and try to break it. Enter starts it "
              "in your browser, and counts your wins. When the page says that you are through, Ctrl-C leads back here.",
     "experiment": "Predict what this mistake does to a real cluster, and then watch it.",
     "project": "You are ready for a program of your own, in any language. No later step needs it.",
-    "read": "Run this page's commands in another terminal.",
+    "read": "To try this page's commands, use another terminal.",
 }
 
 
@@ -40,9 +41,10 @@ class Card:
         step, stretch = self.step, self.step.stretch
         where = (f"Run   {' '.join(self.command)}" if self.command else
                  f"Read  {step.page}" + (f", lines {stretch.start + 1} to {stretch.end}" if stretch else ""))
+        ideas = "; ".join(dict.fromkeys(one.idea for one in self.steps))
         opening = [*self.terminal.wrap(step.opening), ""] if step.opening else []
         return [*(self.terminal.paint("bold", str(one)) for one in self.steps),
-                f"     {step.idea}, about {duration(sum(one.minutes for one in self.steps))}", "",
+                f"     {ideas}, about {duration(sum(one.minutes for one in self.steps))}", "",
                 *(self.terminal.paint("green", line) for line in opening),
                 f"  {where}", *[f"  Try   {step.command}"] * (step.kind == "project"),
                 "", *self.terminal.wrap(_TASKS[step.kind])]

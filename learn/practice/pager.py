@@ -20,5 +20,5 @@ def wrapped(markdown: str, width: int) -> str:
 
 
 def show(markdown: str, width: int) -> None:
-    pydoc.pager(f"{wrapped(markdown, width).rstrip()}\n\n"
-                "This step ends here. If a pager shows it, q closes that. Then n leads on.\n")
+    pydoc.pager(f"Space shows more, and q closes this text.\n\n{wrapped(markdown, width).strip()}\n\n"
+                "This step ends here. Close this text, and press n for the next step.\n")

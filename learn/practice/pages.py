@@ -151,7 +151,7 @@ class Pages:
         return [self.terminal.paint("green", "  All tests of this exercise pass."),
                 *self.terminal.wrap(
                     "The remaining tests are running. You need not wait: press n. If "
-                    "you save before they finish, this exercise comes back later.")]
+                    "you save any exercise before they finish, this one comes back later.")]
 
     def done(self, verdict: Verdict) -> list[str]:
         rest = f", and so do {verdict.said}" if verdict.said else ""
@@ -229,6 +229,8 @@ class Pages:
             lines += ["", "  Your function has printed:",
                       *terminal.wrap(claims.short(printed), 4)]
         if difference:
+            if source and source.comment and not is_short:
+                lines += terminal.wrap(source.comment, 4)
             return [*lines, "", *drawing.draw(difference, terminal.width)]
         if claims.is_trial(failed.test):
             return lines

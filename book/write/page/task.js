@@ -38,7 +38,7 @@ export function describe({id, title, paper, task, contract, helpers, places, hin
   given, answers, levels, detour}, takeAway) {
   $("title").textContent = `${id} ${title}`;
   $("paper").textContent = detour ? `Linux's manual: ${paper}. ` : `The Raft paper, ${paper}`;
-  if (detour) tag("a", "Its detour", "", $("paper")).href = `../${detour.replace(/md$/, "html")}`;
+  if (detour) tag("a", "The lesson on it", "", $("paper")).href = `../${detour.replace(/md$/, "html")}`;
   $("words").replaceChildren(...[task, ...contract, ...helpers.map(([head, comment]) =>
     `You can call ${head}: ${comment}`)].map((text) => tag("p", text)));
   $("given").replaceChildren(...given.map(([type, members]) => {
