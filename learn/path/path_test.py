@@ -174,8 +174,9 @@ class TerminalTest(unittest.TestCase):
 
     def test_n_leads_through_the_whole_path(self):
         with Practice(self.home) as practice:
-            self.walk(practice, PATH)
-            self.assertIn("Level 1 ", practice.titles()[0])  # Skipped steps come back, unlike those that were read.
+            # Skipped levels, exercises and hunts come back, unlike the steps that n has marked as done.
+            self.walk(practice, PATH + [step for step in PATH[:at("exercise", "0.1")]
+                                        if step.kind in ("level", "exercise", "hunt")])
 
     def test_n_stays_within_a_subject_also_on_the_next_day(self):
         steps = [step for step in PATH if step.subject == "networks"]
