@@ -38,7 +38,7 @@ class WalkTest(SiteTest):
         for step in site.path():
             if step is site.path()[len(site.evening())]:
                 self.browser.wait_for(f"location.href === {json.dumps(self.site + site.CLOSING)}")
-                self.says("#headline", "You broke a cluster")
+                self.says("#headline", "still unbroken")  # The wins came from links.
                 self.find("a.next").click()
             if step.kind != "cluster":
                 self.browser.wait_for(f"location.href === {json.dumps(self.site + site.address(step))}")
