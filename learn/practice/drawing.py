@@ -22,6 +22,10 @@ _HIDDEN = {"event", "node", "clock", "from", "to", "type", "ticks"}
 
 def words(event: Event) -> str:
     """A few words for an event."""
+    return timeline_words.one_line(_words(event))
+
+
+def _words(event: Event) -> str:
     kind, index = event["event"], event.get("index")
     if kind in ("send", "receive"):
         return _message_words(event)
@@ -54,7 +58,7 @@ def _stored_words(event: Event) -> str:
     if "command" in event:
         said += f": {timeline_words.brief(event['command'])}"
     if "deleted_to" in event:
-        said += f", instead of {timeline_words.span(first, event['deleted_to'])}"
+        said += f", deletes its old {timeline_words.span(first, event['deleted_to'])}"
     return said
 
 
@@ -201,7 +205,7 @@ def draw(difference: Difference, width: int, mine_is: str = "your node next:",
                  if course else "    " + _end(next_ones[1], difference.course_end))
     drawn = [piece for one in lines for piece in _fit(one, width, columns.fits)]
     fields = _differing_fields(mine, course) if mine and course else ""
-    return drawn + (textwrap.wrap(f"the difference: {fields}", width)
+    return drawn + (textwrap.wrap(f"the difference: {timeline_words.one_line(fields)}", width)
                     if fields else [])
 
 

@@ -48,6 +48,12 @@ class DrawingTest(unittest.TestCase):
                 self.assertEqual(1, sum(line[0] == "\u2717" for line in lines))
                 self.assertIsNone(tapes.first_difference(mine, list(mine)))
 
+    def test_a_command_does_not_act_on_the_terminal(self):
+        mine, course = ([{"node": 1, "event": "apply", "index": 1, "command": command}]
+                        for command in ("a\0\x1b[2J", "b"))
+        lines = drawing.draw(tapes.Difference(mine, course, 0), 100)
+        self.assertEqual([], [line for line in lines if not line.isprintable()])
+
     def test_the_fields_that_differ_are_named(self):
         mine, course = ([{"node": 1, **EVENTS[0], "prev_log_term": term}]
                         for term in (1, 2))
