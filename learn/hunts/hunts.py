@@ -223,7 +223,6 @@ class Session:
     def show(self) -> None:
         terminal, hunt = self.terminal, self.hunt
         hints = [f"Hint: {hint}" for hint in self.all_hints()[:self.hints]]
-        of_all = f" of {len(NUMBERED)}" if hunt in NUMBERED else ""
-        terminal.show([terminal.paint("bold", f"Hunt {hunt.label}{of_all}: {hunt.title}"),
+        terminal.show([terminal.paint("bold", f"Hunt {hunt.label}: {hunt.title}"),
                        f"  Your task is in {relative(self.file, self.home)}", "",
                        _wrapped(terminal, [self.verdict.text, *hints])])

@@ -151,7 +151,7 @@ class Lesson:
                    terminal.paint("yellow", "A surprise!")])
         for option in dict.fromkeys([chosen, answer]):
             output, reason = prediction.outputs[option - 1], prediction.reasons[option - 1]
-            why = f"**Why {'not ' * (option != answer)}\u201c{output}\u201d?** "
+            why = f"**Why {'not ' * (option != answer)}`{output}`?** "
             self._say(rendering.wrapped(why + reason.partition(" ")[2], terminal))
         return True
 

@@ -15,7 +15,7 @@ _BLOCK = re.compile("|".join([
     r"^ *```(?P<info>.*)\n(?P<code>(?s:.*?))^ *```$",
     r"<details><summary>(?P<summary>.*?)</summary>(?P<folded>(?s:.*?))</details>",
     PICTURE.pattern,
-    r"^#+ (?P<heading>.*)",
+    r"^#+ (?:Part \d+: )?(?P<heading>.*)",  # The path leaves some parts out.
     r"(?P<table>^\|.*\n\|---.*(?:\n\|.*)*)",
     r"^(?P<indented>    .*(?:\n    .*)*)",
     rf"(?P<prose>(?:^{_ITEM}|\S).*(?:\n(?! *(?:```|<details>|$)).*)*)"]), re.MULTILINE)
