@@ -22,7 +22,8 @@ function drawEntry({level, before}, {id, commit, durable, is_writing}, entry, ce
 
 /** The last argument is what evidenceOf() of verdict.js returns. */
 export function drawLogs(box, s, {ids, index = 0, lost = ""}) {
-  const columns = Math.max(COLUMNS_MIN, ...s.nodes.map(({log}) => log.length));
+  const lacks = ({id}) => Boolean(lost) && ids.includes(id);  // A mark follows its last entry.
+  const columns = Math.max(COLUMNS_MIN, ...s.nodes.map((node) => node.log.length + +lacks(node)));
   const table = tag("table", "", "", box), head = tag("tr", "", "", table);
   table.style.setProperty("--columns", columns);
   tag("th", "log", "", head);
@@ -36,10 +37,10 @@ export function drawLogs(box, s, {ids, index = 0, lost = ""}) {
       const cell = tag("td", "", "", row), entry = log[at - 1];
       cell.dataset.index = at;
       if (entry) drawEntry(s, node, entry, cell);
+      if (lacks(node) && at === log.length + 1) tag("mark", `x=${lost} lost`, "", cell);
       if (at !== index) continue;
       const hasCommitted = entry?.x === lost && at <= node.commit;
       if (ids.includes(id) || hasCommitted) cell.classList.add("evidence");
-      if (ids.includes(id) && lost) tag("mark", `← x=${lost} lost`, "", cell);
     }
   }
   const terms = s.level.stage >= 6 ? "t1: of term 1. " : "";

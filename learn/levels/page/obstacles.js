@@ -157,6 +157,11 @@ const REASONS = {
       s.nodes.slice(1).every(({term}) => term > 1) && !waiting(s).some(({success}) => success) &&
       "The other nodes have left term 1, so node 1 can’t save a write. And a later leader " +
       "has each write that it saves.",
+    (s) => {
+      const loyal = s.nodes.slice(1, 3).filter(({members, leader}) => members && leader === 1);
+      return loyal.length > s.left.timeout && `An election still needs a timeout at ${
+        nodesText(idsOf(loyal))}, and too few are left. A follower that trusts node 1 says no.`;
+    },
     nobodyWithout,
     noElection],
   undone: [
@@ -172,7 +177,11 @@ const REASONS = {
     nobodyWithout,
     noElection],
   kept: [inNoLog, outvoted, nobodyWith, noElection],
-  differ: [inNoLog, noElection],
+  differ: [
+    inNoLog,
+    (s) => pathTo(s).some(({move}) => move?.verb === "heartbeat" && move.id === 1) &&
+      "Node 1 has sent the only heartbeats. So no later leader tells it that entry 2 is committed.",
+    noElection],
   installed: [
     (s) => !s.left.snapshot && !s.nodes[0].snapshot &&
       "A follower has taken the only snapshot, but only a leader sends one.",
@@ -191,5 +200,6 @@ export const reasonOf = (s) =>
 export function deadEndOf(s, back) {
   const {before, move} = pathTo(s)[back + 1];
   const loss = move.verb === "drop" ? " You needed it." : "";
-  return reasonOf(s) || `${moveText(before, move)}${loss} To win: ${s.level.needs}`;
+  const fatal = moveText(before, move).replace(/^./, (letter) => letter.toLowerCase());
+  return reasonOf(s) || `In that move, ${fatal}${loss} To win: ${s.level.needs}`;
 }

@@ -21,7 +21,7 @@ for (const [i, part] of parts.entries()) {
   }
 }
 
-for (const box of all("html, main, #status, .logs, .words, .client, td:not(:has(mark))")) {
+for (const box of all("html, main, #status, .logs, .words, .client, td")) {
   const isCut = box.scrollWidth > box.clientWidth + 2 || box.scrollHeight > box.clientHeight + 2;
   if (isCut) faults.push(`cut or scrolled: ${nameOf(box).slice(0, 90)}`);
 }

@@ -113,6 +113,13 @@ export const reasonsWith = (saysNo) => ({
     s.nodes[0].role !== "leader" && !s.past.calls.length && !canMake(s, "timeout"),
   "The other nodes have left term 1, so node 1 can’t save a write. @.": ({s}) =>
     s.nodes.every(({id, term}) => (id === 1) === (term === 1)) && !isSaved(s, "A"),
+  "An election still needs a timeout at node@, and too few are left. @.": ({s}, text) => {
+    const nodes = text.match(/\d/g).map((id) => s.nodes[id - 1]);
+    return nodes.length > s.left.timeout && nodes.every(({leader}) => leader === 1);
+  },
+  "Node 1 has sent the only heartbeats. So no later leader tells it that entry 2 is committed.":
+    ({s}) => `${after(s, "heartbeat").map(({move}) => move.id)}` === "1" && !s.left.heartbeat &&
+      !waiting(s).some(({to, leader_commit}) => to === 1 && leader_commit > 1),
   "No timeout is left, and no node without x = 1 leads or campaigns.": ({s}) =>
     !s.left.timeout && runners(s).every((node) => has(node)),
   "No timeout is left, and no node with x = 1 leads or campaigns. So no leader will spread it.":
@@ -150,8 +157,12 @@ export const NEEDS = {
   "empty-leader": (won) => confirmers(won).includes(5 - won.won.id),
   "deposed": (won) => callOf(won, "B").at > 1 && pathTo(won).some((s) =>
     isSaved(s, "B") && s.nodes[0].role === "leader"),
-  "slow-disk": (won) => confirmers(won).includes(2) &&
-    restarted(won).some((node) => node.id === 2 && node.is_writing && has(node)),
+  "slow-disk": (won) => after(won, "restart").some(({before, nodes: [, now]}) => {
+    const old = before.nodes[1], hasSaid = (field) => [...delivered(before), ...waiting(before)]
+      .some((message) => message.from === 2 && message[field]);
+    return has(old) && !has(now) && hasSaid("success") ||
+      old.term > now.term && hasSaid("vote_granted");
+  }),
   "repair": (won) => pathTo(won).find(({nodes}) => nodes[0].role === "leader").nodes
     .every(({id, log}) => id === 2 || log[1]?.term !== 2),
   "ghost": (won) => has(won.nodes[0]) && won.nodes[0].commit >= 2,

@@ -147,11 +147,12 @@ class LevelsPageTest(headless.PageTest):
         self.assertEqual("deliver 1 2", self.browser.value("document.activeElement.dataset.move"))
 
     def test_a_double_click_is_one_move(self):
-        self.visit("#two-votes")
-        self.play("timeout 1")
-        self.measure()
-        headless.ActionChains(self.browser.driver).double_click(self.find('[data-move="deliver 1 2"]')).perform()
-        self.assertRegex(self.browser.value("location.hash"), r"/t1\.d12-")
+        # A driver counts its clicks by the clock, so on a busy machine it makes no double click.
+        self.visit("#raft")
+        for clicks, writes_left in (1, 1), (2, 1), (1, 0):
+            self.browser.value("document.querySelector('.hand .write').dispatchEvent("
+                               f"new MouseEvent('click', {{bubbles: true, detail: {clicks}}}))")
+            self.assertEqual(writes_left, self.left("write"))
 
     def test_a_dead_end_is_announced_a_few_moves_later_and_has_a_way_back(self):
         self.visit("#two-votes")

@@ -11,7 +11,7 @@ import {NEEDS, REFUSALS, reasonsWith} from "./obstacle_claims.mjs";
 import {deadEndOf, reasonOf, refusalOf} from "./obstacles.js";
 import {replay} from "./replay.js";
 import {adviserOf, beginSearch, shortestWin, usefulMoves} from "./search.js";
-import {messageText} from "./words.js";
+import {capital, messageText} from "./words.js";
 
 const ids = (text) => text.match(/\d/g).map(Number);
 const range = (text) => text.match(/\d+/g).map(Number);
@@ -50,7 +50,7 @@ const CLAIMS = {
   "Node # restarts.": (step, id) => isMove(step, "restart", id),
   "Node # takes a snapshot.": (step, id) => isMove(step, "snapshot", id) && step.now.snapshot > step.old.snapshot,
   "Node #’s disk finishes writing.": (step, id) => isMove(step, "store", id) && step.old.is_writing,
-  "The cluster runs by itself, and loses no message.": ({s}) => s.move.verb === "run" && !s.flight.length,
+  "The cluster runs by itself, and every waiting message arrives.": ({s}) => s.move.verb === "run" && !s.flight.length,
   // Its effects.
   "It says no: it is the leader itself.": no(({now}) => now.role === "leader"),
   "It says no: it still trusts node # as its leader.": no(({now}, id) => now.leader === id),
@@ -134,6 +134,8 @@ const CLAIMS = {
   "It starts term #, and votes for itself.": ({old, now}, term) => now.term === term && old.term < term && now.vote === now.id,
   "It remembers its vote.": ({old, now}) => now.vote > 0 && now.vote === old.vote,
   "It has forgotten its vote.": ({old, now}) => old.vote > 0 && !now.vote,
+  "It forgets term #, which its disk had not finished writing.": ({old, now}, term) =>
+    old.is_writing && old.term === term && now.term < term,
   "It loses entr@, which its disk had not finished writing.": ({old, now}, text) =>
     old.is_writing && old.log.length === last(text) && now.log.length === first(text) - 1,
   "It responds while its disk is still writing.": ({now, m, sent}) => now.is_writing && said(sent, "to", m.from),
@@ -241,8 +243,8 @@ function checkDeadEnd(s, advise) {
   if (back === undefined) return assert.ok(!reason, `${textsTo(s).join(", ")} can be won, but: ${reason}`);
   if (reason) return check([deadEndOf(s, back)], s);
   const fatal = pathTo(s)[back + 1];
-  const [, move, loss, needs] = deadEndOf(s, back).match(/^(.*?\.)( You needed it\.)? To win: (.*)/);
-  check([move], fatal);
+  const [, move, loss, needs] = deadEndOf(s, back).match(/^In that move, (.*?\.)( You needed it\.)? To win: (.*)/);
+  check([capital(move)], fatal);
   return assert.deepEqual([Boolean(loss), needs], [fatal.move.verb === "drop", s.level.needs]);
 }
 
@@ -253,7 +255,36 @@ function checkAllOf(s, advise) {
   else if (s.level.solution) checkDeadEnd(s, advise);
 }
 
+// Returns the win's damage, if it has any.
+async function checkWin(won) {
+  const {level} = won, damage = damageAfter(won);
+  checkGame(won);
+  check([winText(won.won)], won);
+  assert.ok(NEEDS[level.id](won), `${textsTo(won).join(", ")} wins without: ${level.needs}`);
+  for (const {before, after, sentences} of damage?.told ?? []) check(sentences.slice(1), after, before);
+  if (damage) check([damage.harm], damage.end);
+  const runs = (level.mutant ?? level.fixed_in) && replay(won, await open(correctCoreOf(level)));
+  for (const s of runs ? [...runs.wrong, ...runs.right].filter(({before}) => before) : []) checkMove(s);
+  return damage;
+}
+
+// Games that random moves seldom find. No player has a crash here, but a node may stop itself.
+const RARE_GAMES = {
+  "stale-read": ["write 1, drop 1 2, drop 1 3"],
+  "slow-disk": ["timeout 3, write 1, deliver 3 2, restart 2, deliver 1 2, deliver 2 3, deliver 2 1",
+    "write 1, drop 1 3, deliver 1 2, restart 2, timeout 2, store 2, deliver 2 1, deliver 2 3, deliver 3 2"],
+  "raft": ["crash 2"],
+};
+
 for (const level of LEVELS) {
+  for (const game of RARE_GAMES[level.id] ?? []) {
+    it(`${level.id}: after ${game}`, async () => {
+      const s = listed(game).reduce(playText, await startOn(level));
+      if (s.won) await checkWin(s);
+      else checkAllOf(s, adviserOf(level, await open(coreOf(level))));
+    });
+  }
+
   it(`${level.id}: after every first and second move, and beside the solution`, async (test) => {
     const start = await startOn(level), advise = adviserOf(level, await open(coreOf(level)));
     const early = [...nextTo(start), ...nextTo(start).flatMap(nextTo)];
@@ -274,18 +305,9 @@ for (const level of LEVELS) {
   });
 
   if (level.solution) it(`${level.id}: in generated wins, their damage and their replay`, async (test) => {
-    const wins = await generateWins(level, IS_NIGHTLY ? 25 : 2), harms = [];
-    for (const won of wins) {
-      checkGame(won);
-      check([winText(won.won)], won);
-      assert.ok(NEEDS[level.id](won), `${textsTo(won).join(", ")} wins without: ${level.needs}`);
-      const damage = damageAfter(won);
-      for (const {before, after, sentences} of damage?.told ?? []) check(sentences.slice(1), after, before);
-      if (damage) check([harms[harms.push(damage.harm) - 1]], damage.end);
-      const runs = (level.mutant ?? level.fixed_in) && replay(won, await open(correctCoreOf(level)));
-      for (const s of runs ? [...runs.wrong, ...runs.right].filter(({before}) => before) : []) checkMove(s);
-    }
-    test.diagnostic(`${level.id}: ${harms.length} of ${wins.length} wins play on`);
+    const wins = await generateWins(level, IS_NIGHTLY ? 25 : 2), damages = [];
+    for (const won of wins) damages.push(await checkWin(won));
+    test.diagnostic(`${level.id}: ${damages.filter(Boolean).length} of ${wins.length} wins play on`);
   });
 }
 
