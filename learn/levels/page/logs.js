@@ -43,6 +43,7 @@ export function drawLogs(box, s, {ids, index = 0, lost = ""}) {
       if (ids.includes(id) || hasCommitted) cell.classList.add("evidence");
     }
   }
-  const terms = s.level.stage >= 6 ? "t1: of term 1. " : "";
-  tag("p", `${terms}Underlined: known to be committed.`, "", box);
+  // The legend has no word that the stories so far have not explained.
+  const {stage} = s.level, terms = stage >= 6 ? "t1: term 1. no-op: no write. " : "";
+  tag("p", `${terms}Underlined: ${stage < 5 ? "applied to x" : "known to be committed"}.`, "", box);
 }

@@ -16,7 +16,7 @@ const hasKind = (messages, kind) => messages.some((message) => message.kind === 
 export function refusalOf(s, {verb, id = ["timeout", "snapshot"].includes(verb) ? 1 : 0}) {
   const node = s.nodes[id - 1];
   if (s.won) return "This game is won. Undo takes your last move back.";
-  if (!verb) return "A node only reacts. Tap a message, or first a card below the nodes.";
+  if (!verb) return "A node only reacts. Tap a message, or first a card at the bottom.";
   if (!s.left[verb]) {
     const budget = budgetOf(verb, s.level.moves[verb]);
     return `No ${nounOf(verb)} is left: you must reach the goal with ${budget}.`;

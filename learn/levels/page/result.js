@@ -24,6 +24,7 @@ function drawDamage(won) {
 function drawReplay({level, count}, runs) {
   const {wrong, right, first} = runs, hasLogs = !level.fixed_in;
   const boards = {wrong: new Board($("wrong"), {hasLogs}), right: new Board($("right"), {hasLogs})};
+  $("offset").hidden = level.fixed_in !== 6;
   $("both").classList.toggle("has-messages", hasLogs && !level.holds);
   const show = (step) => {
     const remark = step !== first ? "" : step ? ": here the two runs first differ" : ": the two runs already differ";
@@ -56,9 +57,10 @@ function drawLead(words, {name, href}) {
 }
 
 function drawLeads(won) {
-  const {level} = won, {rule, code, paper, chapter, exercise, hunt} = leads[level.id];
+  const {level} = won, {rule, code, paper, dissertation, chapter, exercise, hunt} = leads[level.id];
   $("leads").replaceChildren();
   drawLead("Read more in", paper);
+  if (dissertation) drawLead("This level’s rule is from", dissertation);
   drawLead("See how the course builds it:", chapter);
   drawLead("Write it in C++:", exercise);
   if (hunt) drawLead("Write tests that find such bugs:", hunt);
@@ -79,6 +81,8 @@ function drawLeads(won) {
 export async function drawResult(won) {
   const {level} = won, hasReplay = Boolean(level.mutant ?? level.fixed_in);
   const runs = hasReplay && replay(won, await fetchCore(correctCoreOf(level)));
+  $("place").hidden = !leads[level.id].place;
+  $("place").textContent = leads[level.id].place;
   $("how").textContent = winText(won.won);
   drawDamage(won);
   $("bug").hidden = !level.flaw;

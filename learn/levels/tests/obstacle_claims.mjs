@@ -18,7 +18,7 @@ const campaigns = (s, id) => s.nodes[id - 1].role === "candidate";
 /** Why a tap does nothing. A claim gets the `tap` with the state. */
 export const REFUSALS = {
   "This game is won. Undo takes your last move back.": ({s}) => s.won,
-  "A node only reacts. Tap a message, or first a card below the nodes.": ({tap}) => !tap.verb,
+  "A node only reacts. Tap a message, or first a card at the bottom.": ({tap}) => !tap.verb,
   "No @ is left: you must reach the goal with # @.": ({s, tap: {verb}}, noun, number) =>
     (noun === verb || verb === "store") && after(s, verb).length === number &&
     s.level.moves[verb] === number,

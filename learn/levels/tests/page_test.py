@@ -166,15 +166,18 @@ class LevelsPageTest(headless.PageTest):
         self.wait_for_search()
         self.assertEqual("", self.browser.value(text_of("verdict")))
 
-    def test_a_dead_end_is_announced_at_once_on_request_or_if_no_move_is_left(self):
-        self.visit("")
+    def test_a_dead_end_is_announced_at_once_on_request_or_if_a_card_or_the_last_move_is_spent(self):
+        self.visit("#two-votes")
+        self.play("timeout 1", "deliver 1 2", "timeout 2")
+        self.says("Dead end since move 3. No two nodes lead or campaign in the same term")
+        self.visit("#election")
+        self.play("timeout 2", "drop 2 1", "drop 2 3")
+        self.says("Dead end since move 3. Node 2 can.t get the votes")
+        self.visit("#lost-message")
         self.play("write 1", "deliver 1 2", "deliver 1 3")
         self.wait_for_search()
         self.browser.click("#hint")
         self.says("Dead end since move 3. Both followers have x")
-        self.browser.click("#again")
-        self.play("write 1", "run")
-        self.says("Dead end since move 2. Both followers have x")
 
     def test_a_refused_tap_says_why(self):
         self.visit("#figure-8")
