@@ -84,7 +84,7 @@ class ReadTest(SiteTest):
         self.check_page()
         self.click(".whole")
         self.find("#framing")
-        self.find("#short-writes-and-backpressure h2")
+        self.find("#a-frozen-follower h2")
 
     def test_a_step_is_done_when_its_questions_are_answered_also_wrongly(self):
         step = STEPS["no-fsync"]
