@@ -28,7 +28,7 @@ class Question:
 def options(exercise: Exercise) -> tuple[list[str], int]:
     """The symptoms, always in the same order, and the place of the right one."""
     symptoms = [exercise.without, *exercise.stay_true.values()]
-    random.Random(exercise.id).shuffle(symptoms)
+    random.Random(exercise.task).shuffle(symptoms)
     return symptoms, symptoms.index(exercise.without) + 1
 
 
