@@ -6,7 +6,10 @@
 //   - an operation that returned before another was invoked comes first, and
 //   - each get finds the value of the last put before it.
 //
-// Write the checker. learn/hunts/history.h describes an Operation.
+// Write the checker. learn/hunts/history.h describes an Operation. A verdict
+// draws each as [---], from its call to its return; "get -" has found nothing.
+// Your checker also judges real stages, whose followers serve stale reads
+// before stage 6.
 #include <algorithm>
 
 #include "learn/hunts/history.h"
