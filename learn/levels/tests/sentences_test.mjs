@@ -98,7 +98,7 @@ const CLAIMS = {
   "It adds @ to its log.": ({old, now}, text) => now.log.slice(-text.split(", ").length).every((entry, i) =>
     !same(entry, old.log[entry.index - 1]) && /^x=/.test(text.split(", ")[i]) === Boolean(entry.x)),
   "It learns that its log is committed up to entry #.": ({old, now}, index) => now.commit === index && old.commit < index,
-  "It commits no entry after #: this message says nothing about their terms.": ({now, m}, index) =>
+  "It commits nothing after entry #: the message vouches for its log only up to there.": ({now, m}, index) =>
     now.commit <= index && index === m.prev_log_index + m.entries.length && index < now.log.length,
   "Its log is now committed up to entry #.": ({old, now}, index) => now.commit === index && old.commit < index,
   "It needs a majority of the old members and a majority of the new members.": ({now}) => now.next.length,
