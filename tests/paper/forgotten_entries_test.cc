@@ -26,10 +26,25 @@ TEST(late_message_does_not_prove_what_follows_it_5_3) {
   node.compact(3, 0);
   CPPUNIT_ASSERT_EQUAL(Index{4}, node.log().first_index());
 
-  const AppendEntriesResult result = step(node, append(1, 1, {2})).result;
+  const AppendEntriesResult result = step(node, append(1, 1, {2}, 5)).result;
 
   CPPUNIT_ASSERT(result.success);
   CPPUNIT_ASSERT_EQUAL(Index{3}, result.match_index);
+  CPPUNIT_ASSERT_EQUAL(Index{3}, node.commit_index());
+}
+
+// The follower has forgotten entries 1 to 3, and its entry 4 is of term 3.
+TEST(compaction_excuses_no_other_entry_and_no_older_term_5_3) {
+  RaftNode node = follower_of({1, 2, 2, 3});
+  step(node, append(3, 2, {}, 3));
+  node.compact(3, 0);
+  AppendEntries deposed = append(1, 1, {2});
+  deposed.term = kTerm - 1;
+
+  CPPUNIT_ASSERT_MESSAGE("The leader's entry 4 is of term 4, yet it matches.",
+                         !step(node, append(4, 4)).result.success);
+  CPPUNIT_ASSERT_MESSAGE("A request of an earlier term has succeeded.",
+                         !step(node, deposed).result.success);
 }
 
 TEST(log_keeps_what_the_snapshot_lacks_7) {
@@ -39,6 +54,18 @@ TEST(log_keeps_what_the_snapshot_lacks_7) {
   node.compact(2, 0);
 
   CPPUNIT_ASSERT_EQUAL(Index{3}, node.log().first_index());
+}
+
+// The snapshot up to entry 3 is newer, although the log still has all entries.
+TEST(older_snapshot_does_not_replace_a_newer_one) {
+  RaftNode node = follower_of({1, 2, 2, 3});
+  step(node, append(4, 3, {}, 4));
+  node.compact(3, SIZE_MAX);
+  CPPUNIT_ASSERT_EQUAL(Index{3}, node.snapshot_index());
+
+  node.compact(2, SIZE_MAX);
+
+  CPPUNIT_ASSERT_EQUAL(Index{3}, node.snapshot_index());
 }
 
 // It may lead next, and find that another follower lacks one of them.

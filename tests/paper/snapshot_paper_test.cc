@@ -134,8 +134,11 @@ TEST(first_chunk_of_another_leader_begins_a_new_file_fig_13_2) {
   const Install first = step(node, other);
 
   CPPUNIT_ASSERT_EQUAL(other.term, middle.result.term);
-  CPPUNIT_ASSERT(!middle.stored);
-  CPPUNIT_ASSERT_EQUAL(std::uint64_t{0}, middle.result.offset);
+  CPPUNIT_ASSERT_MESSAGE("The file has chunks of two leaders.", !middle.stored);
+  CPPUNIT_ASSERT_EQUAL_MESSAGE("Where the new leader is asked to continue",
+                               std::uint64_t{0},
+                               middle.result.offset);
+  CPPUNIT_ASSERT(first.stored);
   CPPUNIT_ASSERT_EQUAL(std::uint64_t{0}, first.stored->offset);
 }
 
@@ -167,16 +170,20 @@ TEST(data_behind_a_gap_is_not_written_fig_13_3) {
 
   CPPUNIT_ASSERT(!done.stored);
   CPPUNIT_ASSERT_EQUAL(std::uint64_t{4}, done.result.offset);
+  CPPUNIT_ASSERT(step(node, chunk(4, "efgh")).stored);
 }
 
+// Unlike in the paper, not even the first chunk begins the file anew.
 TEST(chunk_that_comes_twice_is_written_once_fig_13_3) {
   RaftNode node = follower_of({1});
   step(node, chunk(0, "abcd"));
   step(node, chunk(4, "efgh"));
 
-  const Install again = step(node, chunk(4, "efgh"));
+  const Install second = step(node, chunk(4, "efgh"));
+  const Install first = step(node, chunk(0, "abcd"));
 
-  CPPUNIT_ASSERT_EQUAL(std::uint64_t{8}, again.result.offset);
+  CPPUNIT_ASSERT_EQUAL(std::uint64_t{8}, second.result.offset);
+  CPPUNIT_ASSERT_EQUAL(std::uint64_t{8}, first.result.offset);
 }
 
 TEST(follower_waits_for_more_chunks_until_done_fig_13_4) {
@@ -219,11 +226,14 @@ TEST(partial_snapshot_with_a_smaller_index_is_discarded_fig_13_5) {
   const EntryId newer{.index = 5, .term = 2};
   step(node, chunk(0, "abcd"));
 
-  step(node, chunk(0, "ABCD", false, newer));
-  const Install old = step(node, chunk(4, "efgh", true));
+  CPPUNIT_ASSERT(step(node, chunk(0, "ABCD", false, newer)).stored);
+  CPPUNIT_ASSERT(!step(node, chunk(4, "efgh", true)).stored);
+  step(node, chunk(0, "abcd"));
   const Install next = step(node, chunk(4, "EFGH", true, newer));
 
-  CPPUNIT_ASSERT(!old.stored);
+  CPPUNIT_ASSERT_MESSAGE(
+      "A late chunk of the older snapshot has cost the newer one's progress.",
+      next.stored);
   CPPUNIT_ASSERT_EQUAL(std::uint64_t{4}, next.stored->offset);
   ASSERT_EQUAL(newer, next_output(node).received_snapshot);
 }
@@ -259,10 +269,14 @@ TEST(log_that_ends_before_the_snapshot_is_discarded_fig_13_7) {
   CPPUNIT_ASSERT_EQUAL(Index{3}, node.log().last_index());
 }
 
+// The snapshot ends with entry 3 of term 2.
 TEST(log_with_another_last_included_entry_is_discarded_fig_13_7) {
-  RaftNode node = installed_in({1, 1, 1, 1});
-  ASSERT_EQUAL(kLast, node.log().base());
-  CPPUNIT_ASSERT_EQUAL(Index{3}, node.log().last_index());
+  for (const auto& terms :
+       {std::vector<Term>{1, 1, 1, 1}, {1, 1, 1, 2}, {1, 1, 3, 3}}) {
+    RaftNode node = installed_in(terms);
+    ASSERT_EQUAL(kLast, node.log().base());
+    CPPUNIT_ASSERT_EQUAL(Index{3}, node.log().last_index());
+  }
 }
 
 // The disk still has the old log, until the next write begins it anew.
@@ -276,16 +290,31 @@ TEST(discarded_log_no_longer_counts_as_stored_fig_13_7) {
   CPPUNIT_ASSERT_EQUAL(std::string("2"), terms_in(write->entries));
 }
 
+// What a follower with four committed entries says to a heartbeat meanwhile.
+bool is_storing_while_it_compacts(RaftNode& node) {
+  node.compact(4, 0);
+  CPPUNIT_ASSERT(next_output(node).write);
+  node.receive({.from = kLeader, .to = kSelf, .message = append(4, 2)});
+  const Message result = node.take_output().messages.at(0).message;
+  return std::get<AppendEntriesResult>(result).is_storing;
+}
+
 // Else each write would look to the leader like one of a chunk.
 TEST(installed_snapshot_is_no_longer_incoming) {
   RaftNode node = installed_in({1});
   step(node, append(3, 2, {2}, 4));
   next_output(node);
-  node.compact(4, 0);
-  CPPUNIT_ASSERT(next_output(node).write);
-  node.receive({.from = kLeader, .to = kSelf, .message = append(4, 2)});
-  const Message result = node.take_output().messages.at(0).message;
-  CPPUNIT_ASSERT(!std::get<AppendEntriesResult>(result).is_storing);
+  CPPUNIT_ASSERT(!is_storing_while_it_compacts(node));
+}
+
+// The node commits the snapshot's entries while it loads it. During a later
+// write, it must not tell the leader that it is storing a chunk.
+TEST(refused_snapshot_is_no_longer_incoming) {
+  RaftNode node = follower_of({1, 2, 2, 2});
+  step(node, chunk(0, "all", true));
+  step(node, append(4, 2, {}, 4));
+  CPPUNIT_ASSERT(!install(node, kLast, founded_by(3)));
+  CPPUNIT_ASSERT(!is_storing_while_it_compacts(node));
 }
 
 TEST(state_machine_is_reset_to_the_snapshot_fig_13_8) {

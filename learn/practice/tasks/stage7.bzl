@@ -6,7 +6,7 @@ STAGE_7 = [
         task = "This snapshot has the values and each client's serial number, and yet a node that starts from it drifts apart from the others: find out why.",
         rules = [
             "No client may ever be able to tell a restored store from one that has applied the whole log, whatever commands follow.",
-            "`restore()` takes each session as you saved it, and marks them as used in the order in which you list them.",
+            "`restore()` takes each session as you saved it. Like the store itself, it expects a list of clients to start with the longest unused one.",
             "Other threads use the store meanwhile, and a snapshot shows one moment.",
             "`former_clusters` matters only for backups, and is not checked.",
         ],
@@ -37,6 +37,7 @@ STAGE_7 = [
   return snapshot;
 """],
         wrong = [
+            ["the longest unused session comes first (§8)", ": lru_)", ": lru_ | std::views::reverse)"],
             ["a snapshot keeps the order in which the sessions were used (§8)", "  for (const std::string& client_id : lru_) {\n    const Session& session = sessions_.at(client_id);\n", "  for (const auto& [client_id, session] : sessions_) {\n"],
             ["a snapshot includes the sessions' results (§8)", "                                 .result = session.result,\n", ""],
             ["a session knows that it has left out a long value", ",\n                                 .value_omitted = session.value_omitted", ""],
@@ -59,6 +60,7 @@ STAGE_7 = [
             "snapshot_file_test.a_reported_snapshot_survives_a_power_failure_C_14": "A power failure after the call does not cost the snapshot.",
             "snapshot_file_test.what_was_written_is_read_again": "A snapshot can be read again, and the function returns its size.",
             "snapshot_file_test.a_full_disk_keeps_nothing_of_it_D_12": "A failed attempt reports an error, and uses up no room.",
+            "snapshot_file_test.a_snapshot_that_is_given_up_leaves_nothing": "An attempt that is given up reports an error, and leaves no file.",
         },
         about = 2,
         without = "After a power failure, the log is gone, and so is the snapshot.",
@@ -66,7 +68,7 @@ STAGE_7 = [
         plan = ["Write the file under the unfinished name. If that fails, remove it.", "Rename it only when it is whole and durable.", "A name is data of the directory, so sync the directory before you report success."],
         stay_true = {
             1: "After a power failure, the snapshot has only half of the keys.",
-            "snapshot_file_test.a_snapshot_that_is_given_up_leaves_nothing": "Each attempt that is given up leaves a file, until the disk is full.",
+            5: "Each attempt that is given up leaves a file, until the disk is full.",
         },
         start = ["""  SnapshotWriter writer(directory);  // Creates the file kUnfinishedName.
   directory.rename(kUnfinishedName, snapshot_name(last.index));
@@ -76,7 +78,7 @@ STAGE_7 = [
   return writer.start().offset;  // The file's size.
 """],
         wrong = [
-            ["a new name is durable only after the directory's fsync", "  directory.sync();\n", ""],
+            ["a new name is durable only after the directory's fsync", "  directory.sync();\n", "", "  directory.rename(", "  directory.sync();\n  directory.rename("],
             ["a snapshot counts only when it is complete", "  SnapshotWriter writer(directory);\n", "  SnapshotWriter writer(directory);\n  directory.rename(kUnfinishedName, name);\n", "  directory.rename(kUnfinishedName, name);\n  directory.sync();\n", "  directory.sync();\n"],
             ["a failed attempt leaves no file", "    directory.remove(kUnfinishedName);\n", ""],
         ],
@@ -129,36 +131,40 @@ STAGE_7 = [
         tests = {
             "forgotten_entries_test.log_keeps_kept_bytes_min_and_forgets_the_rest": "A follower keeps its last bytes, and no more.",
             "snapshot_scenarios_test.C_13_entries_behind_a_snapshot_on_its_way_are_kept": "A slow follower catches up with one snapshot, although the leader takes more.",
+            "snapshot_scenarios_test.leader_keeps_what_its_slowest_follower_lacks_and_no_more": "A leader keeps its last bytes and what any follower lacks, and no more.",
+            "snapshot_scenarios_test.leader_keeps_only_what_follows_a_snapshot_on_its_way": "A follower that is getting a snapshot needs only the entries after it.",
             "forgotten_entries_test.log_keeps_what_the_snapshot_lacks_7": "No entry is lost, and none is kept without need, when there is no memory to spare.",
             "snapshot_scenarios_test.C_12_leader_sends_a_snapshot_when_a_probe_meets_its_base": "A follower that is too far behind does not fill the leader's memory.",
             "snapshot_scenarios_test.C_16_own_snapshot_that_ends_late_changes_nothing": "A snapshot that was overtaken changes nothing.",
+            "forgotten_entries_test.older_snapshot_does_not_replace_a_newer_one": "An overtaken snapshot changes nothing, even if the log still has its entries.",
         },
-        about = 2,
-        without = "A slow follower gets one snapshot after another, and never entries.",
+        about = 6,
+        without = "A dead follower makes the leader's memory grow without limit.",
         hint = "Each wish is a bound on the first index that stays. Is it an upper or a lower one? The bound that you apply last wins.",
         plan = ["Do nothing if `snapshot_` already reaches `index`.", "Start with the index for `kept_bytes_min`, and lower it to what each follower needs.", "Raise it to the index for `kept_bytes_max`.", "Finally, never go beyond `index + 1`."],
         stay_true = {
-            3: "A node discards entries that its snapshot does not cover.",
-            4: "A dead follower makes the leader's memory grow without limit.",
+            1: "After a failover, a follower that lacks one entry needs a whole snapshot.",
+            5: "A node discards entries that its snapshot does not cover.",
         },
         start = ["""  snapshot_ = {.index = index, .term = log_.term_at(index)};
   log_.forget_before(index + 1);  // The first entry that stays.
 """],
         wrong = [
+            ["the limit on memory also holds against a follower", "  first = std::max(first, log_.first_within(kept_bytes_max));\n", "", "log_.first_within(options_.kept_bytes_min)", "log_.first_within(std::min(options_.kept_bytes_min, kept_bytes_max))"],
             ["a log keeps what its followers need (§7)", "  for (const auto& [peer, progress] : progress_) {\n    first = std::min(first, progress.previous_entry(log_).index + 1);\n  }\n", ""],
             ["entries that the next leader's followers need are kept", "log_.first_within(options_.kept_bytes_min)", "index + 1"],
             ["entries that the snapshot lacks are kept", "std::min(first, index + 1)", "first"],
-            ["the limit on memory also holds against a follower", "  first = std::max(first, log_.first_within(kept_bytes_max));\n", "", "log_.first_within(options_.kept_bytes_min)", "log_.first_within(std::min(options_.kept_bytes_min, kept_bytes_max))"],
+            ["a follower does not need the entry that it has", "(log_).index + 1", "(log_).index"],
         ],
-        equal = [["it is the same snapshot again", "(index <= ", "(index < ", "(index <= snapshot_", "(index <= taken_base_"], ["one entry more stays", "(log_).index + 1", "(log_).index"]],
+        equal = [["it is the same snapshot again", "(index <= ", "(index < "]],
     ),
     dict(
         id = "7.5", title = "The consistency check after compaction",
         task = "These are stage 6's functions, which believe that the log still has every entry: find each place where that matters.",
         rules = [
             "`log_.base()` is the last compacted entry. For earlier ones, `matches()` is false, and `term_at()` ends the process.",
-            "A delayed request may begin before the base, or even end before it. It comes from a real leader, so it must succeed.",
-            "The leader counts your `match_index` as a copy. So report all that you know to match its log, and nothing else.",
+            "A delayed request may begin before the base, or even end before it. If it is of the current term, it must succeed.",
+            "The leader counts your `match_index` as a copy. So report all that you know to match its log. Report and commit nothing else.",
         ],
         paper = "§7, Fig. 2 AppendEntries 2, 3", file = "raft_replication.cc",
         functions = [
@@ -167,7 +173,8 @@ STAGE_7 = [
         ],
         tests = {
             "snapshot_scenarios_test.C_10_entries_that_begin_before_the_base_are_appended": "A request that begins before the base succeeds, and its new entry gets stored.",
-            "forgotten_entries_test.late_message_does_not_prove_what_follows_it_5_3": "A request that ends before the base succeeds, with the right `match_index`.",
+            "forgotten_entries_test.late_message_does_not_prove_what_follows_it_5_3": "A request that ends before the base succeeds, with the right `match_index` and commit index.",
+            "forgotten_entries_test.compaction_excuses_no_other_entry_and_no_older_term_5_3": "A mismatch after the base is still rejected, and so is an earlier term.",
         },
         about = 2,
         without = "The leader commits an entry that only a minority has.",
@@ -182,6 +189,7 @@ STAGE_7 = [
         wrong = [
             ["a message proves nothing about later entries (§5.3)", "  const Index last_new =\n      std::max(args.prev_log_index + args.entries.size(), log_.base().index);\n", "  Index last_new = args.prev_log_index + args.entries.size();\n  if (last_new < log_.base().index) last_new = log_.last_index();\n"],
             ["a message that ends before the base still matches up to the base", "std::max(args.prev_log_index + args.entries.size(), log_.base().index)", "args.prev_log_index + args.entries.size()"],
+            ["the first entry after the base is not committed (§5.3)", "args.prev_log_index < log_.base().index", "args.prev_log_index <= log_.first_index()"],
         ],
         equal = [["the base matches either way", "args.prev_log_index < log", "args.prev_log_index <= log"], ["lower than need be, so written again", "min(taken_index_", "min(durable_index_"]],
     ),
@@ -227,18 +235,20 @@ STAGE_7 = [
         paper = "§7, Fig. 13", file = "raft_snapshot.cc",
         functions = ["void RaftNode::send_snapshot(NodeId peer, Progress& progress)"],
         tests = {
+            "snapshot_scenarios_test.C_24_lost_chunk_is_sent_again_with_a_heartbeat": "A chunk is sent again if it is lost, and only when a heartbeat is due.",
             "snapshot_scenarios_test.C_05_transfer_stays_with_its_snapshot": "A new snapshot at the leader does not undo a follower's progress.",
             "snapshot_scenarios_test.C_13_slow_follower_gets_more_than_first_chunks": "Nor does it while the first chunk is still on its way.",
             "snapshot_scenarios_test.C_05_transfer_that_has_begun_goes_on_with_an_old_snapshot": "Nor does it if the leader discards more entries during the transfer.",
-            "snapshot_scenarios_test.C_24_lost_chunk_is_sent_again_with_a_heartbeat": "A lost chunk is sent again, when a heartbeat is due.",
+            "snapshot_scenarios_test.transfer_that_has_not_begun_gives_up_a_snapshot_that_is_too_old": "A follower that has confirmed nothing does not get a snapshot that is worth less.",
             "snapshot_scenarios_test.C_24_dead_follower_costs_no_chunk": "A dead follower gets no more chunks, and catches up when it returns.",
         },
-        without = "While clients write, a follower never gets a whole snapshot.",
+        about = 5,
+        without = "A node that was down for a week needs two snapshots to catch up.",
         hint = "A transfer takes 30 seconds, and there is a new snapshot every 20. When does switching cost nothing, and when does it also gain something?",
         plan = ["Switch to `snapshot_` only if no byte is confirmed, and the transfer's snapshot ends before the log's base.", "Repeat an unconfirmed chunk only if a heartbeat is due, and the last one has had a response."],
         stay_true = {
-            4: "One lost chunk stops a transfer, until the next election.",
-            5: "A dead follower is sent a megabyte with every heartbeat.",
+            2: "While clients write, a follower never gets a whole snapshot.",
+            6: "A dead follower is sent a megabyte with every heartbeat.",
         },
         start = ["""  Transfer& transfer = progress.transfer;
   // A chunk is out. Its response clears this flag; otherwise we repeat it.
@@ -253,6 +263,7 @@ STAGE_7 = [
                                      .offset = transfer.offset});
 """],
         wrong = [
+            ["a transfer that has not begun gives up a snapshot that is too old", "transfer.offset == 0 && is_too_old", "transfer.last.index == 0 && is_too_old"],
             ["a transfer stays with its snapshot (§7)", "if (transfer.offset == 0 && is_too_old) transfer.last = snapshot_;", "if (transfer.last != snapshot_) transfer = {.last = snapshot_};"],
             ["a first chunk may be on its way", "transfer.offset == 0 && is_too_old", "transfer.offset == 0"],
             ["a transfer that has begun goes on", "if (transfer.offset == 0 && is_too_old) transfer.last = snapshot_;", "if (is_too_old) transfer = {.last = snapshot_};"],
@@ -312,20 +323,21 @@ STAGE_7 = [
         functions = ["void RaftNode::store_chunk(const InstallSnapshot& args)"],
         tests = {
             "snapshot_paper_test.data_behind_a_gap_is_not_written_fig_13_3": "A lost chunk leaves no hole in the file.",
-            "snapshot_paper_test.chunk_that_comes_twice_is_written_once_fig_13_3": "A repeated chunk changes nothing.",
+            "snapshot_paper_test.chunk_that_comes_twice_is_written_once_fig_13_3": "A repeated chunk changes nothing, whichever it is.",
             "snapshot_paper_test.first_chunk_of_another_leader_begins_a_new_file_fig_13_2": "The file stays genuine when the leader changes during a transfer.",
             "snapshot_paper_test.partial_snapshot_with_a_smaller_index_is_discarded_fig_13_5": "The leader can switch to a newer snapshot, and a late chunk does not disturb that.",
             "snapshot_paper_test.next_leader_may_have_an_older_snapshot_fig_13_2": "The next leader can send an older snapshot.",
             "snapshot_paper_test.follower_waits_for_more_chunks_until_done_fig_13_4": "The snapshot is loaded after its last chunk, and not before.",
+            "snapshot_paper_test.nothing_follows_the_last_chunk_fig_13_4": "Nothing is appended after the last chunk.",
             "snapshot_scenarios_test.C_02_chunk_that_waits_for_the_disk_is_not_replaced": "A chunk that waits for the disk is not overwritten.",
         },
-        about = 3,
-        without = "After a failover, the file has halves from two different nodes.",
+        about = 2,
+        without = "One delayed message makes a follower fetch a gigabyte again.",
         hint = "What identifies a file, besides its last entry? When a chunk belongs to another file, which of the two is the outdated one?",
         plan = ["A term has one leader, so `incoming_.term` tells whose file you have.", "Ignore a chunk of an older snapshot from the same leader.", "Start over for any other snapshot, and for another leader.", "Accept only the chunk at `incoming_.offset`."],
         stay_true = {
             1: "After a lost chunk, the file has a hole in the middle.",
-            6: "A node loads the file before its last chunk has arrived.",
+            3: "After a failover, the file has halves from two different nodes.",
         },
         start = ["""  const EntryId last = last_entry_of(args);
   if (last != incoming_.last) {  // Another snapshot: start over.
@@ -340,6 +352,7 @@ STAGE_7 = [
   incoming_.is_complete = args.done;
 """],
         wrong = [
+            ["a late first chunk does not start the file over, unlike in Fig. 13", "last != incoming_.last)", "last != incoming_.last || args.offset == 0)"],
             ["a repeated chunk is ignored", "args.offset == incoming_.offset", "args.offset <= incoming_.offset"],
             ["the next leader may have an older snapshot", "is_same_leader && last.index <", "last.index <"],
         ],
@@ -350,7 +363,7 @@ STAGE_7 = [
         task = "The leader's snapshot is loaded, and this function throws away the node's log and store for it: find the cases in which that does harm.",
         rules = [
             "A leader may have counted the entries that this node has acknowledged. Lose none that can still be committed, and keep none from another history.",
-            "`log_.forget_before(index)` discards only the entries before `index`.",
+            "`log_.forget_before(index)` discards only the entries before `index`. `taken_index_` and `durable_index_` say how much of the log has been sent to disk, and has arrived.",
             "Loading took seconds, and the node kept running: it may have committed entries, or won an election.",
             "Return false, and keep store and log, if the snapshot would commit nothing new here, or if other nodes depend on this log.",
         ],
@@ -365,6 +378,7 @@ STAGE_7 = [
             "snapshot_paper_test.leader_keeps_the_entries_that_its_followers_need": "A node that has won an election meanwhile keeps its log and its store.",
             "snapshot_paper_test.state_machine_is_reset_to_the_snapshot_fig_13_8": "After an installation, only later entries are applied.",
             "snapshot_paper_test.discarded_log_no_longer_counts_as_stored_fig_13_7": "A discarded log no longer counts as stored.",
+            "snapshot_paper_test.refused_snapshot_is_no_longer_incoming": "The transfer is over, even if the snapshot is not installed.",
         },
         about = 4,
         without = "A node's store jumps back to values that it had already replaced.",
@@ -381,7 +395,10 @@ STAGE_7 = [
   commit_index_ = last_applied_ = last.index;
   return true;  // The server now replaces the store.
 """],
-        wrong = [["committed entries need no snapshot, also before they are applied", "last.index <= commit_index_", "last.index <= last_applied_"]],
+        wrong = [
+            ["committed entries need no snapshot, also before they are applied", "last.index <= commit_index_", "last.index <= last_applied_"],
+            ["a refused snapshot ends its transfer, too", "  drop_snapshot(last);\n", "", "  snapshot_ = last;\n", "  drop_snapshot(last);\n  snapshot_ = last;\n"],
+        ],
     ),
     dict(
         id = "7.11", title = "Compact the log on disk",
