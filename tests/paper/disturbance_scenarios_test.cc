@@ -55,10 +55,25 @@ TEST(E_14_leader_that_hears_nobody_steps_down) {
   CPPUNIT_ASSERT(!cluster.leaders().contains(1));
 }
 
+// Nodes 1, 2 and 3 are the members, while 4, 5 and 6 catch up.
+TEST(servers_without_a_vote_neither_keep_nor_depose_a_leader) {
+  const auto role_without = [](const std::set<NodeId>& dead) {
+    ChangingCluster cluster({.founders = 3, .servers = 6});
+    for (NodeId id : dead) cluster.crash(id);
+    cluster.change(1, {1, 2, 3, 4, 5, 6});
+    cluster.pass(kElectionTicksMax + 2 * kHeartbeatTicks);
+    return cluster.role(1);
+  };
+  ASSERT_EQUAL(Role::kLeader, role_without({4, 5, 6}));
+  ASSERT_EQUAL(Role::kFollower, role_without({2, 3, 6}));
+}
+
 TEST(E_15_node_that_was_cut_off_does_not_depose_the_leader) {
   ChangingCluster cluster({.founders = 3});
+  const HardState before = cluster.stored(3);
   cluster.cut(3);
   assert_undisturbed(cluster, 1);
+  ASSERT_EQUAL(before, cluster.stored(3));
   cluster.heal(3);
   assert_undisturbed(cluster, 1);
   CPPUNIT_ASSERT_EQUAL(cluster.term(1), cluster.term(3));
@@ -66,9 +81,12 @@ TEST(E_15_node_that_was_cut_off_does_not_depose_the_leader) {
 
 TEST(E_15_node_that_asks_for_pre_votes_has_no_leader_9_6) {
   ChangingCluster cluster({.founders = 3});
-  cluster.tick(3, kElectionTicksMax);
+  cluster.read(3, 7);
+  cluster.tick(3, kElectionTicksMax + kHeartbeatTicks);
   ASSERT_EQUAL(Role::kPreCandidate, cluster.role(3));
   CPPUNIT_ASSERT_EQUAL(kNoNode, cluster.node(3).leader());
+  CPPUNIT_ASSERT_MESSAGE("It still asks for a read index, now at kNoNode.",
+                         !cluster.has(3, kNoNode));
 }
 
 TEST(node_that_is_alone_grants_its_own_pre_vote_9_6) {
@@ -96,6 +114,15 @@ TEST(pre_votes_of_two_attempts_do_not_add_up) {
         {voter, 1, RequestVoteResult{.term = term, .vote_granted = true}});
   }
   ASSERT_EQUAL(Role::kPreCandidate, cluster.role(1));
+  CPPUNIT_ASSERT_EQUAL(term, cluster.term(1));
+}
+
+// The leader is cut off, and steps down. All nodes had voted for it.
+TEST(votes_of_a_won_election_are_no_pre_votes) {
+  ChangingCluster cluster({.founders = 3});
+  const Term term = cluster.term(1);
+  cluster.cut(1);
+  cluster.pass(4 * kElectionTicksMax);
   CPPUNIT_ASSERT_EQUAL(term, cluster.term(1));
 }
 
@@ -137,6 +164,8 @@ TEST(E_17_leader_rejects_candidates_while_a_majority_answers_6) {
   CPPUNIT_ASSERT(!ask(cluster, 1, request_of(3, 9)).vote_granted);
 
   while (leader.has_active_quorum()) leader.tick();
+  cluster.process(1);
+  cluster.drop_all();
 
   ASSERT_EQUAL(Role::kLeader, leader.role());
   CPPUNIT_ASSERT(ask(cluster, 1, request_of(3, 9)).vote_granted);
@@ -217,9 +246,17 @@ TEST(E_22_node_that_hears_its_leader_ignores_candidates_6) {
 
   ASSERT_EQUAL(RequestVoteResult{.term = before.current_term}, refusal);
   ASSERT_EQUAL(before, cluster.stored(2));
-  // The leader may want the election.
+  request.pre_vote = true;
+  CPPUNIT_ASSERT(!ask(cluster, 2, request).vote_granted);
+}
+
+// Node 1 leads, and node 2 hears it.
+TEST(E_22_nobody_ignores_an_election_that_the_leader_wants) {
+  ChangingCluster cluster({.founders = 3});
+  RequestVote request = request_of(3, 9);
   request.leadership_transfer = true;
   CPPUNIT_ASSERT(ask(cluster, 2, request).vote_granted);
+  CPPUNIT_ASSERT(ask(cluster, 1, request).vote_granted);
 }
 
 TEST(E_23_node_that_hears_no_leader_votes) {

@@ -38,18 +38,36 @@ TEST(E_24_successor_first_gets_what_it_lacks_3_10) {
 // votes for no log that lacks it.
 TEST(E_24_successor_also_gets_what_is_not_committed_3_10) {
   ChangingCluster cluster({.founders = 3});
+  cluster.hold_disk(1);
   cluster.propose_at(1, "x");
   cluster.transfer(1, 2);
 
   while (cluster.has(1, 2)) {
     const Envelope sent = cluster.take(1, 2);
-    CPPUNIT_ASSERT(std::holds_alternative<AppendEntries>(sent.message));
+    CPPUNIT_ASSERT_MESSAGE("TimeoutNow is out before the write is confirmed.",
+                           std::holds_alternative<AppendEntries>(sent.message));
     cluster.deliver(sent);
   }
+  cluster.release_disk(1);
   cluster.settle();
 
   ASSERT_EQUAL(std::set<NodeId>{2}, cluster.leaders());
   CPPUNIT_ASSERT_EQUAL(std::string("x"), cluster.state(2));
+}
+
+// Only the successor has stored the write: node 3 is dead, and the leader's
+// disk is slow. No voter can have more.
+TEST(successor_with_the_whole_log_stands_at_once_3_10) {
+  ChangingCluster cluster({.founders = 3});
+  const Term term = cluster.term(1);
+  cluster.crash(3);
+  cluster.hold_disk(1);
+  cluster.propose_at(1, "x");
+
+  cluster.transfer(1, 2);
+  cluster.settle();
+
+  CPPUNIT_ASSERT_EQUAL(term + 1, cluster.term(2));
 }
 
 TEST(dead_new_member_does_not_hold_up_a_transfer) {
