@@ -26,15 +26,22 @@ void assert_read_behind(const Elections& cluster, NodeId id, Index index) {
 }
 
 TEST(a_leader_answers_after_a_round_of_a_majority_8) {
-  Elections cluster = led(4);  // Half is no majority.
-  cluster.read(1, 7);
-  cluster.call(1, 2);
-  CPPUNIT_ASSERT_EQUAL(std::string(), cluster.reads(1));
-  cluster.call(1, 3);
-  CPPUNIT_ASSERT_EQUAL(std::string("7 ok"), cluster.reads(1));
+  for (NodeId nodes = 2; nodes <= 5; ++nodes) {
+    Elections cluster = led(nodes);
+    cluster.read(1, 7);
+    for (NodeId peer = 2; peer <= nodes; ++peer) {
+      cluster.call(1, peer);
+      CPPUNIT_ASSERT_EQUAL_MESSAGE("With the leader, " + std::to_string(peer) +
+                                       " of " + std::to_string(nodes) +
+                                       " nodes have seen the round of read 7.",
+                                   std::string(2 * peer > nodes ? "7 ok" : ""),
+                                   cluster.reads(1));
+    }
+  }
 }
 
-// Large commands are applied in parts.
+// Nine entries are committed when the read comes. They are large, so the leader
+// applies them in parts.
 TEST(a_leader_answers_when_it_has_applied_what_was_committed_8) {
   RaftNode leader = started_leader_in({.term = kTerm});
   for (int i = 0; i < 8; ++i) leader.propose(std::string(40 * 1024, 'x'));
@@ -196,7 +203,8 @@ TEST(K_02_a_new_leader_waits_for_its_first_commit) {
   cluster.read(2, 7);
   cluster.tick(2, kHeartbeatTicks);
   cluster.call(2, 3);
-  CPPUNIT_ASSERT_EQUAL(std::string(), cluster.reads(2));
+  CPPUNIT_ASSERT_MESSAGE("The read is served before x=2 is applied.",
+                         cluster.reads(2).empty());
   cluster.settle_heartbeats(2, 2);
 
   CPPUNIT_ASSERT_EQUAL(std::string("7 ok"), cluster.reads(2));

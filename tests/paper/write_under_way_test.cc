@@ -3,6 +3,7 @@
 // is in leader_write_test.cc.
 #include "tests/paper/elections.h"
 #include "tests/paper/leader.h"
+#include "tests/support/equal.h"
 #include "tests/support/test.h"
 
 namespace raft::write_under_way_test {
@@ -45,7 +46,7 @@ TEST(leader_answers_reads) {
   cluster.read(1, 7);
   CPPUNIT_ASSERT_EQUAL(std::string(""), cluster.reads(1));
 
-  cluster.call(1, 3);
+  if (cluster.has(1, 3)) cluster.call(1, 3);
 
   CPPUNIT_ASSERT_EQUAL(std::string("7 ok"), cluster.reads(1));
 }
@@ -105,11 +106,11 @@ TEST(granted_votes_count_when_the_own_one_is_durable) {
   tick_to_candidacy(node);
   node.take_output();
   grant(node, 2);
-  CPPUNIT_ASSERT(node.role() == Role::kCandidate);
+  ASSERT_EQUAL(Role::kCandidate, node.role());
 
   node.written();
 
-  CPPUNIT_ASSERT(node.role() == Role::kLeader);
+  ASSERT_EQUAL(Role::kLeader, node.role());
 }
 
 // Such as the result of an AppendEntries that comes twice, and a question to
@@ -139,6 +140,21 @@ TEST(term_and_vote_are_written_when_they_have_changed) {
                   .to = kLeader,
                   .message = RequestVoteResult{.term = kTerm + 1}});
   CPPUNIT_ASSERT(written_state(next_output(leader)));
+}
+
+// The response promises both.
+TEST(new_term_and_its_first_entry_are_in_one_write_fig_2) {
+  RaftNode node = node_of({.id = 2, .term = 1});
+  const std::vector<Entry> entries = entries_of(1, {2});
+  node.receive({.from = 1,
+                .to = 2,
+                .message = AppendEntries{
+                    .term = 2, .leader_id = 1, .entries = entries}});
+
+  const Output output = node.take_output();
+
+  ASSERT_EQUAL(HardState{2, kNoNode}, written_state(output));
+  ASSERT_EQUAL(entries, written_entries(output));
 }
 
 // Its leader waits for the answer, and sends no heartbeat meanwhile.
