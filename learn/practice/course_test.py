@@ -77,6 +77,15 @@ class CourseTest(unittest.TestCase):
         self.assertEqual(2, have.count(" append("))
         self.assertRegex(str(given.types_of(COURSE, COURSE.get("6.13"))), r"confirm\([^;]* = [^;]*\)")
 
+    def test_you_have_constructors_and_what_the_rules_name_but_no_namesakes(self):
+        def have(name):
+            return dict(given.types_of(COURSE, COURSE.get(name)))
+
+        self.assertRegex(have("8.1")["Quorum"], r"Quorum\(.*, .* = {}\)$")
+        self.assertIn("term_at(", have("6.9")["RaftLog"])
+        self.assertIn("voted_for", have("6.6")["HardState"])
+        self.assertNotIn("append(", have("6.8")["RaftLog"])
+
     def test_a_failure_names_the_changed_files_with_the_command_that_restores_them(self):
         with tempfile.TemporaryDirectory() as folder:
             course = made_up_course.make(pathlib.Path(folder))
