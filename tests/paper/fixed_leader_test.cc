@@ -35,19 +35,32 @@ TEST(a_command_is_stored_before_it_is_sent_5_3) {
   ASSERT_EQUAL(entries, only(output, 2).entries);
 }
 
-// The second request alone is as large as a message may be.
+TEST(a_response_is_handed_out_at_once_and_nothing_twice) {
+  RaftNode node = follower_of({});
+  node.receive({.from = kLeader, .to = kSelf, .message = append(0, 0, {1})});
+
+  const Output first = next_output(node);
+  const Output second = next_output(node);
+
+  ASSERT_EQUAL(1U, messages_of(first).size());
+  ASSERT_EQUAL(0U, messages_of(second).size());
+  ASSERT_EQUAL(1U,
+               written_entries(first).size() + written_entries(second).size());
+}
+
+// Each request is as large as a message may be.
 TEST(all_that_is_acknowledged_is_stored_however_large_fig_2) {
   RaftNode node = follower_of({});
-  const AppendEntries small = append(0, 0, {kTerm});
-  AppendEntries large = append(1, kTerm, {kTerm});
-  large.entries.front().command.resize(RaftOptions{}.message_bytes_max);
+  for (Index prev = 0; prev < 12; ++prev) {
+    AppendEntries large = append(prev, node.log().last_term(), {kTerm});
+    large.entries.front().command.resize(RaftOptions{}.message_bytes_max);
+    node.receive({.from = kLeader, .to = kSelf, .message = large});
+  }
 
-  node.receive({.from = kLeader, .to = kSelf, .message = small});
-  node.receive({.from = kLeader, .to = kSelf, .message = large});
   const Output output = next_output(node);
 
-  CPPUNIT_ASSERT_EQUAL(std::size_t{2}, messages_of(output).size());
-  CPPUNIT_ASSERT_EQUAL(std::size_t{2}, written_entries(output).size());
+  CPPUNIT_ASSERT_EQUAL(std::size_t{12}, messages_of(output).size());
+  CPPUNIT_ASSERT_EQUAL(std::size_t{12}, written_entries(output).size());
 }
 
 // Node 2 had five entries of term 1. It rejects a request, and is repaired up
@@ -81,6 +94,8 @@ TEST(a_success_names_the_last_entry_of_its_request_5_3) {
 
   CPPUNIT_ASSERT_EQUAL(Index{3}, result.match_index);
   CPPUNIT_ASSERT_EQUAL(Term{2}, result.match_term);
+  const AppendEntries heartbeat = append(3, 2);
+  ASSERT_EQUAL(result, step(node, heartbeat).result);
 }
 
 TEST(another_leader_of_the_term_is_refused_fig_3_election_safety) {

@@ -80,7 +80,11 @@ TEST(find_conflict_by_term_agrees_with_a_linear_search) {
     for (Term term = 0; term <= 7; ++term) {
       Index wanted = std::min(index, log.last_index());
       while (log.term_at(wanted) > term) --wanted;
-      CPPUNIT_ASSERT_EQUAL(wanted, log.find_conflict_by_term(index, term));
+      CPPUNIT_ASSERT_EQUAL_MESSAGE("for index " + std::to_string(index) +
+                                       " and term " + std::to_string(term) +
+                                       ", in the log " + terms_in(log),
+                                   wanted,
+                                   log.find_conflict_by_term(index, term));
     }
   }
 }

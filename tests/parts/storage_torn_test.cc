@@ -3,6 +3,7 @@
 #include "disk/log_record.h"
 #include "tests/parts/stored_log.h"
 #include "tests/sim/sim_disk.h"
+#include "tests/support/equal.h"
 #include "tests/support/test.h"
 
 namespace raft::storage_torn_test {
@@ -65,13 +66,13 @@ TEST(what_was_cut_off_never_comes_back_D_05) {
   disk_.damage(kFirstFile, start, "x");
 
   log = must_start_on(disk_);
-  CPPUNIT_ASSERT(batch(1, 1, 1) == log.entries);
+  ASSERT_EQUAL(batch(1, 1, 1), log.entries);
   CPPUNIT_ASSERT_EQUAL(start, end_of_records(disk_, kFirstFile));
   log.append(batch(2, 1, 2, 10));
   disk_.lose_power();
 
-  CPPUNIT_ASSERT(with(batch(1, 1, 1), batch(2, 1, 2, 10)) ==
-                 must_start_on(disk_).entries);
+  ASSERT_EQUAL(with(batch(1, 1, 1), batch(2, 1, 2, 10)),
+               must_start_on(disk_).entries);
 }
 
 TEST(a_file_that_came_to_nothing_is_removed_D_06) {
