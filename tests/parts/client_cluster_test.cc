@@ -50,6 +50,20 @@ void drop_one(Connection& connection) {
 
 const ScriptedServer::Script kAnswerAll = answering_always({.body = kOk});
 
+// Gives each of `answers` so many times, and then executes all that comes. So a
+// client that insists is done soon, and its test can say what it did.
+ScriptedServer::Script at_first(
+    std::vector<std::pair<int, HttpResponse>> answers) {
+  return [=](Connection& connection) {
+    for (const auto& [times, answer] : answers) {
+      for (int i = 0; i < times && receive_request(connection); ++i) {
+        connection.send(bytes_of(answer));
+      }
+    }
+    kAnswerAll(connection);
+  };
+}
+
 // Answers one request, then ends the connection, as a server that restarts.
 // Says so through `gone` when the client's machine has heard of it.
 ScriptedServer::Script answer_one_and_end(std::promise<void>& gone) {
@@ -88,8 +102,9 @@ TEST(reads_go_to_all_servers) {
 TEST(a_write_follows_to_the_leader_and_remembers_it_8) {
   const ScriptedServer leader({kAnswerAll});
   const ScriptedServer follower({[&](Connection& connection) {
+    int puts = 0;
     while (const auto request = receive_request(connection)) {
-      connection.send(bytes_of(request->method == "GET"
+      connection.send(bytes_of(request->method == "GET" || ++puts > 3
                                    ? HttpResponse{.body = kOk}
                                    : redirection_to(leader.address())));
     }
@@ -107,16 +122,21 @@ TEST(a_write_follows_to_the_leader_and_remembers_it_8) {
                        lines_with(leader, "Raft-Serial")[0]);
 }
 
-// Whoever executes a write is the leader.
+// Whoever executes a write is the leader, even if the write changes nothing.
 TEST(a_leader_that_was_found_by_chance_is_remembered) {
-  const ScriptedServer a({kAnswerAll});
-  const ScriptedServer b({kAnswerAll});
-  Client client({a.address(), b.address()}, kLongMs);
+  const HttpResponse conflict{.status = 409,
+                              .body = R"({"ok":false,"error":"conflict"})"};
+  for (const HttpResponse& answer : {HttpResponse{.body = kOk}, conflict}) {
+    const ScriptedServer a({answering_always(answer)});
+    const ScriptedServer b({answering_always(answer)});
+    Client client({a.address(), b.address()}, kLongMs);
 
-  for (int i = 0; i < 50; ++i) client.put("k", "v");
+    for (int i = 0; i < 50; ++i) client.cas("k", "v", "w");
 
-  CPPUNIT_ASSERT_EQUAL(std::size_t{50}, requests(a) + requests(b));
-  CPPUNIT_ASSERT(requests(a) == 0 || requests(b) == 0);
+    CPPUNIT_ASSERT_EQUAL(std::size_t{50}, requests(a) + requests(b));
+    CPPUNIT_ASSERT_MESSAGE("Each response was " + answer.body,
+                           requests(a) == 0 || requests(b) == 0);
+  }
 }
 
 // Puts to servers that execute nothing. On a busy machine, the last response
@@ -147,6 +167,21 @@ TEST(servers_that_point_at_each_other_are_not_followed_for_ever) {
   CPPUNIT_ASSERT(requests(a) + requests(b) < 100);
 }
 
+// The second server names itself for a while, which ends a row of redirects.
+TEST(after_too_many_redirects_the_count_begins_again) {
+  const ReservedPort port;
+  const ScriptedServer leader({kAnswerAll});
+  const ScriptedServer second(
+      {at_first({{7, redirection_to(port.address())},
+                 {2, redirection_to(leader.address())}})},
+      port.address());
+  const ScriptedServer first({at_first({{4, redirection_to(port.address())}})});
+
+  Client({first.address()}, kLongMs).put("k", "v");
+
+  ASSERT_EQUAL(1U, requests(leader));
+}
+
 // To another protocol, or nowhere at all.
 TEST(a_redirection_that_leads_nowhere_is_no_answer) {
   for (HttpResponse answer : {HttpResponse{.status = 307},
@@ -163,9 +198,10 @@ TEST(a_redirection_that_leads_nowhere_is_no_answer) {
 TEST(a_read_is_redirected_too) {
   const ScriptedServer leader({kAnswerAll});
   const ScriptedServer follower(
-      {answering_always(redirection_to(leader.address()))});
+      {at_first({{3, redirection_to(leader.address())}})});
 
-  CPPUNIT_ASSERT(Client({follower.address()}, kLongMs).get("k").value == "v");
+  ASSERT_EQUAL("v", Client({follower.address()}, kLongMs).get("k").value);
+  ASSERT_EQUAL(1U, requests(leader));
 }
 
 // At once: with a pause after each of them, the time would be up. One that
@@ -227,16 +263,10 @@ TEST(a_leader_that_dies_is_asked_for_anew) {
 
 // The leader has lost its majority, say. The client stays the same one (§8).
 TEST(a_leader_that_fails_is_asked_once_8) {
-  const ScriptedServer leader({[](Connection& connection) {
-    receive_request(connection);
-    connection.send(bytes_of({.body = kOk}));
-    answering_always(unavailable())(connection);
-  }});
-  const ScriptedServer follower({[&](Connection& connection) {
-    receive_request(connection);
-    connection.send(bytes_of(redirection_to(leader.address())));
-    kAnswerAll(connection);
-  }});
+  const ScriptedServer leader(
+      {at_first({{1, {.body = kOk}}, {3, unavailable()}})});
+  const ScriptedServer follower(
+      {at_first({{1, redirection_to(leader.address())}})});
   Client client({follower.address()}, kLongMs);
 
   for (int i = 0; i < 3; ++i) {
@@ -266,14 +296,14 @@ TEST(a_write_without_an_answer_is_sent_again_with_its_number_8) {
   const ScriptedServer server({drop_one, drop_one, kAnswerAll});
   Client client({server.address()}, kLongMs);
 
-  CPPUNIT_ASSERT(client.put("k", "v").outcome == Outcome::kDone);
-  CPPUNIT_ASSERT(client.remove("k").outcome == Outcome::kDone);
+  ASSERT_EQUAL(Outcome::kDone, client.put("k", "v").outcome);
+  ASSERT_EQUAL(Outcome::kDone, client.remove("k").outcome);
 
   const std::vector<std::string> expected = {
       "Raft-Serial: 1", "Raft-Serial: 1", "Raft-Serial: 1", "Raft-Serial: 2"};
-  CPPUNIT_ASSERT(expected == lines_with(server, "Raft-Serial"));
+  ASSERT_EQUAL(expected, lines_with(server, "Raft-Serial"));
   const auto ids = lines_with(server, "Raft-Client-Id");
-  CPPUNIT_ASSERT(std::set<std::string>(ids.begin(), ids.end()).size() == 1);
+  ASSERT_EQUAL(1U, std::set<std::string>(ids.begin(), ids.end()).size());
 }
 
 // That the later ones were not executed proves nothing of the first (§8), so
@@ -287,6 +317,25 @@ TEST(an_earlier_try_leaves_its_doubt_8) {
   CPPUNIT_ASSERT(reply.message.find("may or may not") != std::string::npos);
   CPPUNIT_ASSERT_EQUAL(""s, reply.json);
   CPPUNIT_ASSERT(requests(server) > 1);
+}
+
+// The first try gets no response. Then come a redirect, and `last`.
+TEST(only_a_final_answer_ends_the_doubt_about_a_write_8) {
+  const auto outcome = [](const std::string& method, const HttpResponse& last) {
+    const ReservedPort port;
+    const ScriptedServer server(
+        {drop_one, at_first({{1, redirection_to(port.address())}, {1, last}})},
+        port.address());
+    Client client({port.address()}, kLongMs);
+    return (method == "get" ? client.get("k") : client.put("k", "v")).outcome;
+  };
+  const HttpResponse expired{.status = 409,
+                             .body = R"({"ok":false,"error":"session_expired",)"
+                                     R"("outcome":"not_executed"})"};
+
+  ASSERT_EQUAL(Outcome::kUnknown, outcome("put", expired));
+  ASSERT_EQUAL(Outcome::kDone, outcome("put", {.body = kOk}));
+  ASSERT_EQUAL(Outcome::kNotExecuted, outcome("get", expired));
 }
 
 // There is nothing of it that could have been.

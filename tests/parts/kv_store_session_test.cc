@@ -226,12 +226,13 @@ TEST(a_repeat_and_a_stale_command_are_uses_too) {
     replica.apply(as(client, 1, put("k", client)));
     replica.apply(as(client, 2, put("k", client)));
   }
-  replica.apply(as("a", 2, put("k", "a")));
-  replica.apply(as("b", 1, put("k", "b")));
-  replica.apply(as("d", 1, put("k", "d")));
+  replica.apply(as("a", 2, put("k", "a")));  // a retry
+  replica.apply(as("b", 1, put("k", "b")));  // a stale command
+  replica.apply(as("d", 1, put("k", "d")));  // Somebody must go.
+  CPPUNIT_ASSERT_MESSAGE("a has just retried", !is_forgotten(replica, "a"));
+  CPPUNIT_ASSERT_MESSAGE("b has just sent a stale command",
+                         !is_forgotten(replica, "b"));
   CPPUNIT_ASSERT(is_forgotten(replica, "c"));
-  CPPUNIT_ASSERT(!is_forgotten(replica, "a"));
-  CPPUNIT_ASSERT(!is_forgotten(replica, "b"));
 }
 
 TEST(a_refused_stranger_evicts_nobody) {
