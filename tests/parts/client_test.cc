@@ -97,12 +97,11 @@ TEST(not_found_and_conflict_changed_nothing) {
        R"({"ok":false,"error":"conflict","outcome":"not_executed"})"})});
   Client client(server.address());
   const Reply reply = client.get("k");
-  CPPUNIT_ASSERT(reply.outcome == Outcome::kNotFoundOrMismatch);
-  CPPUNIT_ASSERT(reply.value == std::nullopt);
+  ASSERT_EQUAL(Outcome::kNotFoundOrMismatch, reply.outcome);
+  ASSERT_EQUAL(std::nullopt, reply.value);
   CPPUNIT_ASSERT_EQUAL(std::string("no such key"), reply.message);
-  CPPUNIT_ASSERT(client.remove("k").outcome == Outcome::kNotFoundOrMismatch);
-  CPPUNIT_ASSERT(client.cas("k", "v", "w").outcome ==
-                 Outcome::kNotFoundOrMismatch);
+  ASSERT_EQUAL(Outcome::kNotFoundOrMismatch, client.remove("k").outcome);
+  ASSERT_EQUAL(Outcome::kNotFoundOrMismatch, client.cas("k", "v", "w").outcome);
 }
 
 TEST(a_conflict_has_the_present_value_if_there_is_one) {
@@ -131,7 +130,7 @@ TEST(not_leader_means_surely_not_executed_and_no_second_try) {
                   R"("outcome":"not_executed","message":"ask the leader"})",
                   R"({"ok":true})"})});
   const Reply reply = Client(server.address()).put("k", "v");
-  CPPUNIT_ASSERT(reply.outcome == Outcome::kNotExecuted);
+  ASSERT_EQUAL(Outcome::kNotExecuted, reply.outcome);
   CPPUNIT_ASSERT_EQUAL(std::string("ask the leader"), reply.message);
   CPPUNIT_ASSERT_EQUAL(std::size_t{1}, server.received().size());
 }
@@ -166,10 +165,11 @@ TEST(the_answer_is_handed_on_as_it_came) {
 }
 
 TEST(the_requests_of_a_client_share_a_connection) {
-  ScriptedServer server(
-      {answering(std::vector<std::string>(20, R"({"ok":true})"))});
+  std::vector<std::string> answers(20, R"({"ok":true})");
+  answers[10] = R"({"ok":false,"error":"not_found"})";
+  ScriptedServer server({answering(answers)});
   Client client(server.address());
-  for (int i = 0; i < 20; ++i) client.put("k", "v");
+  for (int i = 0; i < 20; ++i) client.remove("k");
   CPPUNIT_ASSERT_EQUAL(std::size_t{1}, server.connections());
   CPPUNIT_ASSERT_EQUAL(std::size_t{20}, server.received().size());
 }

@@ -31,6 +31,8 @@ STAGE_1 = [
             "client_retry_test.a_read_that_was_sent_and_lost_is_sent_again": "A get succeeds although two connections break",
             "client_retry_test.a_write_that_was_sent_and_lost_is_never_sent_again_8": "No write can take effect twice",
             "client_retry_test.a_read_without_an_answer_was_not_executed": "A get that times out doesn't alarm the user",
+            "client_test.not_found_and_conflict_changed_nothing": "A get for an absent key says so",
+            "client_test.not_leader_means_surely_not_executed_and_no_second_try": "A request is not repeated if its rejection will last",
             "client_retry_test.no_attempt_begins_when_the_time_is_almost_up": "The client doesn't turn a certain outcome into an unknown one",
             "client_retry_test.unavailable_all_the_time_means_surely_not_executed": "A busy server is asked again, but not all the time",
             "client_retry_test.a_refused_connection_is_tried_again_until_the_time_is_up": "Without a server, the client gives up in the end, and says why",
@@ -82,7 +84,7 @@ STAGE_1 = [
   return reply_to(*line);
 """],
         tests = {
-            "client_test.the_requests_of_a_client_share_a_connection": "Twenty requests use one connection",
+            "client_test.the_requests_of_a_client_share_a_connection": "Twenty requests use one connection, even if one is rejected",
             "client_retry_test.a_late_answer_is_not_taken_for_the_next_one": "A response that comes very late is not taken for the next one",
             "client_retry_test.a_restart_between_two_writes_is_noticed_before_the_second": "A put succeeds although the server has restarted since the last one",
             "client_retry_test.an_answer_that_nobody_asked_for_is_not_taken_for_the_next_one": "A surplus response is not taken for the next one",
