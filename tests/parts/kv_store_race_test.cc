@@ -115,6 +115,33 @@ TEST(of_two_cas_at_the_same_moment_one_succeeds) {
   }
 }
 
+// In either order, the put's value stays: after it, the cas fails.
+TEST(a_cas_overwrites_no_put_of_the_same_moment) {
+  for (int moment = 1;; ++moment) {
+    KvStore store;
+    store.apply({.key = "k", .value = "old"});
+    const auto put = [&] { store.apply({.key = "k", .value = "put"}); };
+    const auto cas = [&] { write(store, 'c'); };
+    if (!meet(moment, cas, put)) break;
+    ASSERT_EQUAL("put", store.get("k"));
+  }
+}
+
+TEST(of_two_deletes_at_the_same_moment_one_succeeds) {
+  bool has_met = true;
+  for (int moment = 1; has_met; ++moment) {
+    KvStore store;
+    store.apply({.key = "k", .value = "old"});
+    std::atomic<int> successes = 0;
+    const auto remove = [&] {
+      const Command command = {.operation = Operation::kDelete, .key = "k"};
+      successes += store.apply(command).status == ApplyStatus::kDone;
+    };
+    has_met = meet(moment, remove, remove);
+    ASSERT_EQUAL(1, successes.load());
+  }
+}
+
 #if __has_include("store/kv_snapshot.h")
 // Every write of the client tells the same to the key and to its session.
 TEST(a_snapshot_has_a_write_that_comes_meanwhile_or_not) {
