@@ -115,10 +115,11 @@ DETOURS = [
             ["one recv() may bring half a line", "    if (*size == 0) return", "    if (*size > 0 && input_.find('\\n') == std::string::npos) return std::exchange(input_, {});\n    if (*size == 0) return"],
             ["only a newline ends a line", "return failure(\"the server closed the connection\");", "return input_;"],
             ["the peer must not decide how much memory is needed", "input_.size() > kLongestLineBytes", "false"],
+            ["a line may be as long as the limit", "size() > k", "size() >= k"],
         ],
         right = [["search all of the buffer each time", "  while (input_.find('\\n') == std::string::npos) {\n    if (input_.size() > kLongestLineBytes) return failure(\"too long\");\n    const auto size = stream_->receive(input_, deadline);\n    if (!size) return failure(size.error().message);\n    if (*size == 0) return failure(\"closed\");\n  }\n  const std::string line = input_.substr(0, input_.find('\\n'));\n  input_ = input_.substr(line.size() + 1);\n  return line;\n"]],
         is_drawn = False,
-        equal = [["speed", "searched = input_.size();", ";"], ["the limit is a byte lower", "size() > k", "size() >= k"]],
+        equal = [["speed", "searched = input_.size();", ";"]],
     ),
 
     # Silence.
@@ -126,7 +127,7 @@ DETOURS = [
         id = "1.3", title = "Detour: wait, but not forever",
         task = "Wait for a peer that may stay silent forever: each starter is right only on a good day.",
         rules = [
-            "`wait_for()` sleeps. It returns true as soon as the socket is ready or its connection has ended, and false only at the deadline, however far away that is.",
+            "`wait_for()` sleeps. It returns true as soon as the socket is ready or its connection has ended, and false at the deadline. A distant one, such as `Deadline::max()`, lets it wait for weeks.",
             "`receive_some()` waits for bytes, appends them to `input`, and returns their count, or 0 at the end of the stream. At the deadline it fails with `ETIMEDOUT`.",
             "No error of the connection is lost, although the kernel reports each one only once.",
             "Several threads call both functions at once. A socket belongs to its caller, and no descriptor leaks.",
@@ -267,11 +268,11 @@ DETOURS = [
             "silence_test.a_server_that_restarts_gets_its_port_back": "A server that restarts gets its port back.",
             "silence_test.two_servers_do_not_share_a_port": "Two servers do not share a port.",
         },
-        about = 3,
-        without = "A node crashes while it has clients, and its restart fails.",
+        about = 4,
+        without = "A node is started twice, and both processes get clients.",
         stay_true = {
             2: "A node starts on a free port, and no client can reach it.",
-            4: "A node is started twice, and both processes get clients.",
+            3: "A node crashes while it has clients, and its restart fails.",
         },
         hint = "The lingering connection has the options of the server that crashed. Had that server ever reached `setsockopt()`? And whom else does its option let in?",
         plan = [
@@ -279,8 +280,8 @@ DETOURS = [
             "Call `bind()`. Return 0 if it succeeds, and `errno` only if it fails.",
         ],
         wrong = [
+            ["a port has one server", "  return ::bind", "  ::setsockopt(socket, SOL_SOCKET, SO_REUSEPORT, &yes, sizeof yes);\n  return ::bind", "  // Not SO_REUSEPORT, which would let two running servers share the port.\n", ""],
             ["a connection in TIME-WAIT must not keep the port", "  ::setsockopt(socket, SOL_SOCKET, SO_REUSEADDR, &yes, sizeof yes);\n", ""],
-            ["a port has one server", "  return ::bind", "  ::setsockopt(socket, SOL_SOCKET, SO_REUSEPORT, &yes, sizeof yes);\n  return ::bind"],
             ["the option is set before bind()", "  const int yes = 1;\n  const int error = ::bind(socket, address, size) == 0 ? 0 : errno;\n  ::setsockopt(socket, SOL_SOCKET, SO_REUSEADDR, &yes, sizeof yes);\n  return error;\n"],
         ],
         right = [["the option's failure is reported", "  int on = 1;\n  if (setsockopt(socket, SOL_SOCKET, SO_REUSEADDR, &on, sizeof(on)) < 0) return errno;\n  if (bind(socket, address, size) < 0) return errno;\n  return 0;\n"]],
@@ -536,11 +537,11 @@ DETOURS = [
             "latency_test.a_call_is_sent_again_only_once": "A server that hangs up every time is not flooded.",
             "latency_test.after_an_error_response_the_next_call_connects_again": "After an error response, the next call connects again.",
         },
-        about = 3,
-        without = "A healthy follower closes an idle connection, and the leader's next message is lost.",
+        about = 4,
+        without = "A failing follower drops each new connection, and gets each message twice.",
         stay_true = {
             2: "A healthy follower keeps its connection, and the leader opens one for each message.",
-            4: "A failing follower drops each new connection, and the leader reconnects in a loop.",
+            5: "A failing follower drops each connection, and the leader reconnects in a loop.",
         },
         hint = "Both failures say \"the connection was reset\". What did you know before the call that tells them apart, and do you still know it afterwards?",
         plan = [
@@ -549,8 +550,8 @@ DETOURS = [
             "Go on with the last result, as the starter does.",
         ],
         wrong = [
+            ["a new connection that breaks is a real failure", " && was_kept", "", "  const bool was_kept = connection_.has_value();\n", ""],
             ["a kept connection may have been closed meanwhile", "!answer && was_kept &&", "false &&"],
-            ["a new connection that breaks is a real failure", " && was_kept", ""],
             ["a call is sent again only once", "if (!answer && was_kept", "while (!answer && was_kept"],
             ["a connection is kept", "if (answer && answer->status != 200) disconnect();", "disconnect();"],
             ["a response may be impossible to decode", "return decode(answer, response);", "const auto decoded = decode(answer, response);\n  return answer && answer->status == 200 ? Result<void>() : decoded;"],

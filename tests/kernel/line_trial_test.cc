@@ -25,7 +25,8 @@ void draw_lines(Socket& socket) {
     all += draw_bytes(one_of<std::size_t>({0, 4, 20}));
     draw_end_of_receiving(socket, draw_arrivals(socket, all));
   } else if (one_in(2)) {  // such trials are slow, and so they are few
-    socket.arrived = "first\n" + std::string(kLimit - 1, 'x') + "\nlast\n";
+    socket.arrived = "first\n" + std::string(kLimit, 'x');
+    at(kernel.now + 50 * kMs, [&socket] { socket.arrived += "\nlast\n"; });
   } else {
     socket.arrived = all + std::string(kLimit + (2 << 20), 'x');
   }
@@ -78,7 +79,7 @@ void check_failure(const Error& error, std::string_view unread) {
   if (kernel.has_seen_fin && error.message == "timed out") {
     broken(Rule::kTruth, "The stream has ended: that is no timeout.");
   }
-  if (kernel.cause == 0 && !kernel.has_seen_fin && unread.size() < kLimit) {
+  if (kernel.cause == 0 && !kernel.has_seen_fin && unread.size() <= kLimit) {
     broken(Rule::kTruth,
            "Nothing has failed, there is time left, and the line is within "
            "kLongestLineBytes.");
@@ -129,7 +130,7 @@ bool try_receive(Client& client, const std::string& call) {
   client.stream->check_passed_on(&line.error());
   check_failure(line.error(), client.unread());
   const bool goes_on = kernel.cause == 0 && !kernel.has_seen_fin &&
-                       client.unread().size() < kLimit;
+                       client.unread().size() <= kLimit;
   if (goes_on) check_kept(client.connection->input_, client.unread());
   return goes_on;
 }

@@ -276,6 +276,10 @@ TEST(all_chunks_together_have_a_limit) {
       "After a chunk of 1 byte, a client announces 2^64 - 1 more.",
       "status 413"s,
       Served().after(first + "ffffffffffffffff\r\n"));
+  CPPUNIT_ASSERT_EQUAL_MESSAGE(
+      "After a chunk of 3 bytes, a client announces 2^64 - 2 more.",
+      "status 413"s,
+      Served().after(kChunked + "3\r\nabc\r\nfffffffffffffffe\r\n"));
 }
 
 // Or the extensions around a small body could go on forever.

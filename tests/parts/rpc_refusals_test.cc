@@ -95,11 +95,13 @@ TEST(an_unknown_method_or_path_is_refused) {
 // make this node's store differ from the others'. (Protobuf reads an unknown
 // name in JSON as if there was none. Nodes send numbers.)
 TEST(an_entry_of_an_unknown_type_is_refused) {
-  for (const std::string& type : {"99"s, "256"s, "-1"s}) {
+  for (const std::string& type : {"99"s, "256"s, "-1"s, "-256"s}) {
     const std::string entry =
         R"([{"term":"4","index":"6","command":"eA==","type":)" + type + "}]";
-    check_refused(
-        json_call(json_with("entries", entry)), 400, "invalid_argument");
+    CPPUNIT_ASSERT_ASSERTION_PASS_MESSAGE(
+        "An entry of type " + type + " must get status 400.",
+        check_refused(
+            json_call(json_with("entries", entry)), 400, "invalid_argument"));
   }
 }
 
