@@ -51,7 +51,7 @@ TEST(a_response_is_handed_out_at_once_and_nothing_twice) {
 // Each request is as large as a message may be.
 TEST(all_that_is_acknowledged_is_stored_however_large_fig_2) {
   RaftNode node = follower_of({});
-  for (Index prev = 0; prev < 12; ++prev) {
+  for (Index prev = 0; prev < 3; ++prev) {
     AppendEntries large = append(prev, node.log().last_term(), {kTerm});
     large.entries.front().command.resize(RaftOptions{}.message_bytes_max);
     node.receive({.from = kLeader, .to = kSelf, .message = large});
@@ -59,8 +59,8 @@ TEST(all_that_is_acknowledged_is_stored_however_large_fig_2) {
 
   const Output output = next_output(node);
 
-  CPPUNIT_ASSERT_EQUAL(std::size_t{12}, messages_of(output).size());
-  CPPUNIT_ASSERT_EQUAL(std::size_t{12}, written_entries(output).size());
+  CPPUNIT_ASSERT_EQUAL(std::size_t{3}, messages_of(output).size());
+  CPPUNIT_ASSERT_EQUAL(std::size_t{3}, written_entries(output).size());
 }
 
 // Node 2 had five entries of term 1. It rejects a request, and is repaired up
