@@ -390,6 +390,7 @@ STAGE_8 = [
         functions = ["bool RaftNode::has_active_quorum() const"],
         tests = {
             "disturbance_scenarios_test.E_14_leader_that_reaches_nobody_steps_down": "A leader that is cut off steps down.",
+            "disturbance_scenarios_test.E_15_node_that_was_cut_off_does_not_depose_the_leader": "A leader and one of its two followers are enough: it goes on leading.",
             "disturbance_scenarios_test.E_17_leader_that_hears_one_other_makes_room": "A leader that hears only one of four followers is replaced.",
             "raft_paper_leader_test.a_leader_knows_when_it_has_lost_the_majority": "A response counts for the longest election timeout, and no tick more.",
             "joint_quorum_test.M_01_leader_steps_down_without_both_majorities": "During a change, a leader stays exactly if the active nodes could commit.",
