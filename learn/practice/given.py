@@ -55,7 +55,7 @@ def _declarations(code: str, owner: str = FREE, kind: str = "") -> Iterator[Decl
         elif head.startswith("enum "):
             head, values = head.partition(" :")[0], re.findall(r"\bk[A-Z]\w*", inner)
             yield Declaration(FREE, head.split()[-1], f"{head} {{{', '.join(values)}}}")
-        elif constant := re.match(r".*?constexpr [^=(]*?\b(k[A-Z]\w*)(\[])?", head):
+        elif constant := re.match(r".*?constexpr [^=(]*?\b(k[A-Z]\w*)(\[]| = \d+$)?", head):
             yield Declaration(FREE, constant[1], constant[0])
         elif not name or re.search(r"^friend |\boperator\b|~|= delete|::\w+\(", plain):
             continue
