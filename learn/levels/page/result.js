@@ -9,9 +9,6 @@ import {correctCoreOf} from "./game.js";
 import {factsOf, replay} from "./replay.js";
 import {fetchCore} from "./servers.js";
 
-// What make.py has looked up for each level: its rule, the saving code, and links.
-const leads = await (await fetch("leads.json")).json();
-
 function drawDamage(won) {
   const damage = damageAfter(won);
   $("damage").hidden = !damage;
@@ -56,8 +53,8 @@ function drawLead(words, {name, href}) {
   else tag("code", name, "", item);
 }
 
-function drawLeads(won) {
-  const {level} = won, {rule, code, paper, dissertation, chapter, exercise, hunt} = leads[level.id];
+function drawLeads(won, {rule, code, paper, dissertation, chapter, exercise, hunt}) {
+  const {level} = won;
   $("leads").replaceChildren();
   drawLead("Read more in", paper);
   if (dissertation) drawLead("This level’s rule is from", dissertation);
@@ -77,12 +74,10 @@ function drawLeads(won) {
   $("test").textContent = asTest(won);
 }
 
-/** Fills the result's sections. On the site, it returns the next step of the path. */
-export async function drawResult(won) {
+/** Fills the result's sections. `leads` is the level's entry in leads.json. */
+export async function drawResult(won, leads) {
   const {level} = won, hasReplay = Boolean(level.mutant ?? level.fixed_in);
   const runs = hasReplay && replay(won, await fetchCore(correctCoreOf(level)));
-  $("place").hidden = !leads[level.id].place;
-  $("place").textContent = leads[level.id].place;
   $("how").textContent = winText(won.won);
   drawDamage(won);
   $("bug").hidden = !level.flaw;
@@ -91,6 +86,5 @@ export async function drawResult(won) {
   $("lesson").textContent = level.lesson;
   $("replay").hidden = !hasReplay;
   if (hasReplay) drawReplay(won, runs);
-  drawLeads(won);
-  return leads[level.id].next;
+  drawLeads(won, leads);
 }
