@@ -54,7 +54,7 @@ SOURCE_LINK = re.compile(r"\[(`\w+`)\]\(\.\./[\w/]+_test\.cc\)")
 SOURCE_LIST = re.compile(rf"\s\((?:{SOURCE_LINK.pattern}(?:,\s)?)+\)(?=[.:]?\Z)")
 ANY_TEST_LINK = re.compile(r"\]\([\w./]+_test\.\w+")
 SUMMARY_TABLE = re.compile(r"^\| \| \|\n(?:\|.*\n)+", re.MULTILINE)
-PAGE_ROW = f"| Tests | [This stage's suites]({PAGE}), and what each one proves |\n"
+PAGE_ROW = f"| Tests | [{PAGE}]({PAGE}) lists this stage's suites, and what each one proves |\n"
 
 
 def link(suite: Suite) -> str:

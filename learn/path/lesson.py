@@ -26,8 +26,9 @@ _POLL_SECONDS = 0.05
 # Where a page sends its reader somewhere, a key leads there.
 _WITH_KEYS = {
     re.compile(r"(?ms)^Next: .*"): "",
-    re.compile(r"```sh\n./practice break .*\n```"): "The experiment follows on the path.",
+    re.compile(r"```sh\n./practice break .*\n```"): "",
     re.compile(r"(it yourself:\*\*)\s+`./practice "): r"\1 press `n` for `",
+    re.compile(r"(for `hunt \d` and `)./practice "): r"\1",
     reading.PAPER: r"\g<0>Press `o` to open it.\n",
     reading.DIFF: r"\g<0>, or press `d`",
 }
