@@ -1,5 +1,6 @@
 // Term and vote in the durable log: what was acknowledged is found again, it is
 // one with the entries of its batch, and a log that has lost it is refused.
+#include "disk/log_record.h"
 #include "tests/parts/stored_log.h"
 #include "tests/support/test.h"
 

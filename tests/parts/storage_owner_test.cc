@@ -1,5 +1,6 @@
 // A data directory knows whose it is, and each of its files says so. What it
 // holds and this program can't keep to is refused in one line, never half read.
+#include "disk/log_record.h"
 #include "tests/parts/stored_log.h"
 #include "tests/support/test.h"
 
