@@ -7,10 +7,11 @@ const LONG_NUMBER = /\b(?:\d[\d']{8,}|0[xX][\da-fA-F']{7,})/g;
 const indented = (lines) => lines.filter((line) => line.trim()).map((line) => `  ${line}`)
   .map((line) => line.length > LINE_MAX ? `${line.slice(0, LINE_MAX)}…` : line).join("\n");
 
-/** The fields that a sentence may take from a trial. */
+/** The fields that a sentence may take from a trial. Backticks mark code, as for prose(). */
 function about({title, said, lines}, linesMax = LINES_MAX) {
   const calls = lines.slice(0, CALLS_MAX).map((line) => `line ${line}`).join(", called from ");
-  return {title, where: calls && `, at ${calls}`, said: indented(said.split("\n").slice(-linesMax))};
+  return {title: `\`${title}\``, where: calls && `, at ${calls}`,
+    said: indented(said.split("\n").slice(-linesMax))};
 }
 
 const testsOf = (trials) => trials.map(({test}) => test);
@@ -100,11 +101,11 @@ export class Judge {
   /** An objection to each test in which several bugs miss the same long number. */
   checksums(broken) {
     const objections = new Map();
-    broken[0].forEach(({test, title}, i) => {
+    broken[0].forEach((trial, i) => {
       const numbers = broken.map((trials) => trials[i]).filter(({isAssertion}) => isAssertion)
         .flatMap(({said}) => [...new Set(said.match(/Assertion[^]*/)?.[0].match(LONG_NUMBER))]);
       const number = numbers.sort().findLast((one, at) => numbers.indexOf(one) < at);
-      if (number) objections.set(test, this.say("copied", {title, number}));
+      if (number) objections.set(trial.test, this.say("copied", {...about(trial), number}));
     });
     return objections;
   }
@@ -112,7 +113,8 @@ export class Judge {
   fate(bug, number, trials) {
     const [find, ...more] = trials.filter(({isAssertion}) => isAssertion);
     if (find) {
-      const also = more.length ? this.say("also", {titles: more.map(({title}) => title).join(", ")}) : "";
+      const titles = more.map((one) => about(one).title).join(", ");
+      const also = titles && this.say("also", {titles});
       return {kind: "found", text: this.say("is_found", {...bug, ...about(find), number, also}).trimEnd()};
     }
     const crash = trials.find(({hasPassed}) => !hasPassed);
