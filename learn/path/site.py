@@ -23,7 +23,8 @@ def evening() -> list[Step]:
 
 def place(step: Step) -> str:
     """With the running number that ./practice shows. Levels and exercises have other numbers."""
-    return f"Step {path().index(step) + 1} of {len(path())} \u00b7 {step.idea}"
+    total = f"{len(evening())} this evening" if step in evening() else len(path())
+    return f"Step {path().index(step) + 1} of {total} \u00b7 {step.idea}"
 
 
 def has_card(step: Step) -> bool:

@@ -7,7 +7,7 @@ const LINK = /(https:\/\/\S*\w|(?<=Read )(?:§|Fig).*(?=\.$))/;
 export const link = (words, href) => Object.assign(tag("a", words), {href, target: "_blank"});
 
 /** The nodes of a text, with links for addresses, and for places in the paper. */
-export const linked = (text) => text.split(LINK).map((words, i) =>
+const linked = (text) => text.split(LINK).map((words, i) =>
   i % 2 ? link(words, words.startsWith("https:") ? words : PAPER) : words);
 
 /** As tag(), for a text in which code stands in backticks. */

@@ -46,7 +46,7 @@ export function drawClaims({claims, tests, detour}, passed = [], failed = "") {
 }
 
 /** As in pages.py of ./practice. After the answer, prove(box) adds what a run shows. */
-export function ask({change, symptoms, right, rule}, prove) {
+export function ask({change, symptoms, right, rule, staysTrue}, prove) {
   const box = $("question");
   box.replaceChildren(tag("h2", "One question"), tag("p", "Somebody changes the course's function:"));
   showChange(box, change);
@@ -58,6 +58,9 @@ export function ask({change, symptoms, right, rule}, prove) {
       options[right - 1].className = "right";
       const said = prose("p", `${i + 1 === right ? "Yes." : `No, it is ${right}.`} The rule: ${rule}.`);
       $("heard").textContent = box.appendChild(said).textContent;
+      if (i + 1 !== right) {
+        prose("p", `It is not ${i + 1}, because this stays true: ${staysTrue[symptom]}`, "", box);
+      }
       prove(tag("div", "", "", box));
     });
     prose("span", `${i + 1}. ${symptom}`, "", option);

@@ -64,7 +64,7 @@ export class Workbench {
     $("title").textContent = this.step.name;
     $("place").textContent = this.step.place;
     $("size").hidden = kept.hasCompiler();
-    offerHints($("hints"), task.hints, "A hint");
+    offerHints($("hints"), task.hints, "Hint");
     this.offer("The solution", task.solution);
     this.#listen();
     this.#follow();
