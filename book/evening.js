@@ -31,6 +31,9 @@ function drawEvening() {
   for (const {dataset: step, parentElement: row} of entries) {
     row.querySelector("small").textContent =
       !scoreOf(step) ? "still open" : step.level ? `in ${many(scoreOf(step), "move")}` : "";
+    // A lesson would spoil a step that this visitor has not done.
+    row.querySelector(".goal").hidden = shared === null && scoreOf(step) > 0;
+    row.querySelector(".lesson").hidden = !row.querySelector(".goal").hidden;
   }
   $("headline").textContent = headline(shared === null ? "You" : "Your friend");
   $("own").hidden = $("sharing").hidden = shared !== null;

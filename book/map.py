@@ -44,24 +44,27 @@ def _row(step: Step) -> str:
 
 
 def closing_html() -> str:
-    """For site.CLOSING, in the site's root. It names each level's goal, and not its bug."""
+    """For site.CLOSING, in the site's root. Each step has its goal, and what it teaches."""
     levels = json.loads((site.COURSE.root / "learn/levels/page/levels.json").read_bytes())
-    goals = {one["id"]: one["task"] for one in levels if "mutant" in one or "fixed_in" in one}
+    broken = {one["id"]: one for one in levels if "mutant" in one or "fixed_in" in one}
     deeds = {"broke": "", "repaired": "", "caught": ""}
     for step in site.evening():
-        if step.kind == "level" and step.name in goals:
-            deeds["broke"] += _deed(step, goals[step.name])
+        if step.kind == "level" and step.name in broken:
+            deeds["broke"] += _deed(step, broken[step.name]["task"], broken[step.name]["lesson"])
         elif step.kind == "exercise":
-            deeds["repaired"] += _deed(step, site.COURSE.get(step.name).task)
+            exercise = site.COURSE.get(step.name)
+            deeds["repaired"] += _deed(step, exercise.task, f"You prevent this: {exercise.without}")
         elif step.kind == "hunt":
-            bugs = len(ladder.get(step.name).bugs)
-            deeds["caught"] += _deed(step, f"Write tests that find {bugs} hidden bugs.", bugs)
+            bugs = ladder.get(step.name).bugs
+            rules = "; ".join(bug.rule for bug in bugs)
+            deeds["caught"] += _deed(step, f"Write tests that find {len(bugs)} hidden bugs.",
+                                     f"Your tests guard these rules: {rules}.", len(bugs))
     lists = "".join(
         f'<div id="{name}"><h2>{title}</h2><ul class="steps">{deeds[name]}</ul></div>'
         for name, title in zip(deeds, ["Broken", "Repaired, in C++", "Caught by tests"]))
     following = site.path()[len(site.evening())]
-    return f"""<div class="banner"><small>An evening with Raft</small>
-<h1 id="headline">The evening ends here.</h1>{marks.log_html(site.evening())}</div>
+    return f"""<div class="banner"><small>The evening ends here</small>
+<h1 id="headline">An evening with Raft</h1>{marks.log_html(site.evening())}</div>
 <p id="sharing"><button id="share">Share your evening</button>
 <input id="link" aria-label="The link to your evening" readonly hidden></p>
 <p id="invitation" hidden>Raft keeps a cluster's data safe when machines fail. This course lets you
@@ -75,6 +78,7 @@ machines. Most steps run on this site too; in a terminal, all do.</p>
 </div>{marks.script_html("evening", "./")}"""
 
 
-def _deed(step: Step, goal: str, bugs: int = 0) -> str:
+def _deed(step: Step, goal: str, lesson: str, bugs: int = 0) -> str:
     return (f'<li data-bugs="{bugs}">{marks.entry_html(step)}<a href="{site.address(step)}">'
-            f"{html.escape(step.title)}</a> <small></small><p>{marks.text_html(goal)}</p></li>")
+            f'{html.escape(step.title)}</a> <small></small><p class="goal">{marks.text_html(goal)}'
+            f'</p><p class="lesson" hidden>{marks.text_html(lesson)}</p></li>')

@@ -50,7 +50,8 @@ def banner_html(step: Step) -> str:
     idea = [one for one in site.path() if (one.length, one.idea) == (step.length, step.idea)]
     return (f'<div class="banner"><small>{html.escape(site.place(step))} '
             f"\u00b7 {duration(step.minutes)}</small>"
-            f"<h1>{html.escape(str(step))}</h1>{log_html(idea, step)}</div>")
+            f'<h1>{html.escape(str(step))}</h1><p class="topic">{log_html(idea, step)}'
+            f"<small>{idea.index(step) + 1} of {len(idea)} in this topic</small></p></div>")
 
 
 def next_html(step: Step, top: str, words: str = "", classes: str = "button go next") -> str:

@@ -164,13 +164,16 @@ class ReadTest(SiteTest):
         self.open(site.CLOSING)
         deeds = "broke a cluster in 2 ways, repaired 1 function, and caught 4 bugs."
         self.says("#headline", f"You {deeds}")
+        lessons = f"{SEEN % '.lesson'}.length"
         done = self.done()
+        self.assertEqual(4, self.browser.value(lessons))
         self.click("#share")
         address = self.find("#link").get_attribute("value").removeprefix(self.site)
         self.setUp()
         self.open(f"{address},amnesia:{headless.MARKUP},unknown:1,,ghost")
         self.says("#headline", f"Your friend {deeds}")
         self.assertIn("in 6 moves", self.text())
+        self.assertEqual(0, self.browser.value(lessons))
         self.assertEqual((done, 0), (self.done(), self.browser.value("localStorage.length")))
 
     def test_the_last_line_brings_the_evening_into_the_terminal(self):

@@ -31,8 +31,8 @@ function ask(run, onAnswer) {
       buttons[answer].className = "right";
       Object.assign(run, {hidden: false, open: true});
       const verdict = run.querySelector("summary");
-      verdict.textContent = (chosen === answer ? "As you predicted." : "A surprise.") +
-        " The recorded run:";
+      verdict.textContent = (chosen === answer ? "As you predicted." : "A surprise!") +
+        " This is what a real run printed:";
       verdict.focus({preventScroll: true, focusVisible: false});
       buttons[answer].parentElement.scrollIntoView({block: "nearest"});
       onAnswer();
