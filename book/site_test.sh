@@ -20,7 +20,7 @@ make_test() {
 play() {
   cd "$site/live"
   "$tree/learn/console/page_lint_test.sh" {main,controls,../ask/ask,../ask/worker}.js
-  touch favicon.ico
+  mkdir docs && touch favicon.ico docs/plans.html  # The last scene leads to the map.
   echo '{"type": "module"}' >package.json
   for one in stage*.wasm; do STAGE=${one:5:1} node --test "$tree"/tests/console/*_test.mjs; done
   python "$book/live/page_test.py" "${@/#/LivePageTest.test_}"
