@@ -26,7 +26,8 @@ KITS = {
     "stage6_election": Kit(
         "hunt.h", "learn/hunts/{cluster,follower,nodes,observer}.cc tests/paper/hand_driven.cc"),
     "stage7_compaction": Kit("text_cluster.h", _TEXT),
-    "stage8_membership": Kit("text_cluster.h", _TEXT + " tests/paper/changing_cluster.cc"),
+    "stage8_membership": Kit("text_cluster.h", _TEXT + " tests/paper/changing_cluster.cc"
+                             " common/netstrings.cc"),
 }
 _HUNTS = [ladder.get(step.name) for step in site.path() if step.kind == "hunt" and step.in_browser]
 
