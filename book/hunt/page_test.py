@@ -85,7 +85,7 @@ class PageTest(unittest.TestCase):
         self.browser.click("#save")
 
         file = self.visitor.folder / "1_vote.cc"
-        WebDriverWait(self.browser.driver, 60).until(lambda _: file.exists())
+        WebDriverWait(self.browser.driver, 60).until(lambda _: file.exists() and file.stat().st_size)
         self.assertEqual(self.hunt["start"], file.read_text("utf-8"))
 
     def test_a_hunt_keeps_the_learners_text_and_place_among_the_exercises(self):
