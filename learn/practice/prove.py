@@ -72,11 +72,11 @@ class Prover:
         return found
 
     def prove_right(self, answers: dict[str, Bodies]) -> list[str]:
-        """What fails of that which must pass, with the others of the suites."""
+        """What fails of that which must pass, with all that "Done" needs."""
         wrong = []
         for name, bodies in answers.items():
             failed = self.failing(bodies, self.exercise.tests)
-            if not failed and (other := Rest(self.checker).run_suites()):
+            if not failed and (other := Rest(self.checker).check(self.core).failed):
                 failed = {other.test: other.said}
             wrong += [f"{name}: fails {test}: {said[:300]}"
                       for test, said in failed.items()]

@@ -229,6 +229,21 @@ TEST(K_02_a_new_leader_gives_no_read_index_before_its_first_commit) {
   assert_read_behind(cluster, 3, index);
 }
 
+// Node 3 is still storing the new leader's no-op, so no majority has it.
+TEST(K_02_a_follower_gets_only_a_committed_read_index) {
+  Elections cluster = led();
+  cluster.crash(1);
+  cluster.elect(2, {3});
+  cluster.hold_disk(3);
+  cluster.settle();
+
+  cluster.read(3, 7);
+  cluster.settle_heartbeats(2, 2);
+
+  CPPUNIT_ASSERT(cluster.node(3).commit_index() <=
+                 cluster.node(2).commit_index());
+}
+
 // The acknowledgements of a heartbeat are under way when the read comes.
 TEST(K_03_what_was_acknowledged_before_does_not_count) {
   Elections cluster = led();

@@ -414,7 +414,7 @@ STAGE_6 = [
         task = "This leader takes its commit index as the read index, and yet it can serve a stale read: find out when.",
         rules = [
             "A read must see every write that any leader has acknowledged before the read arrived.",
-            "`reads_.start(round, index)` takes all waiting reads. They are served once another function has confirmed the round, and entry `index` is applied.",
+            "`reads_.start(round, index)` takes all waiting reads. They are served once another function has confirmed the round, and entry `index` is applied. A follower that has asked gets `index` before that, and takes it as committed.",
             "Reads may go on waiting: this function runs again after every event. But they must not wait for clients' writes that are still in flight.",
         ],
         paper = "§8", file = "raft_reads.cc",
@@ -424,6 +424,7 @@ STAGE_6 = [
             "read_scenarios_test.a_leader_answers_after_a_round_of_a_majority_8": "A read is served after one round.",
             "write_under_way_test.leader_answers_reads": "A read does not wait for a write that is still in flight.",
             "read_scenarios_test.a_leader_answers_when_it_has_applied_what_was_committed_8": "A read waits for all that was committed when it arrived.",
+            "read_scenarios_test.K_02_a_follower_gets_only_a_committed_read_index": "A follower's read does not make it commit more than its leader has.",
         },
         about = 3,
         without = "While clients keep writing, a read is never served.",
@@ -439,10 +440,10 @@ STAGE_6 = [
         wrong = [
             ["a read does not wait for writes in flight", "log_.term_at(commit_index_) != hard_state_.current_term", "commit_index_ != log_.last_index()"],
             ["the leader's own entry must be committed, not just appended (§8)", "log_.term_at(commit_index_)", "log_.last_term()"],
-        ],
-        right = [["the read waits for the no-op", """  if (!reads_.has_waiting()) return;
+            ["a follower takes its read index as committed", """  if (!reads_.has_waiting()) return;
   reads_.start(++read_round_, std::max(commit_index_, first_own_index_));
-"""]],
+"""],
+        ],
         equal = [["a leader's term is durable", "hard_state_", "taken_hard_state_"], ["a read waits until that is applied, too", "term_at(commit_index_)", "term_at(last_applied_)"]],
     ),
     dict(
