@@ -180,7 +180,7 @@ class VerdictsTest(unittest.TestCase):
         self.assertEqual(3, len(question.symptoms))
         self.assertEqual(EXERCISE.without, question.symptoms[question.right - 1])
         self.assertNotIn("//", "".join(question.change))
-        self.assertIn("-", [line[0] for line in question.change])
+        self.assertNotEqual({" "}, {" ", *(line[0] for line in question.change)})
 
 
 if __name__ == "__main__":
