@@ -24,7 +24,8 @@ TASKS = {
     "finale": "Stage 8 runs with your functions in it. While clients write, its machines burn, crash and retire, until "
               "none of the first three is left. Then your checker of hunt 9 judges all that the clients saw. "
               "The course's code stands in for whatever you have skipped.",
-    "project": "You are ready for a program of your own, in any language. No later step needs it.",
+    "project": "You are ready for a program of your own, in any language. No later step needs it. "
+               "This is how its page begins:",
     "read": "To try this page's commands, use another terminal.",
 }
 

@@ -67,7 +67,8 @@ class Lesson:
         else:
             text = (self.root / file).read_text(encoding="utf-8", errors="replace")
             heading = re.search(f"(?mi)^#+ {section.replace('-', ' ')}", text)
-            self.text, self.predictions = text[heading.start() if heading else 0:], ()
+            # A project's page is a manual: its first section says what it is about.
+            self.text, self.predictions = text[heading.start() if heading else 0:].partition("\n## ")[0], ()
         self.rows = 0  # that are written since the last key
         self.actions: dict[str, Callable[[], object]] = {"l list": lambda: self._say(nearby())}
         if pictures := [(self.folder / one["picture"]).resolve().as_uri()
