@@ -53,7 +53,7 @@ TEST(all_that_is_acknowledged_is_stored_however_large_fig_2) {
   RaftNode node = follower_of({});
   for (Index prev = 0; prev < 3; ++prev) {
     AppendEntries large = append(prev, node.log().last_term(), {kTerm});
-    large.entries.front().command.resize(RaftOptions{}.message_bytes_max);
+    large.entries.front().command.assign(RaftOptions{}.message_bytes_max, 'x');
     node.receive({.from = kLeader, .to = kSelf, .message = large});
   }
 

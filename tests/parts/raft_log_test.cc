@@ -74,16 +74,21 @@ TEST(find_conflict_by_term_knows_nothing_that_was_deleted_5_3) {
   CPPUNIT_ASSERT_EQUAL(Index{3}, log.find_conflict_by_term(3, 1));
 }
 
+// Outside the test, which an exercise shows to the learner.
+Index linear_search(const RaftLog& log, Index index, Term term) {
+  index = std::min(index, log.last_index());
+  while (log.term_at(index) > term) --index;
+  return index;
+}
+
 TEST(find_conflict_by_term_agrees_with_a_linear_search) {
   const RaftLog log = log_of({1, 1, 1, 4, 4, 5, 5, 6, 6, 6});
   for (Index index = 0; index <= 12; ++index) {
     for (Term term = 0; term <= 7; ++term) {
-      Index wanted = std::min(index, log.last_index());
-      while (log.term_at(wanted) > term) --wanted;
       CPPUNIT_ASSERT_EQUAL_MESSAGE("for index " + std::to_string(index) +
                                        " and term " + std::to_string(term) +
                                        ", in the log " + terms_in(log),
-                                   wanted,
+                                   linear_search(log, index, term),
                                    log.find_conflict_by_term(index, term));
     }
   }
