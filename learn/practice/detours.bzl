@@ -129,7 +129,7 @@ DETOURS = [
         rules = [
             "`wait_for()` sleeps. It returns true as soon as the socket is ready or its connection has ended, and false at the deadline. A distant one, such as `Deadline::max()`, lets it wait for weeks.",
             "`receive_some()` waits for bytes, appends them to `input`, and returns their count, or 0 at the end of the stream. At the deadline it fails with `ETIMEDOUT`.",
-            "No error of the connection is lost, although the kernel reports each one only once.",
+            "No error of the connection is lost, although the kernel reports each one only once. A signal that interrupts a call is no error, and no timeout.",
             "Several threads call both functions at once. A socket belongs to its caller, and no descriptor leaks.",
         ],
         paper = "poll(2), recv(2)", detour = "docs/detour_silence.md", servers = [2, 3, 4, 5, 6, 7, 8],

@@ -273,7 +273,7 @@ STAGE_3 = [
             "fixed_leader_test.a_response_is_handed_out_at_once_and_nothing_twice": "A response doesn't wait, and nothing is handed out twice",
             "raft_paper_test.entries_are_stored_before_the_answer_leaves_fig_2": "A follower has on its disk what it acknowledges",
             "fixed_leader_test.a_command_is_stored_before_it_is_sent_5_3": "A leader has on its disk what it sends",
-            "fixed_leader_test.all_that_is_acknowledged_is_stored_however_large_fig_2": "That also holds when several requests have queued up",
+            "fixed_leader_test.all_that_is_acknowledged_is_stored_however_large_fig_2": "A follower has it on its disk even if several large requests have queued up",
             "raft_paper_commit_test.the_leaders_copy_counts_when_it_is_durable_and_not_before_5_3": "An entry reaches the disk although no message is due",
         },
         about = 2,

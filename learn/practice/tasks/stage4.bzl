@@ -23,7 +23,7 @@ STAGE_4 = [
 """],
         tests = {
             "kv_store_session_test.a_repeat_has_the_first_result_and_changes_nothing_8": "A retry gets the first result, and changes nothing",
-            "kv_store_session_test.a_repeat_of_a_failure_has_the_first_result_8": "That also holds for a command that has failed",
+            "kv_store_session_test.a_repeat_of_a_failure_has_the_first_result_8": "A retry of a command that has failed gets the first result, too",
             "kv_store_session_test.a_serial_that_is_behind_is_stale_k_13": "A very late copy of a command changes nothing",
             "kv_store_session_test.a_gap_in_the_serials_is_allowed": "A client may give up on a write, and go on",
             "kv_store_session_test.an_unknown_session_begins_with_its_first_serial": "A stranger's command 2 is rejected, and leaves no trace",

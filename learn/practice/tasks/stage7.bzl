@@ -284,7 +284,7 @@ STAGE_7 = [
         tests = {
             "snapshot_paper_test.request_of_an_older_term_is_rejected_fig_13_1": "A replaced leader's chunk is rejected, and the node does not follow it.",
             "snapshot_scenarios_test.C_01_chunk_of_an_older_term_changes_nothing": "Such a chunk disturbs neither a transfer nor the election timer.",
-            "snapshot_paper_test.chunk_of_an_older_term_is_rejected_while_the_next_is_stored_fig_13_1": "That also holds before the later term is durable.",
+            "snapshot_paper_test.chunk_of_an_older_term_is_rejected_while_the_next_is_stored_fig_13_1": "An old leader's chunk is rejected even before the later term is durable.",
             "snapshot_paper_test.chunk_of_what_is_committed_is_answered_and_not_stored": "A chunk that brings nothing new gets a response, and is not stored.",
             "snapshot_paper_test.follower_that_gets_chunks_does_not_stand_for_election_5_2": "A follower that gets chunks starts no election.",
             "snapshot_paper_test.snapshot_with_an_entry_of_a_later_term_is_rejected": "A snapshot from a later term than its leader's is not stored.",
