@@ -40,7 +40,8 @@ def door_html(top: str, step: str = "") -> str:
     return f"""<div class="door" data-next="{step}"><p><b>Continue in a terminal</b>{where}</p>
 <p class="bring" hidden><button class="save">Save my progress</button><br><small>This downloads a
 file with your progress and solutions. Then run the commands below: the last one imports that file.
-If the file is elsewhere, correct its path. For a container, move it into the course's folder.</small></p>
+If the file is elsewhere, correct its path. For a container, move it into the course's
+folder.</small></p>
 <pre>{clone}./practice</pre>
 <p><button class="copy">Copy</button></p>
 <p><small>On Debian and Ubuntu, the first run installs about 2 GB of packages.
