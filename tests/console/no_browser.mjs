@@ -12,7 +12,7 @@ Object.assign(globalThis, {
   fetch: async (name) => new Response(readFileSync(String(name))),
   setTimeout: (next, _, ...more) => setImmediate(() => next(...more)),
 });
-performance.now = () => clock;
+Object.defineProperty(performance, "now", {value: () => clock});  // Node 18 refuses an assignment.
 
 // Each run has the same seeds. $SEED changes them, but not those of liveThrough().
 let seed = Number(process.env.SEED) || 1;
