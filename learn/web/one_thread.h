@@ -17,24 +17,40 @@
 #define _LIBCPP_FUTURE
 #define _LIBCPP_THREAD
 
-// Some versions have this one, but no mutex for it.
+// One guard serves for all. Some versions have their own, but no mutex for it.
 #define lock_guard one_thread_guard
+#define scoped_lock lock_guard
+#define unique_lock lock_guard
+#define defer_lock one_thread_later()
 
 namespace std {
 
 struct mutex {
   bool is_held = false;
+  void lock() {
+    const bool waits_for_itself = is_held;
+    CHECK(!waits_for_itself);
+    is_held = true;
+  }
+  void unlock() { is_held = false; }
 };
+
+struct one_thread_later {};
 
 template <typename Mutex>
 struct lock_guard {
   Mutex& held;
-  explicit lock_guard(Mutex& mutex) : held(mutex) {
-    const bool waits_for_itself = held.is_held;
-    CHECK(!waits_for_itself);
-    held.is_held = true;
+  bool owns = false;
+  explicit lock_guard(Mutex& mutex) : held(mutex) { lock(); }
+  lock_guard(Mutex& mutex, one_thread_later) : held(mutex) {}
+  ~lock_guard() { unlock(); }
+  void lock() {
+    held.lock();
+    owns = true;
   }
-  ~lock_guard() { held.is_held = false; }
+  void unlock() {
+    if (std::exchange(owns, false)) held.unlock();
+  }
 };
 
 enum class future_status { ready, timeout };

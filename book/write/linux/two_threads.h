@@ -34,7 +34,6 @@ inline void sleep_for(chrono::nanoseconds time) {
 
 #undef lock_guard
 #define lock_guard waiting_guard
-#define scoped_lock waiting_guard
 
 // The linker defines __start_per_thread if there is such a variable.
 #define thread_local thread_local __attribute__((section("per_thread")))
