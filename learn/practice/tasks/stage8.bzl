@@ -312,7 +312,7 @@ STAGE_8 = [
         paper = "§6", file = "raft_election.cc",
         functions = ["bool RaftNode::must_reject(const RequestVote& args) const"],
         tests = {
-            "disturbance_scenarios_test.E_22_node_that_hears_its_leader_ignores_candidates_6": "A follower that hears its leader ignores a candidate, even one that asks for a `pre_vote`.",
+            "disturbance_scenarios_test.E_22_node_that_hears_its_leader_ignores_candidates_6": "A follower that hears its leader ignores a candidate, even one that only asks whether it would vote.",
             "disturbance_scenarios_test.E_23_node_that_hears_no_leader_votes": "After its leader has died, a follower votes as soon as anybody could time out.",
             "disturbance_scenarios_test.E_23_restarted_node_votes_at_once": "A node that has just restarted votes at once.",
             "disturbance_scenarios_test.E_17_leader_rejects_candidates_while_a_majority_answers_6": "A leader ignores candidates for just as long as it could commit.",
