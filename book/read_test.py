@@ -73,7 +73,7 @@ class ReadTest(SiteTest):
         self.click("#menu summary")
         self.assertEqual(["Raft", "Networks", "Testing", "Reference"], self.browser.value(
             f"{SEEN % '.pages .caption'}.map((one) => one.textContent)"))
-        self.find("#menu input").send_keys("backpressure\n")
+        self.find("#menu input").send_keys("backpressure", headless.Keys.ENTER)
         self.find('#search-results a[href*="detour_stream.html#a-frozen-follower"]')
 
     def test_a_step_shows_only_itself_until_the_reader_asks_for_the_whole_page(self):
