@@ -95,7 +95,7 @@ TEST(L_26_too_much_that_is_not_committed_is_refused) {
   CPPUNIT_ASSERT(!leader.propose(command));
 }
 
-// Nor is it held against a leader what it had in an earlier term.
+// Each term begins with one entry, whatever the log holds from earlier terms.
 TEST(L_26_the_first_entry_of_a_term_is_never_refused) {
   RaftNode leader = started_leader_in({.uncommitted_bytes_max = 1});
   CPPUNIT_ASSERT(leader.propose("x"));

@@ -191,7 +191,7 @@ STAGE_3 = [
             "replication_scenarios_test.L_29_each_success_moves_a_follower_forward": "A repair in several parts goes on after each part",
             "replication_scenarios_test.L_09_match_index_does_not_fall_when_results_change_places": "Two successes may arrive in the wrong order",
             "replication_scenarios_test.L_11_a_late_refusal_changes_nothing": "A rejection may arrive again after the repair",
-            "fixed_leader_test.a_late_refusal_may_name_an_index_beyond_the_match_5_3": "So may one that names a higher index than is confirmed by now",
+            "fixed_leader_test.a_late_refusal_may_name_an_index_beyond_the_match_5_3": "A late rejection may name a higher index than is confirmed by now",
             "fixed_leader_test.a_late_success_is_no_result_of_what_is_under_way": "An old success makes the leader send nothing twice",
             "raft_paper_leader_test.a_late_refusal_is_no_result_of_what_is_under_way": "An old rejection makes the leader send nothing twice",
             "raft_paper_leader_test.a_refusal_ends_the_silence": "Even an old response is a sign of life",

@@ -6,7 +6,7 @@ STAGE_7 = [
         task = "This snapshot has the values and each client's serial number, and yet a node that starts from it drifts apart from the others: find out why.",
         rules = [
             "No client may ever be able to tell a restored store from one that has applied the whole log, whatever commands follow.",
-            "`restore()` takes each session as you saved it. Like the store itself, it expects a list of clients to start with the longest unused one.",
+            "`restore()` takes each session as you saved it. (A session may omit a large value from its result, and then notes that.) Like the store itself, it expects a list of clients to start with the longest unused one.",
             "Other threads use the store meanwhile, and a snapshot shows one moment.",
             "`former_clusters` matters only for backups, and is not checked.",
         ],
@@ -165,6 +165,7 @@ STAGE_7 = [
             "`log_.base()` is the last compacted entry. For earlier ones, `matches()` is false, and `term_at()` ends the process.",
             "A delayed request may begin before the base, or even end before it. If it is of the current term, it must succeed.",
             "The leader counts your `match_index` as a copy. So report all that you know to match its log. Report and commit nothing else.",
+            "An entry that the log still has must pass both `CHECK`s, as before.",
         ],
         paper = "§7, Fig. 2 AppendEntries 2, 3", file = "raft_replication.cc",
         functions = [
@@ -237,8 +238,8 @@ STAGE_7 = [
         tests = {
             "snapshot_scenarios_test.C_24_lost_chunk_is_sent_again_with_a_heartbeat": "A chunk is sent again if it is lost, and only when a heartbeat is due.",
             "snapshot_scenarios_test.C_05_transfer_stays_with_its_snapshot": "A new snapshot at the leader does not undo a follower's progress.",
-            "snapshot_scenarios_test.C_13_slow_follower_gets_more_than_first_chunks": "Nor does it while the first chunk is still on its way.",
-            "snapshot_scenarios_test.C_05_transfer_that_has_begun_goes_on_with_an_old_snapshot": "Nor does it if the leader discards more entries during the transfer.",
+            "snapshot_scenarios_test.C_13_slow_follower_gets_more_than_first_chunks": "A new snapshot does not restart a transfer whose first chunk is still on its way.",
+            "snapshot_scenarios_test.C_05_transfer_that_has_begun_goes_on_with_an_old_snapshot": "A follower keeps its progress although the leader discards more entries during the transfer.",
             "snapshot_scenarios_test.transfer_that_has_not_begun_gives_up_a_snapshot_that_is_too_old": "A follower that has confirmed nothing does not get a snapshot that is worth less.",
             "snapshot_scenarios_test.C_24_dead_follower_costs_no_chunk": "A dead follower gets no more chunks, and catches up when it returns.",
         },
@@ -283,7 +284,7 @@ STAGE_7 = [
         functions = ["void RaftNode::handle(NodeId from, const InstallSnapshot& args)"],
         tests = {
             "snapshot_paper_test.request_of_an_older_term_is_rejected_fig_13_1": "A replaced leader's chunk is rejected, and the node does not follow it.",
-            "snapshot_scenarios_test.C_01_chunk_of_an_older_term_changes_nothing": "Such a chunk disturbs neither a transfer nor the election timer.",
+            "snapshot_scenarios_test.C_01_chunk_of_an_older_term_changes_nothing": "A replaced leader's chunk disturbs neither a transfer nor the election timer.",
             "snapshot_paper_test.chunk_of_an_older_term_is_rejected_while_the_next_is_stored_fig_13_1": "An old leader's chunk is rejected even before the later term is durable.",
             "snapshot_paper_test.chunk_of_what_is_committed_is_answered_and_not_stored": "A chunk that brings nothing new gets a response, and is not stored.",
             "snapshot_paper_test.follower_that_gets_chunks_does_not_stand_for_election_5_2": "A follower that gets chunks starts no election.",

@@ -13,8 +13,8 @@ STAGE_8 = [
         functions = ["Quorum Configuration::quorum() const"],
         tests = {
             "joint_quorum_test.M_01_leader_needs_votes_of_both_majorities_6": "While 1, 2, 3 change to 3, 4, 5, a set of voters elects a leader exactly if no rival majority, old or new, is left.",
-            "joint_quorum_test.M_01_entry_is_committed_by_both_majorities_6": "The same sets commit an entry.",
-            "joint_quorum_test.M_01_read_is_confirmed_by_both_majorities": "The same sets confirm a read.",
+            "joint_quorum_test.M_01_entry_is_committed_by_both_majorities_6": "During that change, a set of nodes commits an entry exactly if no rival majority is left.",
+            "joint_quorum_test.M_01_read_is_confirmed_by_both_majorities": "During that change, a set of nodes confirms a read exactly if no rival majority is left.",
             "membership_scenarios_test.M_11_next_leader_takes_the_change_afresh": "A cluster grows from three nodes to four.",
         },
         without = "During a change, two nodes lead the same term.",
@@ -69,7 +69,7 @@ STAGE_8 = [
         tests = {
             "raft_log_configuration_test.log_without_entries_has_its_first_configuration_6": "A log that loses all its entries is like a new one.",
             "raft_log_configuration_test.deleted_configuration_gives_way_to_the_one_before_6": "A log that is cut after, within or before a change has the right members.",
-            "raft_log_configuration_test.log_does_what_a_list_of_its_configurations_does": "So it has after each of 5,000 random operations.",
+            "raft_log_configuration_test.log_does_what_a_list_of_its_configurations_does": "A log has the right members after each of 5,000 random operations.",
             "membership_paper_test.M_03_configuration_before_it_counts_again_after_truncation_6": "A follower whose entries are overwritten has its leader's members.",
         },
         about = 2,
@@ -101,7 +101,7 @@ STAGE_8 = [
         tests = {
             "membership_paper_test.M_13_leader_makes_one_change_at_a_time": "A second change is refused until the first has ended.",
             "membership_paper_test.M_13_joint_configuration_is_a_change_under_way": "A new leader that inherits half a change begins no other.",
-            "membership_paper_test.M_13_change_of_the_last_leader_is_one_until_it_is_committed": "Nor does one that inherits a C_new which could still be overwritten.",
+            "membership_paper_test.M_13_change_of_the_last_leader_is_one_until_it_is_committed": "A new leader begins no change while its inherited C_new could still be overwritten.",
             "membership_paper_test.M_13_leader_that_was_removed_begins_no_change": "A leader may remove itself, but begins no change after that.",
             "membership_paper_test.M_13_follower_begins_no_change": "A follower begins no change.",
             "membership_paper_test.M_12_leader_first_commits_an_entry_of_its_term": "A new leader that inherits no change accepts one at once.",
@@ -280,7 +280,7 @@ STAGE_8 = [
         tests = {
             "membership_paper_test.M_06_server_outside_an_uncommitted_configuration_campaigns": "A removed node asks for votes while the cluster may still need it.",
             "membership_paper_test.M_27_server_outside_a_committed_configuration_is_quiet_6": "A node that knows that its removal is final stays silent.",
-            "membership_scenarios_test.M_27_removed_server_is_quiet_after_a_restart": "It also does so after a snapshot and a restart.",
+            "membership_scenarios_test.M_27_removed_server_is_quiet_after_a_restart": "A removed node stays silent after a snapshot and a restart.",
             "membership_paper_test.E_28_server_without_a_configuration_waits": "A server with an empty disk waits to be added.",
             "membership_paper_test.server_in_either_half_of_c_old_new_is_a_member_6": "A server is a member while it is leaving, and while it is joining.",
             "membership_paper_test.M_13_leader_that_was_removed_begins_no_change": "A leader, too, is outside once its removal is final.",
@@ -305,8 +305,8 @@ STAGE_8 = [
         id = "8.9", title = "Loyal, but not blindly",
         task = "This node ignores all candidates for as long as it knows a leader: find the cases in which that loyalty hurts.",
         rules = [
-            "True makes the node ignore the request, and its term. That is right exactly while it has fresh evidence of a working leader, which may be itself.",
-            "`ticks_since_leader_` counts from a leader's last request to this node. That evidence is stale as soon as any follower's election timer could have expired.",
+            "True makes the node ignore the request, and its term. That must protect a working leader, and never delay the election of a new one.",
+            "`ticks_since_leader_` counts from a leader's last request to this node. Election timers run for `options_.election_ticks_min` ticks, or longer.",
             "An election that the leader itself has asked for must go ahead. But a server that has not joined never votes.",
         ],
         paper = "§6", file = "raft_election.cc",
@@ -344,11 +344,11 @@ STAGE_8 = [
     ),
     dict(
         id = "8.10", title = "Hold a pre-vote",
-        task = "This node asks for pre-votes whenever its election timer expires, and forgets three things: find them.",
+        task = "This node asks for pre-votes whenever its election timer expires, and does that correctly once in its life, in a large cluster: find out what else can happen.",
         rules = [
-            "Its term and its vote may change only if a majority would vote for it now. Whoever agreed in an earlier attempt may have found a leader since.",
-            "Each granted pre-vote enters `votes_`, and calls `count_votes()`. That adds the node's own, and starts the election if it can. Clusters of every size must elect a leader.",
-            "Clients are redirected to `leader_`, so no node may name a leader that it has given up on. `set_leader()` changes that, and withdraws the open reads.",
+            "Its term and its vote may change only if a majority would vote for it now.",
+            "Every cluster with a working majority must elect a leader. For each granted pre-vote, another function adds to `votes_` and calls `count_votes()`, which adds the node's own and may start the election.",
+            "No client or read may be left with a leader that this node has given up on.",
         ],
         paper = "diss. §9.6", file = "raft_election.cc",
         functions = ["void RaftNode::become_pre_candidate()"],
@@ -476,7 +476,7 @@ STAGE_8 = [
         tests = {
             "transfer_scenarios_test.E_24_successor_leads_without_an_election_timeout_3_10": "The successor leads at once.",
             "transfer_scenarios_test.E_24_timeout_now_of_an_older_term_means_nothing": "A request from the same leader's earlier term starts no election.",
-            "transfer_scenarios_test.E_24_timeout_now_of_another_node_means_nothing": "Nor does a request from a follower.",
+            "transfer_scenarios_test.E_24_timeout_now_of_another_node_means_nothing": "A request from a follower starts no election.",
             "transfer_scenarios_test.server_that_was_removed_is_no_successor": "A removed server starts no election.",
             "transfer_scenarios_test.successor_answers_with_the_term_of_its_election": "The successor responds, with the term of its election.",
         },
