@@ -2,6 +2,8 @@
 // a browser. Time passes only when a test lets it, so an hour takes seconds. Imported
 // in the site's live/; $STAGE is the stage.
 import {readFileSync} from "node:fs";
+import {Duplex} from "node:stream";
+import {createDeflateRaw, createInflateRaw} from "node:zlib";
 
 const element = {setAttribute() {}, addEventListener() {}};
 let clock = 0;
@@ -11,6 +13,9 @@ Object.assign(globalThis, {
   matchMedia: () => ({matches: true}),
   fetch: async (name) => new Response(readFileSync(String(name))),
   setTimeout: (next, _, ...more) => setImmediate(() => next(...more)),
+  // Node 18 lacks the format of the page's links.
+  CompressionStream: function() { return Duplex.toWeb(createDeflateRaw()); },
+  DecompressionStream: function() { return Duplex.toWeb(createInflateRaw()); },
 });
 Object.defineProperty(performance, "now", {value: () => clock});  // Node 18 refuses an assignment.
 
