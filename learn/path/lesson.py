@@ -68,7 +68,8 @@ class Lesson:
             text = (self.root / file).read_text(encoding="utf-8", errors="replace")
             heading = re.search(f"(?mi)^#+ {section.replace('-', ' ')}", text)
             # A project's page is a manual: its first section says what it is about.
-            self.text, self.predictions = text[heading.start() if heading else 0:].partition("\n## ")[0], ()
+            self.text = text[heading.start() if heading else 0:].partition("\n## ")[0]
+            self.predictions = ()
         self.rows = 0  # that are written since the last key
         self.actions: dict[str, Callable[[], object]] = {"l list": lambda: self._say(nearby())}
         if pictures := [(self.folder / one["picture"]).resolve().as_uri()
@@ -111,9 +112,8 @@ class Lesson:
     def _read(self, markdown: str) -> None:
         for sentence, with_key in _WITH_KEYS.items():
             markdown = sentence.sub(with_key, markdown)
-        for lines, summary in rendering.paragraphs(markdown, self.terminal, self.folder):
-            if not summary or self._wait(f'a shows "{summary}"   Enter skips it', "a\n ") == "a":
-                self._show(lines)
+        for lines in rendering.paragraphs(markdown, self.terminal, self.folder):
+            self._show(lines)
 
     def _show(self, lines: list[str]) -> None:
         """Waits for a key before unread lines would leave the window."""
@@ -132,7 +132,7 @@ class Lesson:
         """Returns whether the run has given a verdict."""
         terminal = self.terminal
         lines = [line for one in rendering.paragraphs(prediction.question, terminal, self.folder)
-                 for line in [*one.lines, ""]]
+                 for line in [*one, ""]]
         for option, text in enumerate(prediction.options, 1):
             lines += rendering.wrapped(text, terminal, f"  {option}  ")
         self._show(lines)

@@ -164,25 +164,20 @@ class RenderingTest(unittest.TestCase):
                 "| | |\n|---|---|\n| Time | 2 h |": ["- Time: 2 h"],
                 "![A\nlog](p.svg)": ["Picture. A", "log"],
                 "```console nightly\n$ a long [line](x)\n```": ["  $ a long [line](x)"]}.items():
-            self.assertEqual([rendering.Paragraph(lines)], shown(markdown, 13))
-
-    def test_an_answer_is_folded(self):
-        self.assertEqual([(["1. Why?"], ""), (["`a<b`"], "Hint"), (["So."], "Answer")], shown(
-            "1. Why?\n   <details><summary>Hint</summary><code>a&lt;b</code></details>\n"
-            "   <details><summary>Answer</summary>So.</details>"))
+            self.assertEqual([lines], shown(markdown, 13))
 
     def test_a_text_version_replaces_the_description_of_its_picture(self):
         for drawn in (found := list(ROOT.glob("stage*/pictures/*.txt"))):
             self.assertTrue(drawn.with_suffix(".svg").exists(), drawn)
-            (lines, _), = shown(f"![Words]({drawn.stem}.svg)", folder=drawn.parent)
+            lines, = shown(f"![Words]({drawn.stem}.svg)", folder=drawn.parent)
             self.assertEqual(drawn.read_text().split(), " ".join(lines).split())
             self.assertLess(max(map(len, lines)), 80, drawn)
         self.assertTrue(found)
 
     def test_no_page_shows_markup_or_has_its_code_changed(self):
-        for page in {step.page.partition("#")[0] for step in PATH if step.page}:
-            markdown = (ROOT / page).read_text()
-            text = "\n".join(line for one in shown(markdown) for line in one.lines)
+        for page, markdown in ((step.id, re.sub(r"(?s)<details><summary>Run it.*?</details>", "",
+                                                step.stretch.text)) for step in LESSONS):
+            text = "\n".join(line for one in shown(markdown) for line in one)
             self.assertEqual([], re.findall(
                 r"```|</?(?:details|summary|code|a|i)\b|\]\([\w./]+[#.]\w|\|---|&lt;", text), page)
             for code in re.findall(r"(?ms)^```[^\n]*\n(.*?)^```$", markdown):
@@ -192,12 +187,12 @@ class RenderingTest(unittest.TestCase):
         draw = random.Random(SEED)
         forms = ["{}", "{}", "`{}`", "*{}*", "**{}**", "[{}](x.md#y)", "<code>{}</code>", "\n{}",
                  "\n\n{}", "\n- {}", "\n\n## {}\n\n", "\n\n1. {}", "\n\n```sh\n{}\n```\n\n",
-                 "\n\n![{}](x.svg)\n\n", "\n\n<details><summary>S</summary>{}</details>\n\n",
+                 "\n\n![{}](x.svg)\n\n",
                  "\n\n| A |\n|---|\n| {} |\n\n"]
         for _ in range(300):
             words, width = [f"w{at}" for at in range(draw.randrange(40))], draw.randint(12, 60)
             markdown = " ".join(draw.choice(forms).format(word) for word in words)
-            lines = [line for one in shown(markdown, width) for line in one.lines]
+            lines = [line for one in shown(markdown, width) for line in one]
             self.assertEqual(words, re.findall(r"w\d+", " ".join(lines)), f"SEED={SEED}")
             self.assertLessEqual(max(map(len, lines), default=0), width, f"SEED={SEED}")
 

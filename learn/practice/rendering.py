@@ -4,7 +4,6 @@ import pathlib
 import re
 import textwrap
 from collections.abc import Iterator
-from typing import NamedTuple
 
 from learn.practice.terminal import Terminal
 
@@ -13,12 +12,11 @@ PICTURE = re.compile(r"!\[(?P<description>[^]]*)\]\((?P<picture>\S+)\)")
 _ITEM = r" *(?:[-*]|\d+\.) "
 _BLOCK = re.compile("|".join([
     r"^ *```(?P<info>.*)\n(?P<code>(?s:.*?))^ *```$",
-    r"<details><summary>(?P<summary>.*?)</summary>(?P<folded>(?s:.*?))</details>",
     PICTURE.pattern,
     r"^#+ (?:Part \d+: )?(?P<heading>.*)",  # The path leaves some parts out.
     r"(?P<table>^\|.*\n\|---.*(?:\n\|.*)*)",
     r"^(?P<indented>    .*(?:\n    .*)*)",
-    rf"(?P<prose>(?:^{_ITEM}|\S).*(?:\n(?! *(?:```|<details>|$)).*)*)"]), re.MULTILINE)
+    rf"(?P<prose>(?:^{_ITEM}|\S).*(?:\n(?! *(?:```|$)).*)*)"]), re.MULTILINE)
 _INLINE = re.compile("|".join([
     r"`(?P<code>[^`]+)`", r"<code>(?P<tagged>.*?)</code>",
     r"\[(?P<link>(?:[^][`]|`[^`]*`)+)\]\([^)]+\)",
@@ -29,19 +27,11 @@ _COLOURED = dict(zip(map(ord, _STYLES), ["\x1b[36m", "\x1b[39m", "\x1b[1m", "\x1
 _PLAIN = dict(zip(map(ord, _STYLES), ["`", "`", "", ""]))
 
 
-class Paragraph(NamedTuple):
-    lines: list[str]
-    summary: str = ""  # if it is folded: the reader asks for it by this name
-
-
-def paragraphs(markdown: str, terminal: Terminal, folder: pathlib.Path) -> Iterator[Paragraph]:
+def paragraphs(markdown: str, terminal: Terminal, folder: pathlib.Path) -> Iterator[list[str]]:
     """`folder` is that of the page. A picture's text version is NAME.txt beside NAME.svg."""
     for block in _BLOCK.finditer(markdown):
         if block["code"] is not None:
             lines = _code(block["info"], block["code"].splitlines(), terminal)
-        elif block["summary"]:
-            lines = [line for inner in paragraphs(block["folded"], terminal, folder)
-                     for line in ["", *inner.lines]][1:]
         elif block["picture"]:
             drawn = (folder / block["picture"]).with_suffix(".txt")
             lines = (_code("", drawn.read_text("utf-8").splitlines(), terminal) if drawn.exists()
@@ -56,7 +46,7 @@ def paragraphs(markdown: str, terminal: Terminal, folder: pathlib.Path) -> Itera
             items = re.findall(rf"(?s)({_ITEM})?(.+?)(?:\n(?={_ITEM})|\Z)", block["prose"])
             lines = [line for mark, text in items for line in wrapped(text, terminal, mark)]
         if lines:
-            yield Paragraph(lines, block["summary"] or "")
+            yield lines
 
 
 def wrapped(markdown: str, terminal: Terminal, mark: str = "") -> list[str]:
