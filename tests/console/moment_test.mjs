@@ -52,9 +52,8 @@ async function testLinks() {
 
   await test("a link that shows another history says so", async () => {
     const link = await momentInPicture();
-    const middle = link.length >> 1, changed = link[middle] === "a" ? "b" : "a";
-    for (const wrong of ["", "x", "<b>", link.slice(0, middle),
-      link.slice(0, middle) + changed + link.slice(middle + 1)]) {
+    const ofOtherSeed = await pack((await unpack(link)).replace('"seed":', '"seed":1'));
+    for (const wrong of ["", "x", "<b>", link.slice(0, link.length >> 1), ofOtherSeed]) {
       assert.equal(await opened(wrong), null, wrong);
     }
     assert.ok(await opened(link));
