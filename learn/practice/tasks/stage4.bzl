@@ -3,16 +3,16 @@
 STAGE_4 = [
     dict(
         id = "4.1", title = "Have I seen this command?",
-        task = "Apply a client's command exactly once, however often it is in the log. The function in your file keeps the session table up to date, but never consults it.",
+        task = "Apply a client's command exactly once, however often it is in the log. The function in your file recognizes a retry. Yet one client pays twice, another is told of a success that never was, and a third loses its session to idle ones.",
         rules = [
-            "A retry of a client's latest command gets the same result as the first time. `repeat(session, command.key)` has it.",
-            "Reject a command if the table can't tell whether it was applied: with `kStaleSerial` if its client has a session, and otherwise with `kSessionExpired`.",
-            "Serial 1 may open a session. After that, a client may skip numbers.",
-            "Room in the table is scarce. A rejected stranger takes none. Any command from a client with a session shows that it is still in use.",
+            "A client begins with serial 1, and may give up on a command. Any command may arrive late.",
+            "Never guess what has become of a command. If the table can't tell, say why: `kSessionExpired` or `kStaleSerial`. Only serial 1 may pass for a new client.",
+            "Room in the table is scarce. It belongs to clients that have had a command applied, and among them to those last heard from.",
         ],
         paper = "§8", file = "kv_store.cc",
         functions = ["ApplyResult KvStore::execute_once(const Command& command, Index index, Term term)"],
         start = ["""  Session& session = sessions_[command.client_id];  // A new one has serial 0.
+  if (command.serial <= session.serial) return repeat(session, command.key);
   mark_used(session, command.client_id);  // It is now the last to be evicted.
   ApplyResult result = execute(command);
   result.index = index;
@@ -26,9 +26,9 @@ STAGE_4 = [
             "kv_store_session_test.a_repeat_of_a_failure_has_the_first_result_8": "A retry of a command that has failed gets the first result, too",
             "kv_store_session_test.a_serial_that_is_behind_is_stale_k_13": "A very late copy of a command changes nothing",
             "kv_store_session_test.a_gap_in_the_serials_is_allowed": "A client may give up on a write, and go on",
-            "kv_store_session_test.an_unknown_session_begins_with_its_first_serial": "A stranger's command 2 is rejected, and leaves no trace",
+            "kv_store_session_test.an_unknown_session_begins_with_its_first_serial": "A command that may belong to a forgotten session leaves no trace",
             "kv_store_session_test.a_session_that_was_evicted_is_expired_and_may_begin_again_k_09": "A client that was evicted is told so, and may start over",
-            "kv_store_session_test.a_repeat_and_a_stale_command_are_uses_too": "A client whose commands are all retries, or stale, is not idle",
+            "kv_store_session_test.a_repeat_and_a_stale_command_are_uses_too": "A client that keeps sending is not evicted before a silent one",
         },
         about = 7,
         hint = "The table says 5 for Alice, and nothing for Bob. What do you know about her commands 4, 5 and 9? And about his command 7?",
@@ -172,7 +172,7 @@ STAGE_4 = [
         tests = {
             "client_cluster_test.only_a_final_answer_ends_the_doubt_about_a_write_8": "The outcome is true of all attempts together, for a write and for a read",
             "client_cluster_test.a_leader_that_was_found_by_chance_is_remembered": "Fifty writes go to the server that has answered the first",
-            "client_cluster_test.a_write_follows_to_the_leader_and_remembers_it_8": "Of three writes only one needs a redirect, and reads don't go to the leader for that",
+            "client_cluster_test.a_write_follows_to_the_leader_and_remembers_it_8": "Of three writes only one needs a redirect, and reads still go to all servers",
             "client_cluster_test.a_read_is_redirected_too": "A read follows a redirect, too",
             "client_cluster_test.servers_that_point_at_each_other_are_not_followed_for_ever": "Two servers that name each other don't trap the client",
             "client_cluster_test.after_too_many_redirects_the_count_begins_again": "After such a circle, redirects are followed again",

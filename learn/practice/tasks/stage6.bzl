@@ -448,11 +448,11 @@ STAGE_6 = [
     ),
     dict(
         id = "6.12", title = "Am I still the leader?",
-        task = "This leader confirms each read round without asking anybody: find the latest round that it can really vouch for.",
+        task = "This leader waits for a majority before it reads, and serves no stale value. Yet with a steady stream of reads, it may serve none at all: find out why.",
         rules = [
             "`reads_.confirm(round)` releases the reads of all rounds up to that one. No later leader may have been elected when that round began.",
             "The leader has begun round `read_round_`. Each follower in `progress_` has an `acked_read_round`: the latest round that it has returned while still in this term.",
-            "Wait for no more followers than you need, and keep no round waiting for a later one. Followers may be slow, or dead.",
+            "No read waits longer than it must. Followers may be slow, or dead, and a new round may begin at any time.",
         ],
         paper = "§8, diss. §6.4", file = "raft_reads.cc",
         functions = ["void RaftNode::confirm_reads()"],
@@ -464,13 +464,18 @@ STAGE_6 = [
         },
         about = 2,
         without = "With one of three nodes dead, writes succeed and reads time out.",
-        hint = "If you had been replaced, how many nodes would know? How many must you ask, to be sure to meet one of them?",
+        hint = "Round 9 has begun. Four followers have returned 9, 8, 7 and 3. Which reads are safe?",
         plan = ["Collect each member's latest round. The leader's own is `read_round_`.", "Confirm the highest round that a majority has reached: `quorum_.reached_by_majority()` finds it."],
         stay_true = {
             1: "A leader that was cut off a minute ago serves stale reads.",
             3: "A response that was sent before a read arrived confirms that read.",
         },
-        start = ["  reads_.confirm(read_round_);\n"],
+        start = ["""  std::set<NodeId> loyal = {options_.id};
+  for (const auto& [peer, progress] : progress_) {
+    if (progress.acked_read_round == read_round_) loyal.insert(peer);
+  }
+  if (quorum_.is_majority(loyal)) reads_.confirm(read_round_);
+"""],
         wrong = [["the leader is one of the majority", "rounds = {{options_.id, read_round_}}", "rounds"]],
         right = [["views need no #include", """  std::vector<std::uint64_t> rounds = {read_round_};
   for (const Progress& one : progress_ | std::views::values) {

@@ -6,7 +6,7 @@ STAGE_7 = [
         task = "This snapshot has the values and each client's serial number, and yet a node that starts from it drifts apart from the others: find out why.",
         rules = [
             "No client may ever be able to tell a restored store from one that has applied the whole log, whatever commands follow.",
-            "`restore()` takes each session as you saved it. (A session may omit a large value from its result, and then notes that.) Like the store itself, it expects a list of clients to start with the longest unused one.",
+            "`restore()` opens your sessions one by one, as if each client had just written. It knows nothing that you don't save.",
             "Other threads use the store meanwhile, and a snapshot shows one moment.",
             "`former_clusters` matters only for backups, and is not checked.",
         ],
@@ -14,7 +14,7 @@ STAGE_7 = [
         functions = ["KvSnapshot KvStore::snapshot()"],
         tests = {
             "kv_snapshot_test.a_retry_gets_the_same_response_from_a_restored_store_8": "A retry gets the same response from both stores.",
-            "kv_snapshot_test.a_restored_store_evicts_the_same_client_8": "When the table of sessions is full, both stores evict the same client.",
+            "kv_snapshot_test.a_restored_store_evicts_the_same_client_8": "Both stores respond alike after more clients have come than they have room for.",
             "kv_snapshot_test.a_restored_store_goes_on_as_the_original_does_C_20": "Both stores respond alike to 300 random commands.",
             "kv_store_race_test.a_snapshot_has_a_write_that_comes_meanwhile_or_not": "A concurrent write is in the snapshot entirely, or not at all.",
         },
@@ -162,7 +162,7 @@ STAGE_7 = [
         id = "7.5", title = "The consistency check after compaction",
         task = "These are stage 6's functions, which believe that the log still has every entry: find each place where that matters.",
         rules = [
-            "`log_.base()` is the last compacted entry. For earlier ones, `matches()` is false, and `term_at()` ends the process.",
+            "`log_.base()` is the last compacted entry. For earlier ones, `matches()` is false, and `term_at()` ends the process. `at()` does so even for the base.",
             "A delayed request may begin before the base, or even end before it. If it is of the current term, it must succeed.",
             "The leader counts your `match_index` as a copy. So report all that you know to match its log. Report and commit nothing else.",
             "An entry that the log still has must pass both `CHECK`s, as before.",

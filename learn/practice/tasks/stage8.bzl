@@ -95,6 +95,7 @@ STAGE_8 = [
             "Return false, and change nothing, until the previous change is complete and can't be undone, whoever began it.",
             "Only a leader that is a member may begin a change.",
             "Refuse nothing else. A new leader may accept a change at once, and so may one with writes in flight.",
+            "`have_moved` is for operators: only pass it on.",
         ],
         paper = "§6", file = "raft_membership.cc",
         functions = ["bool RaftNode::change_members(const std::vector<NodeAddress>& members, bool have_moved)"],
@@ -303,21 +304,21 @@ STAGE_8 = [
     ),
     dict(
         id = "8.9", title = "Loyal, but not blindly",
-        task = "This node ignores all candidates for as long as it knows a leader: find the cases in which that loyalty hurts.",
+        task = "This node rejects all candidates for as long as it knows a leader: find the cases in which that loyalty hurts.",
         rules = [
-            "True makes the node ignore the request, and its term. That must protect a working leader, and never delay the election of a new one.",
+            "True makes the node deny its vote, and ignore the request's term. That must protect a working leader, and never delay the election of a new one.",
             "`ticks_since_leader_` counts from a leader's last request to this node. Election timers run for `options_.election_ticks_min` ticks, or longer.",
             "An election that the leader itself has asked for must go ahead. But a server that has not joined never votes.",
         ],
         paper = "§6", file = "raft_election.cc",
         functions = ["bool RaftNode::must_reject(const RequestVote& args) const"],
         tests = {
-            "disturbance_scenarios_test.E_22_node_that_hears_its_leader_ignores_candidates_6": "A follower that hears its leader ignores a candidate, even one that only asks whether it would vote.",
-            "disturbance_scenarios_test.E_23_node_that_hears_no_leader_votes": "After its leader has died, a follower votes as soon as anybody could time out.",
-            "disturbance_scenarios_test.E_23_restarted_node_votes_at_once": "A node that has just restarted votes at once.",
-            "disturbance_scenarios_test.E_17_leader_rejects_candidates_while_a_majority_answers_6": "A leader ignores candidates for just as long as it could commit.",
+            "disturbance_scenarios_test.E_22_node_that_hears_its_leader_ignores_candidates_6": "No candidate disturbs the follower of a working leader.",
+            "disturbance_scenarios_test.E_23_node_that_hears_no_leader_votes": "After a leader's death, no election is wasted.",
+            "disturbance_scenarios_test.E_23_restarted_node_votes_at_once": "A voter's restart delays no election.",
+            "disturbance_scenarios_test.E_17_leader_rejects_candidates_while_a_majority_answers_6": "A leader defends its term for just as long as it is of use.",
             "disturbance_scenarios_test.M_07_removed_server_with_a_good_log_does_not_depose_the_leader_6": "A removed server with a good log deposes nobody.",
-            "disturbance_scenarios_test.E_22_nobody_ignores_an_election_that_the_leader_wants": "Neither a follower nor the leader ignores an election that the leader wants.",
+            "disturbance_scenarios_test.E_22_nobody_ignores_an_election_that_the_leader_wants": "A working leader can hand over.",
             "membership_paper_test.E_28_server_without_a_configuration_has_no_vote": "A server that has not joined never votes.",
         },
         about = 3,
@@ -425,7 +426,7 @@ STAGE_8 = [
     ),
     dict(
         id = "8.12", title = "Hand over at the right moment",
-        task = "This leader sends `TimeoutNow` as soon as it has a `successor_`: find the moment at which the successor is sure to win.",
+        task = "This leader waits with `TimeoutNow` until all its writes are safe. Yet its `successor_` sometimes loses, and sometimes waits for no reason: find the right moment.",
         rules = [
             "The election ends this leader's term, so no voter may have a reason to reject the successor.",
             "This function runs after every event, so it may wait. But writes are held back meanwhile: wait for nothing that the successor doesn't need.",
@@ -443,7 +444,7 @@ STAGE_8 = [
         about = 3,
         without = "On a busy cluster, the successor loses the election.",
         hint = "What does a voter compare before it votes? Does it care what is committed?",
-        plan = ["A voter may have any entry of the leader's log, committed or not.", "So return, with `TimeoutNow` still due, while the successor's `match_index` is below the log's last index."],
+        plan = ["A voter may have any entry of the leader's log, committed or not.", "So don't wait for a commit. Return, with `TimeoutNow` still due, while the successor's `match_index` is below the log's last index."],
         stay_true = {
             1: "On an idle cluster, the successor waits for its election timeout.",
             5: "A dead server that was about to join blocks the transfer.",
@@ -453,6 +454,7 @@ STAGE_8 = [
   if (!log_.configuration().contains(options_.id) && !non_voting_.empty()) {
     return;
   }
+  if (commit_index_ < log_.last_index()) return;
   is_timeout_now_due_ = false;
   send_at_once(successor_, TimeoutNow{.term = hard_state_.current_term});
 """],
