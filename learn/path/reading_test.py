@@ -11,7 +11,7 @@ import sys
 import types
 import unittest
 
-from learn.path import predictions, reading, site, table
+from learn.path import commands, predictions, reading, runs, site, table
 from learn.practice import rendering
 from learn.practice.course import Course
 from learn.practice.experiments import Change
@@ -165,6 +165,15 @@ class RenderingTest(unittest.TestCase):
                 "![A\nlog](p.svg)": ["Picture. A", "log"],
                 "```console nightly\n$ a long [line](x)\n```": ["  $ a long [line](x)"]}.items():
             self.assertEqual([lines], shown(markdown, 13))
+
+    def test_a_run_says_where_it_repeats_a_command(self):
+        blocks = [commands.Block(1, "console", ["$ n=0"]),
+                  commands.Block(4, "console eventually", ["$ echo $((++n))", "3"])]
+        said = []
+        with commands.session_in(ROOT, []) as session:
+            runs.run(session, types.SimpleNamespace(blocks=blocks),
+                     lambda _, text: said.append(text))
+        self.assertRegex("|".join(said), r"^n=0\|# [^|]*until[^|]*\|echo[^|]*\|3$")
 
     def test_a_text_version_replaces_the_description_of_its_picture(self):
         for drawn in (found := list(ROOT.glob("stage*/pictures/*.txt"))):

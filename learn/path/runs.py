@@ -43,6 +43,8 @@ def run(session: commands.Session, prediction: Prediction,
     """Raises Failure unless it goes as the page says. `show` gets each "command" before it
     runs, and then its "output", or the "answer"."""
     for block in prediction.blocks:
+        if block.info.endswith("eventually"):
+            show("command", "# This takes a moment, so we ask until it has happened.")
         for command in commands.commands_of(block):
             show("command", command.text)
             is_as_stated = commands.run_command(session, command, block) is None
