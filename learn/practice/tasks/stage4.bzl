@@ -6,8 +6,8 @@ STAGE_4 = [
         task = "Apply a client's command exactly once, however often it is in the log. The function in your file recognizes a retry. Yet one client pays twice, another is told of a success that never was, and a third loses its session to idle ones.",
         rules = [
             "A client begins with serial 1, and may give up on a command. Any command may arrive late.",
-            "Never guess what has become of a command. If the table can't tell, say why: `kSessionExpired` or `kStaleSerial`. Only serial 1 may pass for a new client.",
-            "Room in the table is scarce. It belongs to clients that have had a command applied, and among them to those last heard from.",
+            "Never guess what has become of a command. If the table can't tell, return only the reason: it has forgotten the client (`kSessionExpired`), or that command (`kStaleSerial`). Only serial 1 may pass for a new client.",
+            "Room in the table is scarce. Only an applied command earns a session, and only silence loses one.",
         ],
         paper = "§8", file = "kv_store.cc",
         functions = ["ApplyResult KvStore::execute_once(const Command& command, Index index, Term term)"],
@@ -37,7 +37,7 @@ STAGE_4 = [
             "After `mark_used()`, compare the serial with the session's. An equal one is a retry, and a lower one is stale.",
         ],
         without = "A client retries and retries, yet loses its session before idle ones do.",
-        stay_true = {1: "A client retries after a lost response, and its payment is made twice.", 3: "A very late copy of a client's write overwrites its later one."},
+        stay_true = {1: "A client that still has its session retries, and its payment is made twice.", 3: "A very late copy of a client's write overwrites its later one."},
         wrong = [
             ["any command shows that a session is in use", "  mark_used(session, command.client_id);\n", "", "  ApplyResult result =", "  mark_used(session, command.client_id);\n  ApplyResult result ="],
             ["the latest command is not applied twice (§8)", "  if (command.serial == session.serial) return repeat(session, command.key);\n", ""],

@@ -450,7 +450,7 @@ STAGE_6 = [
         id = "6.12", title = "Am I still the leader?",
         task = "This leader waits for a majority before it reads, and serves no stale value. Yet with a steady stream of reads, it may serve none at all: find out why.",
         rules = [
-            "`reads_.confirm(round)` releases the reads of all rounds up to that one. No later leader may have been elected when that round began.",
+            "`reads_.confirm(round)` releases the reads of all rounds up to that one. That is safe only if no later leader existed when the round began.",
             "The leader has begun round `read_round_`. Each follower in `progress_` has an `acked_read_round`: the latest round that it has returned while still in this term.",
             "No read waits longer than it must. Followers may be slow, or dead, and a new round may begin at any time.",
         ],

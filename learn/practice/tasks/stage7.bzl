@@ -7,6 +7,7 @@ STAGE_7 = [
         rules = [
             "No client may ever be able to tell a restored store from one that has applied the whole log, whatever commands follow.",
             "`restore()` opens your sessions one by one, as if each client had just written. It knows nothing that you don't save.",
+            "The store moves a client to the end of `lru_` when it hears from it. It keeps no large value in a result, and notes that in `value_omitted`.",
             "Other threads use the store meanwhile, and a snapshot shows one moment.",
             "`former_clusters` matters only for backups, and is not checked.",
         ],

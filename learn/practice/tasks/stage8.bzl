@@ -429,7 +429,7 @@ STAGE_8 = [
         task = "This leader waits with `TimeoutNow` until all its writes are safe. Yet its `successor_` sometimes loses, and sometimes waits for no reason: find the right moment.",
         rules = [
             "The election ends this leader's term, so no voter may have a reason to reject the successor.",
-            "This function runs after every event, so it may wait. But writes are held back meanwhile: wait for nothing that the successor doesn't need.",
+            "This function runs after every event, so it may wait. But writes are held back meanwhile: apart from the leaving servers, wait for nothing that the successor doesn't need.",
         ],
         paper = "diss. §3.10", file = "raft_transfer.cc",
         functions = ["void RaftNode::continue_transfer()"],
