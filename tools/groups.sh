@@ -28,7 +28,7 @@ run_group() {
   local status=0 stage tests options=(--local_test_jobs=HOST_CPUS) # Most keep a core busy.
   case $1 in
     lint) run check_groups; run tools/lint.sh; run check_workflows ;;
-    tests) options=(//...) ;; # This also builds what is no test.
+    tests) needs node-typescript; options=(//...) ;; # This also builds what is no test.
     site) run book/make.sh "$scratch/site" ;;
     console) needs "${browser_packages[@]}" ;;
     firefox)
@@ -54,8 +54,9 @@ run_group() {
   esac
   if [[ ${tests_of_group[$1]-} ]]; then
     tests=$(bazel query --noshow_progress "tests(${tests_of_group[$1]})") && [[ $tests ]] || return
+    # Bazel would remember a skip from before the packages were installed.
     # shellcheck disable=SC2086 # Labels have no spaces.
-    ./check --strict --config=ci "${options[@]}" $tests || status=1
+    ./check --strict --config=ci --nocache_test_results "${options[@]}" $tests || status=1
   fi
   return "$status"
 }
