@@ -155,10 +155,18 @@ int __wrap_setsockopt(
   });
 }
 
+int __real_fcntl(int descriptor, int command, ...);
+
 int __wrap_fcntl(int descriptor, int command, ...) {
+  std::va_list arguments;
+  if (command == F_SETLKW) {  // ./check --coverage locks its file of counters
+    va_start(arguments, command);
+    auto* const lock = va_arg(arguments, struct flock*);
+    va_end(arguments);
+    return __real_fcntl(descriptor, command, lock);
+  }
   int flags = 0;
   if (command == F_SETFL || command == F_SETFD) {
-    std::va_list arguments;
     va_start(arguments, command);
     flags = va_arg(arguments, int);
     va_end(arguments);
