@@ -159,12 +159,15 @@ int __real_fcntl(int descriptor, int command, ...);
 
 int __wrap_fcntl(int descriptor, int command, ...) {
   std::va_list arguments;
-  if (command == F_SETLKW) {  // ./check --coverage locks its file of counters
+#ifdef F_SETLKW  // a web page has no file locks
+  // Under ./check --coverage, each program locks its file of counters.
+  if (command == F_SETLKW) {
     va_start(arguments, command);
     auto* const lock = va_arg(arguments, struct flock*);
     va_end(arguments);
     return __real_fcntl(descriptor, command, lock);
   }
+#endif
   int flags = 0;
   if (command == F_SETFL || command == F_SETFD) {
     va_start(arguments, command);
