@@ -168,12 +168,12 @@ class RenderingTest(unittest.TestCase):
 
     def test_a_run_says_where_it_repeats_a_command(self):
         blocks = [commands.Block(1, "console", ["$ n=0"]),
-                  commands.Block(4, "console eventually", ["$ echo $((++n))", "3"])]
+                  commands.Block(4, "console eventually", ["$ m=1", "$ echo $((n += m))", "3"])]
         said = []
         with commands.session_in(ROOT, []) as session:
             runs.run(session, types.SimpleNamespace(blocks=blocks),
                      lambda _, text: said.append(text))
-        self.assertRegex("|".join(said), r"^n=0\|# [^|]*until[^|]*\|echo[^|]*\|3$")
+        self.assertRegex("|".join(said), r"^n=0\|m=1\|# [^|]*until[^|]*\|echo[^|]*\|3$")
 
     def test_a_text_version_replaces_the_description_of_its_picture(self):
         for drawn in (found := list(ROOT.glob("stage*/pictures/*.txt"))):

@@ -43,9 +43,11 @@ def run(session: commands.Session, prediction: Prediction,
     """Raises Failure unless it goes as the page says. `show` gets each "command" before it
     runs, and then its "output", or the "answer"."""
     for block in prediction.blocks:
-        if block.info.endswith("eventually"):
-            show("command", "# This takes a moment, so we ask until it has happened.")
+        is_note_due = block.info.endswith("eventually")
         for command in commands.commands_of(block):
+            if is_note_due and command.output:
+                show("command", "# The nodes need a moment, so we ask until they have caught up.")
+                is_note_due = False
             show("command", command.text)
             is_as_stated = commands.run_command(session, command, block) is None
             printed = session.read(session.terminals[-1])
