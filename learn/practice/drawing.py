@@ -74,6 +74,8 @@ def _message_words(event: Event) -> str:
         return f"{label}, round {event['read_round']}"
     if name == "RequestVote result":
         return f"vote {label}, term {event['term']}"
+    if name == "AppendEntries result" and not event["success"] and "match_index" in event:
+        return f"refused, try {event['match_index']}, term {event['term']}"
     if name.endswith(" result"):
         return f"{label}, term {event['term']}"
     if label in ("heartbeat", name):
@@ -88,10 +90,12 @@ def _differing_fields(mine: Event, course: Event) -> str:
     """What two messages, or two writes, of one kind differ in."""
     if any(mine.get(name) != course.get(name) for name in ("event", "type")):
         return ""
+    # A write of several entries names no command.
+    hidden = _HIDDEN if ("command" in mine) == ("command" in course) else {*_HIDDEN, "command"}
     return ", ".join(
         f"{name} {_plain(mine.get(name))} instead of {_plain(course.get(name))}"
         for name in {**mine, **course}
-        if name not in _HIDDEN and mine.get(name) != course.get(name))
+        if name not in hidden and mine.get(name) != course.get(name))
 
 
 def _plain(value: Any) -> str:

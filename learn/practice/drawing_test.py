@@ -60,6 +60,17 @@ class DrawingTest(unittest.TestCase):
         self.assertIn("prev_log_term 1 instead of 2", drawing.draw(
             tapes.Difference(mine, course, 0), 100)[-1])
 
+    def test_a_rejection_shows_the_entry_that_it_names(self):
+        mine, course = ([{"node": 1, **EVENTS[1], "match_index": index}] for index in (2, 3))
+        drawn = "".join(drawing.draw(tapes.Difference(mine, course, 0), 80))
+        self.assertRegex(drawn, "refused, try 2, term 7.*refused, try 3, term 7")
+
+    def test_a_write_of_too_few_entries_differs_only_in_their_number(self):
+        write = {"node": 1, "event": "append", "first_index": 1}
+        mine, course = {**write, "last_index": 1, "command": "x"}, {**write, "last_index": 3}
+        self.assertEqual("the difference: last_index 1 instead of 3",
+                         drawing.draw(tapes.Difference([mine], [course], 0), 100)[-1])
+
     def test_what_follows_a_failed_assertion_is_no_difference(self):
         self.assertIsNone(self.compare(
             '{"node": 1}\n{"calls": 3}\n',
