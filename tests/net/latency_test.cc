@@ -165,7 +165,7 @@ TEST(a_call_on_a_kept_connection_that_breaks_is_sent_again) {
   CPPUNIT_ASSERT_EQUAL("it returns [pong]"s, call.end());
 }
 
-// That is no race: the server is in trouble, and the caller backs off.
+// A new connection breaks only if the server is in trouble: back off.
 TEST(a_call_on_a_new_connection_that_breaks_fails) {
   Calls calls(listening);
   WatchedCall call = calls.call();

@@ -65,7 +65,7 @@ TEST(all_waiting_connections_are_accepted) {
   CPPUNIT_ASSERT_EQUAL(std::size_t{3}, server.accepted.size());
 }
 
-// It does not inherit that from the listening socket.
+// An accepted socket does not inherit O_NONBLOCK from the listening one.
 TEST(an_accepted_socket_is_non_blocking) {
   Listening server;
   server.a_client_connects();
@@ -282,7 +282,7 @@ TEST(all_chunks_together_have_a_limit) {
       Served().after(kChunked + "3\r\nabc\r\nfffffffffffffffe\r\n"));
 }
 
-// Or the extensions around a small body could go on forever.
+// Without a limit, the extensions around a small body could go on forever.
 TEST(chunk_extensions_have_a_limit) {
   HttpRequestReader reader(kChunked.size(), 20);
   const std::string chunk = "1;" + std::string(40, 'x') + "\r\na\r\n";

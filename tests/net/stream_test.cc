@@ -121,8 +121,8 @@ TEST(a_line_that_is_late_is_given_up_at_the_deadline) {
   CPPUNIT_ASSERT_MESSAGE(does, does.find("timed out") != std::string::npos);
 }
 
-// Otherwise the peer decides how much memory this process needs. Most of the
-// line is there already: a function may search all of it after each recv().
+// Without a limit, the peer decides how much memory we need. Most of the line
+// is there already: a function may search all of it after each recv().
 TEST(a_line_has_a_limit) {
   Lines lines;
   lines.connection.input_.assign(LineConnection::kLongestLineBytes - 1, 'x');

@@ -83,7 +83,7 @@ TEST(E_30_one_node_elects_itself_and_commits) {
   CPPUNIT_ASSERT(cluster.node(1).has_active_quorum());
 }
 
-// But each call gets a result: results find their calls by their order.
+// Even a refused call gets a result: results find their calls by their order.
 TEST(E_31_an_absurd_term_is_refused) {
   for (const Term term : {Term{1} << 63, UINT64_MAX, (Term{1} << 32) + 2}) {
     Elections cluster({.term = 1});

@@ -75,7 +75,7 @@ TEST(a_late_refusal_may_name_an_index_beyond_the_match_5_3) {
   CPPUNIT_ASSERT_EQUAL(Index{4}, leader.next_index(2));
 }
 
-// Or all of that would be sent twice.
+// If a late success cleared in_flight, those entries would be sent twice.
 TEST(a_late_success_is_no_result_of_what_is_under_way) {
   RaftNode leader = started_leader_of({kTerm, kTerm});
   success(leader, 2, 2);

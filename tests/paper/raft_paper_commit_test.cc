@@ -97,7 +97,7 @@ TEST(a_part_ends_with_the_entry_that_reaches_its_limit_5_3) {
   }
 }
 
-// Its followers need not wait until it has applied that.
+// Followers need not wait until the leader has applied an entry.
 TEST(a_leader_says_what_is_committed_fig_2) {
   RaftNode leader = started_leader_of({});
   for (int i = 0; i < 4; ++i) leader.propose(std::string(40 * 1024, 'x'));

@@ -60,7 +60,7 @@ TEST(an_answer_that_nobody_asked_for_confirms_nothing) {
   CPPUNIT_ASSERT_EQUAL(std::string("7 ok"), cluster.reads(1));
 }
 
-// Or it would go to and fro as fast as the network can carry it.
+// Without a pause, a refused request would circle as fast as the network can.
 TEST(a_refused_request_waits_before_it_is_sent_again) {
   Elections cluster = led();
   cluster.read(2, 7);

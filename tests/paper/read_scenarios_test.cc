@@ -346,7 +346,7 @@ TEST(K_03_an_answer_of_an_older_term_confirms_nothing) {
   CPPUNIT_ASSERT_EQUAL(std::string("7 ok"), cluster.reads(2));
 }
 
-// It may come of a leader that has stepped down. The question stays.
+// A refusal may come from a leader that has stepped down. The question stays.
 TEST(K_03_a_refusal_confirms_nothing) {
   Elections cluster = led();
   cluster.read(2, 7);

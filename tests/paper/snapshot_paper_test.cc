@@ -56,7 +56,7 @@ TEST(request_of_an_older_term_is_rejected_fig_13_1) {
   CPPUNIT_ASSERT_EQUAL(kNoNode, node.leader());
 }
 
-// Also before the later term is stored.
+// A chunk of an older term is rejected even before the later term is stored.
 TEST(chunk_of_an_older_term_is_rejected_while_the_next_is_stored_fig_13_1) {
   RaftNode node = follower_of({1});
   node.receive(
@@ -74,7 +74,7 @@ TEST(snapshot_with_an_entry_of_a_later_term_is_rejected) {
   CPPUNIT_ASSERT(!step(node, chunk(0, "abcd", false, last)).stored);
 }
 
-// Or forgotten: the second one comes after the node's own snapshot.
+// The second chunk comes after the node's own snapshot has replaced its log.
 TEST(chunk_of_what_is_committed_is_answered_and_not_stored) {
   RaftNode node = follower_of({1, 2, 2, 2});
   step(node, append(4, 2, {}, 4));
@@ -199,7 +199,7 @@ TEST(follower_waits_for_more_chunks_until_done_fig_13_4) {
   ASSERT_EQUAL(kLast, next_output(node).received_snapshot);
 }
 
-// Not even while the last one is on its way to the disk.
+// No chunk is taken even while the last one is on its way to the disk.
 TEST(nothing_follows_the_last_chunk_fig_13_4) {
   RaftNode node = follower_of({1});
   node.receive(

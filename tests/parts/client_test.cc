@@ -174,8 +174,8 @@ TEST(the_requests_of_a_client_share_a_connection) {
   CPPUNIT_ASSERT_EQUAL(std::size_t{20}, server.received().size());
 }
 
-// More than the buffers on the way take: the client still sends when the server
-// ends the connection, and can't know what the server has read.
+// The request is larger than the buffers, so the client is still sending when
+// the server hangs up. It can't know what the server has read.
 TEST(a_write_that_was_sent_in_part_means_unknown) {
   ScriptedServer server(
       {[](Connection& connection) { connection.receive(1); }});

@@ -246,7 +246,7 @@ TEST(a_refused_stranger_evicts_nobody) {
   CPPUNIT_ASSERT(!is_forgotten(replica, "b"));
 }
 
-// Its next command is refused: it may have been done, and nobody knows.
+// An evicted session's next command is refused: it may have been done before.
 TEST(a_session_that_was_evicted_is_expired_and_may_begin_again_k_09) {
   Replica replica({.sessions_max = 1});
   replica.apply(as("a", 1, put("k", "a1")));
