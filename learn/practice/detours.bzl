@@ -156,7 +156,7 @@ DETOURS = [
 """],
         tests = {
             "wait_trial_test.waiting_keeps_the_rules_in_a_thousand_simulated_worlds": "`wait_for()` keeps the rules in a thousand simulated worlds.",
-            "wait_trial_test.receiving_keeps_the_rules_in_a_thousand_simulated_worlds": "`receive_some()` keeps them in a thousand simulated worlds.",
+            "wait_trial_test.receiving_keeps_the_rules_in_a_thousand_simulated_worlds": "`receive_some()`, with your `wait_for()`, keeps the rules in a thousand simulated worlds.",
             "silence_test.a_wait_sleeps_until_the_socket_is_ready": "A wait sleeps until the socket is ready.",
             "silence_test.a_socket_with_room_is_ready_for_sending": "A socket with room is ready for sending.",
             "silence_test.a_receiver_sleeps_until_bytes_arrive": "A receiver sleeps until bytes arrive.",

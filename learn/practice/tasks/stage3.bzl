@@ -382,7 +382,7 @@ STAGE_3 = [
             "A record is: the payload's length (4 bytes), the checksum (4), the type (1), the payload.",
             "A file may end anywhere, even before `position`, and any bit may have flipped. Never crash.",
             "Behind its last record, a file is filled with zeros. They never count as a record, whatever the position.",
-            "Types are numbered from 1. A newer program may have more of them: return such a record, so that the caller can complain.",
+            "Types are numbered from 1. A newer program may have more of them: return such a record, so that the caller can complain. Only the course's function needs `has_numbers()`.",
         ],
         paper = "Fig. 2, Persistent state", file = "log_record.cc", home = "common/journal/record.cc",
         functions = ["std::optional<Record> record_at(std::string_view data, FilePosition position, std::uint64_t start)"],
