@@ -290,6 +290,21 @@ TEST(discarded_log_no_longer_counts_as_stored_fig_13_7) {
   CPPUNIT_ASSERT_EQUAL(std::string("2"), terms_in(write->entries));
 }
 
+// Entries 2 to 4 arrive while the snapshot loads, and are not stored yet. On a
+// full disk, the old file stays in use if it seems to reach the snapshot.
+TEST(kept_log_counts_as_stored_only_as_far_as_it_is_fig_13_6) {
+  RaftNode node = follower_of({1});
+  step(node, chunk(0, "all", true));
+  ASSERT_EQUAL(kLast, next_output(node).received_snapshot);
+  node.receive(
+      {.from = kLeader, .to = kSelf, .message = append(1, 1, {2, 2, 2})});
+
+  CPPUNIT_ASSERT(install(node, kLast, founded_by(3)));
+
+  CPPUNIT_ASSERT_MESSAGE("The disk has only entry 1, but more count as stored.",
+                         next_output(node).write->compaction->stored <= 1);
+}
+
 // What a follower with four committed entries says to a heartbeat meanwhile.
 bool is_storing_while_it_compacts(RaftNode& node) {
   node.compact(4, 0);

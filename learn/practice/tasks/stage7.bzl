@@ -381,6 +381,7 @@ STAGE_7 = [
             "snapshot_paper_test.state_machine_is_reset_to_the_snapshot_fig_13_8": "After an installation, only later entries are applied.",
             "snapshot_paper_test.discarded_log_no_longer_counts_as_stored_fig_13_7": "A discarded log no longer counts as stored.",
             "snapshot_paper_test.refused_snapshot_is_no_longer_incoming": "The transfer is over, even if the snapshot is not installed.",
+            "snapshot_paper_test.kept_log_counts_as_stored_only_as_far_as_it_is_fig_13_6": "No entry counts as stored before it has reached the disk.",
         },
         about = 4,
         without = "A node's store jumps back to values that it had already replaced.",
@@ -399,6 +400,7 @@ STAGE_7 = [
 """],
         wrong = [
             ["committed entries need no snapshot, also before they are applied", "last.index <= commit_index_", "last.index <= last_applied_"],
+            ["a snapshot stores no entry of the log", "    log_.forget_before(last.index + 1);\n", "    log_.forget_before(last.index + 1);\n    taken_index_ = durable_index_ = last.index;\n"],
             ["a refused snapshot ends its transfer, too", "  drop_snapshot(last);\n", "", "  snapshot_ = last;\n", "  drop_snapshot(last);\n  snapshot_ = last;\n"],
         ],
     ),
