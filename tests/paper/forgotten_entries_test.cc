@@ -24,6 +24,7 @@ TEST(late_message_does_not_prove_what_follows_it_5_3) {
   RaftNode node = follower_of({1, 2, 2, 3, 3});
   step(node, append(3, 2, {}, 3));
   node.compact(3, 0);
+  next_output(node);  // The stored log is compacted as well.
   CPPUNIT_ASSERT_EQUAL(Index{4}, node.log().first_index());
 
   const AppendEntriesResult result = step(node, append(1, 1, {2}, 5)).result;
@@ -38,6 +39,7 @@ TEST(compaction_excuses_no_other_entry_and_no_older_term_5_3) {
   RaftNode node = follower_of({1, 2, 2, 3});
   step(node, append(3, 2, {}, 3));
   node.compact(3, 0);
+  next_output(node);
   AppendEntries deposed = append(1, 1, {2});
   deposed.term = kTerm - 1;
 

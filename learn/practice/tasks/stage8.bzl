@@ -152,7 +152,7 @@ STAGE_8 = [
         rules = [
             "A new server is ready once it has fetched all that it lacked within `options_.election_ticks_min`. So it can't stall commits for long. Judge by time, not by entries.",
             "`change_->begin_round(log_.last_index(), ++read_round_)` sets a new `round_end`, and restarts the clock `round_ticks`. After ten rounds, another function gives up.",
-            "Wait for nobody whom the new cluster doesn't need.",
+            "Wait for nobody whom the new cluster doesn't need. You can do without `is_answered_by()`, a sign of life.",
             "`can_decide()` says that a majority of C_new is alive. Until then, wait, and let the clock run: another function reads it, to tell the operator why the change fails.",
         ],
         paper = "§6, diss. §4.2.1", file = "raft_membership.cc",
@@ -204,7 +204,7 @@ STAGE_8 = [
             "membership_paper_test.change_is_done_when_c_new_is_committed_6": "The operator hears `kDone` only when the change can't be undone.",
             "membership_paper_test.change_does_not_wait_for_writes_in_flight": "A change goes on, and ends, while clients' writes are in flight.",
             "membership_scenarios_test.M_11_next_leader_takes_the_change_afresh": "A change that never entered the log can be repeated.",
-            "membership_scenarios_test.M_08_leaving_server_learns_that_it_has_left": "A removed server is told, then left alone. The starter's `append()` sees to that.",
+            "membership_scenarios_test.M_08_leaving_server_learns_that_it_has_left": "A removed server is told, then left alone.",
             "transfer_scenarios_test.M_05_leader_that_was_removed_hands_over": "A leader that has removed itself hands over.",
         },
         about = 5,
