@@ -184,7 +184,10 @@ void SimClients::check_write(const ClientAnswer& answer) {
   const bool is_committed =
       1 <= answer.index && answer.index <= committed.size() &&
       committed[answer.index - 1].command == answer.request.command;
-  if (!is_committed) {
+  // A server may reject a stale serial from its session table, without an
+  // entry. That acknowledges nothing.
+  const bool is_rejected = answer.index == 0 && !answer.fault.empty();
+  if (!is_committed && !is_rejected) {
     violate("an acknowledged write is committed (§5.3)",
             answer,
             "its write is not at index " + std::to_string(answer.index));
