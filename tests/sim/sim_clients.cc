@@ -179,15 +179,22 @@ void SimClients::receive(const ClientAnswer& answer) {
   end(client, true);
 }
 
+// A server may reject a stale serial from its session table, without an entry.
+// That acknowledges nothing.
+static bool is_rejected_as_stale([[maybe_unused]] const ClientAnswer& answer) {
+#if RAFT_HAS_SESSIONS
+  return answer.index == 0 && answer.result == ApplyStatus::kStaleSerial;
+#else
+  return false;
+#endif
+}
+
 void SimClients::check_write(const ClientAnswer& answer) {
   const std::vector<Entry>& committed = invariants_.committed();
   const bool is_committed =
       1 <= answer.index && answer.index <= committed.size() &&
       committed[answer.index - 1].command == answer.request.command;
-  // A server may reject a stale serial from its session table, without an
-  // entry. That acknowledges nothing.
-  const bool is_rejected = answer.index == 0 && !answer.fault.empty();
-  if (!is_committed && !is_rejected) {
+  if (!is_committed && !is_rejected_as_stale(answer)) {
     violate("an acknowledged write is committed (§5.3)",
             answer,
             "its write is not at index " + std::to_string(answer.index));
