@@ -3,16 +3,20 @@
 // of the stages that have one.
 #include "common/net/rpc/connect.h"
 
+#include <atomic>
 #include <chrono>
 #include <future>
 #include <google/protobuf/source_context.pb.h>
 #include <google/protobuf/type.pb.h>
+#include <memory>
 #include <optional>
 #include <random>
 #include <sys/resource.h>
 #include <thread>
 #include <unistd.h>
 #include <vector>
+
+#include <Poco/Util/Timer.h>
 
 #include "common/net/rpc/connect_client.h"
 #include "common/net/rpc/connect_server.h"
@@ -238,6 +242,19 @@ TEST(stop_ends_a_clients_call) {
   responder.answer(message("late"));
   CPPUNIT_ASSERT(!answer.empty());
   CPPUNIT_ASSERT_EQUAL("stopping"s, call(client, "Echo", "x"));
+}
+
+// On a busy machine, a server's timer has run a task before the thread that
+// scheduled it lets go. ThreadSanitizer must not report that thread's delete:
+// see third_party/poco_tsan.cc.
+TEST(the_thread_that_scheduled_a_task_may_be_its_last_owner) {
+  Poco::Util::Timer timer;
+  const auto runs = std::make_shared<std::atomic<int>>();
+  auto task = Poco::Util::Timer::func([runs] { ++*runs; });
+  timer.schedule(task, Poco::Clock());
+  wait_until("the task's end", [&] { return task->referenceCount() == 1; });
+  task.reset();
+  CPPUNIT_ASSERT_EQUAL(1, runs->load());
 }
 
 }  // namespace raft::connect_test
