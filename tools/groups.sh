@@ -27,15 +27,15 @@ declare -rA tests_of_group=(
 run_group() {
   local status=0 stage tests options=(--local_test_jobs=HOST_CPUS) # Most keep a core busy.
   case $1 in
-    lint) run check_groups; run tools/lint.sh; run check_workflows ;;
+    lint) run check_groups; run tools/lint.sh; run from_conda actionlint ;;
     tests) needs node-typescript; options=(//...) ;; # This also builds what is no test.
     site) run book/make.sh "$scratch/site" ;;
     console) needs "${browser_packages[@]}" ;;
     firefox)
       needs firefox-esr "${browser_packages[@]}"
-      run install_geckodriver
-      [[ -d $scratch/gecko ]] || return "$status"
-      options+=(--test_env=BROWSER=firefox "--test_env=PATH=$scratch/gecko/bin:$PATH") ;;
+      run from_conda geckodriver --version
+      [[ -d $scratch/geckodriver ]] || return "$status"
+      options+=(--test_env=BROWSER=firefox "--test_env=PATH=$scratch/geckodriver/bin:$PATH") ;;
     pages)
       # shellcheck disable=SC2046 # The names have no spaces.
       run bazel build $(stages | sed 's|.*|//&:server //&:client|')
@@ -72,16 +72,11 @@ check_groups() (
     die "$nightly must run each group of tools/groups.sh, and nothing else"
 )
 
-check_workflows() {
+# Installs the program $1, which Debian 12 lacks, and runs it.
+from_conda() {
   command -v micromamba >/dev/null || { echo "SKIPPED: micromamba is not installed"; return; }
-  micromamba create -qy -p "$scratch/actionlint" --override-channels -c conda-forge actionlint &&
-    "$scratch/actionlint/bin/actionlint"
-}
-
-# Debian 12 has no driver for its Firefox.
-install_geckodriver() {
-  command -v micromamba >/dev/null || { echo "SKIPPED: micromamba is not installed"; return; }
-  micromamba create -qy -p "$scratch/gecko" --override-channels -c conda-forge geckodriver
+  micromamba create -y -p "$scratch/$1" --override-channels -c conda-forge "$1" &&
+    "$scratch/$1/bin/$1" "${@:2}"
 }
 
 check_later_bazels() {
@@ -112,7 +107,7 @@ run_groups() {
   for group; do
     [[ " ${groups[*]} " == *" $group "* ]] || die "\"$group\" is none of the groups: ${groups[*]}"
   done
-  needs "${test_packages[@]}"
+  needs ca-certificates "${test_packages[@]}" # Downloads fail without the certificates.
   unset CI # or each ./check would run the linters
   enter_tree "$tree"
   scratch=$(mktemp -d)
