@@ -1,4 +1,5 @@
 """The solutions of docs/own_network.md pass, and each step finds a mistake that is put into one."""
+import subprocess
 import sys
 import unittest
 
@@ -188,16 +189,31 @@ class MistakesTest(unittest.TestCase):
         for kind, mistakes in MISTAKES.items():
             self.assertEqual({row.name for row in read_rows(PAGE, kind)},
                              {step for step, *_ in mistakes})
-            source = source_of(PROGRAMS[kind])
-            for step, correct, wrong, *patterns in mistakes:
-                with self.subTest(kind, step=step, wrong=wrong):
-                    self.assertEqual(source.count(correct), 1)
-                    command = [sys.executable, "-c", source.replace(correct, wrong)]
-                    report = reports(kind, command, step).get(step, "It passes.")
-                    self.assertIn(f"Perhaps your {kind} ", report)
-                    for pattern in patterns:
-                        self.assertRegex(report, pattern)
-                    self.assertNotRegex(report, "SyntaxError|IndentationError|NameError")
+            self.expect_found(kind, mistakes)
+
+    def test_the_largest_send_buffer_hides_no_mistake(self):
+        launcher = ["unshare", "--map-root-user", "--net", "sh", "-ec",
+                    'ip link set lo up; echo 300 >/proc/sys/net/ipv4/tcp_reordering; "$@"', "-"]
+        if subprocess.run(launcher, check=False).returncode:
+            self.skipTest("this needs user and network namespaces, and the package iproute2")
+        subprocess.run([*launcher, sys.executable, "-B", "-m", "learn.own_node.wire_mistakes_test",
+                        "MistakesTest.full_buffers"], check=True)
+
+    def full_buffers(self):
+        self.expect_found("client", [one for one in MISTAKES["client"]
+                                     if one[0] in ("large", "broken_pipe", "busy_waiting")])
+
+    def expect_found(self, kind, mistakes):
+        source = source_of(PROGRAMS[kind])
+        for step, correct, wrong, *patterns in mistakes:
+            with self.subTest(kind, step=step, wrong=wrong):
+                self.assertEqual(source.count(correct), 1)
+                command = [sys.executable, "-c", source.replace(correct, wrong)]
+                report = reports(kind, command, step).get(step, "It passes.")
+                self.assertIn(f"Perhaps your {kind} ", report)
+                for pattern in patterns:
+                    self.assertRegex(report, pattern)
+                self.assertNotRegex(report, "SyntaxError|IndentationError|NameError")
 
 
 if __name__ == "__main__":

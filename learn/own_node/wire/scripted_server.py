@@ -9,6 +9,7 @@ import select
 import time
 from typing import Callable, Dict, List, Optional, Sequence, Tuple
 
+from learn.own_node.program import IS_LINUX
 from learn.own_node.verdict import Fields, Mistake
 from learn.own_node.wire.connection import OK, Connection, compare, found, line_of, show
 from learn.own_node.wire.process import CLOCK_S, START_S, Doubt
@@ -62,6 +63,10 @@ class Call:
 class ScriptedServer(Step):
     """Gives the client a request, serves it by a script, and checks what the client prints."""
     kind = "client"
+    # A put of 1 MiB must not fit into the client's send buffer. Linux makes that up to 30 times as
+    # large as usual once it has seen loopback reorder segments. Even then, it takes only 0.8 MiB.
+    if IS_LINUX:
+        segment_bytes, window_bytes = 256, 4096
 
     def start(self, hint: str, timeout_ms: int = LONG_MS) -> None:
         """Afterwards the client has a connection, if it keeps one."""

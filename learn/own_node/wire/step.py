@@ -38,6 +38,8 @@ class Step:
     sets `hint` before each thing that it tries. A hint goes on after "Perhaps your server"."""
     kind = ""  # of program
     growth_cycles = 1400  # A pool of threads may grow for so long.
+    # As on a real network. With the large segments of loopback, a write would seldom wait.
+    segment_bytes, window_bytes = 1460, MIB // 16
 
     def __init__(self, program: Program) -> None:
         self.program, self.picture, self.hint = program, Picture(), ""
@@ -70,10 +72,9 @@ class Step:
             socket.create_server((HOST, self.own_port), backlog=backlog))
         self.own_port = self.listener.getsockname()[1]
         self.listener.settimeout(POLL_S)
-        # As on a real network. With the large segments of loopback, a write would seldom wait.
-        self.listener.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, MIB // 16)
+        self.listener.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, self.window_bytes)
         if IS_LINUX:
-            self.listener.setsockopt(socket.IPPROTO_TCP, socket.TCP_MAXSEG, 1460)
+            self.listener.setsockopt(socket.IPPROTO_TCP, socket.TCP_MAXSEG, self.segment_bytes)
         self.picture.draw("the server listens")
 
     def accept(self, first_letter: str) -> Optional[Connection]:
