@@ -192,16 +192,20 @@ class MistakesTest(unittest.TestCase):
             self.expect_found(kind, mistakes)
 
     def test_the_largest_send_buffer_hides_no_mistake(self):
+        """Linux sizes send buffers by the reordering that it expects: at most 300 segments."""
         launcher = ["unshare", "--map-root-user", "--net", "sh", "-ec",
                     'ip link set lo up; echo 300 >/proc/sys/net/ipv4/tcp_reordering; "$@"', "-"]
-        if subprocess.run(launcher, check=False).returncode:
+        if subprocess.run([*launcher, "true"], check=False).returncode:
             self.skipTest("this needs user and network namespaces, and the package iproute2")
         subprocess.run([*launcher, sys.executable, "-B", "-m", "learn.own_node.wire_mistakes_test",
                         "MistakesTest.full_buffers"], check=True)
 
     def full_buffers(self):
-        self.expect_found("client", [one for one in MISTAKES["client"]
-                                     if one[0] in ("large", "broken_pipe", "busy_waiting")])
+        """The test above runs this in its namespace."""
+        steps = {"large", "broken_pipe", "busy_waiting"}
+        mistakes = [(step, *rest) for step, *rest in MISTAKES["client"] if step in steps]
+        self.assertEqual(steps, {step for step, *_ in mistakes})
+        self.expect_found("client", mistakes)
 
     def expect_found(self, kind, mistakes):
         source = source_of(PROGRAMS[kind])

@@ -63,8 +63,9 @@ class Call:
 class ScriptedServer(Step):
     """Gives the client a request, serves it by a script, and checks what the client prints."""
     kind = "client"
-    # A put of 1 MiB must not fit into the client's send buffer. Linux makes that up to 30 times as
-    # large as usual once it has seen loopback reorder segments. Even then, it takes only 0.8 MiB.
+    # A put of 1 MiB must overflow the client's send buffer, or no write is short. Linux sizes that
+    # buffer by our segments, and up to 30 times larger once loopback has reordered some. With
+    # these values, even the largest buffer holds only 0.8 MiB.
     if IS_LINUX:
         segment_bytes, window_bytes = 256, 4096
 
