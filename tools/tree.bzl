@@ -68,22 +68,25 @@ _LEFT_OUT = ["**/__pycache__/**", "**/node_modules/**", "**/.*.swp", ".git"]
 # Bazel refuses some other characters in the name of a test's input, such as a space.
 _CHARACTERS = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789/._+-"
 
-def package_files(patterns = ["**"]):
+def package_files(patterns = ["**"], no_pages = []):
     """Declares the package's Markdown files as :all_pages, and the others as :all_code.
 
     Args:
       patterns: which files belong to the package.
+      no_pages: Markdown files that a program reads as its data. They count as code.
     """
     found = native.glob(patterns, exclude = _LEFT_OUT, allow_empty = True)
     files = [file for file in found if not file.strip(_CHARACTERS)]
+    data = native.glob(no_pages, allow_empty = True)
+    pages = {file: None for file in files if file.endswith(".md") and file not in data}
     native.filegroup(
         name = "all_pages",
-        srcs = [file for file in files if file.endswith(".md")],
+        srcs = pages.keys(),
         visibility = ["//:__subpackages__"],
     )
     native.filegroup(
         name = "all_code",
-        srcs = [file for file in files if not file.endswith(".md")],
+        srcs = [file for file in files if file not in pages],
         visibility = ["//:__subpackages__"],
     )
 

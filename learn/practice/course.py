@@ -1,6 +1,6 @@
 """The exercises, and what the course's code says of each.
 
-exercises.bzl and detours.bzl have what only a person can say: titles, hints, tests.
+An exercise's folder has what only a person can say: its task, hints and tests.
 The rest is in the shipped sources: the solution, and what the learner's file needs
 before it compiles.
 """
@@ -12,7 +12,7 @@ import subprocess
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from learn.practice import claims, functions
+from learn.practice import claims, folders, functions
 
 TABLE = pathlib.Path(__file__).resolve().parent / "exercises.bzl"
 WHOLE = "all"  # 3.all is all of a file
@@ -27,7 +27,7 @@ class Failure(Exception):
 
 @dataclasses.dataclass(frozen=True, eq=False)  # Each is a key.
 class Exercise:
-    """See exercises.bzl. `stage` is the directory."""
+    """See exercises/README.md. `stage` is the directory."""
     id: str
     stage: str
     file: str
@@ -38,20 +38,20 @@ class Exercise:
     task: str = ""
     rules: Sequence[str] = ()
     paper: str = ""
-    without: str = ""
+    without: str = ""                 # the symptom that shows where `about` fails
     hint: str = ""
     about: str = ""                   # one of the tests
-    stay_true: Mapping[str, str] = dataclasses.field(default_factory=dict)  # others
-    wrong: Sequence[list[str]] = ()
-    right: Sequence[list[str]] = ()
-    equal: Sequence[list[str]] = ()
-    one_way: Sequence[str] = ()
-    start: Sequence[str] = ()
-    start_from: str = ""
+    # Other tests, and their symptoms.
+    stay_true: Mapping[str, str] = dataclasses.field(default_factory=dict)
+    wrong: Sequence[folders.Answer] = ()
+    right: Sequence[folders.Answer] = ()
+    equal: Sequence[list[str]] = ()   # the reason, the course's code, and what is as right
+    one_way: Sequence[str] = ()       # tests that are not required
+    start: Sequence[str] = ()         # a body for each function
     home: str = ""                    # of the course's file, if no stage has it
     is_drawn: bool = True
     evening: bool = False
-    detour: str = ""                  # its page; see detours.bzl
+    detour: str = ""                  # its page
     plan: Sequence[str] = ()
     servers: Sequence[int] = ()
 
@@ -94,16 +94,13 @@ class Course:
         self.root = root
         self.stages = sorted((path.name for path in root.glob("stage*_*")
                               if (path / "BUILD").exists()), key=_number)
-        names: dict[str, Any] = {"load": lambda *_: None}
-        for file in *table.parent.glob("tasks/*.bzl"), table, *table.parent.glob("detours.bzl"):
-            exec(file.read_text(encoding="utf-8"), names)  # literals only
+        names: dict[str, Any] = {}
+        exec(table.read_text(encoding="utf-8"), names)  # literals only
         numbers = {str(_number(stage)): stage for stage in self.stages}
-        self.exercises = []
-        for entry in sorted(names["EXERCISES"] + names.get("DETOURS", []),
-                            key=lambda one: int(one["id"].split(".")[0])):
-            stage = numbers.get(entry["id"].split(".")[0])
-            if stage:
-                self.exercises.append(_exercise(entry, stage, entry["id"] in names["EVENING"]))
+        self.exercises = [
+            _exercise(folder, numbers[folder.name.split(".")[0]], folder.name in names["EVENING"])
+            for folder in sorted(table.parent.glob("exercises/*.*"), key=folders.numbers)
+            if folder.name.split(".")[0] in numbers]
         self.whole_files = [
             self._whole(name, numbers[name.split(".")[0]], file)
             for name, file in names["WHOLE_FILES"].items()
@@ -202,8 +199,6 @@ class Course:
 
     def start(self, exercise: Exercise) -> dict[str, str]:
         """The bodies that the learner begins with."""
-        if exercise.start_from:
-            return self.bodies(exercise, exercise.start_from)
         bodies = exercise.start or (BLANK,) * len(exercise.functions)
         return dict(zip(exercise.functions, bodies, strict=True))
 
@@ -224,18 +219,11 @@ class Course:
                 "[[noreturn]] void not_written_yet();\n}\n")
 
 
-def _exercise(entry: dict[str, Any], stage: str, is_evening: bool) -> Exercise:
-    tests = list(entry["tests"])
-
-    def named(test: str | int) -> str:
-        return test if isinstance(test, str) else tests[test - 1]
-
-    fields: dict[str, Any] = {
-        **entry, "stage": stage, "evening": is_evening, "tests": tests,
-        "sentences": entry["tests"],
-        "about": named(entry.get("about", 1)),
-        "stay_true": {named(one): symptom for one, symptom in entry.get("stay_true", {}).items()}}
-    return Exercise(**fields)
+def _exercise(folder: pathlib.Path, stage: str, is_evening: bool) -> Exercise:
+    try:
+        return Exercise(**folders.read(folder), stage=stage, evening=is_evening)
+    except ValueError as error:
+        raise Failure(f"{folder} does not have the form of an exercise: {error}") from None
 
 
 def _number(stage: str) -> int:

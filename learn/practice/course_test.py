@@ -6,13 +6,14 @@ Reads sources of all stages, and builds nothing. prove.py runs the exercises.
 import os
 import pathlib
 import re
+import runpy
 import subprocess
 import tempfile
 import unittest
 from unittest import mock
 
 from learn.practice import claims, contracts, functions, given, made_up_course, mistakes, written
-from learn.practice.course import Course
+from learn.practice.course import TABLE, Course, Failure
 from learn.practice.mine import Mine
 from learn.practice.session import Session
 from learn.practice.terminal import Terminal
@@ -44,6 +45,25 @@ class CourseTest(unittest.TestCase):
             for test in (*exercise.tests, exercise.about, *exercise.stay_true):
                 self.assertIsNotNone(claims.source(ROOT, test),
                                      f"{exercise.id}: {test}")
+
+    def test_bazel_builds_the_suites_of_each_exercise(self):
+        listed = runpy.run_path(str(TABLE))["SUITES"]
+        for exercise in COURSE.exercises + COURSE.whole_files:
+            suites = list(dict.fromkeys(test.split(".")[0] for test in exercise.tests))
+            self.assertCountEqual(suites, listed.pop(exercise.id, []),
+                                  f'SUITES of exercises.bzl needs "{exercise.id}": {suites}')
+        self.assertEqual({}, listed)
+
+    def test_a_misspelt_file_is_refused_with_its_folder(self):
+        for file, old, new in (("task.md", "paper:", "papr:"), ("task.md", "Hint", "Hints"),
+                               ("tests.md", "B.", "B.\n## Symptoms\n- a_test.b")):
+            with self.subTest(new), tempfile.TemporaryDirectory() as folder:
+                root = made_up_course.make(pathlib.Path(folder)).root
+                path = root / "exercises/0.1" / file
+                path.write_text(path.read_text().replace(old, new))
+
+                with self.assertRaisesRegex(Failure, "exercises/0.1 does not have the form"):
+                    Course(root, root / "exercises.bzl")
 
     def test_a_failed_comparison_shows_its_values(self):
         for test in {test for exercise in COURSE.exercises for test in exercise.tests}:

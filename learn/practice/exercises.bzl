@@ -1,58 +1,10 @@
-"""The exercises of ./practice, in learning order.
+"""Lists of exercises. Each exercise is a folder: see exercises/README.md.
 
-The learner writes `functions` of `file`; the rest of the program is the course's.
-In each text, code stands in backticks. prove.py checks what is said here of tests.
-
-  id         N.x: an exercise of stage N
-  task       the goal, in one sentence
-  rules      what must hold, and why; not how. Whatever refuses an answer is stated
-             here, or supplied by `start`
-  functions  as they stand in `file`, on one line
-  tests      the checks, in the order shown: "suite.case", and a plain sentence. All
-             pass with the course's functions, and one notices each answer of `wrong`
-  about      the check that the last question is about, by its place in `tests`;
-             else the first. Best is one that asks more than the start's flaw
-  without    the symptom in a cluster where that check would fail
-  hint       a question that leads to the idea
-  plan       the last hint: the steps of a solution, in words
-  wrong      answers that the tests must notice: the rule that is gone; the
-             course's code; what stands there instead (more such pairs may
-             follow). Where tests/sim/mutants.bzl has some, there need be none.
-             A whole function can stand there instead of pairs
-  right      other answers that must pass, in the same way
-  equal      what may stand in the course's function, and is as right: the reason; the
-             course's code; what stands there instead (more such pairs may follow).
-             unnoticed.py asks for it
-  one_way    tests that want the course's way, where there are others: an answer need
-             not pass them
-  stay_true  the last question: a mutant, or the first of `wrong`, fails `about`, and
-             so causes `without`. These are the wrong options: a place in `tests`, or
-             another test of its suites, and the symptom if that test failed. It
-             passes, and the symptom never shows. Without them there is no question
-  start      a body for each function, to begin with: the bookkeeping, without the idea
-  start_from the stage whose bodies are there at the start
-  home       where the course has the functions, if not in the stage's `file`: that
-             is then the learner's only
-  is_drawn   False where the first difference to the course's node explains
-             nothing: it is random, or not in a message
-
-course.py reads these tables too, so they hold literals only.
+course.py reads this file too, so it holds literals only.
 """
 
-load(":tasks/stage0.bzl", "STAGE_0")
-load(":tasks/stage1.bzl", "STAGE_1")
-load(":tasks/stage2.bzl", "STAGE_2")
-load(":tasks/stage3.bzl", "STAGE_3")
-load(":tasks/stage4.bzl", "STAGE_4")
-load(":tasks/stage5.bzl", "STAGE_5")
-load(":tasks/stage6.bzl", "STAGE_6")
-load(":tasks/stage7.bzl", "STAGE_7")
-load(":tasks/stage8.bzl", "STAGE_8")
-
-EXERCISES = STAGE_0 + STAGE_1 + STAGE_2 + STAGE_3 + STAGE_4 + STAGE_5 + STAGE_6 + STAGE_7 + STAGE_8
-
 # `./practice 3.all`: all functions of a file, from nothing. The tests are those of
-# the exercises above that are about the file.
+# the exercises that are about the file.
 WHOLE_FILES = {
     "0.all": "kv_store.cc",
     "1.all": "client.cc",
@@ -67,3 +19,110 @@ WHOLE_FILES = {
 
 # `./practice evening`: the central ones.
 EVENING = ["0.1", "2.2", "3.1", "3.2", "3.3", "3.6", "6.2", "6.3", "6.4", "6.5", "6.6", "6.9"]
+
+# The suites that each exercise's tests.md names. Bazel builds them, and can't read that
+# file. course_test.py says what is missing here.
+SUITES = {
+    "0.1": ["kv_store_test", "kv_store_race_test"],
+    "0.2": ["client_test", "client_once_test"],
+    "0.3": ["send_trial_test", "stream_test"],
+    "0.4": ["line_trial_test", "stream_test"],
+    "0.all": ["kv_store_test", "kv_store_race_test"],
+    "1.1": ["client_retry_test", "client_test"],
+    "1.2": ["client_test", "client_retry_test"],
+    "1.3": ["wait_trial_test", "silence_test"],
+    "1.4": ["connect_trial_test", "silence_test"],
+    "1.5": ["bind_trial_test", "silence_test"],
+    "1.all": ["client_retry_test", "client_test"],
+    "2.1": ["naive_node_test"],
+    "2.2": ["naive_node_test"],
+    "2.all": ["naive_node_test"],
+    "3.1": ["raft_log_test"],
+    "3.2": ["raft_paper_test", "follower_scenarios_test", "fixed_leader_test"],
+    "3.3": ["raft_paper_test", "follower_scenarios_test"],
+    "3.4": ["raft_paper_leader_test", "replication_scenarios_test", "raft_paper_commit_test"],
+    "3.5": ["raft_paper_leader_test", "replication_scenarios_test", "fixed_leader_test"],
+    "3.6": ["raft_paper_commit_test", "raft_paper_leader_test"],
+    "3.7": ["fixed_leader_test", "raft_paper_test", "raft_paper_commit_test"],
+    "3.8": ["raft_paper_test", "raft_paper_commit_test"],
+    "3.9": ["raft_paper_leader_test"],
+    "3.10": ["raft_log_test"],
+    "3.11": ["log_record_test"],
+    "3.12": ["storage_test", "storage_damage_test", "storage_torn_test"],
+    "3.all": [
+        "raft_paper_test",
+        "follower_scenarios_test",
+        "fixed_leader_test",
+        "raft_paper_leader_test",
+        "replication_scenarios_test",
+        "raft_paper_commit_test",
+    ],
+    "4.1": ["kv_store_session_test"],
+    "4.2": ["kv_store_session_test"],
+    "4.3": ["pending_writes_test"],
+    "4.4": ["client_http_test"],
+    "4.5": ["client_cluster_test"],
+    "4.6": ["accept_trial_test", "many_clients_test"],
+    "4.7": ["output_trial_test", "many_clients_test"],
+    "4.8": ["many_clients_test"],
+    "4.all": ["client_http_test", "client_cluster_test"],
+    "5.1": ["rpc_wire_test", "rpc_refusals_test"],
+    "5.2": ["rpc_transport_test"],
+    "5.3": ["request_trial_test", "latency_test"],
+    "5.4": ["call_trial_test", "latency_test"],
+    "5.all": ["rpc_wire_test", "rpc_refusals_test"],
+    "6.1": ["election_scenarios_test", "election_paper_test", "election_terms_test"],
+    "6.2": ["election_paper_test", "election_paper_candidate_test"],
+    "6.3": ["election_paper_candidate_test", "election_scenarios_test"],
+    "6.4": ["election_paper_test"],
+    "6.5": ["election_paper_test"],
+    "6.6": ["election_paper_candidate_test"],
+    "6.7": [
+        "election_paper_candidate_test",
+        "election_paper_test",
+        "commit_scenarios_test",
+        "election_scenarios_test",
+        "read_failures_test",
+    ],
+    "6.8": ["election_paper_candidate_test", "commit_scenarios_test", "leader_write_test"],
+    "6.9": ["commit_scenarios_test", "raft_paper_commit_test"],
+    "6.10": ["election_paper_test", "election_scenarios_test", "write_under_way_test"],
+    "6.11": ["read_scenarios_test", "write_under_way_test"],
+    "6.12": ["read_scenarios_test"],
+    "6.13": ["read_scenarios_test", "read_failures_test"],
+    "6.all": [
+        "election_paper_test",
+        "election_paper_candidate_test",
+        "election_scenarios_test",
+        "commit_scenarios_test",
+        "read_failures_test",
+        "leader_write_test",
+    ],
+    "7.1": ["kv_snapshot_test", "kv_store_race_test"],
+    "7.2": ["snapshot_file_test"],
+    "7.3": ["raft_log_forgets_test"],
+    "7.4": ["forgotten_entries_test", "snapshot_scenarios_test"],
+    "7.5": ["snapshot_scenarios_test", "forgotten_entries_test"],
+    "7.6": ["forgotten_entries_test", "snapshot_scenarios_test"],
+    "7.7": ["snapshot_scenarios_test"],
+    "7.8": ["snapshot_paper_test", "snapshot_scenarios_test"],
+    "7.9": ["snapshot_paper_test", "snapshot_scenarios_test"],
+    "7.10": ["snapshot_paper_test"],
+    "7.11": ["storage_compaction_test"],
+    "7.all": ["forgotten_entries_test", "snapshot_scenarios_test", "snapshot_paper_test"],
+    "8.1": ["joint_quorum_test", "membership_scenarios_test"],
+    "8.2": ["raft_log_configuration_test"],
+    "8.3": ["raft_log_configuration_test", "membership_paper_test"],
+    "8.4": ["membership_paper_test", "membership_scenarios_test"],
+    "8.5": ["membership_scenarios_test", "membership_paper_test"],
+    "8.6": ["membership_paper_test", "membership_scenarios_test", "transfer_scenarios_test"],
+    "8.7": ["membership_scenarios_test"],
+    "8.8": ["membership_paper_test", "membership_scenarios_test"],
+    "8.9": ["disturbance_scenarios_test", "membership_paper_test"],
+    "8.10": ["disturbance_scenarios_test", "membership_paper_test"],
+    "8.11": ["disturbance_scenarios_test", "raft_paper_leader_test", "joint_quorum_test"],
+    "8.12": ["transfer_scenarios_test"],
+    "8.13": ["transfer_scenarios_test"],
+    "8.14": ["ttl_test"],
+    "8.all": ["membership_paper_test", "membership_scenarios_test", "transfer_scenarios_test"],
+}

@@ -1,7 +1,7 @@
 """A small course for the tests of ./practice, in a directory of its own."""
 import pathlib
 
-from learn.practice.course import Course
+from learn.practice.course import BLANK, Course
 
 HEADER = """\
 #pragma once
@@ -44,19 +44,21 @@ int Node::third(int a) const {
 }  // namespace raft
 """
 TABLE = """\
-EXERCISES = [
-    dict(id = "0.1", title = "One", paper = "Fig. 2", file = "node.cc",
-         task = "Add one.", rules = ["Use `a`."], tests = {"a_test.b": "B."},
-         hint = "What comes first?",
-         functions = ["int Node::first(int a)"]),
-    dict(id = "0.2", title = "Two", file = "node.cc", tests = {"a_test.c": "C."},
-         functions = ["int Node::second()"], start = ["  return 0;\\n"]),
-    dict(id = "0.3", title = "Three", file = "node.cc", tests = {"a_test.d": "D."},
-         functions = ["int Node::third(int a) const"]),
-]
 WHOLE_FILES = {"0.all": "node.cc"}
 EVENING = ["0.1"]
 """
+EXERCISES = {
+    "0.1/task.md": "---\nfile: node.cc\npaper: Fig. 2\n---\n# One\nAdd one.\n- Use `a`.\n"
+                   "## Hint\nWhat comes first?\n",
+    "0.1/start.cc": f"int Node::first(int a) {{\n{BLANK}}}\n",
+    "0.1/tests.md": "## a_test.b\nB.\n",
+    "0.2/task.md": "---\nfile: node.cc\n---\n# Two\n",
+    "0.2/start.cc": "int Node::second() {\n  return 0;\n}\n",
+    "0.2/tests.md": "## a_test.c\nC.\n",
+    "0.3/task.md": "---\nfile: node.cc\n---\n# Three\n",
+    "0.3/start.cc": f"int Node::third(int a) const {{\n{BLANK}}}\n",
+    "0.3/tests.md": "## a_test.d\nD.\n",
+}
 
 
 def make(root: pathlib.Path) -> Course:
@@ -65,6 +67,10 @@ def make(root: pathlib.Path) -> Course:
     (stage / "BUILD").write_text("")
     (stage / "raft" / "node.h").write_text(HEADER)
     (stage / "raft" / "node.cc").write_text(SOURCE)
+    for name, text in EXERCISES.items():
+        file = root / "exercises" / name
+        file.parent.mkdir(parents=True, exist_ok=True)
+        file.write_text(text)
     table = root / "exercises.bzl"
     table.write_text(TABLE)
     return Course(root, table)

@@ -1,14 +1,15 @@
 """Answers that we know: an exercise's functions with some code replaced.
 
-Most lack one rule. They are the mutants of tests/sim/mutants.bzl, and `wrong` of
-exercises.bzl. The tests of an exercise must notice them, and a learner who has
-done it is asked what one of them does. Others are right, see `right` there.
+Most lack one rule. They are the mutants of tests/sim/mutants.bzl, and an exercise's
+folder wrong/. Its tests must notice them, and a learner who has done it is asked what
+one of them does. Those in its folder right/ must pass.
 """
 import dataclasses
 from collections.abc import Sequence
 from typing import Any
 
 from learn.practice.course import Course, Exercise, Failure
+from learn.practice.folders import Answer
 from learn.practice.written import head_name
 
 
@@ -44,16 +45,13 @@ def asked_about(course: Course, exercise: Exercise) -> Mistake:
     return next((one for one in known if exercise.about in one.noticed_by), known[0])
 
 
-def answers(course: Course, exercise: Exercise,
-            table: Sequence[list[str]]) -> list[Mistake]:
-    """`wrong` or `right` of exercises.bzl."""
+def answers(course: Course, exercise: Exercise, known: Sequence[Answer]) -> list[Mistake]:
+    """An exercise's `wrong` or `right`, with all of their code."""
     found = []
-    for rule, *pairs in table:
-        solution = course.bodies(exercise)
-        if len(pairs) == 1:  # the whole function
-            pairs = [solution[exercise.functions[0]], *pairs]
-        bodies = _without(list(zip(pairs[::2], pairs[1::2], strict=True)), solution)
-        if bodies is None:
+    solution = course.bodies(exercise)
+    for rule, changes, whole in known:
+        bodies = _without(changes, solution | whole)
+        if bodies is None or bodies.keys() != solution.keys():
             raise Failure(f"exercise {exercise.id}: its function has no code for "
                           f"\"{rule}\"")
         found.append(Mistake(rule, rule, bodies, ()))
@@ -67,7 +65,7 @@ def file_with(exercise: Exercise, bodies: dict[str, str]) -> str:
             f"{written}\n}}  // namespace raft\n")
 
 
-def _without(changes: list[tuple[str, str]],
+def _without(changes: Sequence[tuple[str, str]],
              bodies: dict[str, str]) -> dict[str, str] | None:
     """The bodies without the rule; nothing if a part of it is elsewhere."""
     changed = dict(bodies)

@@ -10,7 +10,7 @@
 3. The last question has one right answer.
 4. The exercise's own tests notice each known mistake.
 5. Some test notices whatever is left out of the course's functions, or exchanged.
-   What none does is as right, and `equal` says why. --quick leaves this out.
+   What none does is as right, and equal.md says why. --quick leaves this out.
 
 KITS_DIRECTORY has the kits of a stage, as bazel-bin/stage6_election.
 """

@@ -2,7 +2,7 @@
 
 The learner sees a change that removes one rule from the course's function, and three
 symptoms. One of them can show now. That a test passes would not rule a symptom out, so
-exercises.bzl says which ones never show.
+the exercise's tests.md says which ones never show.
 """
 import dataclasses
 import difflib

@@ -2,7 +2,7 @@
 known, and those of mutants.py.
 
 One that passes all that a learner's answer must pass is as right as the course's, and
-`equal` of exercises.bzl says why; or a claim has no test.
+the exercise's equal.md says why; or a claim has no test.
 """
 import os
 import pathlib
@@ -29,8 +29,7 @@ def find(checker: Checker, core: Kits | None = None, only_known: bool = False) -
     reasons = {(why, old, new): {body[:at.start()] + new + body[at.end():]
                                  for body in bodies
                                  for at in re.finditer(re.escape(old), body)}
-               for why, *pairs in checker.exercise.equal
-               for old, new in zip(pairs[::2], pairs[1::2], strict=True)}
+               for why, old, new in checker.exercise.equal}
     made, programs = _build(checker, only_known)
     found, used = [], set()
     try:

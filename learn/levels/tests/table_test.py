@@ -36,7 +36,7 @@ class TableTest(unittest.TestCase):
         self.assertCountEqual([one["mutant"] for one in levels], table("learn/hunts/hunts.bzl")["LEVEL_BUGS"])
 
     def test_each_level_leads_to_an_exercise(self):
-        exercises = {one["id"] for n in range(9) for one in table(f"learn/practice/tasks/stage{n}.bzl")[f"STAGE_{n}"]}
+        exercises = {path.name for path in ROOT.glob("learn/practice/exercises/*")}
         self.assertEqual(set(), {level["exercise"] for level in LEVELS} - exercises)
 
     def test_the_page_about_the_levels_lists_them_in_order(self):

@@ -1,0 +1,15 @@
+Reply Client::call(const JsonWriter& request, Kind kind) {
+  const Deadline deadline = deadline_in_ms(timeout_ms_);
+  Backoff backoff(kFirstPauseMs, kLongestPauseMs);
+  while (true) {
+    Reply reply = attempt(request, deadline);  // sends the request once
+    const bool is_lost = reply.outcome == Outcome::kUnknown;
+    if (!is_lost && !is_worth_another_try(reply)) return reply;
+    // wait() pauses, or returns false if the pause would end after this time.
+    if (!backoff.wait(deadline)) {
+      reply.message +=
+          "; gave up, the limit is " + std::to_string(timeout_ms_) + " ms";
+      return reply;
+    }
+  }
+}

@@ -1,0 +1,3 @@
+bool RaftLog::matches(Index index, Term term) const {
+  practice::not_written_yet();
+}

@@ -1,0 +1,3 @@
+void RaftNode::advance_commit_index() {
+  practice::not_written_yet();
+}

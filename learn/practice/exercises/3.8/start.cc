@@ -1,0 +1,3 @@
+std::vector<Entry> RaftNode::take_committed() {
+  return {};
+}

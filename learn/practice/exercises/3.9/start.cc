@@ -1,0 +1,3 @@
+void RaftNode::tick() {
+  practice::not_written_yet();
+}

@@ -1,0 +1,3 @@
+void Transport::send(Envelope message) {
+  practice::not_written_yet();
+}

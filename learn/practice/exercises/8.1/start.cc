@@ -1,0 +1,3 @@
+Quorum Configuration::quorum() const {
+  return Quorum(ids_of(all()));
+}

@@ -1,0 +1,4 @@
+void RaftNode::handle(NodeId from, const TimeoutNow& args) {
+  become_candidate(true);
+  reject(from, args);
+}

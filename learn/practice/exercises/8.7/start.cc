@@ -1,0 +1,3 @@
+void RaftNode::release_informed() {
+  set_non_voting({});
+}

@@ -1,0 +1,114 @@
+"""Reads an exercise's folder. exercises/README.md describes its files."""
+import pathlib
+import re
+from collections.abc import Sequence
+from typing import Any, NamedTuple
+
+from learn.practice import functions
+
+_NOT_REQUIRED, _SYMPTOMS = "Not required", "Symptoms"
+_ITEM = re.compile(r"^(?:-|\d+\.) ", re.MULTILINE)
+_SYMPTOM = re.compile(r"\[([x ])] (\S+) ?(.*)")
+_EQUAL = re.compile(r"`(.*)` becomes (?:`(.*)`|nothing)")
+_SETTINGS = {"file", "home", "paper", "detour", "servers", "diagram"}
+
+
+class Answer(NamedTuple):
+    """One that we know, right or wrong: the course's functions, but for these differences."""
+    rule: str
+    changes: Sequence[tuple[str, str]]  # lines of the course, and what stands there instead
+    bodies: dict[str, str]              # of whole functions, by signature
+
+
+def read(folder: pathlib.Path) -> dict[str, Any]:
+    """The fields of course.Exercise that the folder has. Raises ValueError if a file does not
+    have its form."""
+    start = _bodies(_text(folder / "start.cc"))
+    return {"id": folder.name, "functions": list(start), "start": list(start.values()),
+            **_task(_text(folder / "task.md")), **_tests(_text(folder / "tests.md")),
+            "wrong": _answers(folder / "wrong"), "right": _answers(folder / "right"),
+            "equal": _equal(folder / "equal.md")}
+
+
+def numbers(path: pathlib.Path) -> list[int]:
+    """To sort by: 6.9 comes before 6.10."""
+    return [int(one) for one in re.findall(r"\d+", path.name.partition("_")[0])]
+
+
+def _text(file: pathlib.Path) -> str:
+    return file.read_text(encoding="utf-8")
+
+
+def _unwrapped(text: str) -> str:
+    return " ".join(text.split())
+
+
+def _sections(text: str) -> dict[str, str]:
+    """The text below each heading of a Markdown file."""
+    _, *parts = re.split(r"^##? (.*)\n", text, flags=re.MULTILINE)
+    return dict(zip(parts[::2], parts[1::2]))
+
+
+def _items(text: str) -> list[str]:
+    return [_unwrapped(one) for one in _ITEM.split(text)[1:]]
+
+
+def _parts(form: re.Pattern[str], item: str) -> tuple[str, ...]:
+    found = form.fullmatch(item)
+    if not found:
+        raise ValueError(f"this item does not have its list's form: {item}")
+    return found.groups("")
+
+
+def _bodies(code: str) -> dict[str, str]:
+    return {one.signature: code[one.body_start:one.body_end].lstrip("\n")
+            for one in functions.find(code)}
+
+
+def _task(text: str) -> dict[str, Any]:
+    _, head, text = text.split("---\n", 2)
+    settings: dict[str, Any] = dict(line.split(": ", 1) for line in head.splitlines())
+    (title, task), *others = _sections(text).items()
+    hints = dict(others)
+    if unknown := (settings.keys() - _SETTINGS) | (hints.keys() - {"Hint", "Plan"}):
+        raise ValueError(f"task.md can't have {', '.join(sorted(unknown))}")
+    is_drawn = settings.pop("diagram", "") != "no"
+    return {**settings, "title": title, "is_drawn": is_drawn,
+            "servers": [int(one) for one in settings.get("servers", "").split()],
+            "task": _unwrapped(_ITEM.split(task)[0]), "rules": _items(task),
+            "hint": _unwrapped(hints.get("Hint", "")), "plan": _items(hints.get("Plan", ""))}
+
+
+def _tests(text: str) -> dict[str, Any]:
+    checks = _sections(text)
+    one_way = _items(checks.pop(_NOT_REQUIRED, ""))
+    symptoms = [_parts(_SYMPTOM, item) for item in _items(checks.pop(_SYMPTOMS, ""))]
+    about, without = next(((test, symptom) for mark, test, symptom in symptoms if mark == "x"),
+                          (next(iter(checks)), ""))
+    return {"tests": list(checks), "one_way": one_way, "about": about, "without": without,
+            "sentences": {test: _unwrapped(said) for test, said in checks.items()},
+            "stay_true": {test: symptom for mark, test, symptom in symptoms if mark == " "}}
+
+
+def _answers(folder: pathlib.Path) -> list[Answer]:
+    found = []
+    for file in sorted([*folder.glob("*.cc"), *folder.glob("*.diff")], key=numbers):
+        text = _text(file)
+        if file.suffix == ".cc":
+            rule = functions.comment_above(text, functions.find(text)[0].start)
+            found.append(Answer(_unwrapped(rule), (), _bodies(text)))
+        else:
+            rule, *hunks = re.split(r"^@@.*\n", text, flags=re.MULTILINE)
+            changes = [(_without("+", hunk), _without("-", hunk)) for hunk in hunks]
+            found.append(Answer(_unwrapped(rule), changes, {}))
+    return found
+
+
+def _without(sign: str, hunk: str) -> str:
+    """One side of a hunk."""
+    return "".join(f"{line[1:]}\n" for line in hunk.splitlines() if not line.startswith(sign))
+
+
+def _equal(file: pathlib.Path) -> list[list[str]]:
+    reasons = _sections(_text(file)) if file.exists() else {}
+    return [[why, *_parts(_EQUAL, item)] for why, text in reasons.items() for item in _items(text)]
