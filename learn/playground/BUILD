@@ -19,8 +19,10 @@ layer(
         "crashes",
         "guess",
         "language",
+        "links",
         "rehearsal_process",
         "report",
+        "shows",
         "words",
     ],
     deps = [
@@ -64,6 +66,7 @@ python_test(
 )
 
 _ENGINES = [
+    "stage2_naive_repl/playground",
     "stage3_log_repl/playground",
     "stage6_election/playground",
     "stage8_membership/playground",

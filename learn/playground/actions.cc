@@ -1,7 +1,5 @@
 #include "learn/playground/actions.h"
 
-#include <algorithm>
-
 #include "common/check.h"
 #include "learn/playground/english.h"
 
@@ -9,40 +7,10 @@ namespace raft::playground {
 namespace {
 
 constexpr std::uint64_t kRestMs = 1000;
-constexpr std::uint64_t kTimeoutMs = 300;
-constexpr char kNoLeader[] = "no node leads";
-
-// Null if there is no such node.
-const NodeView* find_node(const ClusterView& view, NodeId id) {
-  const auto found = std::ranges::find(view.nodes, id, &NodeView::id);
-  return found == view.nodes.end() ? nullptr : &*found;
-}
-
-// The leader of the latest term; null if no node leads.
-const NodeView* leader_in(const ClusterView& view) {
-  const NodeView* leader = nullptr;
-  for (const NodeView& node : view.nodes) {
-    if (node.role != "leader") continue;
-    if (leader == nullptr || node.term > leader->term) leader = &node;
-  }
-  return leader;
-}
-
-// The node after "at", or else the leader.
-const NodeView* addressee_of(const Action& action, const ClusterView& view) {
-  return action.nodes.empty() ? leader_in(view)
-                              : find_node(view, action.nodes[0]);
-}
-
-std::string is_down(NodeId id) {
-  return named({id}) + " does not run";
-}
 
 // --- Mistakes ---------------------------------------------------------------
 
-std::optional<Mistake> mistake_about(const NodeView& node,
-                                     Verb verb,
-                                     const Cluster& cluster) {
+std::optional<Mistake> mistake_about(const NodeView& node, Verb verb) {
   const std::string who = subject(node.id);
   const bool must_run = verb == Verb::kNominate || verb == Verb::kKill ||
                         verb == Verb::kHangDisk || verb == Verb::kSnapshot;
@@ -53,7 +21,16 @@ std::optional<Mistake> mistake_about(const NodeView& node,
   if (verb == Verb::kSnapshot && node.is_disk_hung) {
     return Mistake{who + " can't write a snapshot, because its disk hangs."};
   }
-  if (verb != Verb::kNominate) return std::nullopt;
+  return std::nullopt;
+}
+
+#if RAFT_HAS_ELECTIONS
+std::optional<Mistake> mistake_in_nomination(const NodeView& node,
+                                             const Cluster& cluster) {
+  const std::string who = subject(node.id);
+  if (cluster.has_timers()) {
+    return Mistake{"This cluster's nodes time out by themselves. Try: wait 1s"};
+  }
   if (node.role == "leader") {
     return Mistake{who + " leads, and a leader has no election timer."};
   }
@@ -62,6 +39,7 @@ std::optional<Mistake> mistake_about(const NodeView& node,
   }
   return std::nullopt;
 }
+#endif
 
 std::optional<Mistake> mistake_in_change(const Action& action,
                                          const NodeView& leader) {
@@ -81,7 +59,9 @@ std::optional<Mistake> mistake_in_change(const Action& action,
 
 // --- Effects ----------------------------------------------------------------
 
+#if RAFT_HAS_ELECTIONS
 void nominate(NodeId id, Cluster& cluster) {
+  constexpr std::uint64_t kTimeoutMs = 300;
   // A timeout takes time, in which the voters stop trusting a silent leader.
   cluster.wait(kTimeoutMs);
   cluster.time_out(id);
@@ -96,26 +76,14 @@ void nominate(NodeId id, Cluster& cluster) {
     cluster.role_story().add(subject(id) + " starts no election.");
   }
 }
+#endif
 
 void use_store(const Action& action,
                const std::string& command,
                const NodeView* node,
                Cluster& cluster) {
-  Clients& clients = cluster.clients();
-  if (node == nullptr) return clients.fail(command, kNoLeader);
-  cluster.watch_key(action.key);
-  const bool is_asked = cluster.ask(node->id, [&](SimServer& server) {
-    if (action.verb == Verb::kGet) {
-      return clients.read(command, server, action.key);
-    }
-    const bool is_put = action.verb == Verb::kPut;
-    clients.write(command,
-                  server,
-                  {.operation = is_put ? Operation::kPut : Operation::kDelete,
-                   .key = action.key,
-                   .value = action.value});
-  });
-  if (!is_asked) clients.fail(command, is_down(node->id));
+  if (node == nullptr) return cluster.fail(command, kNoLeader);
+  cluster.use_store(action, command, node->id);
 }
 
 #if RAFT_HAS_MEMBERS
@@ -123,10 +91,10 @@ void change_members(const Action& action,
                     const std::string& command,
                     const ClusterView& view,
                     Cluster& cluster) {
-  const NodeView* leader = leader_in(view);
-  if (leader == nullptr) return cluster.clients().fail(command, kNoLeader);
+  const NodeView* leader = view.leader();
+  if (leader == nullptr) return cluster.fail(command, kNoLeader);
   if (!leader->new_members.empty()) {
-    return cluster.clients().fail(command, kChangeUnderWay);
+    return cluster.fail(command, kChangeUnderWay);
   }
   std::set<NodeId> members = leader->members;
   for (const NodeId id : action.nodes) {
@@ -135,12 +103,12 @@ void change_members(const Action& action,
       continue;
     }
     members.insert(id);
-    if (find_node(view, id) == nullptr) cluster.restart(id);
+    if (view.find(id) == nullptr) cluster.restart(id);
   }
   const bool is_asked = cluster.ask(leader->id, [&](SimServer& server) {
     cluster.clients().change_members(command, server, members);
   });
-  if (!is_asked) cluster.clients().fail(command, is_down(leader->id));
+  if (!is_asked) cluster.fail(command, is_down(leader->id));
 }
 #endif
 
@@ -161,25 +129,32 @@ std::vector<Link> links_of(const Action& action) {
   return links;
 }
 
+void delay(const Action& action, Links& links) {
+  if (action.nodes.empty()) return links.delay_all(action.time_ms);
+  for (const Link& link : links_of(action)) links.delay(link, action.time_ms);
+}
+
 }  // namespace
 
 std::optional<Mistake> mistake_in(const Action& action,
-                                  const Cluster& cluster,
+                                  [[maybe_unused]] const Cluster& cluster,
                                   const ClusterView& view) {
-  if (action.verb == Verb::kNominate && cluster.has_timers()) {
-    return Mistake{"This cluster's nodes time out by themselves. Try: wait 1s"};
-  }
   for (const NodeId id : action.nodes) {
-    const NodeView* node = find_node(view, id);
+    const NodeView* node = view.find(id);
     if (node == nullptr) {
       if (action.verb == Verb::kAdd) continue;
       return Mistake{"There is no node " + text_of(id) + "."};
     }
-    if (auto one = mistake_about(*node, action.verb, cluster)) return one;
+    if (auto one = mistake_about(*node, action.verb)) return one;
   }
+#if RAFT_HAS_ELECTIONS
+  if (action.verb == Verb::kNominate) {
+    return mistake_in_nomination(*view.find(action.nodes[0]), cluster);
+  }
+#endif
   const bool is_change =
       action.verb == Verb::kAdd || action.verb == Verb::kRemove;
-  const NodeView* leader = leader_in(view);
+  const NodeView* leader = view.leader();
   if (is_change && leader != nullptr) return mistake_in_change(action, *leader);
   return std::nullopt;
 }
@@ -192,34 +167,39 @@ void carry_out(const Action& action,
     case Verb::kKill:
       for (const NodeId id : action.nodes) cluster.kill(id);
       return;
-    case Verb::kHangDisk:
-      return cluster.hang_disk(action.nodes[0]);
     case Verb::kCut:
-      for (const Link& link : links_of(action)) cluster.cut(link);
+      for (const Link& link : links_of(action)) cluster.links().cut(link);
       return;
     case Verb::kDelay:
-      return cluster.set_delay(action.time_ms);
+      return delay(action, cluster.links());
     case Verb::kWait:
       return cluster.wait(action.time_ms);
-    case Verb::kNominate:
-      return nominate(action.nodes[0], cluster);
     case Verb::kCluster:
       for (NodeId id = 1; id <= action.logs.size(); ++id) cluster.restart(id);
       break;
     case Verb::kRestart:
       for (const NodeId id : action.nodes) cluster.restart(id);
       break;
-    case Verb::kWipe:
-      for (const NodeId id : action.nodes) cluster.wipe(id);
-      break;
     case Verb::kHeal:
-      for (const Link& link : links_of(action)) cluster.heal(link);
+      for (const Link& link : links_of(action)) cluster.links().heal(link);
       break;
     case Verb::kPut:
     case Verb::kGet:
     case Verb::kDelete:
-      use_store(action, command, addressee_of(action, view), cluster);
+    case Verb::kCas:
+      use_store(action, command, view.addressee_of(action), cluster);
       break;
+#if RAFT_HAS_LOG
+    case Verb::kWipe:
+      for (const NodeId id : action.nodes) cluster.wipe(id);
+      break;
+#endif
+#if RAFT_HAS_ELECTIONS
+    case Verb::kHangDisk:
+      return cluster.hang_disk(action.nodes[0]);
+    case Verb::kNominate:
+      return nominate(action.nodes[0], cluster);
+#endif
 #if RAFT_HAS_SNAPSHOTS
     case Verb::kSnapshot:
       for (const NodeId id : action.nodes) {
@@ -239,26 +219,6 @@ void carry_out(const Action& action,
       CHECK(false);
   }
   cluster.wait(kRestMs);
-}
-
-Answer answer_to_show(const Action& action,
-                      const std::string& command,
-                      const ClusterView& view) {
-  if (action.verb == Verb::kShowLeaders) {
-    std::set<NodeId> ids;
-    for (const NodeView& node : view.nodes) {
-      if (node.role == "leader") ids.insert(node.id);
-    }
-    return {.command = command, .text = ids.empty() ? "nobody" : named(ids)};
-  }
-  const NodeView* node = addressee_of(action, view);
-  if (node != nullptr && node->is_running) {
-    return {.command = command, .text = text_of(node->commit_index)};
-  }
-  return {
-      .command = command,
-      .outcome = Outcome::kFailed,
-      .text = "error: " + (node == nullptr ? kNoLeader : is_down(node->id))};
 }
 
 }  // namespace raft::playground

@@ -8,7 +8,11 @@
 #include <optional>
 #include <string>
 
+#if RAFT_HAS_LOG
 #include "learn/playground/cluster.h"
+#else
+#include "learn/playground/naive_cluster.h"
+#endif
 
 namespace raft::playground {
 
@@ -22,10 +26,5 @@ void carry_out(const Action& action,
                const std::string& command,
                Cluster& cluster,
                const ClusterView& view);
-
-// The answer to a "show". REQUIRES: it has no mistake.
-Answer answer_to_show(const Action& action,
-                      const std::string& command,
-                      const ClusterView& view);
 
 }  // namespace raft::playground

@@ -7,13 +7,6 @@
 namespace raft::playground {
 namespace {
 
-constexpr char kNoSuchKey[] = "no such key";
-
-struct Ending {
-  Outcome outcome = Outcome::kDone;
-  std::string text = {};
-};
-
 Ending ending_of(const ClientAnswer& answer, const SimServer& server) {
   const std::string node = named({server.id()});
   const bool leads = answer.leader == server.id();
@@ -25,10 +18,7 @@ Ending ending_of(const ClientAnswer& answer, const SimServer& server) {
     const auto value = server.kv_store().get(answer.request.command);
     return {Outcome::kDone, value.value_or(kNoSuchKey)};
   }
-  if (is_done) {
-    const bool is_absent = answer.result == ApplyStatus::kNotFound;
-    return {Outcome::kDone, is_absent ? kNoSuchKey : "ok"};
-  }
+  if (is_done) return playground::ending_of(answer.result);
   if (answer.status == AnswerStatus::kRefused) {
     return {Outcome::kFailed,
             node + (leads ? " hears from no majority" : " is not the leader")};
@@ -89,8 +79,7 @@ void Clients::change_members(const std::string& command,
   MembersRequest request{
       .config_index = server.node().log().configuration().index,
       .done = [this, client, node](ChangeResult result) {
-        const auto [outcome, text] = ending_of(result, node);
-        end(client, outcome, text);
+        end(client, ending_of(result, node));
       }};
   for (const NodeId id : members) request.members.push_back({.id = id});
   server.push_event(std::move(request));
@@ -98,20 +87,19 @@ void Clients::change_members(const std::string& command,
 #endif
 
 void Clients::fail(const std::string& command, const std::string& why) {
-  end(add({.command = command}), Outcome::kFailed, why);
+  end(add({.command = command}), {Outcome::kFailed, why});
 }
 
 void Clients::note_answer(const SimServer& server, const ClientAnswer& answer) {
-  const auto [outcome, text] = ending_of(answer, server);
-  end(answer.request.client, outcome, text);
+  end(answer.request.client, ending_of(answer, server));
 }
 
 void Clients::note_death(NodeId id) {
   for (const auto& [client_id, client] : std::map(waiting_)) {
     if (client.node != id) continue;
     end(client_id,
-        client.is_read ? Outcome::kFailed : Outcome::kUnknown,
-        named({id}) + " has died");
+        {client.is_read ? Outcome::kFailed : Outcome::kUnknown,
+         named({id}) + " has died"});
   }
 }
 
@@ -130,16 +118,11 @@ ClientId Clients::add(Client client) {
   return last_id_;
 }
 
-void Clients::end(ClientId id, Outcome outcome, const std::string& text) {
+void Clients::end(ClientId id, const Ending& ending) {
   const auto client = waiting_.extract(id);
   if (client.empty()) return;  // a wrong function has answered twice
-  const char* start = outcome == Outcome::kFailed    ? "error: "
-                      : outcome == Outcome::kUnknown ? "unknown: "
-                                                     : "";
-  answers_.push_back({.command = client.mapped().command,
-                      .is_late = client.mapped().is_late,
-                      .outcome = outcome,
-                      .text = start + text});
+  answers_.push_back(answer_to(client.mapped().command, ending));
+  answers_.back().is_late = client.mapped().is_late;
 }
 
 }  // namespace raft::playground

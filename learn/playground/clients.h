@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "learn/playground/report.h"
+#include "learn/playground/writes.h"
 #include "tests/sim/sim_server.h"
 
 namespace raft::playground {
@@ -47,7 +47,7 @@ class Clients {
   };
 
   ClientId add(Client client);
-  void end(ClientId id, Outcome outcome, const std::string& text);
+  void end(ClientId id, const Ending& ending);
 
   ClientId last_id_ = 0;
   std::map<ClientId, Client> waiting_;

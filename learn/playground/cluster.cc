@@ -52,9 +52,7 @@ std::string stop_for(const std::string& reason) {
 }  // namespace
 
 void Cluster::begin_command(Crashes crashes, StepWatcher watcher) {
-  crashes_ = std::move(crashes);
-  watcher_ = std::move(watcher);
-  last_step_ = kNoStep;
+  steps_ = Steps(std::move(crashes), std::move(watcher));
 }
 
 Report Cluster::end_command() {
@@ -76,7 +74,7 @@ void Cluster::restart(NodeId id) {
 
 void Cluster::wipe(NodeId id) {
   kill(id);
-  watcher_(kNoStep);
+  steps_.leave_nodes();
   nodes.at(id).server->replace_disk({});
   start(id);
 }
@@ -104,23 +102,31 @@ bool Cluster::ask(NodeId id, const std::function<void(SimServer&)>& push) {
   return true;
 }
 
-void Cluster::cut(Link link) {
-  cuts_.insert(link);
-  ++breaks_[link];
+void Cluster::use_store(const Action& action,
+                        const std::string& command,
+                        NodeId id) {
+  keys_.insert(action.key);
+  const bool is_asked = ask(id, [&](SimServer& server) {
+    if (action.verb == Verb::kGet) {
+      return clients_.read(command, server, action.key);
+    }
+    clients_.write(command, server, command_of(action));
+  });
+  if (!is_asked) fail(command, is_down(id));
 }
 
 void Cluster::wait(std::uint64_t ms) {
   schedule.run_until(schedule.now() + ms * kMs);
   // What the next command does must not depend on whether it meets a heartbeat
   // on its way. On a slow network, there is always one.
-  if (delay_ms_ > 1) return;
+  if (links_.is_any_slow()) return;
   for (int i = 0; i < kExchangeMsMax && last_sent_at_ == schedule.now(); ++i) {
     schedule.run_until(schedule.now() + kMs);
   }
 }
 
 std::unique_ptr<SimServer> Cluster::make_server(NodeId id) {
-  watcher_(kNoStep);
+  steps_.leave_nodes();
   const NodeId size = founding_.logs.size();
   SimServer::Spec spec{
       .core = {.id = id,
@@ -147,17 +153,17 @@ std::optional<LiveCluster::Trip> Cluster::trip_of(Letter& letter) {
   Election* election = role_story_.note_sent(letter, sender.node());
   const Link link = {letter.from, letter.to};
   const bool is_reachable = nodes.contains(letter.to) && is_running(letter.to);
-  if (cuts_.contains(link) || !is_reachable) return std::nullopt;
+  if (links_.is_cut(link) || !is_reachable) return std::nullopt;
   const auto receipt = [this, election](const Letter& arrived, bool) {
     const RaftNode& receiver = nodes.at(arrived.to).server->node();
     role_story_.note_read(arrived, election, receiver, schedule.now());
     take_step(arrived.to);  // A node that crashes on a message has read it.
   };
   last_sent_at_ = schedule.now();
-  return Trip{.time = delay_ms_ * kMs,
+  return Trip{.time = links_.delay_ms_of(link) * kMs,
               .receipt = receipt,
-              .is_lost = [this, link, before = breaks_[link]] {
-                return breaks_[link] > before;
+              .is_lost = [this, link, before = links_.breaks_of(link)] {
+                return links_.breaks_of(link) > before;
               }};
 }
 
@@ -203,21 +209,15 @@ void Cluster::after_iteration(SimServer& server, const SimServer::Done& done) {
 }
 
 bool Cluster::take_step(NodeId id) {
-  const auto crash = crashes_.find(++last_step_);
-  if (crash == crashes_.end()) {
-    watcher_(last_step_);
-    return true;
-  }
-  end_with_story(id, "crashed", crash->second);
-  return false;
+  const std::optional<std::string> crash = steps_.take();
+  if (crash) end_with_story(id, "crashed", *crash);
+  return !crash;
 }
 
 void Cluster::end(NodeId id, const std::string& role) {
   LiveCluster::kill(id);
   nodes.at(id).is_disk_held = false;
-  for (auto& [link, breaks] : breaks_) {
-    if (link.first == id || link.second == id) ++breaks;
-  }
+  links_.break_all_of(id);
   roles_when_down_[id] = role;
   clients_.note_death(id);
 }
@@ -230,19 +230,16 @@ void Cluster::end_with_story(NodeId id,
 }
 
 ClusterView Cluster::view() {
-  ClusterView view{.delay_ms = delay_ms_};
+  ClusterView view{.has_logs = true, .has_elections = RAFT_HAS_ELECTIONS};
   for (const auto& [id, node] : nodes) {
     // A view calls functions of the node's log and store.
-    if (!is_running(id) || !take_step(id)) watcher_(kNoStep);
+    if (!is_running(id) || !take_step(id)) steps_.leave_nodes();
     NodeView& one = view.nodes.emplace_back(view_of(*node.server, keys_));
     if (!one.is_running) one.role = roles_when_down_.at(id);
     one.is_disk_hung = node.is_disk_held;
   }
-  watcher_(kNoStep);
-  for (const auto& [from, to] : cuts_) {
-    if (nodes.contains(from) && nodes.contains(to))
-      view.cuts.insert({from, to});
-  }
+  steps_.leave_nodes();
+  links_.add_to(view);
   return view;
 }
 

@@ -12,6 +12,7 @@
 
 #include "learn/playground/clients.h"
 #include "learn/playground/crashes.h"
+#include "learn/playground/links.h"
 #include "learn/playground/live_cluster.h"
 #include "learn/playground/log_story.h"
 #include "learn/playground/report.h"
@@ -43,15 +44,16 @@ class Cluster : private LiveCluster {
   // False, without that call, if the node does not run.
   bool ask(NodeId id, const std::function<void(SimServer&)>& push);
 
-  // The network, and the time. A cut, or the death of the node at either end,
-  // also loses the messages that are on a link, as a broken connection does.
-  void cut(Link link);
-  void heal(Link link) { cuts_.erase(link); }
-  void set_delay(std::uint64_t ms) { delay_ms_ = ms; }
-  void wait(std::uint64_t ms);
+  // A client asks this node to read or write. `command` is the action's text.
+  void use_store(const Action& action, const std::string& command, NodeId id);
 
-  // From now on, a node's view shows this key if its store has it.
-  void watch_key(const std::string& key) { keys_.insert(key); }
+  // For a client that finds no node to ask.
+  void fail(const std::string& command, const std::string& why) {
+    clients_.fail(command, why);
+  }
+
+  Links& links() { return links_; }
+  void wait(std::uint64_t ms);
 
   bool has_timers() const { return founding_.has_timers; }
   bool is_running(NodeId id) const { return nodes.at(id).server->is_running(); }
@@ -79,21 +81,15 @@ class Cluster : private LiveCluster {
   ClusterView view();
 
   const Action founding_;
-  std::set<Link> cuts_;
-  std::map<Link, std::uint64_t> breaks_;  // how often each link has broken
-  std::uint64_t delay_ms_ = 1;
+  Links links_;
   Microseconds last_sent_at_ = 0;
-  std::set<std::string> keys_ = {kGivenKey};
+  std::set<std::string> keys_ = {kGivenKey};  // that a view looks up
   std::map<NodeId, std::string> roles_when_down_;
   std::map<NodeId, std::size_t> work_;  // since the node's last tick
   Clients clients_;
   RoleStory role_story_;
   LogStory log_story_;
-
-  // Of the present command.
-  Crashes crashes_;
-  StepWatcher watcher_;
-  Step last_step_ = kNoStep;
+  Steps steps_;  // of the present command
 };
 
 }  // namespace raft::playground

@@ -4,6 +4,13 @@
 
 namespace raft::playground {
 
+std::optional<std::string> Steps::take() {
+  const auto crash = crashes_.find(++last_);
+  if (crash != crashes_.end()) return crash->second;
+  watcher_(last_);
+  return std::nullopt;
+}
+
 std::string crash_after(const std::string& last_line) {
   std::string_view text = last_line;
   // The library's messages, and those of CHECK(), begin with a long path.

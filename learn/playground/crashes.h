@@ -10,7 +10,9 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <optional>
 #include <string>
+#include <utility>
 
 namespace raft::playground {
 
@@ -25,6 +27,26 @@ using Crashes = std::map<Step, std::string>;
 
 // Hears of each step before it is taken.
 using StepWatcher = std::function<void(Step)>;
+
+// Counts the steps of one command.
+class Steps {
+ public:
+  Steps() = default;
+  Steps(Crashes crashes, StepWatcher watcher)
+      : crashes_(std::move(crashes)), watcher_(std::move(watcher)) {}
+
+  // Call it before a node's code runs. If it returns a crash, that code must
+  // not run.
+  std::optional<std::string> take();
+
+  // Call it before the engine's own work.
+  void leave_nodes() const { watcher_(kNoStep); }
+
+ private:
+  Crashes crashes_;
+  StepWatcher watcher_;
+  Step last_ = kNoStep;
+};
 
 // For a node that has ended by CHECK(), fatal() or an exception, and has
 // written `last_line` to its standard error.

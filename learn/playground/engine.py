@@ -39,6 +39,9 @@ class Cluster(TypedDict):
     nodes: list[Node]
     cuts: list[dict[str, int]]  # from, to
     delay_ms: int
+    delays: list[dict[str, int]]  # from, to, ms
+    has_logs: bool
+    has_elections: bool
 
 
 class Answer(TypedDict):

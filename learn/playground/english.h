@@ -36,6 +36,13 @@ inline std::string subject(NodeId id) {
   return "Node " + text_of(id);
 }
 
+// Why nobody answers a client.
+inline constexpr char kNoLeader[] = "no node leads";
+
+inline std::string is_down(NodeId id) {
+  return named({id}) + " does not run";
+}
+
 // "Node 1 votes", or "Nodes 1 and 2 vote".
 inline std::string subject(const std::set<NodeId>& ids,
                            const std::string& verb) {

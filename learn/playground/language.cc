@@ -8,7 +8,9 @@
 namespace raft::playground {
 namespace {
 
+constexpr int kSessionStage = 4;
 constexpr int kElectionStage = 6;
+constexpr std::uint64_t kSerialMax = 99;
 constexpr std::uint64_t kGivenTermMax = 99;
 
 // In the order of the help, which must fit 24 lines of 80 columns.
@@ -20,22 +22,28 @@ constexpr Usage kUsages[] = {
      "a client reads", "get color at 2"},
     {Verb::kDelete, "delete KEY [at N]",
      "a client deletes", "delete color"},
+    {Verb::kCas, "cas KEY OLD NEW [at N]",
+     "puts NEW if the value is OLD; OLD may be: absent",
+     "cas lock absent alice"},
+    {Verb::kPut, "put ... as NAME SERIAL",
+     "any write, in the session of client NAME",
+     "put color red as alice 1", 4},
     {Verb::kNominate, "nominate N",
      "node N times out, and starts an election", "nominate 1", 6},
     {Verb::kKill, "kill N...",
-     "ends these nodes; their disks stay", "kill 2 3"},
+     "ends these nodes, as kill -9 does", "kill 2 3"},
     {Verb::kRestart, "restart N...",
-     "starts them again, from their disks", "restart 2"},
+     "starts them again", "restart 2"},
     {Verb::kWipe, "wipe N...",
-     "starts them again, with empty disks", "wipe 2"},
+     "starts them again, with empty disks", "wipe 2", 3},
     {Verb::kHangDisk, "hang disk N",
      "its disk stores nothing until it restarts", "hang disk 1", 6},
     {Verb::kCut, "cut N [[to] M]",
      "cuts node N off, or its link to M; to: one way", "cut 1 to 3"},
     {Verb::kHeal, "heal [N [[to] M]]",
      "repairs all links, or those named", "heal 1 3"},
-    {Verb::kDelay, "delay TIME",
-     "each message takes this long; at first 1ms", "delay 400ms"},
+    {Verb::kDelay, "delay TIME [for LINK]",
+     "messages take this long; LINK is as for cut", "delay 3s for 1 to 3"},
     {Verb::kWait, "wait TIME",
      "lets time pass", "wait 3s"},
     {Verb::kSnapshot, "snapshot N...",
@@ -44,10 +52,8 @@ constexpr Usage kUsages[] = {
      "asks the leader to add these members", "add 4", 8},
     {Verb::kRemove, "remove N...",
      "asks the leader to remove these members", "remove 3", 8},
-    {Verb::kShowLeaders, "show leaders",
-     "which nodes believe that they lead", "show leaders"},
-    {Verb::kShowCommit, "show commit [at N]",
-     "a node's commit index", "show commit at 2"},
+    {Verb::kShow, "show FACT [at N]",
+     "one fact from the table; show alone lists them", "show store at 2"},
     {Verb::kCluster, "cluster SIZE",
      "starts over with new nodes", "cluster 5"},
     {Verb::kCluster, "cluster SIZE with timers",
@@ -61,6 +67,19 @@ constexpr Usage kUsages[] = {
      "shows this list", "help"},
 };
 // clang-format on
+
+struct FactName {
+  Fact fact = Fact::kLeaders;
+  std::string_view name = {};
+  int first_stage = 2;
+};
+
+constexpr FactName kFacts[] = {{Fact::kLeaders, "leaders"},
+                               {Fact::kStore, "store"},
+                               {Fact::kLog, "log", 3},
+                               {Fact::kCommit, "commit", 3},
+                               {Fact::kTerm, "term", 6},
+                               {Fact::kMembers, "members", 8}};
 
 std::string name_of(const Usage& usage) {
   return split(usage.form, ' ').front();
@@ -105,6 +124,18 @@ void read_nodes(Words& words, Action& action) {
 
 void read_at(Words& words, Action& action) {
   if (words.skip("at")) read_node(words, action);
+}
+
+// "as alice 1" and "at 2", each if it is there, in any order.
+void read_session_and_node(Words& words, int stage, Action& action) {
+  read_at(words, action);
+  if (!words.skip("as")) return;
+  if (stage < kSessionStage) {
+    words.complain(needs_stage("A session", kSessionStage));
+  }
+  action.client = words.name("a client's name");
+  action.serial = words.number("a serial number", kSerialMax);
+  if (action.nodes.empty()) read_at(words, action);
 }
 
 // "1", "1 3" or "1 to 3".
@@ -174,11 +205,18 @@ void read_cluster(Words& words, int stage, Action& action) {
   action.has_timers = true;
 }
 
-void read_show(Words& words, Action& action) {
-  if (words.skip("leaders")) return;
-  action.verb = Verb::kShowCommit;
-  if (!words.skip("commit")) words.complain("Show leaders, or show commit?");
-  read_at(words, action);
+void read_show(Words& words, int stage, Action& action) {
+  std::string names;
+  for (const auto& [fact, name, first_stage] : kFacts) {
+    if (first_stage > stage) continue;
+    if (words.skip(name)) {
+      action.fact = fact;
+      if (fact != Fact::kLeaders) read_at(words, action);
+      return;
+    }
+    names += (names.empty() ? "" : ", ") + std::string(name);
+  }
+  words.complain("This stage can show: " + names + ".");
 }
 
 // All that follows the first word.
@@ -189,9 +227,16 @@ void read_arguments(Words& words, int stage, Action& action) {
     case Verb::kPut:
       action.key = words.name("a key");
       action.value = words.name("a value");
-      return read_at(words, action);
-    case Verb::kGet:
+      return read_session_and_node(words, stage, action);
+    case Verb::kCas:
+      action.key = words.name("a key");
+      if (!words.skip("absent")) action.expected = words.name("the old value");
+      action.value = words.name("the new value");
+      return read_session_and_node(words, stage, action);
     case Verb::kDelete:
+      action.key = words.name("a key");
+      return read_session_and_node(words, stage, action);
+    case Verb::kGet:
       action.key = words.name("a key");
       return read_at(words, action);
     case Verb::kHangDisk:
@@ -212,12 +257,14 @@ void read_arguments(Words& words, int stage, Action& action) {
     case Verb::kCut:
       return read_link(words, action);
     case Verb::kDelay:
+      action.time_ms = words.time_ms();
+      if (words.skip("for")) read_link(words, action);
+      return;
     case Verb::kWait:
       action.time_ms = words.time_ms();
       return;
-    case Verb::kShowLeaders:
-    case Verb::kShowCommit:
-      return read_show(words, action);
+    case Verb::kShow:
+      return read_show(words, stage, action);
     case Verb::kUndo:
     case Verb::kHelp:
       return;

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <variant>
@@ -21,6 +22,7 @@ enum class Verb {
   kPut,
   kGet,
   kDelete,
+  kCas,
   kKill,
   kRestart,
   kWipe,
@@ -32,11 +34,13 @@ enum class Verb {
   kSnapshot,
   kAdd,
   kRemove,
-  kShowLeaders,
-  kShowCommit,
+  kShow,
   kUndo,
   kHelp,
 };
+
+// What a "show" asks for.
+enum class Fact { kLeaders, kStore, kLog, kCommit, kTerm, kMembers };
 
 // An entry that a new cluster finds on a disk. "2:blue" puts blue as the value
 // of kGivenKey, in term 2. A bare "2" is a no-op.
@@ -54,9 +58,13 @@ using GivenLog = std::vector<GivenEntry>;
 struct Action {
   Verb verb = Verb::kHelp;
   std::vector<NodeId> nodes = {};  // distinct, in the order of the text
-  bool is_one_way = false;  // cut, heal: only from the first node to the second
+  bool is_one_way = false;  // of a link: only from the first node to the second
   std::string key = {};
   std::string value = {};
+  std::optional<std::string> expected = {};  // cas: nothing for "absent"
+  std::string client = {};  // whose session has this write; empty for none
+  std::uint64_t serial = 0;  // of the write, in that session
+  Fact fact = Fact::kLeaders;
   std::uint64_t time_ms = 0;
   std::vector<GivenLog> logs = {};  // cluster: one for each node
   bool has_timers = false;  // cluster: elections begin by themselves
@@ -74,7 +82,7 @@ struct Usage {
   std::string_view form = {};
   std::string_view meaning = {};
   std::string_view example = {};
-  int first_stage = 3;
+  int first_stage = 2;
 };
 
 std::vector<Usage> usages_in(int stage);

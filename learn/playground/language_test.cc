@@ -61,7 +61,7 @@ class Sampler {
 
   // Words of the language are names, too.
   std::string name() {
-    const Texts names = {"at", "to", "7", "put", "Red_1", "twelve-bytes"};
+    const Texts names = {"at", "as", "to", "7", "put", "Red_1", "twelve-bytes"};
     return names[random_.below(names.size())];
   }
 
@@ -73,11 +73,24 @@ class Sampler {
   }
 
   Sample client() {
-    Sample sample = one_of(
-        {{"put", Verb::kPut}, {"get", Verb::kGet}, {"delete", Verb::kDelete}});
-    sample.text += " " + (sample.action.key = name());
-    if (sample.action.verb == Verb::kPut) {
-      sample.text += " " + (sample.action.value = name());
+    Sample sample = one_of({{"put", Verb::kPut},
+                            {"get", Verb::kGet},
+                            {"delete", Verb::kDelete},
+                            {"cas", Verb::kCas}});
+    Action& action = sample.action;
+    sample.text += " " + (action.key = name());
+    if (action.verb == Verb::kCas) {
+      if (random_.happens(500)) action.expected = name();
+      sample.text += " " + action.expected.value_or("absent");
+    }
+    if (action.verb == Verb::kPut || action.verb == Verb::kCas) {
+      sample.text += " " + (action.value = name());
+    }
+    if (action.verb != Verb::kGet && random_.happens(500)) {
+      action.client = name();
+      action.serial = 1 + random_.below(99);
+      sample.text +=
+          " as " + action.client + " " + std::to_string(action.serial);
     }
     if (random_.happens(500)) return sample;
     sample.text += " at";
@@ -97,13 +110,17 @@ class Sampler {
     return sample;
   }
 
-  Sample of_link() {
-    Sample sample = one_of({{"cut", Verb::kCut}, {"heal", Verb::kHeal}});
+  void add_link(Sample& sample) {
     add_node(sample);
-    if (random_.happens(300)) return sample;
+    if (random_.happens(300)) return;
     sample.action.is_one_way = random_.happens(500);
     if (sample.action.is_one_way) sample.text += " to";
     add_node(sample);
+  }
+
+  Sample of_link() {
+    Sample sample = one_of({{"cut", Verb::kCut}, {"heal", Verb::kHeal}});
+    add_link(sample);
     return sample;
   }
 
@@ -113,6 +130,10 @@ class Sampler {
     const std::uint64_t count = 1 + random_.below(is_seconds ? 60 : 60'000);
     sample.text += " " + std::to_string(count) + (is_seconds ? "s" : "ms");
     sample.action.time_ms = count * (is_seconds ? 1000 : 1);
+    if (sample.action.verb == Verb::kDelay && random_.happens(500)) {
+      sample.text += " for";
+      add_link(sample);
+    }
     return sample;
   }
 
@@ -197,7 +218,7 @@ TEST(each_example_of_the_help_is_right_from_its_first_stage_on) {
     ASSERT_EQUAL("", mistake_in(example, usage.first_stage));
     CPPUNIT_ASSERT(std::get<Action>(parse(example, kLastStage)).verb ==
                    usage.verb);
-    if (usage.first_stage == 3) continue;
+    if (usage.first_stage == 2) continue;
     const std::string needs =
         "needs stage " + std::to_string(usage.first_stage);
     CPPUNIT_ASSERT(mistake_in(example, usage.first_stage - 1).find(needs) !=
@@ -249,6 +270,13 @@ TEST(a_mistake_names_the_wrong_word_and_gives_an_example) {
       mistake_in("cut 1 2 3"));
   ASSERT_EQUAL("Node 1 is named twice.\nFor example: cut 1 to 3",
                mistake_in("cut 1 1"));
+}
+
+TEST(show_lists_the_facts_of_its_stage) {
+  ASSERT_EQUAL(
+      "This stage can show: leaders, store, log, commit.\n"
+      "For example: show store at 2",
+      mistake_in("show term", 3));
 }
 
 TEST(a_number_that_overflows_is_a_mistake) {

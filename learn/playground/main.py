@@ -13,9 +13,10 @@ from learn.practice.terminal import Terminal
 
 def main(mine: Mine, terminal: Terminal, words: list[str]) -> int:
     features = runpy.run_path(str(mine.course.root / "tools/stages.bzl"))
-    stages = {name: stage for stage in features["LOG_STAGES"] for name in (stage, _number(stage))}
+    stages = {name: stage for stage in features["stages_with"]("peers")
+              for name in (stage, _number(stage))}
     if len(words) != 1 or words[0] not in stages:
-        first, *_, last = map(_number, features["LOG_STAGES"])
+        first, *_, last = map(_number, stages.values())
         raise Failure(f"the playground needs a stage from {first} to {last}. "
                       "For example: ./practice playground 6")
     stage = stages[words[0]]
@@ -33,7 +34,7 @@ def main(mine: Mine, terminal: Terminal, words: list[str]) -> int:
     terminal.show([terminal.paint("bold", f"Playground · Stage {_number(stage)}"), "",
                    *terminal.wrap(_welcome(used, has_elections)), ""])
     with Engine(program, program.with_name("output.txt")) as engine:
-        screen = Screen(terminal, engine, has_elections)
+        screen = Screen(terminal, engine)
         screen.run("cluster 3")
         screen.converse()
     return 0

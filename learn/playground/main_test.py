@@ -59,7 +59,7 @@ class PlaygroundTest(unittest.TestCase):
         program = self.mine.build / "playground"
         given = kits.load_kits(KITS.resolve(), "stage6_election")
         self.assertEqual(done, main.link(self.mine, given, done, program))
-        self.screen = Screen(self.terminal, self.enterContext(Engine(program, self.output)), True)
+        self.screen = Screen(self.terminal, self.enterContext(Engine(program, self.output)))
 
     def shown(self, line):
         with contextlib.redirect_stdout(io.StringIO()) as text:
@@ -90,7 +90,7 @@ class PlaygroundTest(unittest.TestCase):
     def test_the_help_and_the_prompt_fit_the_window(self):
         self.start()
 
-        lines = self.shown("help").splitlines()
+        lines = self.shown("help").splitlines()[1:]
 
         # Stage 8 has three more commands.
         self.assertLessEqual(len(lines) + 3 + len(["prompt"]), 24)

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "learn/playground/actions.h"
-#include "learn/playground/cluster.h"
+#include "learn/playground/shows.h"
 
 namespace raft::playground {
 namespace {
@@ -35,7 +35,7 @@ Report Playground::run(const std::string& command, const Crashes& crashes) {
     }
   }
   if (action.verb == Verb::kUndo) return undo(command);
-  if (action.verb == Verb::kShowLeaders || action.verb == Verb::kShowCommit) {
+  if (action.verb == Verb::kShow) {
     return {.command = command,
             .answers = {answer_to_show(action, command, view_)},
             .cluster = view_};

@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "learn/playground/english.h"
+#include "learn/playground/playground_fixture.h"
 #include "tests/sim/sim_random.h"
 #include "tests/support/equal.h"
 #include "tests/support/seeds.h"
@@ -23,27 +24,7 @@ const std::string kLed =
 // The index of the first put.
 const std::string kFirst = RAFT_HAS_ELECTIONS ? "2" : "1";
 
-struct Fixture : Test {
-  Playground playground;
-  Report report;  // the last one
-
-  // All that the line's last command says. No other one may be a mistake.
-  std::string run(const std::string& line) {
-    report = {};
-    for (const std::string& command : commands_in(line)) {
-      ASSERT_EQUAL("", report.mistake);
-      report = playground.run(command);
-    }
-    std::string said = report.mistake;
-    for (const std::string& sentence : report.story) said += sentence + "\n";
-    for (const Answer& answer : report.answers) {
-      said += (answer.is_late ? answer.command + " -> " : "-> ") + answer.text;
-    }
-    return said;
-  }
-
-  const NodeView& node(NodeId id) { return report.cluster.nodes.at(id - 1); }
-};
+using Fixture = PlaygroundFixture;
 
 TEST(a_put_is_stored_committed_and_acknowledged) {
   ASSERT_EQUAL(
@@ -91,6 +72,46 @@ TEST(a_message_is_lost_when_its_link_breaks_under_it) {
   CPPUNIT_ASSERT(!arrives("restart 2"));
   CPPUNIT_ASSERT(!arrives("kill 1"));
 }
+
+TEST(a_slow_link_delays_only_its_own_messages) {
+  ASSERT_EQUAL(
+      "Nodes 1 and 2 store entry " + kFirst + ". Node 1 commits it.\n-> ok",
+      run(kLed + "delay 3s for 1 to 3; put color red"));
+  ASSERT_EQUAL("Node 3 stores entry " + kFirst + ".\n", run("wait 3s"));
+  ASSERT_EQUAL(1U, report.cluster.delays.size());
+
+  run("delay 1ms");
+  CPPUNIT_ASSERT(report.cluster.delays.empty());
+}
+
+TEST(a_cas_succeeds_only_on_the_value_that_it_expects) {
+  CPPUNIT_ASSERT(run(kLed + "cas lock absent alice").ends_with("-> ok"));
+  CPPUNIT_ASSERT(run("cas lock absent bob").ends_with("-> conflict"));
+  CPPUNIT_ASSERT(run("cas lock alice bob").ends_with("-> ok"));
+  ASSERT_EQUAL("-> {lock=bob}", run("show store at 2"));
+}
+
+TEST(a_node_that_is_down_shows_only_what_its_disk_has) {
+  run(kLed + "put color red; delete color; kill 2");
+
+  ASSERT_EQUAL(
+      RAFT_HAS_ELECTIONS ? "-> [1:no-op 1:red 1:delete]" : "-> [red delete]",
+      run("show log at 2"));
+  ASSERT_EQUAL("-> error: node 2 does not run", run("show store at 2"));
+}
+
+#if RAFT_HAS_SESSIONS
+TEST(a_write_that_repeats_its_serial_number_has_its_first_result) {
+  const std::string lock = "cas lock absent alice as alice 1";
+
+  CPPUNIT_ASSERT(run(kLed + lock + "; " + lock).ends_with("-> ok"));
+  CPPUNIT_ASSERT(
+      run("delete lock as alice 2; " + lock)
+          .ends_with("-> unknown: the session has had a later write"));
+  CPPUNIT_ASSERT(run("put a b as bob 2")
+                     .ends_with("-> unknown: the store has no such session"));
+}
+#endif
 
 TEST(a_command_that_is_impossible_now_changes_nothing) {
   ASSERT_EQUAL("There is no cluster yet. Try: cluster 3", run("kill 1"));
@@ -157,6 +178,7 @@ TEST(a_refusal_has_its_reason) {
     CPPUNIT_ASSERT_MESSAGE(said, said.find(sentence) != said.npos);
   }
   ASSERT_EQUAL("-> nobody", run("show leaders"));
+  ASSERT_EQUAL("-> term=2", run("cluster [1] [2]; show term at 1"));
 }
 
 TEST(a_new_leader_overwrites_an_entry_of_a_majority_fig_8) {
@@ -170,7 +192,7 @@ TEST(a_new_leader_overwrites_an_entry_of_a_majority_fig_8) {
                    "Node 5 stores entry 3, a no-op.\n"
                    "Node 5 commits up to entry 3.\n",
                run("nominate 5"));
-  ASSERT_EQUAL("-> 3", run("show commit at 2"));
+  ASSERT_EQUAL("-> commit=3", run("show commit at 2"));
 }
 
 TEST(a_leader_that_is_cut_off_leads_until_it_hears_of_a_later_term) {
@@ -273,8 +295,7 @@ TEST(voters_that_hear_their_leader_refuse_a_pre_vote) {
 TEST(a_change_without_a_majority_stays_joint) {
   ASSERT_EQUAL("Node 1 stores entry 2.\n-> no answer yet",
                run("cluster 2; nominate 1; kill 2; remove 2"));
-  ASSERT_EQUAL(std::set<NodeId>({1, 2}), node(1).members);
-  ASSERT_EQUAL(std::set<NodeId>({1}), node(1).new_members);
+  ASSERT_EQUAL("-> both [1 2] and [1]", run("show members"));
   ASSERT_EQUAL("-> error: another change is under way", run("add 3"));
 }
 
@@ -314,6 +335,7 @@ std::vector<std::string> random_script(std::uint64_t seed) {
                                     "cut " + id + " to " + other,
                                     "heal",
                                     "delay " + id + "00ms",
+                                    "delay 2s for " + id + " to " + other,
                                     "delay 1ms",
                                     "snapshot " + id,
                                     "add 4",

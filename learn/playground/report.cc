@@ -1,5 +1,7 @@
 #include "learn/playground/report.h"
 
+#include <algorithm>
+
 #include "common/json_writer.h"
 
 namespace raft::playground {
@@ -48,11 +50,18 @@ JsonWriter link_object(const Link& link) {
   return JsonWriter().add("from", link.first).add("to", link.second);
 }
 
+JsonWriter delay_object(const std::pair<const Link, std::uint64_t>& delay) {
+  return link_object(delay.first).add("ms", delay.second);
+}
+
 JsonWriter cluster_object(const ClusterView& cluster) {
   return JsonWriter()
       .add_objects("nodes", objects_of(cluster.nodes, node_object))
       .add_objects("cuts", objects_of(cluster.cuts, link_object))
-      .add("delay_ms", cluster.delay_ms);
+      .add("delay_ms", cluster.delay_ms)
+      .add_objects("delays", objects_of(cluster.delays, delay_object))
+      .add("has_logs", cluster.has_logs)
+      .add("has_elections", cluster.has_elections);
 }
 
 JsonWriter sentence_object(const std::string& sentence) {
@@ -72,6 +81,24 @@ JsonWriter usage_object(const Usage& usage) {
 }
 
 }  // namespace
+
+const NodeView* ClusterView::find(NodeId id) const {
+  const auto found = std::ranges::find(nodes, id, &NodeView::id);
+  return found == nodes.end() ? nullptr : &*found;
+}
+
+const NodeView* ClusterView::leader() const {
+  const NodeView* latest = nullptr;
+  for (const NodeView& node : nodes) {
+    if (node.role != "leader") continue;
+    if (latest == nullptr || node.term > latest->term) latest = &node;
+  }
+  return latest;
+}
+
+const NodeView* ClusterView::addressee_of(const Action& action) const {
+  return action.nodes.empty() ? leader() : find(action.nodes[0]);
+}
 
 std::string json_of(const Report& report) {
   return JsonWriter()

@@ -17,7 +17,7 @@ namespace raft::playground {
 struct EntryView {
   std::uint64_t index = 0;
   std::uint64_t term = 0;
-  // "put", "delete" or "no-op"; "joint" or "new" for a configuration (§6).
+  // "put", "delete", "cas" or "no-op"; "joint" or "new" for a configuration.
   std::string kind = {};
   std::string key = {};
   std::string value = {};
@@ -52,7 +52,17 @@ using Link = std::pair<NodeId, NodeId>;  // from the first node to the second
 struct ClusterView {
   std::vector<NodeView> nodes = {};  // by id; none before the first cluster
   std::set<Link> cuts = {};
-  std::uint64_t delay_ms = 0;  // of each message
+  std::uint64_t delay_ms = 0;  // of a message
+  std::map<Link, std::uint64_t> delays = {};  // of the links that have another
+  bool has_logs = false;  // whether the stage has them
+  bool has_elections = false;
+
+  // Each is null if there is no such node.
+  const NodeView* find(NodeId id) const;
+  const NodeView* leader() const;  // of the latest term
+  const NodeView* addressee_of(
+      const Action& action) const;  // "at N", or leader
+
   bool operator==(const ClusterView&) const = default;
 };
 

@@ -17,10 +17,9 @@ _LEAVING = ("quit", "q", "exit")
 
 
 class Screen:
-    def __init__(self, terminal: Terminal, engine: Engine, has_elections: bool) -> None:
+    def __init__(self, terminal: Terminal, engine: Engine) -> None:
         self._terminal = terminal
         self._engine = engine
-        self._has_elections = has_elections
         self._cluster: Cluster | None = None  # as the last table has shown it
         self._rows_to_erase = 0  # of that table, and of the prompt below it
 
@@ -30,6 +29,13 @@ class Screen:
             sys.stdin.reconfigure(errors="replace")
         while (line := self._read_line()).lower() not in _LEAVING:
             self.run(line)
+
+    def take_over(self, cluster: Cluster) -> None:
+        """Lets the learner go on from where a script has left the engine."""
+        self._cluster = cluster
+        self._terminal.write("\n")
+        self.run("")
+        self.converse()
 
     def run(self, line: str) -> None:
         """Carries out the commands of a line, and shows what they have caused."""
@@ -45,8 +51,7 @@ class Screen:
         # The help needs the whole window.
         if self._cluster and not any(report["help"] for report in reports):
             paint = terminal.paint if terminal.has_colours else None
-            table = ["", *Table(self._cluster, self._has_elections, terminal.width, paint)
-                     .lines(before), ""]
+            table = ["", *Table(self._cluster, terminal.width, paint).lines(before), ""]
         erase = f"\r\x1b[{self._rows_to_erase}A\x1b[J" if self._rows_to_erase else ""
         terminal.write(erase + "".join(f"{text}\n" for text in told + table))
         self._rows_to_erase = len(table) if terminal.clears else 0

@@ -1,20 +1,27 @@
 """Which stages have the playground's engine: see //tests:suites.bzl."""
 
-load("//tools:cc.bzl", "combined_library", "each_stage", "raft_cc_binary", "raft_cc_library")
+load("//tools:cc.bzl", "combined_library", "each_stage", "has", "raft_cc_binary", "raft_cc_library")
 load("//tools:suites.bzl", "suite", "test_program")
+
+_FOR_ALL_STAGES = ["actions.cc", "conversation.cc", "playground.cc", "writes.cc"]
 
 def playground_suites():
     """A simulated cluster that a learner commands."""
     _each_stage(
         name = "playground_lib",
-        srcs = [
-            "actions.cc",
+        srcs = _FOR_ALL_STAGES + ["naive_cluster.cc"],
+        until = 2,
+        rule = combined_library,
+        deps = ["//learn/playground:parts"],
+    )
+    _each_stage(
+        name = "playground_lib",
+        since = 3,
+        srcs = _FOR_ALL_STAGES + [
             "clients.cc",
             "cluster.cc",
-            "conversation.cc",
             "election.cc",
             "log_story.cc",
-            "playground.cc",
             "role_story.cc",
             "view.cc",
             "votes.cc",
@@ -32,18 +39,25 @@ def playground_suites():
         name = "playground",
         srcs = [],
         rule = raft_cc_binary,
-        visibility = ["//learn/playground:__pkg__"],
+        visibility = ["//learn/playground:__pkg__", "//tests:__subpackages__"],
         deps = [":playground_main"],
     )
     test_program(
         name = "playground_suites_test",
         again_in = [3, 4, 5, 7],
         folder = "//learn/playground",
-        of = "replica",
-        suites = [suite("playground_test", since = 3)],
+        of = _top_folder(),
+        suites = [
+            suite("naive_cluster_test", since = 2, until = 2),
+            suite("playground_test", since = 3),
+        ],
         tags = ["thorough"],
         deps = [":playground_lib"],
     )
 
-def _each_stage(**kwargs):
-    each_stage(folder = "//learn/playground", of = "replica", since = 3, testonly = True, **kwargs)
+def _each_stage(since = 2, **kwargs):
+    each_stage(folder = "//learn/playground", of = _top_folder(), since = since, testonly = True, **kwargs)
+
+def _top_folder():
+    """Of those that the engine needs."""
+    return "replica" if has("log") else "store"

@@ -43,12 +43,15 @@ class Column:
 @dataclasses.dataclass
 class Table:
     cluster: Cluster
-    has_elections: bool
     width: int
     paint: Paint | None = None  # None: no colours
 
     def lines(self, before: Cluster | None = None) -> list[str]:
-        """The table, its faults and its legend. A row that differs from `before` has a star."""
+        """The table, its faults and its legend."""
+        return [*self.rows(before), "", *self.legend()]
+
+    def rows(self, before: Cluster | None = None) -> list[str]:
+        """The table and its faults. A row that differs from `before` has a star."""
         columns = self._columns()
         titles = "".join(f"{one.title:{one.align}{one.width}}" + " " * one.gap for one in columns)
         rule = "─" * (_width_of(columns) - columns[-1].gap)
@@ -60,11 +63,14 @@ class Table:
             lines += [self._paint("red", line) for line in textwrap.wrap(
                 "✗ " + ", ".join(faults), self.width, initial_indent="  ", subsequent_indent="    ",
                 max_lines=2, placeholder=" …")]
-        return [*lines, "", *self._legend()]
+        return lines
 
     def _columns(self) -> list[Column]:
         left, log, right = self._left_columns(), self._log_columns(), self._right_columns()
         room = self.width - _MARGIN - _width_of(left)
+        if not self.cluster["has_logs"]:
+            right[0].cells = [Cell(_cut(one.text, room - 2), one.colour) for one in right[0].cells]
+            return left + right
         dots = Column("", [Cell("…", "dim")] * len(self.cluster["nodes"]), gap=1)
 
         def newest(count: int) -> list[Column]:
@@ -92,7 +98,7 @@ class Table:
         for cell in roles.cells:
             cell.colour = _ROLE_COLOURS.get(cell.text, cell.colour)
         columns = [self._column("node", lambda node: node["id"], "^"), roles]
-        if self.has_elections:
+        if self.cluster["has_elections"]:
             columns += [self._column("term", lambda node: node["term"], "^"),
                         self._column("vote", lambda node: node["vote"] or "-", "^")]
         for column in columns:
@@ -134,7 +140,8 @@ class Table:
         text = _cut(_label(entry, has_one_key), _LABEL_MAX)
         brackets = "<>" if not entry["is_stored"] else "[]" if entry["is_committed"] else "()"
         colour = _colour(brackets, entry["term"]) if node["is_running"] else "dim"
-        return Cell(f"{entry['term']} {text}" if self.has_elections else text, colour, brackets)
+        term = f"{entry['term']} " if self.cluster["has_elections"] else ""
+        return Cell(term + text, colour, brackets)
 
     def _cell(self, column: Column, row: int) -> str:
         cell = column.cells[row]
@@ -153,9 +160,11 @@ class Table:
         edge = cell.colour.replace("filling", "edge")
         return self.paint(edge, "▐") + self.paint(cell.colour, text) + self.paint(edge, "▌")
 
-    def _legend(self) -> list[str]:
-        entry = "term value" if self.has_elections else "value"
+    def legend(self) -> list[str]:
+        entry = "term value" if self.cluster["has_elections"] else "value"
         meanings = {"[]": "committed", "()": "only stored"}
+        if not self.cluster["has_logs"]:
+            meanings = {}
         if not all(one["is_stored"] for one in _entries(self.cluster)):
             meanings["<>"] = "only in memory"
         items = [(self._bracketed(Cell(entry, _colour(marks, 1), marks)), len(entry + marks), text)
@@ -193,6 +202,8 @@ def _label(entry: Entry, has_one_key: bool) -> str:
     """As long as the logs have only one key, they leave it out."""
     if entry["kind"] == "put":
         return entry["value"] if has_one_key else f"{entry['key']}={entry['value']}"
+    if entry["kind"] == "cas":
+        return f"cas {entry['value']}" if has_one_key else f"cas {entry['key']}"
     return entry["kind"] if has_one_key else f"{entry['kind']} {entry['key']}".rstrip()
 
 
@@ -215,7 +226,18 @@ def _faults(cluster: Cluster) -> list[str]:
     faults += [f"disk {node['id']} hangs" for node in cluster["nodes"] if node["is_disk_hung"]]
     if cluster["delay_ms"] > 1:
         faults.append(f"a message takes {cluster['delay_ms']} ms")
-    return faults
+    return faults + _slow_links(cluster)
+
+
+def _slow_links(cluster: Cluster) -> list[str]:
+    delays = {(link["from"], link["to"]): link["ms"] for link in cluster["delays"]}
+    slow = []
+    for (one, other), ms in sorted(delays.items()):
+        if delays.get((other, one)) != ms:
+            slow.append(f"link {one} to {other} takes {ms} ms")
+        elif one < other:
+            slow.append(f"link {one}–{other} takes {ms} ms")
+    return slow
 
 
 def _cut(text: str, width: int) -> str:

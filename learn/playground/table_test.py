@@ -27,9 +27,9 @@ def node(number, role, log, commit=0, snapshot=0, **more):
             "members": [], "new_members": [], "is_disk_hung": False, **more}
 
 
-def cluster(*nodes, cuts=(), delay_ms=1):
+def cluster(*nodes, cuts=(), delay_ms=1, **more):
     return {"nodes": list(nodes), "cuts": [{"from": one, "to": other} for one, other in cuts],
-            "delay_ms": delay_ms}
+            "delay_ms": delay_ms, "delays": [], "has_logs": True, "has_elections": True, **more}
 
 
 def random_cluster(chance):
@@ -57,7 +57,7 @@ class TableTest(unittest.TestCase):
         leader["log"][2]["is_stored"] = False
         down = node(2, "down", [(1,), (1, "green")], vote=1)
 
-        lines = Table(cluster(leader, down), True, 79).lines(before=cluster(down))
+        lines = Table(cluster(leader, down), 79).lines(before=cluster(down))
 
         self.assertEqual(["  node role      term vote  entry 1     2       3      store",
                           "  ──────────────────────────────────────────────────────────────",
@@ -70,7 +70,7 @@ class TableTest(unittest.TestCase):
     def test_a_long_log_loses_its_oldest_entries(self):
         log = [(1, f"v{index}") for index in range(1, 21)]
 
-        row = Table(cluster(node(1, "leader", log)), False, 50).lines()[2]
+        row = Table(cluster(node(1, "leader", log), has_elections=False), 50).lines()[2]
 
         self.assertEqual("   1   leader    … (v17)(v18)(v19)(v20)", row)
 
@@ -79,27 +79,40 @@ class TableTest(unittest.TestCase):
 
         self.assertEqual(["   1   leader       ·   [snapshot][c]",
                           "   2   down      (a    )(b       )"],
-                         Table(cluster(*nodes), False, 79).lines()[2:4])
+                         Table(cluster(*nodes, has_elections=False), 79).lines()[2:4])
 
     def test_each_fault_is_named(self):
         nodes = [node(one, "follower", [], is_disk_hung=one == 4) for one in range(1, 5)]
         cuts = [(1, 2), (2, 1), (1, 3), (3, 1), (1, 4), (4, 1), (2, 3), (3, 2), (4, 2)]
 
-        lines = Table(cluster(*nodes, cuts=cuts, delay_ms=50), True, 110).lines()
+        lines = Table(cluster(*nodes, cuts=cuts, delay_ms=50), 110).lines()
 
         self.assertEqual("  ✗ node 1 is cut off, link 2–3 is cut, link 4 to 2 is cut one way, "
                          "disk 4 hangs, a message takes 50 ms", lines[6])
+
+    def test_a_slow_link_is_named_once_for_both_directions(self):
+        delays = [{"from": one, "to": other, "ms": 700} for one, other in [(1, 2), (2, 1), (3, 1)]]
+        nodes = [node(one, "follower", []) for one in range(1, 4)]
+
+        rows = Table(cluster(*nodes, delays=delays), 79).rows()
+
+        self.assertEqual("  ✗ link 1–2 takes 700 ms, link 3 to 1 takes 700 ms", rows[-1])
+
+    def test_a_stage_without_logs_shows_only_the_stores(self):
+        shown = cluster(node(1, "leader", [], store={"a": "b"}), has_logs=False, has_elections=False)
+
+        self.assertEqual(["   1   leader    a=b", "", "  * changed"], Table(shown, 79).lines()[2:])
 
     def test_any_cluster_fits_the_window_and_reads_the_same_with_colours(self):
         for seed in range(100):
             chance = random.Random(seed)
             shown, width = random_cluster(chance), chance.choice([39, 59, 79, 79, 110])
             with self.subTest(seed=seed):
-                lines = Table(shown, True, width).lines()
+                lines = Table(shown, width).lines()
 
                 self.assertLessEqual(max(map(len, lines)), width)
                 self.assertLessEqual(len(lines), 18)  # The prompt and a story need the rest.
-                self.assertEqual(lines, list(map(plain, Table(shown, True, width, paint).lines())))
+                self.assertEqual(lines, list(map(plain, Table(shown, width, paint).lines())))
                 if width >= 79 and any(one["log"] for one in shown["nodes"]):
                     last = max(one["snapshot_index"] + len(one["log"]) for one in shown["nodes"])
                     self.assertIn(str(last), lines[0].split())

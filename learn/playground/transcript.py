@@ -17,7 +17,7 @@ def lines_of(report: Report, width: int, paint: Paint) -> list[str]:
     left = [(paint("dim", PROMPT) if row == 0 else " " * len(PROMPT)) + paint("blue", text)
             for row, text in enumerate(typed)]
     gap = indent - len(PROMPT + report["command"])
-    if right and gap > 0:
+    if right and gap > 1:
         left[0] += " " * gap + right.pop(0)
     return left + [" " * indent + line for line in right] + _help(report, width, paint)
 

@@ -57,7 +57,9 @@ EntryView view_of(const Entry& entry) {
   if (const auto sets = members_in(entry)) {
     view.kind = sets->is_joint() ? "joint" : "new";
   } else if (const auto command = decode(entry.command)) {
-    view.kind = command->operation == Operation::kPut ? "put" : "delete";
+    view.kind = command->operation == Operation::kPut   ? "put"
+                : command->operation == Operation::kCas ? "cas"
+                                                        : "delete";
     view.key = command->key;
     view.value = command->value;
   }

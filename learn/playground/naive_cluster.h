@@ -1,0 +1,86 @@
+// The playground's cluster in stage 2, in place of cluster.h. That stage has no
+// Replica, no disk and no timer. So this class does what its Server does with
+// the core and the store: it calls one follower after the other, and waits for
+// each up to half a second.
+//
+// The same calls always give the same reports. Not thread-safe.
+#pragma once
+
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+
+#include "learn/playground/crashes.h"
+#include "learn/playground/english.h"
+#include "learn/playground/links.h"
+#include "learn/playground/writes.h"
+#include "raft/raft_node.h"
+
+namespace raft::playground {
+
+class Cluster {
+ public:
+  // As cluster.h describes them.
+  explicit Cluster(const Action& founding);
+  void begin_command(Crashes crashes, StepWatcher watcher);
+  Report end_command();
+  void restart(NodeId id);
+  void kill(NodeId id) { end(id, "down"); }
+  void use_store(const Action& action, const std::string& command, NodeId id);
+  void fail(const std::string& command, const std::string& why);
+  Links& links() { return links_; }
+  void wait(std::uint64_t ms);
+
+ private:
+  struct Node {
+    std::unique_ptr<RaftNode> core = {};  // null while it does not run
+    std::unique_ptr<KvStore> store = {};
+    std::string role_when_down = {};
+  };
+
+  struct Trip {
+    Envelope envelope = {};
+    std::string write = {};  // which the message is about, as it was typed
+    std::uint64_t breaks = 0;  // of its link, when it began
+  };
+
+  // What has become of the write on which the leader works.
+  struct Progress {
+    Index index = 0;
+    NodeId called = kNoNode;  // the follower for which the leader waits
+    std::set<NodeId> applied_by = {};
+    std::set<NodeId> without_effect = {};
+    std::set<NodeId> heard = {};
+    bool may_have_arrived = false;
+  };
+
+  Ending write(const Action& action, const std::string& command, NodeId id);
+  void call(const Envelope& request, const std::string& write);
+  void tell_followers_of(const Progress& progress);
+  void send(const Envelope& envelope, const std::string& write);
+  bool deliver_next(std::uint64_t deadline_ms);
+  void deliver_request(const Trip& trip);
+  void deliver_result(const Envelope& result);
+  std::optional<ApplyStatus> apply(NodeId id, const Output& output);
+
+  // Call it before a node's code runs. False if the node does not run.
+  bool take_step(NodeId id);
+  void end(NodeId id, const std::string& role);
+  NodeView view_of(NodeId id);
+
+  std::vector<NodeId> members_;
+  std::map<NodeId, Node> nodes_;
+  Links links_;
+  std::uint64_t now_ms_ = 0;
+  std::multimap<std::uint64_t, Trip> trips_;  // by the time of their arrival
+  std::set<std::string> keys_;
+  std::optional<Progress> progress_;
+
+  // Of the present command.
+  Steps steps_;
+  Report report_;
+};
+
+}  // namespace raft::playground
