@@ -142,7 +142,7 @@ class Session(shell_session.ShellSession):
                        if not name.startswith(("BUILD_", "BASH_", "RAFT_")) and name != "CI"}
         environment.update(PATH=f"{scratch / 'bin'}:{os.environ['PATH']}",
                            TMPDIR=str(scratch), LC_ALL="C.UTF-8", BROWSER="true",
-                           no_proxy="127.0.0.1")
+                           no_proxy="127.0.0.1", BASE_PORT=str(ports.base))
         if not bazel:
             environment.update(HOME=str(scratch))
         super().__init__(home, environment)

@@ -1,6 +1,7 @@
 """A step of reading in the terminal. Its text unfolds window by window, up to a question.
 The learner predicts, and the chapter's commands decide."""
 import concurrent.futures
+import contextlib
 import functools
 import os
 import pathlib
@@ -13,8 +14,12 @@ import textwrap
 from collections.abc import Callable, Iterable
 
 from learn.path import commands, reading, runs
-from learn.path.predictions import Prediction
+from learn.path.predictions import SHELL, Prediction
 from learn.path.steps import Step
+from learn.playground import transcript
+from learn.playground.engine import Engine
+from learn.playground.screen import Screen
+from learn.playground.table import Table
 from learn.practice import rendering, timeline_page
 from learn.practice.builds import Builds
 from learn.practice.course import Failure
@@ -32,6 +37,7 @@ _WITH_KEYS = {
     reading.PAPER: r"\g<0>Press `o` to open it.\n",
     reading.DIFF: r"\g<0>, or press `d`",
 }
+_SET_UP = re.compile(rf"source {SHELL} .*|finish")  # commands that are shown on request
 _Programs = concurrent.futures.Future[list[pathlib.Path]]
 
 
@@ -138,10 +144,10 @@ class Lesson:
         self._show(lines)
         count, answer = len(prediction.options), prediction.answer
         chosen = int(self._wait(f"Your prediction: 1 to {count}", "123456789"[:count]))
-        self._say([f"You predict {chosen}.", ""])
+        self._show([f"You predict {chosen}."])
         try:
-            with commands.session_in(self.root, self._built(number)) as session:
-                runs.run(session, prediction, self._show_run)
+            run = self._run_in_playground if prediction.run else self._run_in_shell
+            run(prediction, self._built(number))
         except (BuildError, Failure, OSError) as problem:
             self.builds.forget()
             self._say([*terminal.wrap(f"No verdict: {problem}", 0), "",
@@ -150,13 +156,48 @@ class Lesson:
             return False
         finally:
             terminal.drop_keys()
-        self._say([terminal.paint("green", "\u2713 As you predicted.") if chosen == answer else
-                   terminal.paint("yellow", "A surprise!")])
+        self._show([terminal.paint("green", "\u2713 As you predicted.") if chosen == answer else
+                    terminal.paint("yellow", "A surprise!")])
         for option in dict.fromkeys([chosen, answer]):
-            output, reason = prediction.outputs[option - 1], prediction.reasons[option - 1]
-            why = f"**Why {'not ' * (option != answer)}`{output}`?** "
-            self._say(rendering.wrapped(why + reason.partition(" ")[2], terminal))
+            self._show([*rendering.wrapped(prediction.options[option - 1], terminal, f"  {option}  "),
+                        *rendering.wrapped(prediction.reasons[option - 1], terminal, " " * 5)])
         return True
+
+    def _run_in_playground(self, prediction: Prediction, programs: list[pathlib.Path]) -> None:
+        terminal = self.terminal
+        program, = programs
+        with Engine(program, program.with_name("output.txt")) as engine:
+            take = runs.run_in_playground(engine, prediction)
+        self._show([line for report in take.told
+                    for line in transcript.lines_of(report, terminal.width, terminal.paint)])
+        table = Table(take.cluster, terminal.width, terminal.paint if terminal.has_colours else None)
+        self._show(table.rows(take.before) + table.legend())
+        self.actions["t take over"] = lambda: self._take_over(prediction, program)
+
+    def _take_over(self, prediction: Prediction, program: pathlib.Path) -> None:
+        self._say(self.terminal.wrap("The cluster is yours. Type help for the commands, undo to go "
+                                     "back in time, and quit to read on."))
+        self.terminal.restore()
+        try:
+            with (Engine(program, program.with_name("output.txt")) as engine,
+                  contextlib.suppress(KeyboardInterrupt)):
+                cluster = runs.run_in_playground(engine, prediction).cluster
+                Screen(self.terminal, engine).take_over(cluster)
+        except Failure as failure:
+            self._say(self.terminal.wrap(str(failure)))
+        finally:
+            self.terminal.resume()
+
+    def _run_in_shell(self, prediction: Prediction, programs: list[pathlib.Path]) -> None:
+        self._show([self.terminal.paint("dim", "  This runs on real processes."), ""])
+        with commands.session_in(self.root, programs) as session:
+            runs.run_in_shell(session, prediction, self._show_command)
+        typed = [command.text for block in prediction.blocks
+                 for command in commands.commands_of(block)]
+        if set_up := [f"$ {text}" for text in typed if _SET_UP.fullmatch(text)]:
+            functions = (self.root / SHELL).read_text(encoding="utf-8")
+            self.actions["s set-up"] = lambda: self._page(
+                ["The run has also typed:", *set_up, "", f"This is {SHELL}:", functions])
 
     def _built(self, number: int) -> list[pathlib.Path]:
         programs = prepare(self.builds, self.step, self.work)[number]
@@ -167,12 +208,15 @@ class Lesson:
         self.terminal.status("")
         return programs.result()
 
-    def _show_run(self, kind: str, text: str) -> None:
-        colour = {"command": "dim", "output": "blue", "answer": "bold"}[kind]
+    def _show_command(self, kind: str, text: str) -> None:
+        if kind == "command" and _SET_UP.fullmatch(text):
+            return
+        colour = {"command": "blue", "output": "", "answer": "bold"}[kind]
         for line in ("$ " * (kind == "command") + text).splitlines():
             for part in textwrap.wrap(line, self.terminal.width - 2, subsequent_indent="    ",
                                       break_on_hyphens=False):
                 self.terminal.write(f"  {self.terminal.paint(colour, part)}\n")
+                self.rows += 1
 
     def _wait(self, prompt: str, keys: str) -> str:
         """Returns one of the keys. Meanwhile, those of every step work too."""
@@ -203,7 +247,9 @@ class Lesson:
         diff = subprocess.run([sys.executable, "tools/stages.py", "diff", *words], cwd=self.root,
                               stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
                               check=False).stdout
-        lines = [rendering.diff_line(line, self.terminal) for line in diff.split("\n")]
+        self._page([rendering.diff_line(line, self.terminal) for line in diff.split("\n")])
+
+    def _page(self, lines: list[str]) -> None:
         self.terminal.restore()
         before = signal.signal(signal.SIGINT, lambda *_: None)  # Ctrl-C is for the pager.
         try:

@@ -163,7 +163,7 @@ class RenderingTest(unittest.TestCase):
                   commands.Block(4, "console eventually", ["$ m=1", "$ echo $((n += m))", "3"])]
         said = []
         with commands.session_in(ROOT, []) as session:
-            runs.run(session, types.SimpleNamespace(blocks=blocks),
+            runs.run_in_shell(session, types.SimpleNamespace(blocks=blocks),
                      lambda _, text: said.append(text))
         self.assertRegex("|".join(said), r"^n=0\|m=1\|# [^|]*until[^|]*\|echo[^|]*\|3$")
 

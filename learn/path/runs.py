@@ -4,6 +4,8 @@ from collections.abc import Callable
 
 from learn.path import commands
 from learn.path.predictions import DECIDES, Prediction
+from learn.playground import recording
+from learn.playground.engine import Engine
 from learn.practice import breaking, play
 from learn.practice.course import Failure
 from learn.practice.kits import Kits, Workbench
@@ -15,8 +17,10 @@ def build(bench: Workbench, kits_of: Callable[[str, str], Kits], prediction: Pre
     """Its programs, with its changes. The course's files stay as they are."""
     texts = breaking.changed_files(bench.course, prediction.changes)
     programs, compiled = [], set()
+    wanted = ([(bench.course.stages[prediction.run.stage], "playground")] if prediction.run
+              else prediction.programs)
     # The server is first, because it brings an unchanged client along.
-    for stage, name in sorted(prediction.programs, key=lambda one: one[1] != "server"):
+    for stage, name in sorted(wanted, key=lambda one: one[1] != "server"):
         kits, program = kits_of(stage, name), directory / stage / name
         kit, = kits.kits
         objects = {path: (directory / stage / "changed" / path).with_suffix(".o") for path in texts
@@ -38,8 +42,20 @@ def build(bench: Workbench, kits_of: Callable[[str, str], Kits], prediction: Pre
     return programs
 
 
-def run(session: commands.Session, prediction: Prediction,
-        show: Callable[[str, str], None] = lambda kind, text: None) -> None:
+def run_in_playground(engine: Engine, prediction: Prediction) -> recording.Take:
+    """Raises Failure unless it goes as the page says. Returns the part behind the set-up."""
+    take = None
+    for recorded in filter(None, [prediction.set_up, prediction.run]):
+        take = recording.play(engine, recorded.script, take)
+        if take.as_on_a_page() != recorded.lines:
+            raise Failure(f"this run differs from the chapter's, at line {recorded.line}:\n"
+                          + "\n".join(take.as_on_a_page()))
+    assert take
+    return take
+
+
+def run_in_shell(session: commands.Session, prediction: Prediction,
+                 show: Callable[[str, str], None] = lambda kind, text: None) -> None:
     """Raises Failure unless it goes as the page says. `show` gets each "command" before it
     runs, and then its "output", or the "answer"."""
     for block in prediction.blocks:

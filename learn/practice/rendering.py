@@ -5,7 +5,7 @@ import re
 import textwrap
 from collections.abc import Iterator
 
-from learn.practice.terminal import Terminal
+from learn.practice.terminal import TERM_COLOURS, Terminal
 
 PICTURE = re.compile(r"!\[(?P<description>[^]]*)\]\((?P<picture>\S+)\)")
 
@@ -21,6 +21,7 @@ _INLINE = re.compile("|".join([
     r"`(?P<code>[^`]+)`", r"<code>(?P<tagged>.*?)</code>",
     r"\[(?P<link>(?:[^][`]|`[^`]*`)+)\]\([^)]+\)",
     r"\*\*(?P<bold>.+?)\*\*", r"(?<!\w)\*(?P<term>[^\s*][^*]*)\*", r"</?(?:a|i)\b[^>]*>"]))
+_ENTRY = re.compile(r"[\[(<](?P<term>\d+) [a-z][^\])>]*[\])>]")
 # While a paragraph is wrapped, one character stands for each change of style.
 _CODE, _END_OF_CODE, _BOLD, _END_OF_BOLD = _STYLES = "\x01", "\x02", "\x03", "\x04"
 _COLOURED = dict(zip(map(ord, _STYLES), ["\x1b[36m", "\x1b[39m", "\x1b[1m", "\x1b[22m"]))
@@ -77,9 +78,18 @@ def _styled(text: str) -> str:
 def _code(info: str, lines: list[str], terminal: Terminal) -> list[str]:
     """Long lines stay whole, so that a reader can copy a command."""
     lines = [diff_line(line, terminal) if info == "diff" else line for line in lines]
+    if info.startswith("playground"):
+        lines = [_playground_line(line, terminal) for line in lines]
     if info.endswith("eventually"):
         lines.append(terminal.paint("dim", "(If you see something else, repeat the command.)"))
     return [f"  {line}".rstrip() for line in lines]
+
+
+def _playground_line(line: str, terminal: Terminal) -> str:
+    """Colours its command, and each entry by its term."""
+    line = re.sub(r"^> \S+(?: \S+)*", lambda typed: terminal.paint("blue", typed[0]), line)
+    return _ENTRY.sub(lambda entry: terminal.paint(
+        f"ink{int(entry['term']) % len(TERM_COLOURS)}", entry[0]), line)
 
 
 def _table(table: str, terminal: Terminal) -> Iterator[str]:

@@ -1,0 +1,83 @@
+"""A run of the playground, as a page of the course shows it:
+
+    ```playground 6
+    > cluster 3; nominate 1; cut 1
+    > put color blue    Node 1 stores entry 2.  → no answer yet
+
+      node role      term vote  entry 1    2     store
+      …
+    ```
+
+The number is the stage. A line with one command has its story. A line with several commands only
+sets the scene, and has none. A comment stands behind two spaces and a "#".
+"""
+import dataclasses
+import re
+from collections.abc import Iterator
+
+from learn.playground import transcript
+from learn.playground.engine import Cluster, Engine, Report
+from learn.playground.table import Table
+from learn.practice.course import Failure
+
+BLOCK = r"```playground \d\n> .*\n(?:(?!```).*\n)*```"
+
+_WIDTH = 77  # A terminal of 80 columns indents it.
+_WORDS = r"\S+(?: \S+)*"
+_SCRIPT_LINE = re.compile(rf"> ({_WORDS}(?:  # {_WORDS})?)")
+
+
+@dataclasses.dataclass(frozen=True)
+class Recording:
+    line: int  # of its opening fence, from 1
+    stage: int
+    lines: list[str]
+
+    @property
+    def script(self) -> list[str]:
+        """What is typed: lines of commands, with their comments."""
+        return [typed[1] for line in self.lines if (typed := _SCRIPT_LINE.match(line))]
+
+    def said_after(self, comment: str) -> list[str]:
+        """The story of each command that has this comment."""
+        return re.findall(rf"(?m)^> .*  {re.escape(comment)}(.*\n(?: .*\n)*)",
+                          "\n".join(self.lines) + "\n")
+
+
+def find(text: str) -> Iterator[Recording]:
+    for block in re.finditer(f"(?m)^{BLOCK}$", text):
+        fence, *lines, _ = block[0].split("\n")
+        yield Recording(text.count("\n", 0, block.start()) + 1, int(fence[-1]), lines)
+
+
+@dataclasses.dataclass(frozen=True)
+class Take:
+    """What an engine has made of a script."""
+    told: list[Report]  # for each line of the script
+    before: Cluster | None = None  # if it continues another take
+
+    @property
+    def cluster(self) -> Cluster:
+        return self.told[-1]["cluster"]
+
+    def as_on_a_page(self) -> list[str]:
+        stories = [line.removeprefix("  ") for report in self.told
+                   for line in transcript.lines_of(report, _WIDTH + 2, lambda _, text: text)]
+        return [*stories, "", *Table(self.cluster, _WIDTH).rows(self.before)]
+
+
+def play(engine: Engine, script: list[str], before: Take | None = None) -> Take:
+    """Raises Failure if the script has a mistake."""
+    told = []
+    for line in script:
+        if len(f"> {line}") > _WIDTH:
+            raise Failure(f"this line is too long for a terminal: {line}")
+        reports = engine.run(line)
+        if not reports or reports[-1]["mistake"]:
+            raise Failure(f"{line}: {reports[-1]['mistake'] if reports else 'this is no command'}")
+        report = reports[-1]
+        report["command"] = line
+        if len(reports) > 1:
+            report["story"], report["answers"] = [], []
+        told.append(report)
+    return Take(told, before.cluster if before else None)

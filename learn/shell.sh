@@ -1,0 +1,77 @@
+# The shell functions of the course's runs on real servers. In bash, from the course's directory:
+#
+#   source learn/shell.sh stage3_log_repl
+#
+# Node N serves its clients at port 7000 + N, keeps its files in raft-data/, and prints to node-N.log.
+# shellcheck shell=bash
+
+stage=$1
+nodes=3  # the size of the cluster
+base=${BASE_PORT:-7000}
+bazel build "//$stage:server" "//$stage:client"
+
+# start 1 2 [OPTION...]: starts these nodes, and waits until each one answers, or has ended.
+# Stages 0 and 1 have only node 1.
+start() {
+  local id ids=() place=()
+  while [[ ${1-} == [1-9] ]]; do ids+=("$1"); shift; done
+  for id in "${ids[@]}"; do
+    if [[ $stage != stage[01]_* ]]; then place=(--nodes "$nodes" --id "$id"); fi
+    "bazel-bin/$stage/server" "${place[@]}" "$@" &>"node-$id.log" &
+    pid[id]=$!
+    until (: <>"/dev/tcp/127.0.0.1/$((base + id))") 2>/dev/null || [[ ! -e /proc/${pid[id]} ]]; do
+      sleep 0.02
+    done
+    if [[ -e /proc/${pid[id]} ]]; then at "$id" status >/dev/null; fi
+  done
+}
+
+# at 2 get color: the client asks node 2.
+at() { "bazel-bin/$stage/client" --server "127.0.0.1:$((base + $1))" "${@:2}"; }
+
+# client get color: the client knows all nodes, from stage 4 on.
+client() { "bazel-bin/$stage/client" --nodes "$nodes" "$@"; }
+
+# status 2 term: prints one field of node 2's status, as term=3.
+status() { at "$1" status | sed -E "s/.*\"$2\":\"?([^,\"}]*).*/$2=\1/"; }
+
+# leader: waits until a node leads, and prints its id. From stage 6 on.
+leader() {
+  local id
+  while true; do
+    for id in "${!pid[@]}"; do
+      if [[ $(status "$id" role) == role=leader ]]; then echo "$id"; return; fi
+    done
+  done
+}
+
+# kill9 1 2: ends these nodes with kill -9, which gives them no chance to clean up.
+kill9() {
+  local id
+  for id; do
+    kill -9 "${pid[id]}"
+    wait "${pid[id]}" 2>/dev/null
+    unset "pid[id]"
+  done
+}
+
+# freeze 2: stops the process of node 2, and waits until all its threads stand still.
+# Its kernel goes on accepting connections and bytes.
+freeze() {
+  kill -STOP "${pid[$1]}"
+  while grep -h ^State: "/proc/${pid[$1]}"/task/*/status | grep -qv stopped; do sleep 0.02; done
+}
+
+# thaw 2: lets it go on.
+thaw() { kill -CONT "${pid[$1]}"; }
+
+# finish: ends all jobs of this shell, and removes the nodes' files.
+finish() {
+  local job
+  for job in $(jobs -p); do
+    kill -9 "$job"
+    wait "$job"
+  done 2>/dev/null
+  pid=()
+  rm -rf raft-data node-?.log
+}
