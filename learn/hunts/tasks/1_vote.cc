@@ -1,7 +1,7 @@
 // Hunt 1: one rule.
 //
-// Four cores grant a vote when they must not. Write a test for each reason to
-// refuse one:
+// Four buggy implementations grant a vote when they must not. Write a test for
+// each reason to refuse one:
 //
 //   1. Copy the example test, and give the copy a name of its own.
 //   2. Change a number, so that the node must refuse.

@@ -10,8 +10,9 @@
 //   5. It raises commitIndex to leaderCommit, but not beyond the request's last
 //      entry. Without entries, that is the one at prevLogIndex.
 //
-// Five cores get a step wrong, but only where two cases meet. Add rows to the
-// table: for each comparison in the steps, one just on either side of it.
+// Five buggy implementations get a step wrong, but only where two cases meet.
+// Add rows to the table: for each comparison in the steps, one just on either
+// side of it.
 //
 // Here leaders change, so entries have different terms. A log lists them: in
 // {1, 1, 2}, entry 3 has term 2. Indexes begin at 1. Send only what a leader

@@ -1,8 +1,9 @@
 // Hunt 3: reordering.
 //
-// Four cores work as long as each message arrives once, and in order. A real
-// network promises neither (§2). Take a message, let the cluster go on, and
-// deliver it late, or twice. Two bugs are in elections, two in replication.
+// Four buggy implementations work as long as each message arrives once, and in
+// order. A real network promises neither (§2). Take a message, let the cluster
+// go on, and deliver it late, or twice. Two bugs are in elections, two in
+// replication.
 //
 // learn/hunts/hunt.h describes the Cluster. cluster.show() prints it.
 #include "learn/hunts/hunt.h"

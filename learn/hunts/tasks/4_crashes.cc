@@ -1,9 +1,9 @@
 // Hunt 4: crashes.
 //
 // A response is a promise, so a node makes its state durable first (Figure 2,
-// "Persistent state"). Four cores do not, and only a crash shows it. Get a
-// promise, restart the node, and see whether it keeps the promise. With
-// hold_disk(), the crash comes before a write has finished.
+// "Persistent state"). Four buggy implementations do not, and only a crash
+// shows it. Get a promise, restart the node, and see whether it keeps the
+// promise. With hold_disk(), the crash comes before a write has finished.
 #include "learn/hunts/hunt.h"
 
 namespace raft::hunt {

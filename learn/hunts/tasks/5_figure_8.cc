@@ -1,9 +1,9 @@
 // Hunt 5: Figure 8.
 //
 // Some bugs need a long history. Play the paper's Figure 8, with §5.4.2 beside
-// it. Its S1 to S5 are nodes 1 to 5. One core has a bug that shows in (d), and
-// one in (e). A new leader appends a no-op, so the entries of the figure need
-// no propose().
+// it. Its S1 to S5 are nodes 1 to 5. One implementation has a bug that shows in
+// (d), and one in (e). A new leader appends a no-op, so the entries of the
+// figure need no propose().
 //
 // Assert what a client depends on: an entry that a node has applied is never
 // replaced.

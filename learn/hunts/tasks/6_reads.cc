@@ -1,9 +1,9 @@
 // Hunt 6: a deposed leader.
 //
-// A linearizable read sees every entry that was committed before the read
-// began (§8). A node that cannot be sure of that must not answer. Four cores
-// return stale reads: at leaders and at followers, with a network partition and
-// without one.
+// A linearizable read sees every entry that was committed before the read began
+// (§8). A node that cannot be sure of that must not answer. Four buggy
+// implementations return stale reads: at leaders and at followers, with a
+// network partition and without one.
 #include "learn/hunts/hunt.h"
 
 namespace raft::hunt {

@@ -1,7 +1,8 @@
 // Hunt C: exactly once.
 //
-// A session table can be right, and the server around it wrong. Four cores
-// handle an ordinary retry well, and yet each breaks one of these promises:
+// A session table can be right, and the server around it wrong. Four buggy
+// implementations handle an ordinary retry well, and yet each breaks one of
+// these promises:
 //
 //   1. While a client has its session, each of its writes takes effect at most
 //      once, whenever a copy arrives, and whatever has crashed.

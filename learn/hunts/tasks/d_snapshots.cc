@@ -1,7 +1,8 @@
 // Hunt D: what a snapshot hides.
 //
-// A snapshot must change nothing but the size of the log. Four cores pass the
-// example, and yet after some snapshot each breaks one of these promises:
+// A snapshot must change nothing but the size of the log. Four buggy
+// implementations pass the example, and yet after some snapshot each breaks one
+// of these promises:
 //
 //   1. A node that the leader reaches catches up, whatever it has missed.
 //   2. A committed write is never lost, and no node that lacks it is elected.

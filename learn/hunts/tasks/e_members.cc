@@ -1,7 +1,7 @@
 // Hunt E: half a change.
 //
-// Four cores change their members well, as long as nothing gets in between.
-// Interrupt a change, and each breaks one of these promises:
+// Four buggy implementations change their members well, as long as nothing gets
+// in between. Interrupt a change, and each breaks one of these promises:
 //
 //   1. An entry is committed only by a majority of the leader's configuration.
 //   2. Members that the leader reaches end up with its configuration.
