@@ -6,12 +6,14 @@
     stage     whose code it tests, if not STAGE's
     subject   what the verdict calls that code, if not "core"
     library   what it is linked with besides its stage's libraries, see suites.bzl
-    hints     for the whole hunt. The first of a list is a nudge that can be understood
-              alone, and the last one says what to write
+    hints     for the whole hunt, until its first bug is found. The first of a list is a
+              nudge that can be understood alone, and the last one says what to write
     right     cores that its tests must pass, besides the course's
     settles   its tests use Cluster::settle(), so they must also pass if leaders
               announce their commits at once
     bugs      cores that they must fail, each with its own hints
+    added     those of the bugs that a released task did not have, each with a phrase that
+              only that task has. A learner's file with this phrase is done without the bug
 
 The cores are in //tests/sim:mutants.bzl, or in STAGE_CORES. Names are in learners'
 repositories, so they never change.
@@ -52,7 +54,13 @@ HUNTS = [
                 "Which value is easily mistaken for no value at all?",
                 "Put the value \"\". Assert that get returns \"\".",
             ],
+            "cas_sees_a_deleted_value": [
+                "This store keeps each promise while you test it alone. But two stores can look the same to get, and still differ inside. In how many ways can a key come to be absent?",
+                "Many stores don't erase a deleted value, but only mark it as deleted. Then each call that reads the key must look at that mark. Which call reads a key, besides get and delete?",
+                "Put a value, and remove its key. Then apply a cas that expects std::nullopt, and assert that its status is kDone.",
+            ],
         },
+        added = {"cas_sees_a_deleted_value": "Four others have one bug each"},
     ),
     dict(
         name = "b_lost_write",
@@ -68,7 +76,13 @@ HUNTS = [
                 "Where does a node of stage 2 keep its data? What is left of it when the node starts again?",
                 "After the put, call crash(1) and restart(1). Assert that get(1, \"color\") still returns the value.",
             ],
+            "restarted_leader_forgets_who_is_behind": [
+                "This core has each put on disk, and its leader sends a follower the puts that it has missed. What must the leader remember for that, and how could it lose that knowledge?",
+                "The core survives any crashes that come one after another. Let a second node fail while the cluster has not yet recovered from the first.",
+                "Call crash(3), and then put a value. Call restart(1), and only then restart(3). Assert that node 3 returns the value.",
+            ],
         },
+        added = {"restarted_leader_forgets_who_is_behind": "Your test must fail on stage 2's real core"},
     ),
     dict(
         name = "1_vote",

@@ -84,7 +84,8 @@ def verdict_on(work: Work, kits: Kits, hunt: Hunt,
         except Failure as failure:
             return Verdict(str(failure))
         verdict = judge(bench, kits, hunt, file,
-                        {"HUNT_RECORDINGS": str(prepared), **(environment or {})})
+                        {"HUNT_RECORDINGS": str(prepared), **(environment or {})},
+                        work.optional_bugs(hunt, text))
     (work.progress.mark_done if verdict.is_done else work.progress.mark_wrong)(hunt.exercise, text)
     work.commit(f"Hunt {hunt.label}{' is done' * verdict.is_done}")
     if not verdict.is_done and (blame := work.course.blame(hunt.stage)):
@@ -136,7 +137,8 @@ class Session:
         self.hunt = hunt
         self.file = work.begin(hunt)
         self.verdict = Verdict(f"You can write. The {hunt.subject}s are being built.")
-        self.hints = 0  # that are shown
+        self.hints = hunt.hints  # that the key h shows, one by one
+        self.hints_shown = 0
         self.bazel = Bazel(work.course.root)
         self.progress = ""  # of the build
         self.kits: Kits | None = None
@@ -156,8 +158,9 @@ class Session:
             raise Failure(self.verdict.text)
         self.judge(self.kits)
         self.show()
-        if self.verdict.hidden:
-            self.terminal.write(f"  For hints: ./practice hunt {self.hunt.label} hint [BUG]\n")
+        if bug := self.verdict.hidden:
+            number = f" {self.hunt.bugs.index(bug) + 1}" if self.verdict.found else " [BUG]"
+            self.terminal.write(f"  For hints: ./practice hunt {self.hunt.label} hint{number}\n")
         return 0 if self.verdict.is_done else 1
 
     def run(self) -> str:
@@ -184,16 +187,17 @@ class Session:
     def judge(self, kits: Kits) -> None:
         self.terminal.status("  Your tests run.")
         self.judged = stamp(self.file)
-        hidden = self.verdict.hidden
         self.verdict = verdict_on(self.work, kits, self.hunt)
-        if self.verdict.is_done:
-            self.hints = 0
-        elif self.verdict.hidden not in (hidden, None):  # The next bug is not given away.
-            self.hints = min(self.hints, len(self.hunt.hints))
+        if self.verdict.is_done or self.verdict.found is not None:
+            hints = self.open_hints()
+            # A hint stays while it applies, but the next bug is not given away.
+            shown = self.hints[:self.hints_shown]
+            self.hints_shown = sum(old == new for old, new in zip(shown, hints))
+            self.hints = hints
 
     def press(self, key: str) -> None:
         if key == "h":
-            self.hints = min(self.hints + 1, len(self.all_hints()))
+            self.hints_shown = min(self.hints_shown + 1, len(self.hints))
         elif key == "s":
             self.solution()
         elif key == "e":
@@ -205,10 +209,13 @@ class Session:
                     f"No editor has started. Open {relative(self.file, self.home)} in yours: each "
                     "save is checked. To open it with e, set EDITOR to your editor's name.")
 
-    def all_hints(self) -> list[str]:
+    def open_hints(self) -> list[str]:
+        """The whole hunt's hints lead to a first find, so after that they are left out."""
         bug = self.verdict.hidden
         about_bug = [f"Bug {self.hunt.bugs.index(bug) + 1}: {hint}"
                      for hint in bug.hints] if bug else []
+        if self.verdict.found or self.verdict.is_done:
+            return about_bug
         return self.hunt.hints + about_bug
 
     def solution(self) -> None:
@@ -224,7 +231,7 @@ class Session:
 
     def show(self) -> None:
         terminal, hunt = self.terminal, self.hunt
-        hints = [f"Hint: {hint}" for hint in self.all_hints()[:self.hints]]
+        hints = [f"Hint: {hint}" for hint in self.hints[:self.hints_shown]]
         terminal.show([terminal.paint("bold", f"Hunt {hunt.label}: {hunt.title}"),
                        f"  Your task is in {relative(self.file, self.home)}", "",
                        _wrapped(terminal, [self.verdict.text, *hints])])

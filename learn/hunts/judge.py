@@ -5,6 +5,7 @@ fails one of the learner's own assertions. Some hunts also have an exam: a test 
 course for a function of the learner.
 
 The web site has the same steps in book/hunt/page/hunt_judge.js: change both.
+Only hunts that it lacks have optional bugs.
 """
 import concurrent.futures
 import dataclasses
@@ -12,7 +13,7 @@ import os
 import pathlib
 import re
 import tempfile
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 
 from learn.hunts.ladder import Bug, Hunt
 from learn.hunts.sentences import EXHAUSTED, say
@@ -32,11 +33,12 @@ class Verdict:
     text: str
     is_done: bool = False
     hidden: Bug | None = None  # the first bug that is not found
+    found: int | None = None  # how many bugs are; None if no test has run
 
 
 def judge(bench: Workbench, kits: Kits, hunt: Hunt, source: pathlib.Path,
-          environment: dict[str, str]) -> Verdict:
-    """`environment` is for the programs."""
+          environment: dict[str, str], optional: Sequence[Bug] = ()) -> Verdict:
+    """`environment` is for the programs. The hunt can be done without the `optional` bugs."""
     with tempfile.TemporaryDirectory(dir=bench.work) as scratch, \
             concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
         compiled = pathlib.Path(scratch, "tests.o")
@@ -48,13 +50,14 @@ def judge(bench: Workbench, kits: Kits, hunt: Hunt, source: pathlib.Path,
         except BuildError as error:
             said = str(error).replace(f"{source.parent}/", "").splitlines()
             return Verdict(say("does_not_compile", said=_indented(said[:_LINES_MAX])))
-        return _Judge(hunt, programs, pool).verdict()
+        return _Judge(hunt, optional, programs, pool).verdict()
 
 
 class _Judge:
-    def __init__(self, hunt: Hunt, programs: dict[str, Program],
+    def __init__(self, hunt: Hunt, optional: Sequence[Bug], programs: dict[str, Program],
                  pool: concurrent.futures.Executor) -> None:
         self.hunt = hunt
+        self.optional = optional
         self.programs = programs  # by their cores
         self.pool = pool
         self.course = programs["course"]
@@ -68,7 +71,7 @@ class _Judge:
         examined = self.run([bug.core for bug in bugs] or ["course"], exams)
         for exam in (trial for trials in examined for trial in trials):
             if not exam.has_passed:
-                return Verdict(f"Not right yet{_where(exam)}:\n{_said(exam)}")
+                return Verdict(f"Not right yet{_where(exam)}:\n{_said(exam)}", found=0)
         if not bugs:
             if not exams:
                 return Verdict("No test has run. Does your file have a main()?")
@@ -88,15 +91,17 @@ class _Judge:
             broken = [[trial for trial in trials if trial.name != name] for trials in broken]
         hidden = [bug for bug, trials in zip(bugs, broken)
                   if not any(trial.is_assertion for trial in trials)]
-        is_done = not hidden and not objections
+        is_done = all(bug in self.optional for bug in hidden) and not objections
         parts = objections[:1] + ["\n".join(one.splitlines()[:_LINES_MIN]) for one in objections[1:]]
         parts += [_fate(self.hunt.subject, number, *each)
                   for number, each in enumerate(zip(bugs, broken, examined), 1)]
         failing = {trial.name for trials in broken for trial in trials if not trial.has_passed}
         parts += self.about_idle([trial for trial in valid if trial.name not in failing])
-        parts.append(say("found", count=len(bugs) - len(hidden), all=len(bugs))
-                     + say("done") * is_done)
-        return Verdict("\n\n".join(parts), is_done, hidden[0] if hidden else None)
+        parts += [f"Bug {bugs.index(bug) + 1} is newer than your file, so it is optional for you."
+                  for bug in hidden if bug in self.optional]
+        found = len(bugs) - len(hidden)
+        parts.append(say("found", count=found, all=len(bugs)) + say("done") * is_done)
+        return Verdict("\n\n".join(parts), is_done, hidden[0] if hidden else None, found)
 
     def validate(self, names: list[str]) -> tuple[list[Trial], list[str]]:
         """The valid tests as they ran on the course's core, and why the others are not."""

@@ -7,7 +7,7 @@ from typing import Any
 
 from learn.practice.course import Exercise, Failure
 from learn.practice.mine import Mine, write_atomically
-from learn.practice.progress import Progress
+from learn.practice.progress import Progress, State
 
 HERE = pathlib.Path(__file__).resolve().parent
 _TABLE = runpy.run_path(str(HERE / "hunts.bzl"))
@@ -37,6 +37,7 @@ class Hunt:
     right: dict[str, str]  # how each core differs from the course's
     bugs: list[Bug]
     settles: bool
+    added: dict[str, str]  # for each added bug's core, a phrase of the task without it
 
     @property
     def label(self) -> str:
@@ -72,7 +73,7 @@ def _load(hunt: dict[str, Any], cores: list[dict[str, Any]]) -> Hunt:
                 {core: rules[core] for core in hunt["right"]},
                 [Bug(core, rules[core], hints, shipped.get(core, ""))
                  for core, hints in hunt["bugs"].items()],
-                hunt.get("settles", False))
+                hunt.get("settles", False), hunt.get("added", {}))
 
 
 _CORES = runpy.run_path(str(HERE.parent.parent / "tests/sim/mutants.bzl"))
@@ -105,6 +106,13 @@ class Work(Mine):
         if not file.exists():
             write_atomically(file, hunt.start.encode())
         return file
+
+    def optional_bugs(self, hunt: Hunt, text: str) -> list[Bug]:
+        """Those that are newer than the learner's file, whose content is `text`. A file that is
+        done may have lost its task, because progress.txt ignores comments."""
+        is_done = self.progress.state(hunt.exercise) != State.OPEN
+        return [bug for bug in hunt.bugs
+                if bug.core in hunt.added and (is_done or hunt.added[bug.core] in text)]
 
     def next_open(self, among: list[Hunt] = HUNTS) -> Hunt | None:
         exercises = [hunt.exercise for hunt in among]

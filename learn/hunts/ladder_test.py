@@ -3,11 +3,13 @@
 import contextlib
 import io
 import pathlib
+import re
 import tempfile
 import unittest
 from unittest import mock
 
 from learn.hunts import hunts, ladder
+from learn.hunts.judge import Verdict
 from learn.practice.course import Course, Failure
 from learn.practice.mine import Mine
 from learn.practice.progress import State
@@ -85,9 +87,37 @@ class LadderTest(unittest.TestCase):
         self.assertEqual(" ".join(FIRST.hints), self.said("a", "hint"))
         self.assertEqual(" ".join(ladder.get("2").bugs[1].hints), self.said("2", "hint", "2"))
 
+    def test_a_hint_is_about_a_bug_that_still_hides(self):
+        def hints_after(verdict, keys=""):
+            with mock.patch.object(hunts, "verdict_on", return_value=verdict):
+                session.judge(None)
+            for key in keys:
+                session.press(key)
+            session.show()
+            return re.findall("^Hint: (.*)", session.terminal.show.call_args.args[0][-1], re.M)
+
+        for hunt in (one for one in ladder.HUNTS if one.bugs):
+            session = hunts.Session(self.work, mock.Mock(wrap=str.splitlines), ROOT, hunt)
+            first, second = hunt.bugs[:2]
+            self.assertEqual([*hunt.hints, f"Bug 1: {first.hints[0]}"],
+                             hints_after(Verdict("", hidden=first, found=0), "hhh"))
+            self.assertEqual([], hints_after(Verdict("", hidden=second, found=1)))
+            nudge = [f"Bug 2: {second.hints[0]}"]
+            self.assertEqual(nudge, hints_after(Verdict("", hidden=second, found=1), "h"))
+            self.assertEqual(nudge, hints_after(Verdict("It does not compile")))
+            self.assertEqual(nudge, hints_after(Verdict("", hidden=second, found=1)))
+            self.assertEqual([], hints_after(Verdict("", found=len(hunt.bugs)), "h"))
+
+    def test_an_added_bug_is_optional_only_for_an_older_file(self):
+        for hunt in FIRST, SECOND:
+            (phrase,) = hunt.added.values()
+            self.work.begin(hunt)
+            self.assertEqual([], self.work.optional_bugs(hunt, hunt.start))
+            self.assertEqual(hunt.bugs[-1:], self.work.optional_bugs(hunt, f"// {phrase}"))
+
     def test_a_wrong_command_is_told_why(self):
         for words, why in {"0": "A to E and 1 to 9", "1 hint 5": "has 4 bugs",
-                           "B hint 2": "has 1 bug,", "1 x": "no command",
+                           "B hint 3": "has 2 bugs,", "1 x": "no command",
                            "record x": "only --server",
                            "record --server=x": "expected HOST:PORT"}.items():
             with self.assertRaisesRegex(Failure, why):

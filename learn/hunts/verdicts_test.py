@@ -68,6 +68,16 @@ class VerdictsTest(unittest.TestCase):
                 if old.returncode == 0:
                     self.expect(hunt.label, old.stdout, is_done=True)
 
+    def test_an_added_bug_takes_more_than_the_earlier_solution(self):
+        for label, last in ("A", 5), ("B", 2):
+            hunt = hunt_of(label)
+            old = subprocess.check_output(
+                ["git", "show", f"811b09e:{hunt.task.relative_to(ROOT)}"], cwd=ROOT).decode()
+            code, hides = old[old.index("#include"):], f"Bug {last} hides"
+            self.expect(label, code, hides, f"Found: {last - 1} of {last}")
+            self.expect(label, old, hides, f"Bug {last} is newer than your file", is_done=True)
+            self.expect(label, code, hides, is_done=True)  # It has won, and lost only comments.
+
     def test_no_hunt_needs_a_lucky_seed(self):
         for label in 7, 8:
             for first in range(10_000, 60_000, 10_000):
@@ -78,6 +88,9 @@ class VerdictsTest(unittest.TestCase):
     def test_tests_of_the_store(self):
         def said(body, *patterns):
             self.expect("A", with_code("A", "TEST(mine) { KvStore store; %s; }" % body), *patterns)
+        deleted = 'store.apply(put("k", "v")); store.apply(remove("k")); CPPUNIT_ASSERT(%s)'
+        said(deleted % '!store.get("k") && store.size() == 0', "Bug 5 hides")
+        said(deleted % 'store.apply(cas("k", "v", "w")) != ApplyResult{}', "Bug 5 is found by mine")
         said('store.apply(put("k", "v")); CPPUNIT_ASSERT(store.get("k") == store.get("k"))',
              "mine cannot fail: it passes even if the store responds at random", "put_wrote is valid")
         for claim in 'store.get("other") != "v"', "store.size() > 0":
@@ -85,10 +98,11 @@ class VerdictsTest(unittest.TestCase):
         said('CPPUNIT_ASSERT(store.get("k") == "")', "^Not valid: mine fails on a correct store",
              r'get\("k"\) returns std::nullopt')
 
-    def test_the_courses_own_tests_of_the_store_complete_its_hunt(self):
+    def test_the_courses_own_tests_of_the_store_find_the_bugs_of_single_promises(self):
         suite = (ROOT / "tests/parts/kv_store_test.cc").read_text()
         self.expect("A", suite.replace("store/kv_store.h", "learn/hunts/store.h").replace(
-            "raft::kv_store_test", "raft::hunt"), is_done=True)
+            "raft::kv_store_test", "raft::hunt"), *(f"Bug {bug} is found" for bug in range(1, 5)),
+                    "Bug 5 hides")
 
     def test_each_test_of_the_stores_solution_finds_one_bug(self):
         self.expect("A", hunt_of("A").solution, r"^(?!(?s:.*)also by)", is_done=True)
@@ -97,8 +111,15 @@ class VerdictsTest(unittest.TestCase):
         def said(body, *patterns, is_done=False):
             self.expect("B", with_code("B", "TEST(mine) { KvCluster c; %s; }" % body), *patterns,
                         is_done=is_done)
+        everywhere = 'for (NodeId id : {1, 2, 3}) CPPUNIT_ASSERT(c.get(id, "k") == "v")'
+        said('c.put("k", "v"); for (NodeId id : {1, 2, 3}) c.crash(id);'
+             f'for (NodeId id : {{1, 2, 3}}) c.restart(id); {everywhere}', "Bug 2 hides")
+        said(f'c.crash(2); c.put("k", "v"); c.restart(2); c.restart(1); {everywhere}',
+             "Bug 2 hides")
+        said(f'c.crash(2); c.put("k", "v"); c.crash(1); c.restart(2); c.restart(1); {everywhere}',
+             "Bug 2 is found by mine", is_done=True)
         said('c.crash(3); if (c.put("k", "v")) { c.restart(3); CPPUNIT_ASSERT(c.get(3, "k") == "v"); }',
-             "Bug 1 is found by mine", is_done=True)
+             "Bug 1 is found by mine", "Bug 2 hides")
         said('c.put("k", "v"); c.restart(1); c.get(1, "k")', "mine cannot fail")
         said('c.put("k", "v"); c.crash(1); CPPUNIT_ASSERT(c.get(2, "k") == "v")', "mine is valid")
         said('c.put("k", "v"); c.restart(1); CPPUNIT_ASSERT(!c.get(1, "k"))',

@@ -2,10 +2,11 @@
 //
 // A test is a small function. It calls the code, and asserts what must be true.
 // Your tests run against several versions of stage 0's KvStore. They must pass
-// on the correct ones. Four others have one bug each: you find a bug when one
+// on the correct ones. Five others have one bug each: you find a bug when one
 // of your assertions fails on its store.
 //
-// The store makes these promises. Write a test for each, and save this file.
+// The store makes these promises. Write a test for each. That finds four of the
+// bugs. For the fifth, imagine how a store could pass your tests and be wrong.
 //
 //   1. After a put, get returns its value, whatever the key held before.
 //   2. A delete makes its key absent. If the key is absent already, the status
@@ -82,6 +83,16 @@ TEST(an_empty_value_is_not_absent) {
   store.apply(put("color", ""));
 
   CPPUNIT_ASSERT(store.get("color") == "");
+}
+
+TEST(a_deleted_key_is_absent_for_a_cas) {
+  KvStore store;
+  store.apply(put("lock", "alice"));
+  store.apply(remove("lock"));
+
+  const ApplyResult result = store.apply(cas("lock", std::nullopt, "bob"));
+
+  CPPUNIT_ASSERT(result.status == ApplyStatus::kDone);
 }
 
 // end

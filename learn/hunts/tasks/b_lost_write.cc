@@ -1,8 +1,9 @@
 // Hunt B: the lost write.
 //
-// Stage 2 passes the test below, and yet it loses writes. Write a test that
-// shows it. Your test must fail on stage 2's real core, and pass on correct
-// ones, such as stage 3's. They keep this promise:
+// Stage 2 passes the test below, and yet it loses writes. That is bug 1.
+// Bug 2 is in a repaired version, which survives more, but not everything.
+// For each bug, write a test that fails on it. Your tests must pass on correct
+// implementations, such as stage 3's, which keep this promise:
 //
 //   If a put is acknowledged, each node returns its value from then on, until
 //   another put replaces it. Nodes may crash and restart meanwhile.
@@ -40,6 +41,17 @@ TEST(a_restarted_leader_has_what_it_acknowledged) {
   cluster.restart(1);
 
   CPPUNIT_ASSERT(cluster.get(1, "color") == "blue");
+}
+
+TEST(a_follower_catches_up_although_the_leader_has_restarted) {
+  KvCluster cluster;
+  cluster.crash(3);
+  CPPUNIT_ASSERT(cluster.put("color", "blue"));
+
+  cluster.restart(1);
+  cluster.restart(3);
+
+  CPPUNIT_ASSERT(cluster.get(3, "color") == "blue");
 }
 
 // end
