@@ -17,6 +17,7 @@ TASKS = {
                "Ctrl-C leads back here.",
     "level": "In a level, you are the network and the clock of a cluster, and try to break it. Enter starts it "
              "in your browser, and counts your wins. When the page says that you are through, Ctrl-C leads back here.",
+    "mission": "In a mission, you command a simulated cluster that runs your functions, until you reach a goal.",
     "experiment": "Predict what this mistake does to a real cluster, and then watch it.",
     "play": "So far, only tests have called your functions of this stage. Now five real servers run them, and the "
             "course's stand in for those that you have skipped. Open the address in the last line, choose "

@@ -12,6 +12,7 @@
   ./practice play 6 [...]    starts stage 6 with your functions in it
   ./practice play finale     your Raft survives crashes and partitions, and your checker judges it
   ./practice playground 6    a simulated cluster of stage 6: you kill, cut and nominate
+  ./practice mission [NAME]  such a cluster, with a goal to reach
   ./practice break [NAME]    shows what one mistake does to a real cluster
   ./practice import FILE     brings your progress and solutions from the web site
   ./practice verify [...]    checks many: see ./practice verify --help
@@ -33,7 +34,7 @@ signal.signal(signal.SIGINT, signal.SIG_DFL)  # until main() can handle Ctrl-C
 
 from learn import processes
 from learn.hunts import hunts, ladder
-from learn.path import finale, importing, steps
+from learn.path import finale, importing, mission, steps
 from learn.path.steps import Step
 from learn.path.table import SUBJECTS, TESTING
 from learn.path.walk import Walk
@@ -81,6 +82,8 @@ class Practice:
             return play.play(self.course, self.mine, rest, self.directory)
         if what == "playground":
             return playground.main(self.mine, self.terminal, rest)
+        if what == "mission":
+            return mission.main(self.mine, self.terminal, rest)
         if what == "break":
             return breaking.run(self.course, self.mine.build, rest, self.directory)
         if what == "import":

@@ -6,7 +6,7 @@ import pathlib
 import shutil
 
 from learn.hunts import hunts, ladder
-from learn.path import cards, lesson
+from learn.path import cards, lesson, mission
 from learn.path.steps import Step, duration
 from learn.practice.mine import Mine
 from learn.practice.progress import State
@@ -137,6 +137,8 @@ class Walk:
             return self.session.run(self.course.get(step.name))
         if step.kind == "hunt":
             return self._hunt(step).run()
+        if step.kind == "mission":
+            return mission.take(step.name, self.session.builds, self.progress, self.terminal)
         # Levels that follow each other within a length are played in one page.
         levels = itertools.takewhile(lambda one: one.kind == "level" and one.length == step.length,
                                      self.steps[self.steps.index(step):])

@@ -1,13 +1,13 @@
 # The playground, see README.md. Each stage builds its engine: see suites.bzl.
 load("//tools:cc.bzl", "layer", "shared_sources")
 load("//tools:python.bzl", "python_test")
-load("//tools:stages.bzl", "needs_stage")
+load("//tools:stages.bzl", "needs_stage", "stages_with")
 load("//tools:suites.bzl", "suite", "test_program")
 load("//tools:tree.bzl", "code_in", "package_files", "pages_in")
 
 package(default_visibility = ["//:__subpackages__"])
 
-package_files()
+package_files(no_pages = ["missions/*.md"])
 
 shared_sources()
 
@@ -16,10 +16,17 @@ layer(
     name = "parts",
     testonly = True,
     files = [
+        "client_guarantees",
         "crashes",
+        "elected_leader_missions",
+        "fixed_leader_missions",
+        "guarantees",
         "guess",
         "language",
         "links",
+        "log_guarantees",
+        "mission",
+        "progress_guarantees",
         "rehearsal_process",
         "report",
         "shows",
@@ -44,7 +51,7 @@ test_program(
 filegroup(
     name = "sources",
     srcs = glob(
-        ["*.py"],
+        ["*.py", "missions/*.md"],
         exclude = ["*_test.py"],
     ) + ["//learn/practice:sources"],
 )
@@ -63,6 +70,15 @@ python_test(
         "//stage6_election:practice_playground",
     ] + code_in(["common", "stage6_election", "tests"]) + pages_in(["docs"]),
     tags = ["local", "thorough"] + needs_stage(6),
+)
+
+_STAGES = stages_with("peers")
+
+python_test(
+    name = "missions_test",
+    size = "medium",
+    data = [":sources"] + ["//%s:playground" % stage for stage in _STAGES],
+    tags = ["thorough"] + needs_stage(8),
 )
 
 _ENGINES = [

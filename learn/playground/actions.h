@@ -21,7 +21,8 @@ std::optional<Mistake> mistake_in(const Action& action,
                                   const Cluster& cluster,
                                   const ClusterView& view);
 
-// REQUIRES: the action has no mistake, and is no "show", "undo" or "help".
+// REQUIRES: the action has no mistake, and is no "show", "undo", "help" or
+// "judge".
 void carry_out(const Action& action,
                const std::string& command,
                Cluster& cluster,

@@ -99,13 +99,13 @@ void Clients::note_death(NodeId id) {
     if (client.node != id) continue;
     end(client_id,
         {client.is_read ? Outcome::kFailed : Outcome::kUnknown,
-         named({id}) + " has died"});
+         named({id}) + kHasDied});
   }
 }
 
 std::vector<Answer> Clients::take_answers() {
   for (auto& [id, client] : waiting_) {
-    if (std::exchange(client.is_late, true)) continue;
+    if (client.age++ > 0) continue;
     answers_.push_back({.command = client.command,
                         .outcome = Outcome::kWaiting,
                         .text = "no answer yet"});
@@ -122,7 +122,7 @@ void Clients::end(ClientId id, const Ending& ending) {
   const auto client = waiting_.extract(id);
   if (client.empty()) return;  // a wrong function has answered twice
   answers_.push_back(answer_to(client.mapped().command, ending));
-  answers_.back().is_late = client.mapped().is_late;
+  answers_.back().age = client.mapped().age;
 }
 
 }  // namespace raft::playground

@@ -43,7 +43,7 @@ class Clients {
     std::string command = {};
     NodeId node = kNoNode;
     bool is_read = false;
-    bool is_late = false;
+    std::size_t age = 0;  // as in Answer
   };
 
   ClientId add(Client client);

@@ -138,7 +138,8 @@ std::unique_ptr<SimServer> Cluster::make_server(NodeId id) {
                .heartbeat_ticks = kLiveHeartbeatTicks},
       .seed = id,
       .watch =
-          [this, id](const RaftNode& node, const ReplicaOutput&) {
+          [this, id](const RaftNode& node, const ReplicaOutput& output) {
+            note_snapshots(id, node, output);
             role_story_.note_run(id, node);
             log_story_.note_run(id, node);
           },
@@ -208,6 +209,26 @@ void Cluster::after_iteration(SimServer& server, const SimServer::Done& done) {
   take_step(id);  // the next iteration, if there is one
 }
 
+// A server does not show its files, so this notes what goes into them.
+void Cluster::note_snapshots([[maybe_unused]] NodeId id,
+                             [[maybe_unused]] const RaftNode& node,
+                             [[maybe_unused]] const ReplicaOutput& output) {
+#if RAFT_HAS_SNAPSHOTS
+  if (const auto& taken = output.new_snapshot) {
+    auto& values = snapshots_[{id, taken->last.index}];
+    values.clear();
+    for (const std::string& key : keys_) {
+      if (const auto value = taken->store->values.find(key)) {
+        values[key] = *value;
+      }
+    }
+  }
+  if (const auto& last = output.received_snapshot) {
+    snapshots_[{id, last->index}] = snapshots_[{node.leader(), last->index}];
+  }
+#endif
+}
+
 bool Cluster::take_step(NodeId id) {
   const std::optional<std::string> crash = steps_.take();
   if (crash) end_with_story(id, "crashed", *crash);
@@ -236,6 +257,7 @@ ClusterView Cluster::view() {
     if (!is_running(id) || !take_step(id)) steps_.leave_nodes();
     NodeView& one = view.nodes.emplace_back(view_of(*node.server, keys_));
     if (!one.is_running) one.role = roles_when_down_.at(id);
+    one.snapshot = snapshots_[{id, one.snapshot_index}];
     one.is_disk_hung = node.is_disk_held;
   }
   steps_.leave_nodes();

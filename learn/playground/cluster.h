@@ -72,6 +72,10 @@ class Cluster : private LiveCluster {
   void before_run(SimServer& server) override;
   void after_iteration(SimServer& server, const SimServer::Done& done) override;
 
+  void note_snapshots(NodeId id,
+                      const RaftNode& node,
+                      const ReplicaOutput& output);
+
   // Call it before a node's code runs. False if the node has crashed instead.
   bool take_step(NodeId id);
   void end(NodeId id, const std::string& role);
@@ -86,6 +90,9 @@ class Cluster : private LiveCluster {
   std::set<std::string> keys_ = {kGivenKey};  // that a view looks up
   std::map<NodeId, std::string> roles_when_down_;
   std::map<NodeId, std::size_t> work_;  // since the node's last tick
+  // The values in each snapshot, by its node and its last index.
+  std::map<std::pair<NodeId, Index>, std::map<std::string, std::string>>
+      snapshots_;
   Clients clients_;
   RoleStory role_story_;
   LogStory log_story_;

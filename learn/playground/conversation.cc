@@ -8,6 +8,11 @@ std::string Conversation::answer(std::string_view line) {
     const Report report = run(command);
     reports += (reports.empty() ? "" : ",") + json_of(report);
     if (!report.mistake.empty()) break;
+    while (!playground_.forced_move().empty()) {
+      const Report forced = run(playground_.forced_move());
+      reports += "," + json_of(forced);
+      if (!forced.mistake.empty()) break;
+    }
   }
   return "[" + reports + "]";
 }

@@ -14,7 +14,8 @@ namespace raft::playground {
 class Conversation {
  public:
   // One line of JSON: an array with a report for each command of the line, up
-  // to the first mistake.
+  // to the first mistake. A mission's own moves follow the command that causes
+  // them.
   std::string answer(std::string_view line);
 
  private:

@@ -28,6 +28,7 @@ class Node(TypedDict):
     vote: int
     commit_index: int
     snapshot_index: int
+    snapshot: dict[str, str]
     log: list[Entry]
     store: dict[str, str]
     members: list[int]
@@ -51,6 +52,11 @@ class Answer(TypedDict):
     text: str
 
 
+class Verdict(TypedDict):
+    state: str
+    text: str
+
+
 class Report(TypedDict):
     command: str
     mistake: str
@@ -58,6 +64,8 @@ class Report(TypedDict):
     answers: list[Answer]
     help: list[dict[str, str]]  # form, meaning
     cluster: Cluster
+    verdict: Verdict
+    is_forced: bool
 
 
 class Engine:

@@ -36,7 +36,10 @@ inline std::string subject(NodeId id) {
   return "Node " + text_of(id);
 }
 
+inline constexpr char kNoSuchKey[] = "no such key";
+
 // Why nobody answers a client.
+inline constexpr char kHasDied[] = " has died";
 inline constexpr char kNoLeader[] = "no node leads";
 
 inline std::string is_down(NodeId id) {

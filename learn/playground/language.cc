@@ -219,6 +219,13 @@ void read_show(Words& words, int stage, Action& action) {
   words.complain("This stage can show: " + names + ".");
 }
 
+std::variant<Action, Mistake> read_judge(Words& words) {
+  const Action action{.verb = Verb::kJudge, .judge = words.any("a name")};
+  words.expect_end();
+  if (words.has_failed()) return Mistake{words.complaint()};
+  return action;
+}
+
 // All that follows the first word.
 void read_arguments(Words& words, int stage, Action& action) {
   switch (action.verb) {
@@ -267,6 +274,7 @@ void read_arguments(Words& words, int stage, Action& action) {
       return read_show(words, stage, action);
     case Verb::kUndo:
     case Verb::kHelp:
+    case Verb::kJudge:
       return;
   }
 }
@@ -302,6 +310,7 @@ std::vector<std::string> commands_in(std::string_view line) {
 std::variant<Action, Mistake> parse(const std::string& command, int stage) {
   Words words(command);
   const std::string name = words.any("a command");
+  if (name == "judge") return read_judge(words);
   const Usage* usage = usage_of(name);
   if (usage == nullptr) return unknown(name, stage);
   if (usage->first_stage > stage) {

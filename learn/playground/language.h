@@ -37,7 +37,12 @@ enum class Verb {
   kShow,
   kUndo,
   kHelp,
+  kJudge,  // for the engine's host, and so not in the help
 };
+
+inline bool is_write(Verb verb) {
+  return verb == Verb::kPut || verb == Verb::kDelete || verb == Verb::kCas;
+}
 
 // What a "show" asks for.
 enum class Fact { kLeaders, kStore, kLog, kCommit, kTerm, kMembers };
@@ -68,6 +73,7 @@ struct Action {
   std::uint64_t time_ms = 0;
   std::vector<GivenLog> logs = {};  // cluster: one for each node
   bool has_timers = false;  // cluster: elections begin by themselves
+  std::string judge = {};  // its name
   bool operator==(const Action&) const = default;
 };
 

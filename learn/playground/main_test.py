@@ -12,7 +12,7 @@ import tempfile
 import unittest
 from unittest import mock
 
-from learn.playground import main
+from learn.playground import building
 from learn.playground.engine import Engine
 from learn.playground.screen import Screen
 from learn.practice import given_kits, kits, mistakes
@@ -58,7 +58,7 @@ class PlaygroundTest(unittest.TestCase):
             file.write_text(mistakes.file_with(exercise, {exercise.functions[0]: body}))
         program = self.mine.build / "playground"
         given = kits.load_kits(KITS.resolve(), "stage6_election")
-        self.assertEqual(done, main.link(self.mine, given, done, program))
+        self.assertEqual(done, building.link(self.mine, given, done, program))
         self.screen = Screen(self.terminal, self.enterContext(Engine(program, self.output)))
 
     def shown(self, line):

@@ -74,7 +74,7 @@ Ending Cluster::write(const Action& action,
   }
   const Progress progress = *std::exchange(progress_, std::nullopt);
   tell_followers_of(progress);
-  if (!take_step(id)) return {Outcome::kUnknown, node + " has died"};
+  if (!take_step(id)) return {Outcome::kUnknown, node + kHasDied};
 
   nodes_.at(id).core->forget(*index);
   report_.story.push_back(

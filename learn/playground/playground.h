@@ -10,10 +10,12 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "learn/playground/crashes.h"
+#include "learn/playground/judge.h"
 #include "learn/playground/report.h"
 
 namespace raft::playground {
@@ -29,6 +31,9 @@ class Playground {
   // REQUIRES: `command` is one of commands_in().
   Report run(const std::string& command, const Crashes& crashes = {});
 
+  // The command that must be run next; empty if it is the player's turn.
+  std::string forced_move() const;
+
   // The report of a command that is not run.
   Report refuse(const std::string& command, const Mistake& mistake) const;
 
@@ -37,15 +42,22 @@ class Playground {
     std::string command = {};
     Action action = {};
     Crashes crashes = {};
+    bool is_forced = false;
   };
 
+  std::optional<Mistake> mistake_in_move(const Action& action) const;
+  std::optional<Mistake> mistake_in_judge(const std::string& name) const;
+  Report unchanged(const std::string& command) const;
+  Report help(const std::string& command) const;
   Report play(const Move& move, const StepWatcher& watcher);
   Report undo(const std::string& command);
 
   const StepWatcher watcher_;
-  std::vector<Move> history_;  // of all clusters; the first move founds one
-  std::unique_ptr<Cluster> cluster_;  // null before that
+  std::vector<Move> history_;  // of all clusters
+  std::unique_ptr<Cluster> cluster_;  // null before the first one
   ClusterView view_;
+  std::unique_ptr<Judge> judge_;  // null before a "judge"
+  Verdict verdict_;
 };
 
 }  // namespace raft::playground

@@ -24,7 +24,7 @@ struct PlaygroundFixture : Test {
     std::string said = report.mistake;
     for (const std::string& sentence : report.story) said += sentence + "\n";
     for (const Answer& answer : report.answers) {
-      said += (answer.is_late ? answer.command + " -> " : "-> ") + answer.text;
+      said += (answer.age > 0 ? answer.command + " -> " : "-> ") + answer.text;
     }
     return said;
   }

@@ -10,6 +10,9 @@ namespace {
 // In the order of Outcome.
 constexpr const char* kOutcomes[] = {"done", "waiting", "failed", "unknown"};
 
+// In the order of Standing.
+constexpr const char* kStandings[] = {"none", "open", "won", "lost"};
+
 std::vector<JsonWriter> objects_of(const auto& values, const auto& object_of) {
   std::vector<JsonWriter> objects;
   for (const auto& value : values) objects.push_back(object_of(value));
@@ -27,9 +30,13 @@ JsonWriter entry_object(const EntryView& entry) {
       .add("is_committed", entry.is_committed);
 }
 
+JsonWriter values_object(const std::map<std::string, std::string>& values) {
+  JsonWriter object;
+  for (const auto& [key, value] : values) object.add(key, value);
+  return object;
+}
+
 JsonWriter node_object(const NodeView& node) {
-  JsonWriter store;
-  for (const auto& [key, value] : node.store) store.add(key, value);
   return JsonWriter()
       .add("id", node.id)
       .add("is_running", node.is_running)
@@ -38,8 +45,9 @@ JsonWriter node_object(const NodeView& node) {
       .add("vote", node.vote)
       .add("commit_index", node.commit_index)
       .add("snapshot_index", node.snapshot_index)
+      .add_json("snapshot", values_object(node.snapshot).text())
       .add_objects("log", objects_of(node.log, entry_object))
-      .add_json("store", store.text())
+      .add_json("store", values_object(node.store).text())
       .add_numbers("members", {node.members.begin(), node.members.end()})
       .add_numbers("new_members",
                    {node.new_members.begin(), node.new_members.end()})
@@ -71,7 +79,7 @@ JsonWriter sentence_object(const std::string& sentence) {
 JsonWriter answer_object(const Answer& answer) {
   return JsonWriter()
       .add("command", answer.command)
-      .add("is_late", answer.is_late)
+      .add("is_late", answer.age > 0)
       .add("outcome", kOutcomes[static_cast<int>(answer.outcome)])
       .add("text", answer.text);
 }
@@ -80,7 +88,18 @@ JsonWriter usage_object(const Usage& usage) {
   return JsonWriter().add("form", usage.form).add("meaning", usage.meaning);
 }
 
+JsonWriter verdict_object(const Verdict& verdict) {
+  return JsonWriter()
+      .add("state", kStandings[static_cast<int>(verdict.state)])
+      .add("text", verdict.text);
+}
+
 }  // namespace
+
+std::string NodeView::value_of(const std::string& key) const {
+  const auto found = store.find(key);
+  return found == store.end() ? "" : found->second;
+}
 
 const NodeView* ClusterView::find(NodeId id) const {
   const auto found = std::ranges::find(nodes, id, &NodeView::id);
@@ -108,6 +127,8 @@ std::string json_of(const Report& report) {
       .add_objects("answers", objects_of(report.answers, answer_object))
       .add_objects("help", objects_of(report.help, usage_object))
       .add_json("cluster", cluster_object(report.cluster).text())
+      .add_json("verdict", verdict_object(report.verdict).text())
+      .add("is_forced", report.is_forced)
       .text();
 }
 

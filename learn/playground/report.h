@@ -38,12 +38,19 @@ struct NodeView {
   NodeId vote = kNoNode;
   std::uint64_t commit_index = 0;
   std::uint64_t snapshot_index = 0;  // 0 if it has none
+  std::map<std::string, std::string> snapshot = {};  // the values in it
   std::vector<EntryView> log = {};  // after the snapshot
   std::map<std::string, std::string> store = {};
   // Its latest configuration, in a stage whose members change.
   std::set<NodeId> members = {};
   std::set<NodeId> new_members = {};  // during joint consensus
   bool is_disk_hung = false;
+
+  std::string value_of(const std::string& key) const;  // empty if it is absent
+  bool has_applied_all() const {
+    return commit_index == snapshot_index + log.size();
+  }
+
   bool operator==(const NodeView&) const = default;
 };
 
@@ -76,10 +83,17 @@ enum class Outcome {
 // What a client, an operator or a "show" is told.
 struct Answer {
   std::string command = {};  // that has asked
-  bool is_late = false;  // that was an earlier command than the report's
+  std::size_t age = 0;  // That was so many moves before the report's.
   Outcome outcome = Outcome::kDone;
   std::string text = {};
   bool operator==(const Answer&) const = default;
+};
+
+enum class Standing { kNone, kOpen, kWon, kLost };  // kNone: nobody judges
+
+struct Verdict {
+  Standing state = Standing::kNone;
+  std::string text = {};  // where the player stands, or why the play has ended
 };
 
 struct Report {
@@ -89,9 +103,12 @@ struct Report {
   std::vector<Answer> answers = {};
   std::vector<Usage> help = {};
   ClusterView cluster = {};  // afterwards
+  Verdict verdict = {};  // afterwards
+  bool is_forced = false;  // The command is a mission's own move.
 };
 
-// One line of JSON, whose fields have the names of the members above.
+// One line of JSON, whose fields have the names of the members above. In place
+// of its age, an answer has is_late.
 std::string json_of(const Report& report);
 
 }  // namespace raft::playground

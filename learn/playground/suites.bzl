@@ -3,7 +3,7 @@
 load("//tools:cc.bzl", "combined_library", "each_stage", "has", "raft_cc_binary", "raft_cc_library")
 load("//tools:suites.bzl", "suite", "test_program")
 
-_FOR_ALL_STAGES = ["actions.cc", "conversation.cc", "playground.cc", "writes.cc"]
+_FOR_ALL_STAGES = ["actions.cc", "conversation.cc", "judge.cc", "playground.cc", "writes.cc"]
 
 def playground_suites():
     """A simulated cluster that a learner commands."""

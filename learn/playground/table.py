@@ -50,6 +50,15 @@ class Table:
         """The table, its faults and its legend."""
         return [*self.rows(before), "", *self.legend()]
 
+    def snapshots(self) -> list[str]:
+        """What the snapshots hold: a line for the nodes whose snapshots have the same values."""
+        owners: dict[str, list[int]] = {}
+        for node in self.cluster["nodes"]:
+            if node["snapshot_index"]:
+                owners.setdefault(_pairs(node["snapshot"]) or "no values", []).append(node["id"])
+        return [_cut(f"  snapshot of node{'s' * (len(ids) > 1)} {', '.join(map(str, ids))}: "
+                     f"{values}", self.width) for values, ids in owners.items()]
+
     def rows(self, before: Cluster | None = None) -> list[str]:
         """The table and its faults. A row that differs from `before` has a star."""
         columns = self._columns()
@@ -107,8 +116,7 @@ class Table:
 
     def _right_columns(self) -> list[Column]:
         nodes = self.cluster["nodes"]
-        columns = [self._column("store", lambda node: " ".join(
-            f"{key}={value}" for key, value in node["store"].items()))]
+        columns = [self._column("store", lambda node: _pairs(node["store"]))]
         everybody = [node["id"] for node in nodes]
         have_changed = any(entry["kind"] == "joint" for entry in _entries(self.cluster)) or any(
             node["members"] not in ([], everybody) for node in nodes)
@@ -205,6 +213,10 @@ def _label(entry: Entry, has_one_key: bool) -> str:
     if entry["kind"] == "cas":
         return f"cas {entry['value']}" if has_one_key else f"cas {entry['key']}"
     return entry["kind"] if has_one_key else f"{entry['kind']} {entry['key']}".rstrip()
+
+
+def _pairs(values: dict[str, str]) -> str:
+    return " ".join(f"{key}={value}" for key, value in values.items())
 
 
 def _members(node: Node) -> str:

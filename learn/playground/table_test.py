@@ -122,6 +122,7 @@ class TranscriptTest(unittest.TestCase):
     def lines(self, width):
         answers = [{"command": "put a b", "is_late": True, "outcome": "done", "text": "ok"}]
         report = {"command": "restart 2", "mistake": "", "help": [], "answers": answers,
+                  "is_forced": False,
                   "story": [{"text": "Node 2 stores entry 2."}]}
         return list(map(plain, transcript.lines_of(report, width, paint)))
 

@@ -5,6 +5,7 @@ from learn.playground.engine import Answer, Report
 from learn.playground.table import Paint
 
 PROMPT = "  > "
+_FORCED = "  ! "  # in place of the prompt, for a mission's own move
 _STORY_COLUMN = 22
 _NARROW = 60  # In a narrower window, the story stands below its command.
 _OUTCOME_COLOURS = {"done": "green", "waiting": "yellow", "unknown": "yellow", "failed": "red"}
@@ -14,7 +15,8 @@ def lines_of(report: Report, width: int, paint: Paint) -> list[str]:
     indent = _STORY_COLUMN if width >= _NARROW else len(PROMPT)
     right = _said(report, width - indent, paint)
     typed = textwrap.wrap(report["command"], width - len(PROMPT))
-    left = [(paint("dim", PROMPT) if row == 0 else " " * len(PROMPT)) + paint("blue", text)
+    prompt = _FORCED if report["is_forced"] else PROMPT
+    left = [(paint("dim", prompt) if row == 0 else " " * len(PROMPT)) + paint("blue", text)
             for row, text in enumerate(typed)]
     gap = indent - len(PROMPT + report["command"])
     if right and gap > 1:
@@ -26,7 +28,8 @@ def _said(report: Report, room: int, paint: Paint) -> list[str]:
     if report["mistake"]:
         return [paint("red", line) for part in report["mistake"].splitlines()
                 for line in textwrap.wrap(part, room)]
-    lines = [line for sentence in report["story"] for line in textwrap.wrap(sentence["text"], room)]
+    story = [] if report["is_forced"] else report["story"]  # That leaves room for the player's.
+    lines = [line for sentence in story for line in textwrap.wrap(sentence["text"], room)]
     answers = [paint(_OUTCOME_COLOURS[answer["outcome"]], line) for answer in report["answers"]
                for line in textwrap.wrap(_text_of(answer), room, subsequent_indent="  ")]
     if len(lines) == len(answers) == 1:

@@ -3,12 +3,11 @@
 
 #include <string>
 
+#include "learn/playground/english.h"
 #include "learn/playground/report.h"
 #include "store/kv_store.h"
 
 namespace raft::playground {
-
-inline constexpr char kNoSuchKey[] = "no such key";
 
 // How a client's request has ended.
 struct Ending {

@@ -1,0 +1,60 @@
+"""A mission of the playground: as a step of the path, or by ./practice mission NAME."""
+import contextlib
+
+from learn.playground import building, missions
+from learn.playground.engine import Engine
+from learn.playground.mission_screen import MissionScreen
+from learn.playground.missions import Mission
+from learn.practice.builds import Builds
+from learn.practice.course import Failure
+from learn.practice.kits import Workbench
+from learn.practice.mine import Mine
+from learn.practice.progress import Progress
+from learn.practice.terminal import LEAVING, Terminal
+
+
+def main(mine: Mine, terminal: Terminal, words: list[str]) -> int:
+    """Plays the mission that `words` names, or lists them all."""
+    course, progress = mine.course, Progress(mine)
+    known = {name: one for name, one in missions.load(course.root).items()
+             if one.stage < len(course.stages)}
+    if not words:
+        for name, one in known.items():
+            mark = "\u2713" if progress.is_ticked(one.step) else " "
+            terminal.write(f"  {mark} {name:17}stage {one.stage}   {one.title}\n")
+        terminal.write("\n./practice mission NAME begins one.\n")
+        return 0
+    name = " ".join(words).lower()
+    if name not in known:
+        raise Failure(f"there is no mission {name}; `./practice mission` shows all")
+    with contextlib.closing(Builds(course, Workbench(course, mine.build))) as builds:
+        _play(known[name], builds, progress, terminal, is_on_path=False)
+    return 0
+
+
+def take(name: str, builds: Builds, progress: Progress, terminal: Terminal) -> str:
+    """As a step. Returns the key of LEAVING with which the learner leaves it."""
+    mission = missions.load(builds.course.root)[name]
+    terminal.show([terminal.paint("bold", f"Mission \u00b7 {mission.title}"), ""])
+    terminal.restore()
+    try:
+        return _play(mission, builds, progress, terminal, is_on_path=True)
+    except Failure as failure:  # The path goes on without it.
+        terminal.write("\n".join([*terminal.wrap(f"No mission: {failure}"), "",
+                                  "  n next   b back   q quit", ""]))
+    finally:
+        terminal.resume()
+    while (key := terminal.key(60)) not in LEAVING:
+        pass
+    return key
+
+
+def _play(mission: Mission, builds: Builds, progress: Progress, terminal: Terminal,
+          is_on_path: bool) -> str:
+    stage = builds.course.stages[mission.stage]
+    program, whose = building.with_finished(builds, progress.mine, terminal, stage)
+    with Engine(program, program.with_name("output.txt")) as engine:
+        screen = MissionScreen(terminal, engine, mission, lambda: progress.tick(mission.step),
+                               is_on_path)
+        screen.begin(whose)
+        return screen.converse()

@@ -1,0 +1,249 @@
+// The missions of the stages that have elections.
+#include <algorithm>
+
+#include "learn/playground/english.h"
+#include "learn/playground/mission.h"
+
+namespace raft::playground {
+namespace {
+
+class ThreeLeaders : public Mission {
+ public:
+  ThreeLeaders() : Mission({Verb::kNominate, Verb::kCut, Verb::kHeal}) {}
+
+ private:
+  std::string rule_against(const Action& action,
+                           const ClusterView&) const override {
+    const bool is_second = action.verb == Verb::kNominate && has_nominated_;
+    return is_second ? "You may nominate only once. Type undo to go back." : "";
+  }
+
+  Verdict judge(const Action& action, const Report& report) override {
+    if (action.verb == Verb::kNominate) has_nominated_ = true;
+    std::set<NodeId> leaders;
+    bool has_candidate = false;
+    for (const NodeView& node : report.cluster.nodes) {
+      if (node.role == "leader") leaders.insert(node.id);
+      has_candidate = has_candidate || node.role == "candidate";
+    }
+    const std::string who =
+        leaders.empty() ? "No node leads." : subject(leaders, "lead") + ".";
+    if (leaders.size() >= 3) return won(who);
+    if (leaders.size() < 2) {
+      return lost(who + " A leader that hears of a later term steps down.");
+    }
+    if (!has_nominated_) return open(who);
+    return has_candidate ? open(who + " Your candidate lacks a majority.")
+                         : lost(who + " Your one election is over.");
+  }
+
+  bool has_nominated_ = false;
+};
+
+class LostWrite : public Mission {
+ public:
+  LostWrite()
+      : Mission({Verb::kPut,
+                 Verb::kNominate,
+                 Verb::kKill,
+                 Verb::kRestart,
+                 Verb::kWipe,
+                 Verb::kCut,
+                 Verb::kHeal}) {}
+
+ private:
+  std::string rule_against(const Action& action,
+                           const ClusterView&) const override {
+    if (action.verb == Verb::kPut &&
+        (action.key != "color" || action.value != "blue")) {
+      return "The only write here is: put color blue";
+    }
+    if (action.verb == Verb::kWipe && (has_wiped_ || action.nodes.size() > 1)) {
+      return "You may wipe only one disk, once.";
+    }
+    return "";
+  }
+
+  Verdict judge(const Action& action, const Report& report) override {
+    if (action.verb == Verb::kWipe) has_wiped_ = true;
+    if (moves_since_ok_) ++*moves_since_ok_;
+    for (const Answer& answer : report.answers) {
+      if (answer.outcome != Outcome::kDone) continue;
+      if (answer.command.starts_with("put") && !moves_since_ok_) {
+        moves_since_ok_ = 0;
+      }
+      // A read that began before the ok may return the old value.
+      const bool is_later = moves_since_ok_ && answer.age < *moves_since_ok_;
+      if (is_later && answer.command.starts_with("get") &&
+          answer.text == "red") {
+        return won("A client got ok for blue, and a later one has read red.");
+      }
+    }
+    return open(standing_in(report.cluster) +
+                (has_wiped_ ? " Your wipe is used up." : ""));
+  }
+
+  std::string standing_in(const ClusterView& view) const {
+    if (!moves_since_ok_) return "No client has got ok for blue yet.";
+    std::set<NodeId> holders;
+    for (const NodeView& node : view.nodes) {
+      if (std::ranges::count(node.log, "blue", &EntryView::value) > 0) {
+        holders.insert(node.id);
+      }
+    }
+    return "A client has got ok for blue. " +
+           (holders.empty() ? "No node stores" : subject(holders, "store")) +
+           " it.";
+  }
+
+  std::optional<std::size_t> moves_since_ok_;
+  bool has_wiped_ = false;
+};
+
+class ErasePassword : public Mission {
+ public:
+  ErasePassword()
+      : Mission({Verb::kDelete,
+                 Verb::kSnapshot,
+                 Verb::kNominate,
+                 Verb::kKill,
+                 Verb::kRestart,
+                 Verb::kCut,
+                 Verb::kHeal}) {}
+
+ private:
+  static constexpr char kKey[] = "password";
+
+  std::string rule_against(const Action& action,
+                           const ClusterView&) const override {
+    if (action.verb == Verb::kDelete && action.key != kKey) {
+      return "The only write here is: delete password";
+    }
+    if (action.verb == Verb::kSnapshot && action.nodes.size() > left_) {
+      return "You may order only two snapshots, and each node counts as one.";
+    }
+    return "";
+  }
+
+  Verdict judge(const Action& action, const Report& report) override {
+    if (action.verb == Verb::kSnapshot) left_ -= action.nodes.size();
+    std::set<NodeId> holders;
+    bool has_clean_snapshot = false;
+    for (const NodeView& node : report.cluster.nodes) {
+      const bool is_in_snapshot = node.snapshot.contains(kKey);
+      const bool is_in_log = std::ranges::any_of(node.log, [](const auto& one) {
+        return one.kind == "put" && one.key == kKey;
+      });
+      if (is_in_snapshot || is_in_log) holders.insert(node.id);
+      if (node.snapshot_index > 0 && !is_in_snapshot) has_clean_snapshot = true;
+    }
+    if (holders.empty()) return won("No log and no snapshot has the password.");
+    if (left_ == 0 && !has_clean_snapshot) {
+      return lost("Your snapshots are used up, and each holds the password.");
+    }
+    return open(subject(holders, "store") +
+                " the password. Snapshots left: " + text_of(left_) + ".");
+  }
+
+  std::size_t left_ = 2;  // snapshots
+};
+
+// After each change an old machine fails, if one is left, and a client writes.
+class NewMachines : public Mission {
+ public:
+  NewMachines() : Mission({Verb::kAdd, Verb::kRemove}) {}
+
+  std::string forced_move() const override { return forced_move_; }
+
+ private:
+  static constexpr std::size_t kMembersMax = 5;
+  static constexpr NodeId kFirstNew = 4;
+  static constexpr NodeId kLastNew = 6;
+
+  std::string rule_against(const Action& action,
+                           const ClusterView& view) const override {
+    if (action.verb != Verb::kAdd || view.leader() == nullptr) return "";
+    std::set<NodeId> members = view.leader()->members;
+    for (const NodeId id : action.nodes) {
+      if (id < kFirstNew || id > kLastNew) {
+        return "You may add only the new machines: nodes 4, 5 and 6.";
+      }
+      members.insert(id);
+    }
+    return members.size() > kMembersMax
+               ? "The cluster may have at most five members."
+               : "";
+  }
+
+  Verdict judge(const Action& action, const Report& report) override {
+    const NodeView* leader = report.cluster.leader();
+    if (action.verb == Verb::kPut) {
+      forced_move_.clear();
+      if (!has_outcome(report, Outcome::kDone)) {
+        return lost("The write has failed. " + census_in(report.cluster));
+      }
+      if (members_ == std::set<NodeId>{4, 5, 6}) {
+        return won("The members are nodes 4, 5 and 6. No write has failed.");
+      }
+    } else if (!forced_move_.empty() ||
+               (leader != nullptr && note_change(*leader))) {
+      forced_move_ = move_after(action, report.cluster);
+    }
+    return open(census_in(report.cluster) +
+                (next_to_fail_ == kNoNode
+                     ? ""
+                     : " " + subject(next_to_fail_) +
+                           " will fail after the next change."));
+  }
+
+  // Whether the members differ from those that were noted before.
+  bool note_change(const NodeView& leader) {
+    return std::exchange(members_, leader.members) != leader.members;
+  }
+
+  std::string move_after(const Action& action, const ClusterView& view) {
+    if (forced_move_.empty() && next_to_fail_ != kNoNode) {
+      return "kill " + text_of(next_to_fail_--);
+    }
+    const bool needs_election =
+        view.leader() == nullptr && action.verb != Verb::kWait;
+    return needs_election ? "wait 2s" : "put color blue";
+  }
+
+  static bool has_outcome(const Report& report, Outcome outcome) {
+    return std::ranges::count(report.answers, outcome, &Answer::outcome) > 0;
+  }
+
+  std::string census_in(const ClusterView& view) const {
+    const auto running =
+        std::ranges::count_if(view.nodes, [&](const auto& one) {
+          return one.is_running && members_.contains(one.id);
+        });
+    return "Members that run: " + text_of(static_cast<std::size_t>(running)) +
+           " of " + text_of(members_.size()) + ".";
+  }
+
+  std::set<NodeId> members_ = {1, 2, 3};
+  NodeId next_to_fail_ = 2;
+  std::string forced_move_;
+};
+
+}  // namespace
+
+std::unique_ptr<Judge> three_leaders() {
+  return std::make_unique<ThreeLeaders>();
+}
+
+std::unique_ptr<Judge> lost_write() {
+  return std::make_unique<LostWrite>();
+}
+
+std::unique_ptr<Judge> erase_password() {
+  return std::make_unique<ErasePassword>();
+}
+
+std::unique_ptr<Judge> new_machines() {
+  return std::make_unique<NewMachines>();
+}
+
+}  // namespace raft::playground

@@ -1,0 +1,41 @@
+#include "learn/playground/mission.h"
+
+namespace raft::playground {
+namespace {
+
+bool is_no_move(Verb verb) {
+  return verb == Verb::kShow || verb == Verb::kUndo || verb == Verb::kHelp;
+}
+
+}  // namespace
+
+bool Mission::permits(Verb verb) const {
+  if (verdict_.state == Standing::kWon) return verb != Verb::kCluster;
+  return is_no_move(verb) || verb == Verb::kGet || verb == Verb::kWait ||
+         verbs_.contains(verb);
+}
+
+std::optional<Mistake> Mission::objection(const Action& action,
+                                          const ClusterView& view) const {
+  if (is_no_move(action.verb)) return std::nullopt;
+  if (verdict_.state == Standing::kLost) {
+    return Mistake{"This attempt is lost. Type undo to go back."};
+  }
+  if (!permits(action.verb)) {
+    return Mistake{
+        "This mission does not permit that command. Type help for those that "
+        "it does."};
+  }
+  if (verdict_.state == Standing::kWon) return std::nullopt;
+  const std::string rule = rule_against(action, view);
+  if (rule.empty()) return std::nullopt;
+  return Mistake{rule};
+}
+
+Verdict Mission::hear(const Action& action, const Report& report) {
+  // The words of a win describe a position that the player has now left.
+  verdict_ = verdict_.state == Standing::kWon ? won("") : judge(action, report);
+  return verdict_;
+}
+
+}  // namespace raft::playground

@@ -1,0 +1,63 @@
+// The judges of the missions. missions/NAME.md has each one's set-up, and tells
+// the player its goal and its rules.
+//
+// A play is lost only if the rules say so, or if it provably can't be won. Then
+// the player must undo. After a win, the rules no longer apply.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+
+#include "learn/playground/judge.h"
+
+namespace raft::playground {
+
+class Mission : public Judge {
+ public:
+  bool permits(Verb verb) const final;
+  std::optional<Mistake> objection(const Action& action,
+                                   const ClusterView& view) const final;
+  Verdict hear(const Action& action, const Report& report) final;
+
+ protected:
+  // Besides "get", "wait", "show", "undo" and "help".
+  explicit Mission(std::set<Verb> verbs) : verbs_(std::move(verbs)) {}
+
+  static Verdict open(std::string text) {
+    return {Standing::kOpen, std::move(text)};
+  }
+  static Verdict won(std::string text) {
+    return {Standing::kWon, std::move(text)};
+  }
+  static Verdict lost(std::string text) {
+    return {Standing::kLost, std::move(text)};
+  }
+
+ private:
+  // These two are called only while the play is open. The rule that an action
+  // with a permitted verb would break; empty if there is none.
+  virtual std::string rule_against(const Action&, const ClusterView&) const {
+    return "";
+  }
+  virtual Verdict judge(const Action& action, const Report& report) = 0;
+
+  const std::set<Verb> verbs_;
+  Verdict verdict_ = {Standing::kOpen};
+};
+
+// In fixed_leader_missions.cc.
+std::unique_ptr<Judge> two_owners();
+std::unique_ptr<Judge> ahead();
+std::unique_ptr<Judge> two_unknowns();
+std::unique_ptr<Judge> never_committed();
+
+// In elected_leader_missions.cc.
+std::unique_ptr<Judge> three_leaders();
+std::unique_ptr<Judge> lost_write();
+std::unique_ptr<Judge> erase_password();
+std::unique_ptr<Judge> new_machines();
+
+}  // namespace raft::playground

@@ -1,0 +1,8 @@
+// The number of the stage for which the engine is compiled.
+#pragma once
+
+namespace raft::playground {
+
+inline constexpr int kStage = RAFT_STAGE[sizeof("stage") - 1] - '0';
+
+}  // namespace raft::playground
