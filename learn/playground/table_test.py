@@ -52,6 +52,14 @@ def random_cluster(chance):
 
 
 class TableTest(unittest.TestCase):
+    def test_nodes_whose_snapshots_hold_the_same_values_share_a_line(self):
+        nodes = [{**node(number, "down", [], snapshot=index), "snapshot": values}
+                 for number, index, values in [(1, 2, {"a": "b"}), (2, 3, {}), (3, 4, {"a": "b"}),
+                                               (4, 0, {})]]
+
+        self.assertEqual(["  snapshot of nodes 1, 3: a=b", "  snapshot of node 2: no values"],
+                         Table(cluster(*nodes), 79).snapshots())
+
     def test_brackets_show_how_far_an_entry_has_come_and_a_star_what_has_changed(self):
         leader = node(1, "leader", [(1,), (1, "red"), (2, "blue")], 2, store={"color": "red"})
         leader["log"][2]["is_stored"] = False
@@ -99,7 +107,8 @@ class TableTest(unittest.TestCase):
         self.assertEqual("  ✗ link 1–2 takes 700 ms, link 3 to 1 takes 700 ms", rows[-1])
 
     def test_a_stage_without_logs_shows_only_the_stores(self):
-        shown = cluster(node(1, "leader", [], store={"a": "b"}), has_logs=False, has_elections=False)
+        shown = cluster(node(1, "leader", [], store={"a": "b"}), has_logs=False,
+                        has_elections=False)
 
         self.assertEqual(["   1   leader    a=b", "", "  * changed"], Table(shown, 79).lines()[2:])
 

@@ -7,6 +7,7 @@ import pathlib
 import subprocess
 import tempfile
 import unittest
+from unittest import mock
 
 from learn.practice import given_kits, kits, mistakes, play
 from learn.practice.course import Course
@@ -43,6 +44,32 @@ class PlayTest(unittest.TestCase):
                              "  return {.value = own};\n"}))
         self.assertEqual([exercise], self.build([exercise]))
         self.assertIn(b"my own words", self.program.read_bytes())
+
+    def test_a_file_is_compiled_again_only_if_it_or_the_course_has_changed(self):
+        exercise = COURSE.get("0.1")
+        name, = exercise.functions
+        file = self.mine.file(exercise)
+        file.parent.mkdir(parents=True)
+        tree = self.mine.path / "tree"  # with a header of its own
+        (tree / "common").mkdir(parents=True)
+        for one in [COURSE.root / exercise.stage, *(COURSE.root / "common").iterdir()]:
+            (tree / one.relative_to(COURSE.root)).symlink_to(one)
+        bench = kits.Workbench(Course(tree), self.mine.build)
+
+        def is_compiled(words, header):
+            body = f'  return {{.value = "{words}"}};\n'
+            file.write_text(mistakes.file_with(exercise, {name: body}))
+            if not (tree / "common" / header).exists():
+                (tree / "common" / header).touch()
+            with mock.patch.object(bench, "compile", wraps=bench.compile) as compiler:
+                made, = play.compile_functions(bench, self.mine, self.kits, [exercise],
+                                               self.mine.build).values()
+            self.assertIn(words.encode(), made.read_bytes())
+            return compiler.called
+
+        self.assertEqual([True, False, True, True], [
+            is_compiled("first words", "a.h"), is_compiled("first words", "a.h"),
+            is_compiled("other words", "a.h"), is_compiled("other words", "b.h")])
 
     def test_a_function_of_common_net_is_in_the_servers_of_other_stages(self):
         exercise = COURSE.get("1.5")
