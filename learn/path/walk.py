@@ -8,6 +8,7 @@ import shutil
 from learn.hunts import hunts, ladder
 from learn.path import cards, lesson, mission
 from learn.path.steps import Step, duration
+from learn.playground.watching import Watching
 from learn.practice.mine import Mine
 from learn.practice.progress import State
 from learn.practice.session import Session
@@ -27,7 +28,8 @@ class Walk:
         self.step = steps[0]  # where the learner is
         self.hunts = ladder.Work(mine)
         exercises = [self.course.get(one.name) for one in steps if one.kind == "exercise"]
-        self.session = Session(self.course, mine, terminal, home, exercises or self.course.exercises, self.nearby)
+        self.session = Session(self.course, mine, terminal, home, exercises or self.course.exercises, self.nearby,
+                               Watching(mine, terminal))
         self.progress = self.session.progress
         self.work = mine.build / f"questions-{os.getpid()}"  # where their programs are built
 

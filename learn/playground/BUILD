@@ -3,11 +3,11 @@ load("//tools:cc.bzl", "layer", "shared_sources")
 load("//tools:python.bzl", "python_test")
 load("//tools:stages.bzl", "needs_stage", "stages_with")
 load("//tools:suites.bzl", "suite", "test_program")
-load("//tools:tree.bzl", "code_in", "package_files", "pages_in")
+load("//tools:tree.bzl", "ALL_CODE", "ALL_PAGES", "code_in", "package_files", "pages_in")
 
 package(default_visibility = ["//:__subpackages__"])
 
-package_files(no_pages = ["missions/*.md"])
+package_files(no_pages = ["missions/*.md", "watch/*.md"])
 
 shared_sources()
 
@@ -51,7 +51,7 @@ test_program(
 filegroup(
     name = "sources",
     srcs = glob(
-        ["*.py", "missions/*.md"],
+        ["*.py", "missions/*.md", "watch/*.md"],
         exclude = ["*_test.py"],
     ) + ["//learn/practice:sources"],
 )
@@ -79,6 +79,26 @@ python_test(
     size = "medium",
     data = [":sources"] + ["//%s:playground" % stage for stage in _STAGES],
     tags = ["thorough"] + needs_stage(8),
+)
+
+python_test(
+    name = "scripts_test",
+    size = "large",
+    args = ["stage2_naive_repl/practice_playground.json"],
+    data = [":sources"] + ["//%s:practice_playground" % stage for stage in _STAGES] +
+           code_in(["common", "tests"] + _STAGES),
+    tags = ["local", "thorough"] + needs_stage(8),
+)
+
+python_test(
+    name = "keys_test",
+    size = "medium",
+    args = ["stage2_naive_repl/practice_playground.json"],
+    data = ALL_CODE + ALL_PAGES + [
+        "//stage2_naive_repl:practice_2.1",
+        "//stage2_naive_repl:practice_playground",
+    ],
+    tags = ["local", "thorough"] + needs_stage(8),  # The sandbox may have no terminals.
 )
 
 _ENGINES = [

@@ -14,7 +14,8 @@ from learn.practice.verdicts import Failed, Verdict
 from learn.practice.written import find_in, is_unwritten
 
 KEYS = [("h", "hint"), ("s", "solution"), ("t", "timeline"), ("c", "test's code"),
-        ("e", "editor"), ("n", "next"), ("b", "back"), ("l", "list"), ("q", "quit")]
+        ("w", "watch it run"), ("e", "editor"), ("n", "next"), ("b", "back"), ("l", "list"),
+        ("q", "quit")]
 _COMPILER_LINES_MAX = 18
 _PRINTED_LINES_MAX = 8
 

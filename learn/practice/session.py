@@ -4,6 +4,7 @@ The file's time is polled: inotify does not see a Windows editor under WSL2.
 """
 import pathlib
 from collections.abc import Callable
+from typing import Protocol
 
 from learn.practice import editor, questions, tapes, timeline_page
 from learn.practice.builds import Builds
@@ -21,15 +22,27 @@ _POLL_SECONDS = 0.05
 _POLLS_UNTIL_GONE = 20
 
 
+class Playground(Protocol):
+    """Where the learner can watch a function that has failed its check."""
+
+    def runs(self, exercise: Exercise) -> bool: ...
+
+    def prepare(self, builds: Builds, exercise: Exercise) -> None: ...
+
+    def watch(self, builds: Builds, exercise: Exercise) -> None: ...
+
+
 class Session:
     def __init__(self, course: Course, mine: Mine, terminal: Terminal,
                  home: pathlib.Path, chosen: list[Exercise],
-                 listed: Callable[[], list[str]] = list) -> None:
+                 listed: Callable[[], list[str]] = list,
+                 playground: Playground | None = None) -> None:
         self.course = course
         self.mine = mine
         self.terminal = terminal
         self.chosen = chosen  # in the order in which they will be opened
         self.listed = listed  # what `l` shows
+        self.playground = playground
         self.last_key = ""
         self.progress = Progress(mine)
         self.pages = Pages(course, mine, self.progress, terminal, home, chosen)
@@ -107,6 +120,8 @@ class Session:
         for news in self.check.take() if self.check else []:
             if self.check and self.check.exercise is self.exercise:
                 self.take(news)
+                if self.playground and self.can_watch():
+                    self.playground.prepare(self.builds, self.exercise)
                 if self.is_reading:
                     self.has_news = True
                 else:
@@ -197,6 +212,7 @@ class Session:
         if verdict.state == "passed":
             return [*lines, "", *pages.passed(), *pages.keys("hsenlq")]
         keys = "hstcenlq" if self.difference else "hsenlq"
+        keys += "w" * self.can_watch()
         return [*lines, *pages.keys(keys),
                 f"  Checked in {verdict.seconds:.1f} s. Save to try again."]
 
@@ -206,7 +222,7 @@ class Session:
             return False
         actions = {"h": self.hint, "s": self.solution, "t": self.timeline,
                    "c": self.test_code, "e": self.edit, "l": self.show_list,
-                   "r": self.restore}
+                   "r": self.restore, "w": self.watch}
         if key in actions:
             actions[key]()
         elif key in "123" and self.question:
@@ -249,6 +265,16 @@ class Session:
     def test_code(self) -> None:
         if self.verdict and self.verdict.failed:
             self.show_other(self.pages.test_code(self.verdict.failed), "hstenlq")
+
+    def can_watch(self) -> bool:
+        has_failed = self.verdict is not None and self.verdict.state == "failed"
+        return (has_failed and self.terminal.is_interactive and self.playground is not None
+                and self.playground.runs(self.exercise))
+
+    def watch(self) -> None:
+        if self.playground and self.can_watch():
+            self.playground.watch(self.builds, self.exercise)
+            self.show()
 
     def edit(self) -> None:
         self.terminal.restore()

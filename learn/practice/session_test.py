@@ -183,6 +183,17 @@ class SessionTest(unittest.TestCase):
             self.assertIn("What comes first?", self.terminal.page)
             self.assertNotIn("uses:", self.terminal.page)
 
+    def test_w_opens_the_playground_only_after_a_failed_check_of_a_function_that_it_runs(self):
+        self.terminal.is_interactive = True
+        for state, runs in ("compiler", True), ("done", True), ("failed", False), ("failed", True):
+            playground = self.session.playground = mock.Mock(**{"runs.return_value": runs})
+            self.session.verdict = Verdict(state)
+            self.session.show()
+            is_offered = "w watch it run" in self.terminal.page
+            self.session.press("w")
+            self.assertEqual([state == "failed" and runs] * 2,
+                             [is_offered, playground.watch.called])
+
     def test_an_editor_may_have_any_name(self):
         for name, words in [("code --wait", ["code", "--wait", "--goto", "a.cc:3"]),
                             ("/my/editor's", ["/my/editor's", "+3", "a.cc"])]:

@@ -1,0 +1,110 @@
+"""After a failed check: the playground with that function in it, and a script that tries it."""
+import contextlib
+
+from learn.playground import building, scripts
+from learn.playground.engine import Engine, Report
+from learn.playground.screen import Screen
+from learn.playground.scripts import Script
+from learn.playground.table import Table
+from learn.practice.builds import Builds
+from learn.practice.course import Exercise
+from learn.practice.mine import Mine
+from learn.practice.rendering import wrapped
+from learn.practice.terminal import Terminal
+
+_NO_SCRIPT = Script("Your own experiment", "No script is stored for this exercise.",
+                    ["cluster 3"], {})
+_FIRST_STAGE = 2
+# The engine has a stage's core and store, and from stage 3 on its replica.
+_FOLDERS = ("raft", "store", "replica")
+
+
+class Watching:
+    """The Playground of learn/practice/session.py."""
+
+    def __init__(self, mine: Mine, terminal: Terminal) -> None:
+        self._mine = mine
+        self._terminal = terminal
+
+    def runs(self, exercise: Exercise) -> bool:
+        """Whether the engine has the exercise's functions."""
+        course = self._mine.course
+        return (course.stages.index(exercise.stage) >= _FIRST_STAGE
+                and course.path(exercise.stage, exercise.file).parent.name in _FOLDERS)
+
+    def prepare(self, builds: Builds, exercise: Exercise) -> None:
+        """While the learner reads the verdict."""
+        building.prepare(builds, exercise.stage)
+
+    def watch(self, builds: Builds, exercise: Exercise) -> None:
+        """Until the learner leaves. All other functions are the course's, so that whatever
+        goes wrong is due to this exercise."""
+        mine, terminal = self._mine, self._terminal
+        program = mine.build / "watch" / exercise.stage / "playground"
+        building.build(builds, mine, terminal, [exercise], program)
+        known = [script for part in mine.course.parts(exercise)
+                 for script in scripts.load(mine.course.root, part.id)]
+        output = program.with_name("output.txt")
+        with Engine(program, output) as engine:
+            script = most_telling(engine, known or [_NO_SCRIPT])
+        terminal.restore()
+        try:
+            with Engine(program, output) as engine, contextlib.suppress(KeyboardInterrupt):
+                screen = WatchScreen(terminal, engine, script)
+                screen.begin(exercise)
+                screen.converse()
+        finally:
+            terminal.resume()
+
+
+def most_telling(engine: Engine, known: list[Script]) -> Script:
+    """The first that breaks a guarantee in this new engine; or else the first."""
+    engine.run(scripts.JUDGE)
+    return next((one for one in known if scripts.breach_in(engine, one.lines)), known[0])
+
+
+class WatchScreen(Screen):
+    """Enter runs the script's next line. A move of the learner's own ends the script."""
+
+    def __init__(self, terminal: Terminal, engine: Engine, script: Script) -> None:
+        super().__init__(terminal, engine)
+        self._script = script
+        self._ahead = list(script.lines)
+
+    def begin(self, exercise: Exercise) -> None:
+        terminal = self._terminal
+        self._engine.run(scripts.JUDGE)
+        terminal.show([terminal.paint("bold", f"Playground · {self._script.title}"), *terminal.wrap(
+            f"These simulated nodes run your {exercise.id} as you have saved it. All other "
+            f"functions are the course's. {self._script.text}"), ""])
+        self.obey("")
+
+    def obey(self, line: str) -> None:
+        is_scripted = not line and bool(self._ahead)
+        reports = self._engine.run(self._ahead.pop(0) if is_scripted else line)
+        if is_scripted:
+            has_left_script = bool(reports[-1]["mistake"])  # For example, its node has crashed.
+        else:
+            has_left_script = any(_is_move(report) for report in reports)
+        if has_left_script:
+            self._ahead.clear()
+        self._tell(reports)
+
+    def _below(self, table: Table) -> list[str]:
+        terminal = self._terminal
+        lines = [*table.legend(), ""]
+        if self._verdict["state"] == "lost":
+            lines += [terminal.paint("red", line)
+                      for line in wrapped(self._verdict["text"], terminal, "  ✗ ")]
+        elif not self._ahead:
+            lines += terminal.wrap("No guarantee has been seen to break in this run. That does "
+                                   "not make your function right: its check still fails.")
+        if self._ahead:
+            return lines + wrapped(f"Enter runs `{self._ahead[0]}`. Or type a command of your "
+                                   "own, or quit.", terminal, "  ")
+        return lines + terminal.wrap("The cluster is yours. Type help, undo, or quit to go back "
+                                     "to the exercise.")
+
+
+def _is_move(report: Report) -> bool:
+    return not report["mistake"] and report["command"].lower().split()[0] not in ("help", "show")
