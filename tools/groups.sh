@@ -16,7 +16,7 @@ declare -rA tests_of_group=(
   [exercises]='//tests:practice + //learn/practice:experiments_test + //learn/path:finale_test +
     //learn/own_node:wire_mistakes_test'
   [mutants]='//tests:mutants'
-  [seeds]='//tests:seeds'
+  [seeds]='//tests:seeds + //tests/playground:random_test'
   [builds]='//tests:examples + //tests:tags_test + //library:cmake_test + //tools:conda_test +
     //tools:newest_test'
   [asan]=$sanitized

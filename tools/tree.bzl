@@ -55,6 +55,7 @@ _PACKAGES = STAGES + [
     "tests/net",
     "tests/paper",
     "tests/parts",
+    "tests/playground",
     "tests/sim",
     "tests/stories",
     "tests/support",

@@ -1,0 +1,1 @@
+"""The playground against real servers: see README.md."""
