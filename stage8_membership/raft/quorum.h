@@ -26,39 +26,14 @@ class Quorum {
       : members_(std::move(members)), new_members_(std::move(new_members)) {}
 
   // True if more than half of the members are among `nodes`, in each set.
-  bool is_majority(const std::set<NodeId>& nodes) const {
-    return is_majority_of(members_, nodes) &&
-           (new_members_.empty() || is_majority_of(new_members_, nodes));
-  }
+  bool is_majority(const std::set<NodeId>& nodes) const;
 
   // The highest number that a majority of the members has reached, in each set,
   // given how far each member is. A member without a number is at 0.
   std::uint64_t reached_by_majority(
-      const std::map<NodeId, std::uint64_t>& numbers) const {
-    const std::uint64_t reached = reached_by_majority_of(members_, numbers);
-    if (new_members_.empty()) return reached;
-    return std::min(reached, reached_by_majority_of(new_members_, numbers));
-  }
+      const std::map<NodeId, std::uint64_t>& numbers) const;
 
  private:
-  static bool is_majority_of(const std::vector<NodeId>& members,
-                             const std::set<NodeId>& nodes) {
-    const auto count = std::ranges::count_if(
-        members, [&](NodeId member) { return nodes.contains(member); });
-    return 2 * static_cast<std::size_t>(count) > members.size();
-  }
-
-  static std::uint64_t reached_by_majority_of(
-      const std::vector<NodeId>& members,
-      const std::map<NodeId, std::uint64_t>& numbers) {
-    std::vector<std::uint64_t> reached;
-    for (NodeId member : members) {
-      reached.push_back(numbers.contains(member) ? numbers.at(member) : 0);
-    }
-    std::sort(reached.begin(), reached.end(), std::greater<>());
-    return reached[members.size() / 2];
-  }
-
   std::vector<NodeId> members_;  // never empty
   std::vector<NodeId> new_members_;
 };
