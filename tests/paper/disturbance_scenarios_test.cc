@@ -263,9 +263,12 @@ TEST(E_23_node_that_hears_no_leader_votes) {
   ChangingCluster cluster({.founders = 3});
   cluster.crash(1);
   cluster.tick(2, kElectionTicksMin - 1);
-  CPPUNIT_ASSERT(!ask(cluster, 2, request_of(3, 9)).vote_granted);
+  CPPUNIT_ASSERT_MESSAGE("Node 2 votes one tick before the shortest timeout.",
+                         !ask(cluster, 2, request_of(3, 9)).vote_granted);
   cluster.tick(2);
-  CPPUNIT_ASSERT(ask(cluster, 2, request_of(3, 9)).vote_granted);
+  CPPUNIT_ASSERT_MESSAGE(
+      "Node 2 refuses, although exactly the shortest timeout has passed.",
+      ask(cluster, 2, request_of(3, 9)).vote_granted);
 }
 
 TEST(E_23_restarted_node_votes_at_once) {

@@ -51,9 +51,11 @@ TEST(E_09_an_old_leader_learns_the_new_term) {
   ASSERT_EQUAL(HardState{3, kNoNode}, cluster.stored(1));
 }
 
-// Refused candidates, and a leader of an older term, do not count as one. Nor
-// does a later term: candidates that can't win would keep the one that can from
-// standing.
+// Node 1 has no leader, so it must start an election within one timeout.
+// Meanwhile it keeps getting messages from a replaced leader, and from a
+// candidate whose log is too old, sometimes with a later term. None of these
+// may restart its timer, or a candidate that can never win would keep node 1
+// from trying.
 TEST(E_10_only_a_vote_or_a_leader_restarts_the_timeout) {
   for (const Term later : {0u, 1u}) {
     Elections cluster({.term = 5, .logs = {{5, 5}, {}, {}}});

@@ -2,6 +2,7 @@
 // cluster. The rest is in election_scenarios_test.cc.
 #include "tests/paper/elections.h"
 #include "tests/support/death.h"
+#include "tests/support/equal.h"
 #include "tests/support/test.h"
 
 namespace raft::election_terms_test {
@@ -67,9 +68,9 @@ TEST(E_30_one_node_elects_itself_and_commits) {
   Elections cluster({.term = 1, .logs = {{1}}});
   cluster.hold_disk(1);
   cluster.campaign(1);
-  CPPUNIT_ASSERT(cluster.role(1) == Role::kCandidate);
+  ASSERT_EQUAL(Role::kCandidate, cluster.role(1));
   cluster.release_disk(1);
-  CPPUNIT_ASSERT(cluster.role(1) == Role::kLeader);
+  ASSERT_EQUAL(Role::kLeader, cluster.role(1));
   CPPUNIT_ASSERT_EQUAL(std::string("1 2"), terms_in(cluster.applied(1)));
 
   cluster.hold_disk(1);

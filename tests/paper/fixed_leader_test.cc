@@ -107,6 +107,25 @@ TEST(another_leader_of_the_term_is_refused_fig_3_election_safety) {
   CPPUNIT_ASSERT_EQUAL(std::string("1 1"), terms_in(node.log()));
 }
 
+// The term never changes here, so a later one belongs to another history.
+TEST(a_later_term_is_refused) {
+  RaftNode node = follower_of({1, 1});
+  AppendEntries args = append(2, 1, {kTerm + 1});
+  args.term = kTerm + 1;
+
+  CPPUNIT_ASSERT(!step(node, args).result.success);
+  CPPUNIT_ASSERT_EQUAL(std::string("1 1"), terms_in(node.log()));
+}
+
+// Entries 3 and 4 still wait for the disk when a request replaces entry 4.
+TEST(entries_before_a_conflict_are_still_stored_fig_2) {
+  RaftNode node = follower_of({1, 1});
+  node.receive({.from = kLeader, .to = kSelf, .message = append(2, 1, {2, 2})});
+  node.receive({.from = kLeader, .to = kSelf, .message = append(3, 2, {3})});
+
+  ASSERT_EQUAL(entries_of(3, {2, 3}), written_entries(next_output(node)));
+}
+
 TEST(a_leader_refuses_entries_in_its_own_name_fig_3_append_only) {
   RaftNode leader = leader_of({1, 1});
   next_output(leader);

@@ -16,6 +16,14 @@ std::vector<NodeId> list(const std::set<NodeId>& nodes) {
   return {nodes.begin(), nodes.end()};
 }
 
+std::string shown(const std::set<NodeId>& nodes) {
+  std::string text;
+  for (NodeId node : nodes) {
+    text += (text.empty() ? "" : ", ") + std::to_string(node);
+  }
+  return "{" + text + "}";
+}
+
 bool is_most_of(const std::set<NodeId>& members, const std::set<NodeId>& some) {
   const auto count = std::ranges::count_if(
       members, [&](NodeId member) { return some.contains(member); });
@@ -111,6 +119,7 @@ void for_each_set(const Decision& is_decided) {
   }
 }
 
+// Each set needs its own majority, whatever the sizes of the sets.
 TEST(M_01_majority_is_one_of_each_set_6) {
   const auto all = subsets(5);
   for (const auto& members : all) {
@@ -120,16 +129,39 @@ TEST(M_01_majority_is_one_of_each_set_6) {
       for (const auto& some : all) {
         const bool is_both =
             is_most_of(members, some) && is_most_of(new_members, some);
-        CPPUNIT_ASSERT_EQUAL(is_both, quorum.is_majority(some));
+        const std::string change = "The members change from " + shown(members) +
+                                   " to " + shown(new_members) + ". ";
+        CPPUNIT_ASSERT_MESSAGE(
+            change + "The nodes " + shown(some) +
+                (is_both ? " are refused." : " are accepted."),
+            is_both == quorum.is_majority(some));
         std::map<NodeId, std::uint64_t> numbers;
         for (NodeId node = 1; node <= 5; ++node) {
           numbers[node] = some.contains(node) ? 7 : 3;
         }
-        CPPUNIT_ASSERT_EQUAL(std::uint64_t{is_both ? 7u : 3u},
-                             quorum.reached_by_majority(numbers));
+        CPPUNIT_ASSERT_EQUAL_MESSAGE(change + "The nodes " + shown(some) +
+                                         " have reached 7, and all others 3.",
+                                     std::uint64_t{is_both ? 7u : 3u},
+                                     quorum.reached_by_majority(numbers));
       }
     }
   }
+}
+
+// Nodes 1, 2, 3 change to 3, 4, 5. One set has a majority at 8, and the other
+// one at 4.
+TEST(number_is_reached_when_both_majorities_have_it_6) {
+  const Quorum joint(list(kOld), list(kNew));
+
+  CPPUNIT_ASSERT_EQUAL(
+      std::uint64_t{4},
+      joint.reached_by_majority({{1, 9}, {2, 8}, {3, 6}, {4, 4}, {5, 2}}));
+  CPPUNIT_ASSERT_EQUAL(
+      std::uint64_t{4},
+      joint.reached_by_majority({{1, 2}, {2, 4}, {3, 6}, {4, 8}, {5, 9}}));
+  // No majority of the new members has stored anything.
+  CPPUNIT_ASSERT_EQUAL(std::uint64_t{0},
+                       joint.reached_by_majority({{1, 9}, {2, 8}, {3, 6}}));
 }
 
 // A server may still use the old set, and another one the new set already.

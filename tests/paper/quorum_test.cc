@@ -21,7 +21,10 @@ TEST(majority_is_more_than_half) {
       const std::vector<NodeId> some = first(count);
       const bool is_majority =
           Quorum(members).is_majority({some.begin(), some.end()});
-      CPPUNIT_ASSERT_EQUAL(count >= size / 2 + 1, is_majority);
+      CPPUNIT_ASSERT_MESSAGE(std::to_string(count) + " of " +
+                                 std::to_string(size) + " members count as " +
+                                 (is_majority ? "a majority." : "no majority."),
+                             is_majority == (count >= size / 2 + 1));
     }
   }
 }

@@ -20,7 +20,11 @@ TEST(a_command_commits_at_a_majority_and_not_before_5_3) {
       next_output(leader);
       const NodeId copies = peer;  // 2 to peer, and the leader's own
       const Index expected = copies * 2 > nodes ? 2 : 0;
-      CPPUNIT_ASSERT_EQUAL(expected, leader.commit_index());
+      CPPUNIT_ASSERT_EQUAL_MESSAGE(
+          "With the leader, " + std::to_string(copies) + " of " +
+              std::to_string(nodes) + " nodes have entry 2.",
+          expected,
+          leader.commit_index());
     }
   }
 }

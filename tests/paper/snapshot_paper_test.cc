@@ -261,6 +261,7 @@ TEST(entries_behind_the_last_included_one_are_retained_fig_13_6) {
   ASSERT_EQUAL(kLast, node.log().base());
   CPPUNIT_ASSERT_EQUAL(std::string("2 3"), terms_in(node.log()));
   CPPUNIT_ASSERT_EQUAL(std::string("2 3"), terms_in(write->entries));
+  CPPUNIT_ASSERT_EQUAL(kLast.index, node.commit_index());
 }
 
 TEST(log_that_ends_before_the_snapshot_is_discarded_fig_13_7) {
