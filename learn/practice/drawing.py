@@ -31,6 +31,10 @@ def _words(event: Event) -> str:
         return _message_words(event)
     if kind == "append":
         return _stored_words(event)
+    if kind == "delete":
+        return f"deletes its old {timeline_words.span(event['first_index'], event['last_index'])}"
+    if kind == "compact":
+        return f"compacts: log starts at {index}"
     if kind == "store":
         vote = event["voted_for"]
         return f"stores term {event['term']}" + (

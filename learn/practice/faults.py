@@ -1,4 +1,4 @@
-"""Where a learner's function has caused a segmentation fault: see fault.cc."""
+"""Where a learner's function has crashed, or has made a CHECK fail: see fault.cc."""
 import pathlib
 import re
 import subprocess

@@ -167,7 +167,9 @@ class Workbench:
                 "-isystem", f"{out}/{kits.stage}", f'-DRAFT_STAGE="{kits.stage}"']
 
     def flags(self, kits: Kits) -> list[str]:
-        return ["-std=c++20", *kits.copts, "-fPIC", "-O0", "-g1", *WARNINGS,
+        return ["-std=c++20", *kits.copts, "-fPIC", "-O0", *WARNINGS,
+                # With DWARF 5, addr2line 2.40 misses the file's name in a #line.
+                "-gdwarf-4", "-g1",
                 # What back() of an empty vector finds may be right by luck.
                 "-D_GLIBCXX_ASSERTIONS",
                 # So may an index after an array's end.

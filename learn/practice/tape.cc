@@ -94,9 +94,24 @@ void write_sent(const Tape& tape, const auto& messages) {
   }
 }
 
-void write_appended(const Tape& tape, const auto& entries) {
+// What has happened to the log since the last output.
+void write_log(const Tape& tape, const auto& log, const auto& write) {
   const auto taken = std::exchange(known[tape.node].taken_index, {});
-  if (entries.empty()) return;
+  if constexpr (requires { write->compaction; }) {
+    if (write && write->compaction) {
+      tape.write("compact", JsonWriter().add("index", log.first_index()));
+    }
+  }
+  if (!write || write->entries.empty()) {
+    if (taken > log.last_index()) {
+      tape.write("delete",
+                 JsonWriter()
+                     .add("first_index", log.last_index() + 1)
+                     .add("last_index", *taken));
+    }
+    return;
+  }
+  const auto& entries = write->entries;
   const std::uint64_t first = entries.front().index;
   JsonWriter fields;
   fields.add("first_index", first).add("last_index", entries.back().index);
@@ -105,11 +120,11 @@ void write_appended(const Tape& tape, const auto& entries) {
   tape.write("append", fields);
 }
 
-void write_output(const Tape& tape, const auto& output) {
+void write_output(const Tape& tape, const auto& log, const auto& output) {
   if constexpr (requires { output.messages; })
     write_sent(tape, output.messages);
+  write_log(tape, log, output.write);
   if (output.write) {
-    write_appended(tape, output.write->entries);
     if constexpr (requires { output.write->hard_state; }) {
       if (const auto& state = output.write->hard_state) {
         tape.write("store",
@@ -180,7 +195,9 @@ struct Recorder : NodeWatcher {
   void after(const NodeCall& call) override {
     if (!Tape::is_on()) return;
     write_changes(call.node);
-    if (call.output != nullptr) write_output({present}, *call.output);
+    if (call.output != nullptr) {
+      write_output({present}, call.node.log_, *call.output);
+    }
   }
 } recorder;
 

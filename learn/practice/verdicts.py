@@ -58,7 +58,8 @@ def run_test(kit: Kit, program: pathlib.Path, test: str,
              each: limits.Limits = limits.Limits()) -> Failed | None:
     """Nothing if the test passes."""
     filter_for = f"::{test.split('.')[1]}"
-    environment = {}
+    # See fault.cc. The simulated kernel says by itself where a function has ended.
+    environment = {} if claims.is_trial(test) else {"PRACTICE_ALL_FAULTS": "1"}
     if tape is not None:
         tape.unlink(missing_ok=True)
         environment[TAPE_ENVIRONMENT] = str(tape)
