@@ -17,7 +17,7 @@ from learn.hunts.recordings import Operation
 from learn.path import chaos_run, table
 from learn.path.finale_acts import ACTS, Act
 from learn.practice import functions, play, written
-from learn.practice.course import Exercise, Failure
+from learn.practice.course import Exercise, Failure, in_one_program
 from learn.practice.kits import Bazel, BuildError, Kits, Workbench
 from learn.practice.mine import Mine, write_atomically
 from learn.practice.progress import Progress, State
@@ -104,19 +104,25 @@ class Finale:
         stages = [play.stage_of(self.course, act.stage) for act in acts]
         return [one for one in self.course.exercises if any(map(one.is_for, stages))]
 
-    def _own(self, acts: list[Act]) -> list[Exercise]:
-        """Those that run with the learner's functions."""
+    def _offered(self, acts: list[Act]) -> list[Exercise]:
+        """Those for which the learner has functions that may run."""
         return [one for one in self._exercises(acts)
                 if self._is_done(one) or (not self.is_done_only and self._is_written(one))]
+
+    def _own(self, acts: list[Act]) -> list[Exercise]:
+        """Those that run with the learner's functions."""
+        return in_one_program(self._offered(acts))
 
     def _unproven(self, acts: list[Act]) -> list[Exercise]:
         return [one for one in self._own(acts) if not self._is_done(one)]
 
     def _skipped(self, acts: list[Act]) -> list[Exercise]:
-        """The path's exercises on Raft that run with the course's functions."""
-        own = self._own(acts)
+        """The path's exercises on Raft that run with the course's functions. One counts as
+        the learner's if all that it replaces are."""
+        offered = {one.id for one in self._offered(acts)}
         return [one for one in self._exercises(acts)
-                if one.id in _PATH_EXERCISES and not one.detour and one not in own]
+                if one.id in _PATH_EXERCISES and not one.detour and one.id not in offered
+                and not (one.replaces and offered.issuperset(one.replaces))]
 
     def _is_done(self, exercise: Exercise) -> bool:
         return self.progress.state(exercise) != State.OPEN

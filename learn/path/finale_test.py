@@ -8,6 +8,7 @@ import io
 import pathlib
 import tempfile
 import unittest
+from unittest import mock
 
 from learn.hunts import ladder
 from learn.path import finale
@@ -72,7 +73,7 @@ class FinaleTest(unittest.TestCase):
         self.write("0.3", is_done=True)
         self.write_checker(HUNT.solution)
         self.expect("678", "done", 'sockets run on your 0.3 "short writes"',
-                    'Act 1.*6.4 "The careful voter".*Act 2.*7.10 "Install a snapshot".*Act 3',
+                    'Act 1.*6.4 "The careful voter".*Act 2.*7.2 "Pull the plug.*Act 3',
                     "gets a snapshot", "Your checker rejects that", "Your checker accepts",
                     r"Stage 8: Membership changes \S+ \s*\d+ lines")
 
@@ -95,6 +96,24 @@ class FinaleTest(unittest.TestCase):
         self.write("8.1", lambda _: "  return Quorum(ids_of(members));\n")
         self.expect("8", "failed", "In the middle of the change.*Two leaders",
                     r"Written, but not done: 8\.1")
+
+    def test_a_test_for_one_majority_gives_two_leaders(self):
+        self.write("8.15", lambda body: body.replace("new_members_.empty()", "true"))
+        self.expect("8", "failed", "In the middle of the change.*Two leaders",
+                    r"Written, but not done: 8\.15")
+
+    @mock.patch.object(finale, "_PATH_EXERCISES", {"6.14"})
+    def test_the_exercises_that_one_replaces_count_for_it_if_all_are_done(self):
+        self.write("6.2", is_done=True)
+        self.expect("6", "survived", r"stands in for 6\.14")
+        self.write("6.6", is_done=True)
+        self.expect("6", "done", r"Yours: 6\.2 .*, 6\.6 ")
+
+    @mock.patch.object(finale, "_PATH_EXERCISES", {"6.14"})
+    def test_an_exercise_runs_in_place_of_those_that_it_replaces(self):
+        self.write("6.2", lambda _: "  std::abort();\n", is_done=True)
+        self.write("6.14", is_done=True)
+        self.expect("6", "done", r'Yours: 6\.14 "Write a candidate"\.')
 
     def test_a_change_without_a_joint_configuration_gives_two_leaders(self):
         self.write("8.6", lambda body: body.replace(

@@ -35,6 +35,7 @@ class Exercise:
     functions: Sequence[str]
     tests: Sequence[str]
     sentences: Mapping[str, str] = dataclasses.field(default_factory=dict)  # of the tests
+    stories: Mapping[str, str] = dataclasses.field(default_factory=dict)    # of their failures
     task: str = ""
     rules: Sequence[str] = ()
     paper: str = ""
@@ -54,6 +55,7 @@ class Exercise:
     detour: str = ""                  # its page
     plan: Sequence[str] = ()
     servers: Sequence[int] = ()
+    replaces: Sequence[str] = ()      # exercises that have left the path for this one
 
     def claim(self, test: str) -> str:
         """What a test checks. One that the exercise doesn't list has only its name."""
@@ -69,10 +71,22 @@ class Exercise:
 
     @property
     def source(self) -> str:
-        """The learner's file, below mine/. A whole file is written apart from
-        the single exercises, so that neither overwrites the other."""
-        folder = f"{self.stage}/{WHOLE}" if self.is_whole_file else self.stage
+        """The learner's file, below mine/. An exercise whose functions other exercises
+        have too is written apart from those, so that neither overwrites the other."""
+        folder = self.stage
+        if self.is_whole_file:
+            folder += f"/{WHOLE}"
+        elif self.replaces:
+            folder += f"/{self.id}"
         return f"{folder}/{self.file}"
+
+
+def in_one_program(exercises: Sequence[Exercise]) -> list[Exercise]:
+    """A program can have only one version of a function. Where two of the exercises have the
+    same function, the one that replaces others stays."""
+    taken = {(one.stage, name) for one in exercises if one.replaces for name in one.functions}
+    return [one for one in exercises
+            if one.replaces or not any((one.stage, name) in taken for name in one.functions)]
 
 
 @dataclasses.dataclass(frozen=True)
@@ -117,12 +131,13 @@ class Course:
             functions=tuple(names),
             tests=tuple(test for part in parts for test in part.tests),
             sentences={test: part.claim(test) for part in parts for test in part.tests},
+            stories={test: story for part in parts for test, story in part.stories.items()},
             one_way=tuple(test for part in parts for test in part.one_way),
             hint="Which of these functions do the others need?")
 
     def _of_file(self, stage: str, file: str) -> list[Exercise]:
         return [one for one in self.exercises
-                if (one.stage, one.file) == (stage, file)]
+                if (one.stage, one.file) == (stage, file) and not one.replaces]
 
     def parts(self, exercise: Exercise) -> list[Exercise]:
         """The exercises that a whole file consists of; else the exercise itself."""

@@ -26,9 +26,9 @@ def write_compile_commands(mine: Mine, bench: Workbench, kits: Kits) -> None:
     except (OSError, ValueError, KeyError, TypeError):
         kept = []
     there = mine.path / kits.stage
+    sources = {mine.file(one) for one in mine.course.exercises + mine.course.whole_files}
     for file in sorted(there.glob("**/*.cc")):
-        # Editors and shared folders leave copies and links there.
-        if not bench.course.path(kits.stage, str(file.relative_to(there))).exists():
+        if file not in sources:  # Editors and shared folders leave copies and links there.
             continue
         bench.write_head(kits.stage, file.name)
         kept.append({

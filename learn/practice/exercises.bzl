@@ -49,6 +49,7 @@ SUITES = {
     "3.10": ["raft_log_test"],
     "3.11": ["log_record_test"],
     "3.12": ["storage_test", "storage_damage_test", "storage_torn_test"],
+    "3.13": ["raft_paper_test", "follower_scenarios_test", "fixed_leader_test"],
     "3.all": [
         "raft_paper_test",
         "follower_scenarios_test",
@@ -90,6 +91,7 @@ SUITES = {
     "6.11": ["read_scenarios_test", "write_under_way_test"],
     "6.12": ["read_scenarios_test"],
     "6.13": ["read_scenarios_test", "read_failures_test"],
+    "6.14": ["election_paper_test", "election_paper_candidate_test", "election_terms_test"],
     "6.all": [
         "election_paper_test",
         "election_paper_candidate_test",
@@ -109,6 +111,7 @@ SUITES = {
     "7.9": ["snapshot_paper_test", "snapshot_scenarios_test"],
     "7.10": ["snapshot_paper_test"],
     "7.11": ["storage_compaction_test"],
+    "7.12": ["snapshot_paper_test"],
     "7.all": ["forgotten_entries_test", "snapshot_scenarios_test", "snapshot_paper_test"],
     "8.1": ["joint_quorum_test", "membership_scenarios_test"],
     "8.2": ["raft_log_configuration_test"],
@@ -124,5 +127,6 @@ SUITES = {
     "8.12": ["transfer_scenarios_test"],
     "8.13": ["transfer_scenarios_test"],
     "8.14": ["ttl_test"],
+    "8.15": ["quorum_test", "joint_quorum_test"],
     "8.all": ["membership_paper_test", "membership_scenarios_test", "transfer_scenarios_test"],
 }

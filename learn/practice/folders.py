@@ -10,7 +10,7 @@ _NOT_REQUIRED, _SYMPTOMS = "Not required", "Symptoms"
 _ITEM = re.compile(r"^(?:-|\d+\.) ", re.MULTILINE)
 _SYMPTOM = re.compile(r"\[([x ])] (\S+) ?(.*)")
 _EQUAL = re.compile(r"`(.*)` becomes (?:`(.*)`|nothing)")
-_SETTINGS = {"file", "home", "paper", "detour", "servers", "diagram"}
+_SETTINGS = {"file", "home", "paper", "detour", "servers", "diagram", "replaces"}
 
 
 class Answer(NamedTuple):
@@ -75,6 +75,7 @@ def _task(text: str) -> dict[str, Any]:
     is_drawn = settings.pop("diagram", "") != "no"
     return {**settings, "title": title, "is_drawn": is_drawn,
             "servers": [int(one) for one in settings.get("servers", "").split()],
+            "replaces": settings.get("replaces", "").split(),
             "task": _unwrapped(_ITEM.split(task)[0]), "rules": _items(task),
             "hint": _unwrapped(hints.get("Hint", "")), "plan": _items(hints.get("Plan", ""))}
 
@@ -85,8 +86,10 @@ def _tests(text: str) -> dict[str, Any]:
     symptoms = [_parts(_SYMPTOM, item) for item in _items(checks.pop(_SYMPTOMS, ""))]
     about, without = next(((test, symptom) for mark, test, symptom in symptoms if mark == "x"),
                           (next(iter(checks)), ""))
+    said = {test: below.strip().partition("\n\n") for test, below in checks.items()}
     return {"tests": list(checks), "one_way": one_way, "about": about, "without": without,
-            "sentences": {test: _unwrapped(said) for test, said in checks.items()},
+            "sentences": {test: _unwrapped(first) for test, (first, _, _) in said.items()},
+            "stories": {test: _unwrapped(rest) for test, (_, _, rest) in said.items() if rest},
             "stay_true": {test: symptom for mark, test, symptom in symptoms if mark == " "}}
 
 
