@@ -22,6 +22,8 @@ _REPORT = re.compile(
 _ENDED = re.compile(r"^raft::\S+: its process ended ")
 _CHECK = re.compile(r"CHECK failed: (.*)")
 _SIGNAL = re.compile(r"its process ended by a signal: (.*)")
+# What CppUnit says of a failed assertion.
+_PART = re.compile(r"- (Expected|Actual|Expression) *:? ?(.*)")
 _REPORT_LINES_MAX = 8
 _LINE_MAX = 300
 
@@ -95,6 +97,25 @@ def message(said: str) -> str:
     text = re.sub("Illegal instruction|Trace/breakpoint trap", r"\g<0>: is an index outside its array?", text)
     return text.replace("CPU time limit exceeded", "CPU time limit exceeded: an "
                         "endless loop, or too many steps?")
+
+
+def finding(said: str) -> str:
+    """How a test has failed. Its own words, if it has any, say more than its condition."""
+    if not is_wrong_answer(said):
+        return message(said)
+    words, parts = [], {}
+    for line in message(said).split("\n")[1:]:
+        if part := _PART.fullmatch(line):
+            parts[part[1]] = part[2]
+        else:
+            words.append(line.removeprefix("- "))
+    lines = [" ".join(words)] if words else []
+    if "Actual" in parts:
+        lines += [f"The test expects: {parts.get('Expected', '')}",
+                  f"But it finds:     {parts['Actual']}"]
+    elif not words:
+        lines.append(f"The test expects this to be true: {parts.get('Expression', '')}")
+    return "\n".join(["It fails here:", *lines])
 
 
 def is_trial(test: str) -> bool:

@@ -30,6 +30,15 @@ class ClaimsTest(unittest.TestCase):
                         printed + between + said + "\n"))
                     self.assertIn(message or "CHECK failed: a", claims.message(said))
 
+    def test_a_finding_has_the_tests_own_words_and_values_or_else_its_condition(self):
+        for said, found in [
+                ("- Expected: 0\n- Actual  : 2\n- Two of four.",
+                 "Two of four.\nThe test expects: 0\nBut it finds:     2"),
+                ("- Expression: !a\n- It votes twice.", "It votes twice."),
+                ("- Expression: !a", "The test expects this to be true: !a")]:
+            self.assertEqual(f"It fails here:\n{found}", claims.finding(
+                f"a_test.cc:3:Assertion\nTest name: a\nassertion failed\n{said}"))
+
     def test_a_claim_is_written_as_the_paper_writes(self):
         for name, said in [("an_older_terms_entry", "an older term's entry"),
                            ("c_new_follows_c_old_new_6",

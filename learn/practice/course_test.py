@@ -13,7 +13,7 @@ import unittest
 from unittest import mock
 
 from learn.practice import claims, contracts, functions, given, made_up_course, mistakes, written
-from learn.practice.course import TABLE, Course, Failure
+from learn.practice.course import TABLE, Course, Failure, in_one_program
 from learn.practice.mine import Mine
 from learn.practice.session import Session
 from learn.practice.terminal import Terminal
@@ -45,6 +45,24 @@ class CourseTest(unittest.TestCase):
             for test in (*exercise.tests, exercise.about, *exercise.stay_true):
                 self.assertIsNotNone(claims.source(ROOT, test),
                                      f"{exercise.id}: {test}")
+
+    def test_each_test_has_a_story_unless_the_simulated_kernel_tells_it(self):
+        for exercise in COURSE.exercises:
+            self.assertEqual([test for test in exercise.tests if not claims.is_trial(test)],
+                             list(exercise.stories), exercise.id)
+
+    def test_a_program_has_each_function_once_and_prefers_the_exercise_that_replaces(self):
+        kept = in_one_program(COURSE.exercises)
+        names = [(one.stage, name) for one in kept for name in one.functions]
+        self.assertEqual(len(names), len(set(names)))
+        self.assertEqual({"3.2", "3.3", "6.2", "6.6", "7.8", "7.10"},
+                         {one.id for one in COURSE.exercises if one not in kept})
+        older = [COURSE.get("3.2"), COURSE.get("3.3")]
+        self.assertEqual(older, in_one_program(older))
+
+    def test_no_two_exercises_share_a_function_in_the_learners_files(self):
+        places = [(one.source, name) for one in COURSE.exercises for name in one.functions]
+        self.assertEqual(len(places), len(set(places)))
 
     def test_bazel_builds_the_suites_of_each_exercise(self):
         listed = runpy.run_path(str(TABLE))["SUITES"]

@@ -246,6 +246,16 @@ class Mine:
                     return False
                 time.sleep(0.05)
 
+    def last_commit_with(self, exercise: Exercise) -> str:
+        """The newest commit whose file has all of the exercise's functions; "" if none has."""
+        with contextlib.suppress(Failure, OSError):  # There is no commit yet.
+            for commit in self._git("log", "--format=%h", "--diff-filter=AM", "--",
+                                    exercise.source).split():
+                text = self._git("show", f"{commit}:{exercise.source}")
+                if len(written.find_in(text, exercise)) == len(exercise.functions):
+                    return commit
+        return ""
+
     def _git(self, *arguments: str) -> str:
         """Ctrl-C does not end it half-way: it has a session of its own, and this
         waits for it."""

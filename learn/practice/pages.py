@@ -1,6 +1,7 @@
 """What ./practice shows: each function makes the lines of one page."""
 import itertools
 import pathlib
+import shlex
 
 from learn.practice import claims, contracts, drawing, functions
 from learn.practice.course import BLANK, Course, Exercise
@@ -63,17 +64,12 @@ class Pages:
         return lines
 
     def task(self, exercise: Exercise) -> list[str]:
-        """What the functions must do, and which claims will be checked."""
+        """What the functions must do."""
         lines = wrapped(exercise.task, self.terminal, "  ")
         lines += [line for rule in exercise.rules for line in self._listed("-", rule)]
         for helper in contracts.helpers(self.course, exercise):
             lines += ["", f"  You can call {helper.signature}",
                       *self.terminal.wrap(helper.comment.replace("\n", " "), 4)]
-        lines += ["", "  What will be checked:"]
-        for test in exercise.tests[:10]:
-            lines += self._listed("\u00b7", exercise.claim(test))
-        if len(exercise.tests) > 10:
-            lines.append(f"  and {len(exercise.tests) - 10} more")
         return lines
 
     def still_to_write(self, exercise: Exercise, verdict: Verdict) -> list[str]:
@@ -103,10 +99,7 @@ class Pages:
                 difference: Difference | None, is_short: bool) -> list[str]:
         terminal = self.terminal
         if verdict.state == "missing":
-            return [terminal.paint("yellow", "  Your file does not have:"),
-                    *terminal.wrap(verdict.said, 4), "",
-                    *terminal.wrap("Press r to start over. The file's old text "
-                                   "stays in its git repository.")]
+            return self._missing(exercise, verdict.said)
         if verdict.state == "broken":
             return [terminal.paint("yellow", "  This can't be checked now:"),
                     *(piece for line in claims.errors(verdict.said)[:12]
@@ -133,6 +126,21 @@ class Pages:
             tests = "test waits" if waiting == 1 else "tests wait"
             lines += ["", f"  {waiting} more {tests} behind this one."]
         return lines
+
+    def _missing(self, exercise: Exercise, names: str) -> list[str]:
+        terminal = self.terminal
+        lines = [terminal.paint("yellow", "  Your file does not have:"),
+                 *terminal.wrap(names, 4), ""]
+        if commit := self.mine.last_commit_with(exercise):
+            git = f"git -C {shlex.quote(contracts.relative(self.mine.path, self.home))}"
+            # A file that is still there may have newer functions of other exercises.
+            offer = (["  This shows your last version:",
+                      f"    {git} show {commit}:{exercise.source}"]
+                     if self.mine.file(exercise).exists() else
+                     ["  This brings your last version back:",
+                      f"    {git} checkout {commit} -- {exercise.source}"])
+            lines += [*offer, ""]
+        return [*lines, "  Press r to get the starting code."]
 
     def unjudged(self, exercise: Exercise, verdict: Verdict) -> list[str]:
         """The checks at which the simulated kernel has abstained."""
@@ -195,58 +203,68 @@ class Pages:
         first = next((at for at, line in enumerate(lines)
                       if "error:" in line or "undefined reference" in line), 0)
         shown = lines[first:first + _COMPILER_LINES_MAX]
-        # A switch over all values of an enum is not enough for g++.
+        # A switch over all values of an enum is not enough for g++. After another
+        # error, such as a missing brace, this one means nothing.
         help_with_return = self.terminal.wrap(
             "Each way through the function needs a return. Behind a switch that "
             "handles all cases, write std::abort();") \
-            if any("-Werror=return-type" in line for line in shown) else []
+            if "-Werror=return-type" in shown[0] else []
         return [self.terminal.paint("yellow", "  It does not compile yet:"), "",
                 *[f"  {line}" for line in shown], *help_with_return]
 
     def _failed(self, exercise: Exercise, failed: Failed,
                 difference: Difference | None, is_short: bool) -> list[str]:
         terminal = self.terminal
-        mark = terminal.paint("red", "\u2717")
-        if failed.test == "sim":
-            lines = self._listed(mark, "the simulator: " + failed.said)
-            source = None
-        else:
-            lines = self._listed(mark, exercise.claim(failed.test))
-            source = claims.source(self.course.root, failed.test)
-        line = claims.failing_line(failed.said, failed.test.split(".")[0])
-        if source:
-            lines.append(terminal.paint(
-                "dim", f"    {source.path}:{line or source.line}"))
-        if report := claims.broken_rule(failed.said):
-            for one in report:  # the calls are a table
-                lines += [f"    {one}"] if one.startswith(" ") else terminal.wrap(one, 4)
-        elif failed.test != "sim" and not (difference
-                                           and claims.is_wrong_answer(failed.said)):
-            lines += terminal.wrap(self._with_names(
-                exercise, claims.message(failed.said)), 4)
+        source = claims.source(self.course.root, failed.test)
+        report = claims.broken_rule(failed.said)
+        lines = self._listed(terminal.paint("red", "\u2717"),
+                             report[0] if report else self._story(exercise, failed, source))
+        for one in report[1:]:  # the calls are a table
+            lines += [f"    {one}"] if one.startswith(" ") else terminal.wrap(one, 4)
+        if failed.test != "sim" and not report:
+            finding = self._with_names(exercise, claims.finding(failed.said))
+            lines += ["", *terminal.wrap(finding, 4)]
         if failed.fault:
             lines += terminal.wrap("Probably here: " + self._with_names(
                 exercise, failed.fault), 4)
+        if source:
+            line = claims.failing_line(failed.said, failed.test.split(".")[0])
+            lines.append(terminal.paint("dim", f"    {source.path}:{line or source.line}"))
         printed = failed.printed.strip("\n").split("\n")[-_PRINTED_LINES_MAX:]
         if any(printed):
             lines += ["", "  Your function has printed:",
                       *terminal.wrap(claims.short(printed), 4)]
         if difference:
-            if source and source.comment and not is_short:
-                lines += terminal.wrap(source.comment, 4)
             return [*lines, "", *drawing.draw(difference, terminal.width)]
         if claims.is_trial(failed.test):
             return lines
-        return [*lines, "", *self.test_code(failed, 8 if is_short else 24)]
+        return [*lines, "", *self._code(failed, 8 if is_short else 24)]
 
-    def test_code(self, failed: Failed, lines_max: int = 24) -> list[str]:
+    def _story(self, exercise: Exercise, failed: Failed, source: claims.Source | None) -> str:
+        """What the test has done, and what should have followed."""
+        if failed.test == "sim":
+            return f"Your tests pass, but the simulator finds a bug: {failed.said}"
+        if failed.test in exercise.stories:
+            return exercise.stories[failed.test]
+        rule = exercise.claim(failed.test).removesuffix(".")
+        comment = source.comment if source else ""
+        if failed.test in exercise.tests:
+            return f"Your function fails the test of this rule: {rule}. {comment}"
+        return f"Your tests pass, but the course's test of this rule fails: {rule}. {comment}"
+
+    def test_code(self, failed: Failed) -> list[str]:
+        """With its comment."""
+        source = claims.source(self.course.root, failed.test)
+        comment = self.terminal.wrap(source.comment) if source and source.comment else []
+        return [*comment, *self._code(failed, 24)]
+
+    def _code(self, failed: Failed, lines_max: int) -> list[str]:
         source = claims.source(self.course.root, failed.test)
         if source is None:
             return []
         line = claims.failing_line(failed.said, failed.test.split(".")[0])
         # A test's name may be the answer.
-        return [*(self.terminal.wrap(source.comment) if source.comment else []),
-                *(one for one in claims.marked_lines(source, line, lines_max) if "TEST(" not in one)]
+        return [one for one in claims.marked_lines(source, line, lines_max) if "TEST(" not in one]
 
     def keys(self, wanted: str) -> list[str]:
         """The keys that do something now."""

@@ -3,6 +3,7 @@
 import concurrent.futures
 import os
 import pathlib
+import subprocess
 import tempfile
 import threading
 import time
@@ -173,6 +174,23 @@ class SessionTest(unittest.TestCase):
         self.terminal.typed = "r"
         self.steps()
         self.assertIn("not_written_yet", self.file.read_text())
+
+    def test_the_page_offers_a_command_for_the_last_version_of_a_lost_function(self):
+        self.steps()
+        mine = self.file.read_text().replace("practice::not_written_yet();", "return a + 1;")
+        self.file.write_text(mine)
+        self.session.mine.commit("mine")
+        for lose, shows in (self.file.unlink, False), (lambda: self.file.write_text("//\n"), True):
+            lose()
+            self.session.mine.commit("lost")
+
+            page = self.session.pages.verdict(self.session.exercise, Verdict("missing"), None,
+                                              is_short=False)
+            command = next(line for line in page if "git -C" in line)
+            said = subprocess.check_output(command, shell=True, cwd=self.session.pages.home,
+                                           text=True, stderr=subprocess.DEVNULL)
+
+            self.assertEqual(mine, said if shows else self.file.read_text())
 
     def test_the_first_hint_is_the_question_whichever_check_fails(self):
         for test in "a_test.b", "a_test.another":

@@ -15,8 +15,10 @@ from learn.practice import (claims, drawing, given_kits, kits, mistakes, questio
                             timeline_page, unnoticed, verdicts, verify)
 from learn.practice.course import BLANK, Course
 from learn.practice.mine import Mine, write_atomically
+from learn.practice.pages import Pages
 from learn.practice.progress import Progress, State
 from learn.practice.rest import Rest
+from learn.practice.terminal import Terminal
 
 COURSE = Course(pathlib.Path(__file__).resolve().parent.parent.parent)
 EXERCISE = COURSE.get("6.4")
@@ -43,6 +45,33 @@ class VerdictsTest(unittest.TestCase):
         source = self.work / "his name.cc"
         source.write_bytes(change(text.encode()))
         return self.checker.check(source)
+
+    def page(self, body):
+        """What the learner reads of that verdict, on one line."""
+        verdict = self.check(body)
+        difference = verdict.failed and tapes.compare(self.checker, verdict.failed)
+        mine = Mine(self.work / "mine", COURSE)
+        pages = Pages(COURSE, mine, Progress(mine), Terminal(), self.work, [EXERCISE])
+        return " ".join(" ".join(pages.verdict(EXERCISE, verdict, difference, False)).split())
+
+    def test_a_failure_tells_its_story_and_then_what_the_test_has_found(self):
+        self.assertRegex(self.page(VOTES_TWICE), "^\u2717 Nodes 3 and 2 are candidates .* "
+                         "It fails here: Nodes 3 and 2 both get this node's vote. "
+                         ".* your node next:")
+
+    def test_a_long_message_keeps_its_words_whole(self):
+        words = " ".join(["eleven-long"] * 20)
+        self.assertIn(words, self.page(f'  throw std::runtime_error("{words}");\n'))
+
+    def test_only_a_missing_return_gets_the_advice_on_returns(self):
+        lacks_return = "  [](int one) -> int { if (one) return 1; }(0);\n"
+        self.assertIn("needs a return", self.page(lacks_return))
+        self.assertNotIn("needs a return", self.page("  int x = ;\n" + lacks_return))
+
+    def test_a_deletion_is_drawn(self):
+        self.assertRegex(self.page(
+            "  if (log_.last_index() == 2) log_.truncate_from(2);\n"
+            "  taken_index_ = durable_index_ = 1;\n" + VOTES_TWICE), "\u2717 . deletes its old 2")
 
     def test_the_courses_function_is_done(self):
         verdict = self.check(RIGHT)
@@ -117,6 +146,8 @@ class VerdictsTest(unittest.TestCase):
         verdict = self.check("  log_.term_at(99);\n" + RIGHT)
         self.assertIn("CHECK failed", claims.message(verdict.failed.said))
         self.assertFalse(claims.is_wrong_answer(verdict.failed.said))
+        self.assertTrue(verdict.failed.fault.endswith("his name.cc:6"), verdict.failed.fault)
+        self.assertEqual("end", tapes.read(self.checker.tape)[-1]["event"])
 
     def test_an_index_outside_an_array_fails_though_it_harms_nothing(self):
         verdict = self.check("  int all[2] = {};\n  volatile int at = 2, one = all[at];\n" + RIGHT)
