@@ -15,9 +15,10 @@ from unittest import mock
 from learn.playground import building
 from learn.playground.engine import Engine
 from learn.playground.screen import Screen
-from learn.practice import given_kits, kits, mistakes
+from learn.practice import given_kits, kits, mistakes, play
 from learn.practice.course import Course
 from learn.practice.mine import Mine
+from learn.practice.progress import Progress, State
 from learn.practice.terminal import Terminal
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
@@ -78,6 +79,12 @@ class PlaygroundTest(unittest.TestCase):
         shown = self.shown(";".join(re.findall(r"^  > (.+?)(?:  |$)", example, re.MULTILINE)))
 
         self.assertEqual(example + "\n", shown)
+
+    def test_a_finished_exercise_displaces_those_whose_functions_it_has_too(self):
+        with mock.patch.object(Progress, "state", return_value=State.DONE):
+            used = {one.id for one in play.finished(self.mine, "stage6_election")}
+
+        self.assertEqual({"6.14"}, used & {"6.2", "6.14"})
 
     def test_a_mistake_ends_its_line(self):
         self.start()
