@@ -107,7 +107,7 @@ class Session:
         is_at_rest, self.seen = now == self.seen, now
         self.polls_without = 0 if now else self.polls_without + 1
         if self.polls_without == _POLLS_UNTIL_GONE:
-            self.saved = None
+            self.saved = self.question = self.difference = None
             self.verdict = Verdict("missing", said="\n".join(self.exercise.functions))
             self.show()
         if now and is_at_rest and now != self.saved:

@@ -168,6 +168,7 @@ class SessionTest(unittest.TestCase):
 
     def test_a_file_that_is_gone_can_begin_anew(self):
         self.steps()
+        self.session.question = mock.Mock()  # It must not hide that the file is gone.
         self.file.unlink()
         self.steps(25)
         self.assertIn("does not have", self.terminal.page)
