@@ -16,6 +16,7 @@ class Script:
     text: str  # what it tries; it claims no outcome
     lines: list[str]  # The first one founds a cluster.
     # Names of the exercise's known mistakes, and the guarantee that each breaks in this script.
+    # That is empty if the mistake only crashes a node.
     mistakes: dict[str, str]
 
 
@@ -26,7 +27,7 @@ def load(root: pathlib.Path, exercise: str) -> list[Script]:
         return []
     _, *parts = sections(file.read_text(encoding="utf-8")).items()
     return [Script(title, paragraphs(text)[0], script(text),
-                   dict(re.findall(r"(?m)^- `(.+)` breaks (.+)\.$", text)))
+                   dict(re.findall(r"(?m)^- `(.+)` (?:breaks (.+)|crashes a node)\.$", text)))
             for title, text in parts]
 
 

@@ -77,7 +77,8 @@ class ScriptsTest(unittest.TestCase):
                 with self.subTest(script=script.title, mistake=mistake):
                     wrong = self.program_with(exercise, mistake)
                     shown = self.screens(wrong, script, [""] * (len(script.lines) - 1))
-                    self.assertIn(f"✗ {guarantee} is broken", shown[-1], "\n".join(shown))
+                    ending = f"✗ {guarantee} is broken" if guarantee else "✗ A node has crashed"
+                    self.assertIn(ending, shown[-1], "\n".join(shown))
 
     def test_the_script_that_breaks_a_guarantee_is_chosen(self):
         known = scripts.load(ROOT, "6.4")

@@ -14,6 +14,7 @@ from learn.practice.terminal import Terminal
 
 _NO_SCRIPT = Script("Your own experiment", "No script is stored for this exercise.",
                     ["cluster 3"], {})
+_CRASH = "A node has crashed, and the story above says why. No breach of a guarantee was seen."
 _FIRST_STAGE = 2
 # The engine has a stage's core and store, and from stage 3 on its replica.
 _FOLDERS = ("raft", "store", "replica")
@@ -93,9 +94,9 @@ class WatchScreen(Screen):
     def _below(self, table: Table) -> list[str]:
         terminal = self._terminal
         lines = [*table.legend(), ""]
-        if self._verdict["state"] == "lost":
-            lines += [terminal.paint("red", line)
-                      for line in wrapped(self._verdict["text"], terminal, "  ✗ ")]
+        has_crash = any(node["role"] == "crashed" for node in table.cluster["nodes"])
+        if fault := self._verdict["text"] or has_crash and _CRASH:
+            lines += [terminal.paint("red", line) for line in wrapped(fault, terminal, "  ✗ ")]
         elif not self._ahead:
             lines += terminal.wrap("No guarantee has been seen to break in this run. That does "
                                    "not make your function right: its check still fails.")
@@ -107,4 +108,4 @@ class WatchScreen(Screen):
 
 
 def _is_move(report: Report) -> bool:
-    return not report["mistake"] and report["command"].lower().split()[0] not in ("help", "show")
+    return not report["mistake"] and report["command"].split()[0] not in ("help", "show")
