@@ -111,8 +111,8 @@ def finding(said: str) -> str:
             words.append(line.removeprefix("- "))
     lines = [" ".join(words)] if words else []
     if "Actual" in parts:
-        lines += [f"The test expects: {parts.get('Expected', '')}",
-                  f"But it finds:     {parts['Actual']}"]
+        lines += [f"The test expects: {parts.get('Expected') or '(nothing)'}",
+                  f"But it finds:     {parts['Actual'] or '(nothing)'}"]
     elif not words:
         lines.append(f"The test expects this to be true: {parts.get('Expression', '')}")
     return "\n".join(["It fails here:", *lines])

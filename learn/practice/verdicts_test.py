@@ -60,7 +60,7 @@ class VerdictsTest(unittest.TestCase):
                          ".* your node next:")
 
     def test_a_long_message_keeps_its_words_whole(self):
-        words = " ".join(["eleven-long"] * 20)
+        words = " ".join(["unbreakable"] * 20)
         self.assertIn(words, self.page(f'  throw std::runtime_error("{words}");\n'))
 
     def test_only_a_missing_return_gets_the_advice_on_returns(self):
