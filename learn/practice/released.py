@@ -11,7 +11,7 @@ import tempfile
 
 # Add each release of the course.
 RELEASES = ("57fbc27", "4283934", "a0948d2", "80f3ba4", "8dbc316", "1538448", "d611650",
-            "811b09e")
+            "811b09e", "0b7c5ef")
 
 _SOLUTIONS = """
 import json, pathlib, sys
