@@ -54,6 +54,7 @@ class Comparison:
     def __init__(self, real: RealCluster) -> None:
         self._real = real
         self._commands: list[str] = []
+        self._leader = 0  # of the latest term, when the tables last agreed
         self._answers: list[str] = []  # of the simulation, for each client of the real servers
         self._uninformed: set[int] = set()  # restarted, and have heard no leader since
         self._late_votes: set[tuple[int, int]] = set()  # voter and term; a restart ends a trace
@@ -64,7 +65,8 @@ class Comparison:
         paused = set(self._real.nominees) if step.verb == "nominate" else set()
         for node in paused:
             self._real.servers[node].set_paused(True)
-        self._real.do(step.command)
+        self._real.do(step.command, self._leader)
+        self._leader = max(step.leaders(), key=step.term, default=0)
         self._expect(step)
         if paused:
             self._settle(step, set(step.nodes) - paused)

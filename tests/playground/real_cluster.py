@@ -15,7 +15,7 @@ NODES_MAX = 6
 
 _LONG_TIMEOUT_MS = 60_000  # the longest that a server accepts
 _SHORT_TIMEOUT_MS = 1500
-_HEARTBEAT_MS = 50
+_HEARTBEAT_MS = 100  # of stage 3, whose leader is patient for ten heartbeats
 _CLIENTS_MAX = 64
 _RESULTS = {"not_found": "no such key", "conflict": "conflict"}  # of requests that were executed
 
@@ -61,7 +61,8 @@ class RealCluster(contextlib.ExitStack):
         self._cuts: set[frozenset[int]] = set()
         self._keys: set[str] = set()
 
-    def do(self, command: str) -> None:
+    def do(self, command: str, leader: int) -> None:
+        """`leader` gets a request that names no node."""
         words = command.split()
         nodes = [int(word) for word in words if word.isdigit()]
         match words:
@@ -85,11 +86,11 @@ class RealCluster(contextlib.ExitStack):
             case ["snapshot", _]:
                 self.servers[nodes[0]].http("POST", "/v1/snapshot")
             case ["add" | "remove", *_]:
-                self._change_members(command, nodes)
+                self._change_members(command, nodes, self.servers[leader])
             case ["get" | "put" | "delete" | "cas", *_, "at", node]:
                 self._use_store(command, words[:-2], self.servers[int(node)])
             case ["get" | "put" | "delete" | "cas", *_]:
-                self._use_store(command, words, self._leader())
+                self._use_store(command, words, self.servers[leader])
             case _:
                 raise ValueError(f"real servers have no such command: {command}")
 
@@ -170,20 +171,13 @@ class RealCluster(contextlib.ExitStack):
 
     # Clients.
 
-    def _leader(self) -> Server:
-        """Of the latest term. REQUIRES: there is one."""
-        statuses = [server.status() for server in self.servers.values() if server.is_running()]
-        leaders = [status for status in statuses if status["role"] == "leader"]
-        return self.servers[max(leaders, key=lambda status: status.get("term", 0))["id"]]
-
     def _use_store(self, command: str, words: list[str], server: Server) -> None:
         verb, key, *values = words
         self._keys.add(key)
         fields = dict(zip(["value", "expected"], reversed(values)))
         self.clients.append(Client(command, self._threads.submit(server.ask, verb, key, **fields)))
 
-    def _change_members(self, command: str, nodes: list[int]) -> None:
-        leader = self._leader()
+    def _change_members(self, command: str, nodes: list[int], leader: Server) -> None:
         members = set(_ids_in(leader.http("GET", "/v1/members")["members"]))
         if command.startswith("add"):
             self._restart([node for node in nodes if not self.servers[node].data.exists()])
