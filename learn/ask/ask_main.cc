@@ -1,12 +1,16 @@
 // Asks the core what can become of some logs, or makes an exam; --help says
 // how.
 #include <cstdio>
+#include <iostream>
+#include <random>
 #include <string>
 
 #include "common/program/options.h"
 #include "common/program/output.h"
 #include "learn/ask/ask.h"
 #include "learn/ask/exam.h"
+#include "learn/ask/quiz.h"
+#include "learn/ask/terminal_quiz.h"
 
 namespace raft {
 namespace {
@@ -17,6 +21,7 @@ constexpr const char* kAbout =
     "lead?\"\nWith --exam, it prints exam sheets as HTML.\n\n";
 
 const std::vector<OptionSpec> kOptions = {
+    {"quiz", "Asks you some questions, and judges your answers.", RAFT_STAGE},
     {"exam QUESTIONS", "Questions on each sheet, up to 100.", RAFT_STAGE},
     {"answers", "Prints the answers to these sheets.", RAFT_STAGE},
     {"seed N",
@@ -34,6 +39,11 @@ Result<std::string> run(const Options& options) {
                      RAFT_STAGE,
                      "ask LOGS QUESTION",
                      kAbout + what_can_be_asked());
+  }
+  if (options.has("quiz")) {
+    const unsigned seed = kOldSeeds + 1 + std::random_device()() % kOldSeeds;
+    if (hold_quiz(seed, std::cin, std::cout)) return "";
+    return failure("the quiz has ended early");
   }
   const auto count = options.number("exam", 0, 1, 100);
   const auto seed = options.number("seed", kFirstSheet, 1, kLastSheet);

@@ -1,11 +1,13 @@
 // The quiz: its questions stay the same, can be answered, and can't be guessed.
 #include <algorithm>
 #include <map>
+#include <sstream>
 #include <string>
 
 #include "learn/ask/election.h"
 #include "learn/ask/exam.h"
 #include "learn/ask/quiz.h"
+#include "learn/ask/terminal_quiz.h"
 #include "tests/support/test.h"
 
 namespace raft::ask_quiz_test {
@@ -23,6 +25,25 @@ std::string right_answers(unsigned levels, unsigned seed, unsigned edition) {
     all += "| ";
   }
   return all;
+}
+
+TEST(a_terminal_quiz_asks_again_after_a_slip_and_counts_the_right_answers) {
+  const unsigned seed = kOldSeeds + 1;
+  std::string typed = "\nS9\n";
+  for (const unsigned level : {1, 4, 6, 11}) {
+    const Choices right = quiz(level, seed).right;
+    for (const std::string& choice : right) typed += choice + ", ";
+    typed += right.empty() ? "None\r\n" : "\r\n";
+  }
+  const Quiz last = quiz(8, seed);
+  std::istringstream too_short(typed);
+  std::istringstream all(typed +
+                         (last.right.empty() ? last.choices[0] : "none"));
+  std::ostringstream said;
+
+  CPPUNIT_ASSERT(!hold_quiz(seed, too_short, said));
+  CPPUNIT_ASSERT(hold_quiz(seed, all, said));
+  CPPUNIT_ASSERT(said.str().ends_with("4 of 5 were right.\n"));
 }
 
 // A link, or a sheet that is printed in a year, has the same question.

@@ -22,6 +22,7 @@ def ask_suites():
             "rules_of_thumb.cc",
             "search.cc",
             "suggest.cc",
+            "terminal_quiz.cc",
             "words.cc",
         ],
         rule = combined_library,
