@@ -216,7 +216,7 @@ class Mine:
     def _insert(self, text: str, exercise: Exercise, name: str, body: str,
                 newline: str) -> str:
         """The text with one more function, in the course's order."""
-        block = (_comment(self.course, exercise, name)
+        block = (comment_above(self.course, exercise, name)
                  + f"{name} {{\n{body}}}\n").replace("\n", newline)
         order = [functions.key_of(signature) for signature
                  in self.course.shipped(exercise.stage, exercise.file)]
@@ -302,7 +302,7 @@ def _empty_file(exercise: Exercise) -> str:
             "}  // namespace raft\n")
 
 
-def _comment(course: Course, exercise: Exercise, name: str) -> str:
+def comment_above(course: Course, exercise: Exercise, name: str) -> str:
     """What stands above a function that the learner is to write."""
     title = "" if exercise.is_whole_file else (
         f"{exercise.id} {exercise.title} ({exercise.paper})")

@@ -1,4 +1,4 @@
-"""What a learner has written with an earlier release of the course: its solutions.
+"""What a learner has written with an earlier release of the course.
 
 They come from git's history, by the release's own tools. A shallow clone has no
 such history, and nothing to check: the nightly tests have all of it.
@@ -13,14 +13,31 @@ import tempfile
 RELEASES = ("57fbc27", "4283934", "a0948d2", "80f3ba4", "8dbc316", "1538448", "d611650",
             "811b09e", "0b7c5ef")
 
-_SOLUTIONS = """
-import json, pathlib, sys
-sys.path[:0] = ["learn/practice", "tools/practice"]  # Older releases have it there.
-from course import Course
+# Each of these runs in a release's tree, and prints JSON.
+_START = """
+import json, pathlib, sys, tempfile
+if pathlib.Path("learn/__init__.py").exists():
+    from learn.practice.course import Course
+    from learn.practice.mine import Mine
+else:
+    sys.path[:0] = ["learn/practice", "tools/practice"]
+    from course import Course
+    from mine import Mine
 course = Course(pathlib.Path.cwd())
+"""
+_SOLUTIONS = """
 print(json.dumps({one.id: {name: shipped.body for name, shipped
                            in course.solution(one).items()}
                   for one in course.exercises + course.whole_files}))
+"""
+_OPENED_FILES = """
+files = {}
+for one in course.exercises:
+    with tempfile.TemporaryDirectory() as folder:
+        mine = Mine(pathlib.Path(folder), course)
+        mine.open(one)
+        files[one.id] = mine.file(one).read_text()
+print(json.dumps(files))
 """
 
 Solutions = dict[str, dict[str, str]]  # by exercise: bodies by signature
@@ -28,12 +45,21 @@ Solutions = dict[str, dict[str, str]]  # by exercise: bodies by signature
 
 def solutions(root: pathlib.Path, release: str) -> Solutions:
     """Of all exercises; none if this clone does not have the release."""
+    found: Solutions = json.loads(_run_in(root, release, _SOLUTIONS))
+    return found
+
+
+def opened_files(root: pathlib.Path, release: str) -> dict[str, str]:
+    """By exercise: a learner's file in which only that one has been opened."""
+    found: dict[str, str] = json.loads(_run_in(root, release, _OPENED_FILES))
+    return found
+
+
+def _run_in(root: pathlib.Path, release: str, script: str) -> bytes:
     with tempfile.TemporaryDirectory() as tree:
         archive = 'git -c "safe.directory=*" archive "$0" | tar --extract --directory "$1"'
         if subprocess.run(["sh", "-c", archive, release, tree], cwd=root,
                           stderr=subprocess.DEVNULL, check=False).returncode != 0:
-            return {}
-        said = subprocess.run([sys.executable, "-B", "-c", _SOLUTIONS], cwd=tree,
+            return b"{}"
+        return subprocess.run([sys.executable, "-B", "-c", _START + script], cwd=tree,
                               stdout=subprocess.PIPE, check=True).stdout
-    found: Solutions = json.loads(said)
-    return found

@@ -1,0 +1,75 @@
+"""Brings the tasks and the starting code in a learner's files up to date.
+
+An exercise's task stands in a comment above its function. Each of these two is replaced only
+if it is still what a release of the course wrote there, so nothing of the learner's is lost.
+released_starts.txt has their digests, by exercise. After a release, write it anew:
+
+    python3 -m learn.practice.renewing
+"""
+import functools
+import hashlib
+import pathlib
+import re
+
+from learn.practice import released, written
+from learn.practice.course import Course, Exercise
+from learn.practice.functions import Function
+from learn.practice.mine import Mine, Source, comment_above
+
+_DIGESTS = pathlib.Path(__file__).with_name("released_starts.txt")
+_COMMENT = re.compile(r"(?:^//.*\n)+\Z", re.MULTILINE)
+
+
+def renew(mine: Mine) -> None:
+    rows = (line.split() for line in _DIGESTS.read_text(encoding="ascii").splitlines())
+    digests = {number: set(rest) for number, *rest in rows}
+    for exercise in mine.course.exercises:
+        if exercise.id in digests and mine.text(exercise):
+            mine.change(exercise, "is renewed",
+                        functools.partial(_renewed, mine.course, exercise, digests[exercise.id]))
+
+
+def _renewed(course: Course, exercise: Exercise, digests: set[str], source: Source) -> str:
+    text = source.text
+    found = written.find_in(text, exercise)
+    for name, function in sorted(found.items(), key=lambda one: -one[1].start):
+        comment, code = _parts_of(text, function)
+        # Under another title, the function was opened with its whole file, and began blank.
+        if not comment.startswith(f"// {exercise.id} "):
+            continue
+        before = text[:function.start - len(comment)]
+        if _digest(comment) in digests:
+            comment = comment_above(course, exercise, name).replace("\n", source.newline)
+        if _digest(code) in digests:
+            code = f"{name} {{\n{course.start(exercise)[name]}}}".replace("\n", source.newline)
+        text = before + comment + code + text[function.end:]
+    return text
+
+
+def _parts_of(text: str, function: Function) -> tuple[str, str]:
+    """The comment that stands directly above it, and the function itself."""
+    comment = _COMMENT.search(text[:function.start])
+    return comment[0] if comment else "", text[function.start:function.end]
+
+
+def _digest(text: str) -> str:
+    """An editor may have changed the spaces and the ends of the lines."""
+    return hashlib.sha256("".join(text.split()).encode("utf-8", "replace")).hexdigest()[:10]
+
+
+def main() -> None:
+    course = Course(pathlib.Path(__file__).resolve().parents[2])
+    opened = [released.opened_files(course.root, release) for release in released.RELEASES]
+    lines = []
+    for exercise in course.exercises:
+        texts = [files[exercise.id] for files in opened if exercise.id in files]
+        digests = {_digest(part) for text in texts
+                   for function in written.find_in(text, exercise).values()
+                   for part in _parts_of(text, function)}
+        if digests:
+            lines.append(" ".join([exercise.id, *sorted(digests)]) + "\n")
+    _DIGESTS.write_text("".join(lines), encoding="ascii")
+
+
+if __name__ == "__main__":
+    main()
