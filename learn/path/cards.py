@@ -18,10 +18,9 @@ TASKS = {
     "level": "In a level, you are the network and the clock of a cluster, and try to break it. Enter starts it "
              "in your browser, and counts your wins. When the page says that you are through, Ctrl-C leads back here.",
     "mission": "In a mission, you command a simulated cluster that runs your functions, until you reach a goal.",
+    "quiz": "Five questions on logs that the course's core has made up, so they are new each time. It also "
+            "judges your answers, and says why. A wrong answer costs nothing.",
     "experiment": "Predict what this mistake does to a real cluster, and then watch it.",
-    "play": "So far, only tests have called your functions of this stage. Now five real servers run them, and the "
-            "course's stand in for those that you have skipped. Open the address in the last line, choose "
-            '"Scenes", and play the one in this step\'s title. Then break the cluster as you like. Ctrl-C stops it.',
     "finale": "Real servers run your elections, your snapshots and your membership changes, while nodes crash and "
               "the network splits. Then your checker of hunt 9 judges all that the clients saw. The course's code "
               "stands in for whatever you have skipped, but the finale is done only when the exercises of "

@@ -9,7 +9,6 @@ import re
 import shutil
 import signal
 import subprocess
-import sys
 import textwrap
 from collections.abc import Callable, Iterable
 
@@ -27,6 +26,7 @@ from learn.practice.kits import BuildError
 from learn.practice.progress import Progress
 from learn.practice.terminal import LEAVING, Terminal
 
+PUT_OFF = "g"  # the key that leaves an optional detour
 _POLL_SECONDS = 0.05
 # Where a page sends its reader somewhere, a key leads there.
 _WITH_KEYS = {
@@ -35,7 +35,9 @@ _WITH_KEYS = {
     re.compile(r"(it yourself:\*\*)\s+`./practice "): r"\1 press `n` for `",
     re.compile(r"(for `hunt \d` and `)./practice "): r"\1",
     reading.PAPER: r"\g<0>Press `o` to open it.\n",
-    reading.DIFF: r"\g<0>, or press `d`",
+    re.compile(r"`./practice (?:mission [\w-]+|quiz)`"): "Press `n` for it.",
+    re.compile(r"\*\*This detour is optional\.\*\*(?:.+\n)+"):
+        r"\g<0>Press `g` to go on with Raft. `./practice networks` brings you back.\n",
 }
 _SET_UP = re.compile(rf"source {SHELL} .*|finish")  # commands that are shown on request
 _Programs = concurrent.futures.Future[list[pathlib.Path]]
@@ -84,12 +86,15 @@ class Lesson:
         if paper := reading.PAPER.search(self.text):
             addresses = re.findall(r"\]\((http\S+)\)", paper[0])
             self.actions["o open the paper"] = lambda: self._open(addresses)
-        if diff := reading.DIFF.search(self.text):
-            words = diff["words"].split()
-            self.actions["d diff"] = lambda: self._page_diff(words)
+
+    def offer_to_put_off(self) -> None:
+        def leave() -> None:
+            raise _Left(PUT_OFF)
+
+        self.actions[f"{PUT_OFF} go on with Raft"] = leave
 
     def run(self, heading: list[str]) -> str:
-        """Until a key of LEAVING, which it returns. A step with questions is done when
+        """Until a key of LEAVING, or PUT_OFF, which it returns. A step with questions is done when
         they are answered, rightly or not; any other one when it is left by `n`."""
         try:
             while True:
@@ -189,12 +194,14 @@ class Lesson:
             self.terminal.resume()
 
     def _run_in_shell(self, prediction: Prediction, programs: list[pathlib.Path]) -> None:
-        self._show([self.terminal.paint("dim", "  This runs on real processes."), ""])
-        with commands.session_in(self.root, programs) as session:
-            runs.run_in_shell(session, prediction, self._show_command)
         typed = [command.text for block in prediction.blocks
                  for command in commands.commands_of(block)]
-        if set_up := [f"$ {text}" for text in typed if _SET_UP.fullmatch(text)]:
+        set_up = [f"$ {text}" for text in typed if _SET_UP.fullmatch(text)]
+        note = "This runs on real processes." + " Afterwards, s shows the set-up." * bool(set_up)
+        self._show([self.terminal.paint("dim", f"  {note}"), ""])
+        with commands.session_in(self.root, programs) as session:
+            runs.run_in_shell(session, prediction, self._show_command)
+        if set_up:
             functions = (self.root / SHELL).read_text(encoding="utf-8")
             self.actions["s set-up"] = lambda: self._page(
                 ["The run has also typed:", *set_up, "", f"This is {SHELL}:", functions])
@@ -242,12 +249,6 @@ class Lesson:
     def _open(self, addresses: list[str]) -> None:
         self._say(f"  Now in your browser: {one}" if timeline_page.browse(one) else
                   f"  Open in a browser: {one}" for one in addresses)
-
-    def _page_diff(self, words: list[str]) -> None:
-        diff = subprocess.run([sys.executable, "tools/stages.py", "diff", *words], cwd=self.root,
-                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
-                              check=False).stdout
-        self._page([rendering.diff_line(line, self.terminal) for line in diff.split("\n")])
 
     def _page(self, lines: list[str]) -> None:
         self.terminal.restore()

@@ -5,7 +5,7 @@
   ./practice list            all steps, and which are done
   ./practice networks        only one subject: raft, networks or testing; or all
   ./practice 6.4             one step, by its name in the list. Each save is checked
-  ./practice evening         only the twelve central exercises
+  ./practice evening         twelve central exercises; not the path's evening
   ./practice 3.all           all functions of a file
   ./practice again [6.4]     starts one over; by default one whose solution you saw
   ./practice hunt [1]        you write the tests: see ./practice hunt --help
@@ -34,7 +34,7 @@ signal.signal(signal.SIGINT, signal.SIG_DFL)  # until main() can handle Ctrl-C
 
 from learn import processes
 from learn.hunts import hunts, ladder
-from learn.path import finale, importing, mission, steps
+from learn.path import finale, importing, mission, returning, steps
 from learn.path.steps import Step
 from learn.path.table import SUBJECTS, TESTING
 from learn.path.walk import Walk
@@ -128,8 +128,9 @@ class Practice:
         return 0
 
     def name_of(self, word: str) -> str:
-        """The id of the step that `word` names, in any letter case; else nothing."""
-        return next((one.id for one in self.path if one.id.lower() == word.lower()), "")
+        """The id of the step that `word` names or once named, in any letter case; else nothing."""
+        return next((one.id for one in self.path
+                     if word.lower() in (one.id.lower(), *one.formerly)), "")
 
     def walk(self, chosen: list[Step]) -> Walk:
         return Walk(self.mine, self.terminal, self.home, chosen)
@@ -144,14 +145,18 @@ class Practice:
     def take(self, which: str, name: str = "", is_remembered: bool = True) -> int:
         """Walks from the step of this name on; by default from the first open one.
         If the walk `is_remembered`, a bare ./practice continues it."""
-        walk = self.walk(self.steps_of(which))
+        chosen, optional = self.steps_of(which), None
+        if self.terminal.is_interactive and len(chosen) == 1:
+            which, name, optional = "all", chosen[0].id, chosen[0]
+            chosen = self.path_with(optional)
+        walk = Walk(self.mine, self.terminal, self.home, chosen, optional)
         first = next((one for one in walk.steps + self.path if one.id == name), None)
         first = first or (walk.first_open() if len(walk.steps) > 1 else walk.steps[0])
         if first and not self.terminal.is_interactive:
             return walk.once(first)
         if first:
             try:
-                if not walk.run(first):
+                if not walk.run(first, returning.welcome_back(self.mine)):
                     return 0
             finally:
                 if is_remembered:
@@ -159,10 +164,19 @@ class Practice:
                         write_atomically(self.last, f"{which} {walk.step.id}\n".encode())
         return self.show(walk.end(is_whole_path=which == "all"))
 
+    def path_with(self, optional: Step) -> list[Step]:
+        """The path, with an exercise that is not on it before the first open step of its chapter."""
+        walk, page = self.walk(self.path), f"chapter-{optional.id.partition('.')[0]}"
+        places = [at for at, one in enumerate(self.path) if one.name == page] or [0]
+        at = next((at for at in range(places[0], places[-1])
+                   if walk.state(self.path[at]) == State.OPEN), places[-1])
+        return [*self.path[:at], optional, *self.path[at:]]
+
     def where_it_stopped(self) -> tuple[str, str]:
         """What the learner has chosen, and its first open step from the last one on."""
         try:
             which, name = self.last.read_text().split()
+            name = self.name_of(name) or name
             if name[0].isdigit() and which == "all" and not self.name_of(name):
                 which = name  # An exercise off the path, or a whole file.
             elif which in SUBJECTS and not self.terminal.is_interactive:

@@ -1,16 +1,15 @@
 #!/usr/bin/env python3
 """A page with questions keeps the rules of CONTRIBUTING.md, and a terminal shows every page."""
-import itertools
 import os
 import pathlib
 import random
 import re
-import subprocess
-import sys
 import types
 import unittest
 
 from learn.path import commands, predictions, reading, runs, site, table
+from learn.playground import recording
+from learn.playground.table_test import node
 from learn.practice import rendering
 from learn.practice.course import Course
 from learn.practice.experiments import Change
@@ -21,16 +20,20 @@ PATH = site.path()
 LESSONS = [step for step in PATH if step.stretch and step.stretch.is_lesson]
 PAGES = {step.name: [one for one in LESSONS if one.name == step.name] for step in LESSONS}
 SEED = int(os.environ.get("SEED", 1))
-
-# The last letter of each page's released steps: chapter-0a to chapter-0d, and so on.
-RELEASED = ("chapter-0d chapter-1b chapter-2c chapter-3f chapter-4d chapter-5c chapter-6g "
-            "chapter-7h chapter-8h extras-8a detour-1d detour-2e detour-3d detour-4e testing-1a")
+KEY_ROWS = 3  # below a question
+QUESTIONS = [(step, one) for step in LESSONS for one in step.stretch.predictions]
 
 
-def diff_of(paragraph):
-    return subprocess.check_output(
-        [sys.executable, "tools/stages.py", "diff", *paragraph["words"].split()], cwd=ROOT,
-        text=True)
+def released_names():
+    """The names of the released steps, and each page's released anchors."""
+    text = (ROOT / "learn/path/released_names.txt").read_text(encoding="utf-8")
+    return {title: set(names.split()) for title, names in re.findall(r"(?m)^\[(.*)\]\n([^[]*)", text)}
+
+
+def anchors_of(page):
+    text = re.sub(r"(?ms)^```.*?^```$", "", (ROOT / page).read_text(encoding="utf-8"))
+    headings = [re.sub(r"<.*?>|[^\w\- ]", "", one).strip() for one in re.findall(r"(?m)^##+ (.*)", text)]
+    return {one.lower().replace(" ", "-") for one in headings} | set(re.findall(r'<a id="(.*?)"', text))
 
 
 def shown(markdown, width=80, folder=ROOT):
@@ -39,10 +42,15 @@ def shown(markdown, width=80, folder=ROOT):
 
 
 class LessonTest(unittest.TestCase):
-    def test_released_steps_keep_their_names(self):
-        names = {last[:-1] + chr(letter) for last in RELEASED.split()
-                 for letter in range(ord("a"), ord(last[-1]) + 1)}
-        self.assertEqual(set(), names - {step.id for step in PATH})
+    def test_the_name_of_a_released_step_leads_to_a_step_or_an_exercise(self):
+        names = [name for step in PATH for name in (step.id, *step.formerly)]
+        self.assertEqual(len(names), len(set(names)))
+        self.assertEqual(set(), released_names()["steps"] - {*names, *(one.id for one in COURSE.exercises)})
+
+    def test_a_page_keeps_its_released_anchors(self):
+        for page, anchors in released_names().items():
+            if page != "steps":
+                self.assertEqual(set(), anchors - anchors_of(page), page)
 
     def test_a_page_has_lessons_only_and_exactly_if_it_has_questions(self):
         self.assertEqual([row.id for ideas in table.LENGTHS.values() for rows in ideas.values()
@@ -52,26 +60,46 @@ class LessonTest(unittest.TestCase):
         for step in LESSONS:
             self.assertLessEqual(step.minutes, 20, step.id)
 
-    def test_a_lesson_begins_with_a_heading_and_ends_with_a_verdict(self):
-        for step, following in itertools.pairwise(PATH):
-            if step in LESSONS:
-                text = step.stretch.text.partition("\nNext: ")[0].strip()
-                self.assertRegex(text, r"\A#+ ", step.id)
-                self.assertTrue(following.kind not in ("read", "project") or text.endswith(
-                    "</details>") and step.stretch.predictions, step.id)
+    def test_a_lesson_begins_with_a_heading(self):
+        for step in LESSONS:
+            self.assertRegex(step.stretch.text.strip(), r"\A#+ ", step.id)
 
-    def test_a_chapter_asks_about_the_paper_the_diff_and_its_tests(self):
+    def test_a_chapter_has_a_reading_a_real_crash_and_a_summary(self):
         for page, steps in PAGES.items():
-            if not page.startswith("chapter"):
-                continue
-            stage = int(page.partition("-")[2])
-            for pattern in [reading.PAPER] * (stage > 1) + [reading.DIFF] * (stage > 0):
-                after = [step.stretch.text[one.end():] for step in steps
-                         for one in pattern.finditer(step.stretch.text)]
-                self.assertTrue(after and all(predictions.OPENING in text for text in after),
-                                f"{page}: no question follows {pattern.pattern}")
-            self.assertTrue(any(one.changes and one.runs_tests for step in steps
-                                for one in step.stretch.predictions), page)
+            text = "\n".join(step.stretch.text for step in steps)
+            if page.startswith("chapter"):
+                self.assertRegex(text, r"(?m)^\$ .*\bkill9 ", page)
+                self.assertRegex(text, r"(?m)^## Summary$", page)
+                self.assertTrue(page in ("chapter-0", "chapter-1") or reading.PAPER.search(text), page)
+
+    def test_no_lesson_defines_a_shell_function(self):
+        for step in LESSONS:
+            self.assertNotRegex(step.stretch.text, r"(?m)^[$>] .*\w\(\) *[{(]", step.id)
+
+    def test_each_picture_has_a_text_version(self):
+        for step in LESSONS:
+            for one in rendering.PICTURE.finditer(step.stretch.text):
+                drawn = ((ROOT / step.page).parent / one["picture"]).with_suffix(".txt")
+                self.assertTrue(drawn.exists(), drawn)
+
+    def test_a_question_fits_one_screen_with_its_table(self):
+        terminal = types.SimpleNamespace(width=79, has_colours=False, paint=lambda _, text: text)
+        for step, one in QUESTIONS:
+            table_rows = one.set_up.lines[one.set_up.lines.index(""):] if one.set_up else []
+            rows = [*table_rows, *(line for lines in shown(one.question, 79) for line in [*lines, ""]),
+                    *(line for option in one.options for line in rendering.wrapped(option, terminal, "  1  "))]
+            self.assertLessEqual(len(rows) + KEY_ROWS, 24, f"{step.page}:{one.start + 1}")
+
+    def test_no_simple_rule_finds_the_answers(self):
+        def with_length(pick):
+            return lambda options: [at for at, one in enumerate(options, 1)
+                                    if len(one) == pick(map(len, options))]
+
+        rules = {"the shortest": with_length(min), "the longest": with_length(max),
+                 **{f"number {at}": lambda _, at=at: [at] for at in (1, 2, 3)}}
+        for name, rule in rules.items():
+            score = sum((one.answer in rule(one.options)) / len(rule(one.options)) for _, one in QUESTIONS)
+            self.assertLessEqual(score / len(QUESTIONS), 0.42, name)
 
     def test_a_chapter_states_its_time(self):
         for page, steps in PAGES.items():
@@ -80,28 +108,22 @@ class LessonTest(unittest.TestCase):
                 self.assertIn(f"| Time | {hours:g} hour{'s' * (hours != 1)} of reading",
                               steps[0].stretch.text)
 
-    def test_a_diff_has_about_its_stated_length_and_nothing_shows_a_later_exercise(self):
-        for step in LESSONS:
-            changes = [change for one in step.stretch.predictions for change in one.changes]
-            diffs = ""
-            for paragraph in reading.DIFF.finditer(step.stretch.text):
-                diffs += (diff := diff_of(paragraph))
-                self.assertAlmostEqual(1, diff.count("\n") / int(paragraph["lines"]), delta=0.25,
-                                       msg=f"{step.id}: it has {diff.count(chr(10))} lines")
-            for later in PATH[PATH.index(step):] if changes or diffs else ():
+    def test_no_change_of_a_question_shows_a_later_exercise(self):
+        for step, question in QUESTIONS:
+            for later in PATH[PATH.index(step):] if question.changes else ():
                 exercise = later.kind == "exercise" and COURSE.get(later.name)
                 if exercise and step.page.startswith(exercise.stage):
-                    for signature, body in COURSE.bodies(exercise).items():
-                        self.assertNotIn(f"\n+{signature.partition('(')[0]}(", diffs, step.id)
-                        self.assertFalse([one for one in changes if one.old.strip() in body],
+                    for body in COURSE.bodies(exercise).values():
+                        # No exercise asks for a CHECK.
+                        self.assertFalse([one for one in question.changes
+                                          if one.old.strip() in body and "CHECK(" not in one.old],
                                          f"{step.id} gives {later.id} away")
 
     def test_the_time_of_a_lesson_is_that_of_its_words_lines_pages_and_questions(self):
         for minutes, text in (
                 (3, "word " * 201), (1, "[word](" + "target/" * 200 + ") - " * 200),
                 (2, "```cpp\n" + "a line of many words\n" * 40 + "```\n"),
-                (3, "**Predict.** Why?\n"), (16, "**Read the paper** (1.5 pages): all.\n"),
-                (6, "**Read the diff** (100 lines):\n`python3 tools/stages.py diff 3`.\n")):
+                (3, "**Predict.** Why?\n"), (16, "**Read the paper** (1.5 pages): all.\n")):
             self.assertEqual(minutes, reading.minutes_of(text), text)
 
 
@@ -140,6 +162,34 @@ class QuestionTest(unittest.TestCase):
                   [lines[block.line:block.line + len(block.lines)] for block in one.blocks],
                   one.answer)) for one in predictions.find(page)], f"SEED={SEED}")
 
+    def test_a_block_of_the_playground_is_read_as_it_was_recorded(self):
+        draw = random.Random(SEED)
+        cluster = {"nodes": [node(1, "leader", [(1, "a")])], "cuts": [], "delay_ms": 1, "delays": [],
+                   "has_logs": True, "has_elections": True}
+
+        def line():
+            command = " ".join(draw.choices(["put", "a", "at", "[1", "2]", "12345678"], k=draw.randint(1, 5)))
+            return command + draw.choice(["", "", "  # a comment"])
+
+        def take(script):
+            return recording.Take([
+                {"command": one, "mistake": "", "help": [], "answers": [], "cluster": cluster, "is_forced": False,
+                 "story": [{"text": "Node 1 is > 2. " * draw.randint(1, 9)}] * draw.randrange(3)}
+                for one in script])
+
+        def block(script):
+            return "```playground 6\n" + "\n".join(take(script).as_on_a_page()) + "\n```\n\n"
+
+        for _ in range(200):
+            set_up, run = ([line() for _ in range(draw.randint(1, 4))] for _ in range(2))
+            run.append(f"get a  {predictions.DECIDES}")
+            question, = predictions.find(
+                block([line()]) + "Text.\n\n" + block(set_up) + "**Predict.** Why?\n\n1. `a`: b\n\n"
+                + "<details><summary>Run it</summary>\n\n" + block(run) + "1. Yes. c\n\n</details>\n")
+
+            self.assertEqual((set_up, run, 1), (question.set_up.script, question.run.script,
+                                                len(question.deciding_outputs)), f"SEED={SEED}")
+
     def test_an_output_shows_an_option_only_as_a_whole_word_and_alone(self):
         question = predictions.Prediction(0, 0, "", [], ["`1`: a", "`12`: b", "`a.c`: c"], [], [])
         self.assertEqual([1, 2, 3, 0, 0, 0],
@@ -168,7 +218,7 @@ class RenderingTest(unittest.TestCase):
         self.assertRegex("|".join(said), r"^n=0\|m=1\|# [^|]*until[^|]*\|echo[^|]*\|3$")
 
     def test_a_text_version_replaces_the_description_of_its_picture(self):
-        for drawn in (found := list(ROOT.glob("stage*/pictures/*.txt"))):
+        for drawn in (found := list(ROOT.glob("*/pictures/*.txt"))):
             self.assertTrue(drawn.with_suffix(".svg").exists(), drawn)
             lines, = shown(f"![Words]({drawn.stem}.svg)", folder=drawn.parent)
             self.assertEqual(drawn.read_text().split(), " ".join(lines).split())

@@ -8,6 +8,7 @@ import shutil
 from learn.hunts import hunts, ladder
 from learn.path import cards, lesson, mission
 from learn.path.steps import Step, duration
+from learn.path.table import NETWORKS, OPTIONAL
 from learn.playground.watching import Watching
 from learn.practice.mine import Mine
 from learn.practice.progress import State
@@ -18,13 +19,16 @@ _MARKS = {State.OPEN: " ", State.DONE: "\u2713", State.DONE_AFTER_SOLUTION: "s"}
 
 
 class Walk:
-    """Along `steps`: the whole path, or a selection. Names of files begin in `home`."""
+    """Along `steps`: the whole path, or a selection. Names of files begin in `home`. One of
+    the steps may be an `optional` exercise, which is no part of the path."""
 
-    def __init__(self, mine: Mine, terminal: Terminal, home: pathlib.Path, steps: list[Step]) -> None:
+    def __init__(self, mine: Mine, terminal: Terminal, home: pathlib.Path, steps: list[Step],
+                 optional: Step | None = None) -> None:
         self.course = mine.course
         self.terminal = terminal
         self.home = home
         self.steps = steps
+        self.optional = optional
         self.step = steps[0]  # where the learner is
         self.hunts = ladder.Work(mine)
         exercises = [self.course.get(one.name) for one in steps if one.kind == "exercise"]
@@ -43,13 +47,15 @@ class Walk:
     def first_open(self, start: int = 0) -> Step | None:
         """From the step at `start` on. Behind the end, those follow that were skipped."""
         return next((one for one in self.steps[start:] + self.steps[:start]
-                     if self.state(one) == State.OPEN), None)
+                     if self.state(one) == State.OPEN and one != self.optional), None)
 
-    def run(self, first: Step) -> bool:
-        """Until `q`, or until all steps are done. Returns whether they are."""
+    def run(self, first: Step, news: str = "") -> bool:
+        """Until `q`, or until all steps are done. Returns whether they are. The `news` come first."""
         step: Step | None = first
         try:
             with self.terminal:
+                if news and not self._tell("Welcome back", news, "n goes on"):
+                    return False
                 while step:
                     self.step = step
                     self.terminal.place = self._place(step)
@@ -58,6 +64,8 @@ class Walk:
                     if key == "q":
                         return False
                     at = self.steps.index(self.step)
+                    if key == lesson.PUT_OFF:
+                        at = self._end_of_detour(at)
                     step = self.steps[max(at - 1, 0)] if key == "b" else self.first_open(at + 1)
                     if key == "n" and step and self.steps.index(step) <= at and not self._goes_back(step):
                         return False
@@ -113,15 +121,28 @@ class Walk:
                     "", "  * also runs on the web site. ./practice list shows the whole path."]
 
     def _place(self, step: Step) -> str:
-        return f"step {self.steps.index(step) + 1} of {len(self.steps)}" * (len(self.steps) > 1)
+        if step == self.optional:
+            return "optional; n leads back to the path"
+        counted = [one for one in self.steps if one != self.optional]
+        return f"step {counted.index(step) + 1} of {len(counted)}" * (len(counted) > 1)
+
+    def _end_of_detour(self, start: int) -> int:
+        """The place of its last step. The projects that build on it belong to it."""
+        detour = itertools.takewhile(lambda one: one.subject == NETWORKS, self.steps[start:])
+        return start + len(list(detour)) - 1
 
     def _goes_back(self, step: Step) -> bool:
         """No open step lies ahead. Returns whether the learner wants the first one behind."""
-        count = sum(self.state(one) == State.OPEN for one in self.steps)
-        self.terminal.show([
-            self.terminal.paint("bold", "The path ends here"), "",
-            f"  {count} step{' is' if count == 1 else 's are'} still open. The first is {step}.", "",
-            "  n goes there   q quit"])
+        count = sum(self.state(one) == State.OPEN for one in self.steps if one != self.optional)
+        return self._tell(
+            "The path ends here",
+            f"{count} step{' is' if count == 1 else 's are'} still open. The first is {step}.",
+            "n goes there")
+
+    def _tell(self, title: str, text: str, key_n: str) -> bool:
+        """Returns whether the learner goes on."""
+        self.terminal.show([self.terminal.paint("bold", title), "", *self.terminal.wrap(text), "",
+                            f"  {key_n}   q quit"])
         while (key := self.terminal.key(60)) not in ("n", "q"):
             pass
         return key == "n"
@@ -156,6 +177,8 @@ class Walk:
         for following in self.steps[self.steps.index(step) + 1:][:1]:
             lesson.prepare(builds, following, self.work)
         reader = lesson.Lesson(self.terminal, self.progress, builds, step, self.work, self.nearby)
+        if step.idea in OPTIONAL and any(one.subject != NETWORKS for one in self.steps):
+            reader.offer_to_put_off()
         return reader.run(self._card([step]).lines())
 
     def _hunt(self, step: Step) -> hunts.Session:

@@ -39,7 +39,7 @@ def playground_suites():
         name = "playground",
         srcs = [],
         rule = raft_cc_binary,
-        visibility = ["//learn/playground:__pkg__", "//tests:__subpackages__"],
+        visibility = ["//learn:__subpackages__", "//tests:__subpackages__"],
         deps = [":playground_main"],
     )
     test_program(

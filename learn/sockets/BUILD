@@ -1,4 +1,5 @@
-# The detours' first servers. Their pages compile them with g++ alone.
+# The detours' first servers, which their pages compile with g++ alone. The Python programs
+# beside them decide some of the course's questions.
 load("//tools:cc.bzl", "raft_cc_binary")
 load("//tools:tree.bzl", "package_files")
 

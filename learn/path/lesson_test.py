@@ -1,0 +1,116 @@
+#!/usr/bin/env python3
+"""A question that runs in the playground, as a learner meets it in a terminal.
+
+lesson_test.py stage6_election/playground
+"""
+import concurrent.futures
+import contextlib
+import dataclasses
+import io
+import os
+import pathlib
+import sys
+import tempfile
+import unittest
+from unittest import mock
+
+from learn.path import predictions, site
+from learn.path.lesson import Lesson
+from learn.practice.mine import Mine
+from learn.practice.progress import Progress
+from learn.practice.terminal import Terminal
+
+STEP = next(step for step in site.path() if step.id == "slow-network")
+PAGE = """\
+## Two leaders
+
+```playground 6
+> cluster 2; nominate 1
+
+  node role      term vote  entry 1   store
+  ─────────────────────────────────────────
+   1   leader     1    1   [1 no-op]
+   2   follower   1    1   [1 no-op]
+```
+
+**Predict.** Node 1 dies. Who leads?
+
+1. `node 2`: the survivor.
+2. `nobody`
+
+<details><summary>Run it</summary>
+
+```playground 6
+> kill 1
+> show leaders  # the answer
+                    → nobody
+
+  node role      term vote  entry 1   store
+  ─────────────────────────────────────────
+*  1   down       1    1   (1 no-op)
+   2   follower   1    1   [1 no-op]
+```
+
+1. No. One of two is no majority.
+2. Yes. Nobody has timed out.
+
+</details>
+"""
+
+
+class LessonTest(unittest.TestCase):
+    def take(self, keys, typed="", page=PAGE):
+        """What the terminal shows, with a | for each key that the learner presses."""
+        self.enterContext(mock.patch.dict(os.environ, COLUMNS="80", LINES="100"))
+        home = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        (home / "playground").symlink_to(ENGINE)
+        built = concurrent.futures.Future()
+        built.set_result([home / "playground"])
+        builds = mock.Mock(course=site.COURSE, other=lambda *_: built)
+        self.progress = Progress(Mine(home, site.COURSE))
+        stretch = dataclasses.replace(STEP.stretch, start=0, text=page,
+                                      predictions=tuple(predictions.find(page)))
+        waiting = list(keys)
+
+        def key(_):
+            print("|")
+            return waiting.pop(0)
+
+        with (contextlib.redirect_stdout(io.StringIO()) as shown,
+              mock.patch("sys.stdin", io.StringIO(typed))):
+            terminal = Terminal()
+            terminal.is_ascii = False
+            terminal.key, terminal.drop_keys = key, lambda: None
+            Lesson(terminal, self.progress, builds, dataclasses.replace(STEP, stretch=stretch),
+                   home, list).run(["A step"])
+        return [" ".join(part.split()) for part in shown.getvalue().split("|")]
+
+    def test_the_table_comes_before_the_prediction_and_again_after_the_run(self):
+        before, after, _ = self.take("1q")
+
+        self.assertRegex(before, r"1 leader 1 1 \[1 no-op\].* Who leads\? .*Your prediction")
+        self.assertNotIn("down", before)
+        self.assertRegex(after, r"> kill 1 .*→ nobody .*\* 1 down .*A surprise")
+        self.assertTrue(self.progress.is_ticked(STEP.id))
+
+    def test_a_reason_follows_its_whole_option(self):
+        self.assertIn("1 `node 2`: the survivor. No. One of two is no majority. 2 `nobody` Yes.",
+                      self.take("1q")[1])
+
+    def test_the_learner_takes_the_cluster_over_only_after_the_verdict_and_can_undo_the_run(self):
+        before, _, after, taken, _ = self.take("t2tq", "undo\nput a b\nquit\n")
+
+        self.assertNotIn("take over", before)
+        self.assertIn("t take over", after)
+        self.assertRegex(taken, r'1 down .*as it was before "kill 1".*Node 1 commits it. → ok')
+
+    def test_a_run_that_differs_from_the_page_gives_no_verdict(self):
+        after = self.take("2q", page=PAGE.replace("*  1   down  ", "*  1   leader"))[1]
+
+        self.assertIn("No verdict: this run differs from the chapter's", after)
+        self.assertFalse(self.progress.is_ticked(STEP.id))
+
+
+if __name__ == "__main__":
+    ENGINE = pathlib.Path(sys.argv.pop(1)).resolve()
+    unittest.main()

@@ -1,0 +1,28 @@
+"""Sends 1,000 bytes one by one, and counts the packets that carry them. Detour 4 asks about it."""
+import socket
+import struct
+
+SENDS = 1000
+DATA_SEGS_OUT_OFFSET = 156  # of the field tcpi_data_segs_out, in Linux's struct tcp_info
+
+
+def packets_with_data(connection: socket.socket) -> int:
+    """How many the kernel has sent on this connection."""
+    info = connection.getsockopt(socket.IPPROTO_TCP, socket.TCP_INFO, DATA_SEGS_OUT_OFFSET + 4)
+    return int(struct.unpack_from("I", info, DATA_SEGS_OUT_OFFSET)[0])
+
+
+def main() -> None:
+    with (socket.create_server(("127.0.0.1", 0)) as server,
+          socket.create_connection(server.getsockname()) as sender,
+          server.accept()[0] as receiver):
+        for _ in range(SENDS):
+            sender.send(b"!")
+        receiver.recv(SENDS, socket.MSG_WAITALL)  # Now all packets have arrived.
+        packets = packets_with_data(sender)
+    print("just one" if packets == 1 else "under 100" if packets < 100 else "hundreds",
+          f"({packets} packets)")
+
+
+if __name__ == "__main__":
+    main()
