@@ -98,11 +98,10 @@ class VerdictsTest(unittest.TestCase):
         said('CPPUNIT_ASSERT(store.get("k") == "")', "^Not valid: mine fails on a correct store",
              r'get\("k"\) returns std::nullopt')
 
-    def test_the_courses_own_tests_of_the_store_find_the_bugs_of_single_promises(self):
+    def test_the_courses_own_tests_of_the_store_find_all_bugs(self):
         suite = (ROOT / "tests/parts/kv_store_test.cc").read_text()
         self.expect("A", suite.replace("store/kv_store.h", "learn/hunts/store.h").replace(
-            "raft::kv_store_test", "raft::hunt"), *(f"Bug {bug} is found" for bug in range(1, 5)),
-                    "Bug 5 hides")
+            "raft::kv_store_test", "raft::hunt"), is_done=True)
 
     def test_each_test_of_the_stores_solution_finds_one_bug(self):
         self.expect("A", hunt_of("A").solution, r"^(?!(?s:.*)also by)", is_done=True)

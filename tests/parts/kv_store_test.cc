@@ -68,6 +68,7 @@ TEST(delete_removes_a_key_once) {
   ASSERT_EQUAL(ApplyResult{kNotFound}, store.apply(remove("k")));
   ASSERT_EQUAL("o", store.get("other"));
   CPPUNIT_ASSERT_EQUAL(std::size_t{1}, store.size());
+  ASSERT_EQUAL(ApplyResult{}, store.apply(cas("k", {}, "w")));
 }
 
 // A conflict says what the key holds: here nothing.
