@@ -20,8 +20,9 @@ def main() -> None:
             sender.send(b"!")
         receiver.recv(SENDS, socket.MSG_WAITALL)  # Now all packets have arrived.
         packets = packets_with_data(sender)
-    print("just one" if packets == 1 else "under 100" if packets < 100 else "hundreds",
-          f"({packets} packets)")
+    names = {1: "just one", 99: "under 100", SENDS - 1: "hundreds", SENDS: "a thousand"}
+    name = next(name for most, name in names.items() if packets <= most)
+    print(f"{name} ({packets} packets)")
 
 
 if __name__ == "__main__":
