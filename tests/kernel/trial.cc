@@ -25,7 +25,7 @@ constexpr std::array kRules = {
     "Bytes arrive whole, once and in order.",
     "Each line is returned once, unchanged, as soon as it has arrived.",
     "The kernel gets the caller's address, whatever its size.",
-    "No sleep goes past the deadline, and no timeout comes before it.",
+    "Nothing goes on past the deadline, and no timeout comes before it.",
     "A thread sleeps until the event that it needs. It neither spins nor naps.",
     "An event loop's handler never sleeps, and is fair to all clients.",
     "Only a descriptor's owner closes or changes it, and none leaks.",
