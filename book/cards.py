@@ -39,7 +39,7 @@ def door_html(top: str, step: str = "") -> str:
     codespace = f' Or use <a href="{online}">GitHub Codespaces</a>.' * ("codespaces.new" in online)
     return f"""<div class="door" data-next="{step}"><p><b>Continue in a terminal</b>{where}</p>
 <p class="bring" hidden><button class="save">Save my progress</button><br><small>This downloads a
-file with your progress and solutions. Then run the commands below: the last one imports that file.
+file with your progress and solutions. Below, <code>./practice import</code> reads that file.
 If the file is elsewhere, correct its path. For a container, move it into the course's
 folder.</small></p>
 <pre>{clone}./practice</pre>
@@ -56,7 +56,7 @@ def _task(step: Step) -> str:
         task = f"<p><b>Your task:</b> {marks.text_html(exercise.task)}</p><ul>{rules}</ul>"
     elif step.kind == "hunt":
         comment = re.sub("(?m)^// ?", "", ladder.get(step.name).start.partition("\n#")[0])
-        task = "<p><b>Your task:</b> write the tests.</p>" + "".join(
+        task = "<p><b>Your task:</b> write the tests. In a terminal, their file begins so:</p>" + "".join(
             f"<pre>{html.escape(textwrap.dedent(part))}</pre>" if part.startswith(" ")
             else f"<p>{marks.text_html(part)}</p>" for part in comment.split("\n\n")[1:])
     elif not step.page:
@@ -66,7 +66,8 @@ def _task(step: Step) -> str:
                 "of its own</a>. Use any language. No later step needs it.</p>")
     return (f"{task}<p>This step needs a terminal: <code>{html.escape(step.command)}</code></p>"
             f'<p>{marks.next_html(step, "../", "Skip for now", "button next skip")}'
-            f'{marks.next_html(step, "../", "I have done it in my terminal", "")}</p>')
+            f'{marks.next_html(step, "../", "I have done it in my terminal", "")}'
+            f'{marks.passed_html(step, "../")}</p>')
 
 
 def _experiment(step: Step) -> str:
@@ -86,7 +87,8 @@ def _experiment(step: Step) -> str:
             f"<p><b>Predict.</b> {html.escape(one.question)}</p><ol>{options}</ol>"
             f'<details><summary>Run it</summary><div class="runs">{runs}</div>'
             f"<p><small>To run it yourself: <code>{step.command}</code></small></p>"
-            f'<ol>{reasons}</ol></details>{marks.next_html(step, "../")}')
+            f'<ol>{reasons}</ol></details>{marks.next_html(step, "../")}'
+            f'{marks.passed_html(step, "../")}')
 
 
 def _diff(path: str, text: str) -> str:

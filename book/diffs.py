@@ -1,17 +1,19 @@
 """Makes the web site's diffs: python3 -m book.diffs DIRECTORY
 
-Each stage has one with all its parts. A step that says "Read the diff" has one with only the
-lines that it names, because the others may solve a later exercise.
+Each stage has one with all its parts.
 """
 import gzip
 import pathlib
 import sys
 
-from learn.path import reading, site
+from learn.path import site
 from learn.web import look
 from learn.web.builder import ROOT, run
 
 _STYLE = "<style>body > header { margin: -1rem -1rem 1rem; }</style>"
+# Released addresses of a part of each diff, from stage 1 on.
+_FORMERLY = ("chapter-1b", "two-frozen", "chapter-3d", "chapter-4c", "chapter-5b", "chapter-6d",
+             "chapter-7e", "two-pre-votes")
 
 
 def _make(page: pathlib.Path, words: list[str], back: str) -> None:
@@ -29,9 +31,9 @@ def main(directory: str) -> None:
     out.mkdir(exist_ok=True)
     for stage in site.COURSE.stages:
         _make(out / f"{stage[5]}.html", [stage, "--all"], f"{stage}/README.html")
-    for step in site.path():
-        if step.stretch and (diff := reading.DIFF.search(step.stretch.text)):
-            _make(out / f"{step.id}.html", diff["words"].split(), site.address(step))
+    for number, name in enumerate(_FORMERLY, 1):
+        (out / f"{name}.html").write_text(
+            f'<meta http-equiv="refresh" content="0; url={number}.html">\n', encoding="utf-8")
 
 
 if __name__ == "__main__":

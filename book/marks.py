@@ -29,6 +29,11 @@ def chapters() -> dict[str, list[Step]]:
     return found
 
 
+def kind_of(step: Step) -> str:
+    """In a word, and without its number."""
+    return "reading" if step.kind == "read" else step.kind
+
+
 def term_of(step: Step) -> str:
     """The color of its chapter."""
     return f"t{next(at for at, steps in enumerate(chapters().values()) if step in steps) % 6}"
@@ -50,15 +55,22 @@ def banner_html(step: Step) -> str:
     idea = [one for one in site.path() if (one.length, one.idea) == (step.length, step.idea)]
     return (f'<div class="banner"><small>{html.escape(site.place(step))} '
             f"\u00b7 {duration(step.minutes)}</small>"
-            f'<h1>{html.escape(str(step))}</h1><p class="topic">{log_html(idea, step)}'
-            f"<small>{idea.index(step) + 1} of {len(idea)} in this topic</small></p></div>")
+            f'<h1>{html.escape(step.title)}</h1><p class="topic">{log_html(idea, step)}</p></div>')
 
 
 def next_html(step: Step, top: str, words: str = "", classes: str = "button go next") -> str:
     """A link to the following step, from a page from which `top` leads to the root."""
-    link = {key: html.escape(value) for key, value in site.next_of(step.id, top).items()}
-    return (f'<a class="{classes}" data-from="{link["from"]}" href="{link["href"]}">'
-            f'{words or "Next: " + link["title"]}</a>')
+    link = site.next_of(step.id, top)
+    return (f'<a class="{classes}" data-from="{step.id}" href="{html.escape(link["href"])}">'
+            f'{words or "Next: " + html.escape(link["title"])}</a>')
+
+
+def passed_html(step: Step, top: str) -> str:
+    """The line about the steps that its "Next" passes over, with links to their tasks."""
+    passed = site.passed_over(step.id)
+    links = ", ".join(f'<a href="{top}{site.address(one)}">{html.escape(one.title)}</a>'
+                      for one in passed)
+    return f'<small class="passed">{site.note_on(passed)[:-1]}: {links}.</small>' if passed else ""
 
 
 def script_html(name: str, top: str) -> str:

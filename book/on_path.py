@@ -3,15 +3,23 @@ import re
 
 from book import cards, marks
 from book.map import map_html
-from learn.path import reading, site
+from learn.path import site
+from learn.path.predictions import OPENING
 
 _AT_HOME = "\n## On your machine\n"
 _RAW = "\n```{raw} html\n%s\n```\n"
+# A chapter's card, and its first commands. Those end where the text for all readers goes on.
+_CARD = re.compile(r"^\| \| \|\n(?:\|.*\n)+", re.MULTILINE)
+_COMMANDS = re.compile(r"^## Run it in 60 seconds\n(.*?)(?=^## |^\*\*Predict|^<p class=\"stop)",
+                       re.MULTILINE | re.DOTALL)
+# The steps that have something to play with, before their first question.
+_TOYS = {"full-buffers": "buffer"}
 _TREE = "\n```{toctree}\n:hidden:\n:glob:\n%s\n\n%s\n```\n"
 TESTS_OF_STAGES = _TREE % ("", "../stage*/TESTS")  # The menu folds them into one entry.
 # Pages that the README's tables leave out, by their group.
-_UNLISTED = {"Networks": ["common/net/README"], "Testing": ["tests/*"],
-             "Reference": ["stage*/EXTRAS", "book/scenes", "learn/levels/README", "common/README", "examples/*/*"]}
+_UNLISTED = {"Networks": ["common/net/README"], "Testing": ["tests/*", "tests/playground/README"],
+             "Reference": ["stage*/EXTRAS", "book/scenes", "learn/levels/README", "learn/practice/exercises/README",
+                           "common/README", "examples/*/*"]}
 
 
 def with_steps(name: str, page: str) -> str:
@@ -23,19 +31,32 @@ def with_steps(name: str, page: str) -> str:
             text = step.stretch.text
             if step.stretch.is_last:  # That sentence is for readers of the Markdown.
                 text = text.rpartition("\nNext: ")[0]
-            text = reading.DIFF.sub(rf'\g<0> (or <a href="{top}diff/{step.id}.html">side by side</a>)', text)
             # The experiment is the next step, and has its command.
             text = re.sub(r"```sh\n\./practice break \S+\n```", "", text)
+            if toy := _TOYS.get(step.id):
+                text = text.replace(OPENING, f'<div id="{toy}"></div>{marks.script_html(toy, top)}'
+                                    f"\n\n{OPENING}", 1)
             anchor = f'\n\n<div id="{step.id}" class="stretch">{marks.banner_html(step)}</div>\n\n'
             text = anchor + text if start else text.replace("\n", anchor, 1)  # The title stays first.
             whole = f'<a class="whole" href="#after-{step.id}">Show the whole page</a>'
-            lines[start:end] = [text, f'\n<p class="stop" id="after-{step.id}">{marks.next_html(step, top)}{whole}</p>\n']
+            onward = marks.next_html(step, top) + marks.passed_html(step, top)
+            lines[start:end] = [text, f'\n<p class="stop" id="after-{step.id}">{onward}{whole}</p>\n']
     page = "\n".join(lines)
     if f"{name}.html" == site.MAP:
         page = page.replace("\n", f"\n{_RAW % map_html()}", 1) + _RAW % cards.cards_html()
+    if re.fullmatch(r"stage\w+/README", name):
+        page = _folded(page)
     if name == "README":
         page = page.replace(_AT_HOME, _AT_HOME + _RAW % cards.door_html("./"))
     return page
+
+
+def _folded(chapter: str) -> str:
+    """So that it begins with its problem."""
+    chapter = _CARD.sub(r'<details class="aside"><summary>What this stage can do</summary>'
+                        r"\n\n\g<0>\n</details>\n", chapter, count=1)
+    return _COMMANDS.sub(r'<details class="aside" id="run-it-in-60-seconds"><summary>Run it on your '
+                         r"machine</summary>\n\1\n</details>\n\n", chapter, count=1)
 
 
 def menu(readme: str) -> str:

@@ -1,7 +1,7 @@
 """Makes the web site's pages that run C++: python3 -m book.programs DIRECTORY [--sample]
 
 They are live/, a cluster in the console's page; ask/, the quiz; write/, the exercises and hunts;
-and levels/. --sample makes only what CI tests: two stages of live/, and one rule of ask/.
+playground/; and levels/. --sample makes only what CI tests: two stages of live/, and one rule of ask/.
 """
 import contextlib
 import gzip
@@ -14,6 +14,8 @@ import sys
 import tempfile
 
 from book.hunt import tables
+from book.live.playground import wasm
+from book.live.playground.make import make_playground
 from book.write import exercises
 from learn.levels.make import make_levels
 from learn.path import site
@@ -78,8 +80,10 @@ def _make_live(builder: Builder, out: pathlib.Path, stages: list[str], level: st
 
 def _make_ask(builder: Builder, out: pathlib.Path, rules: dict[str, str]) -> None:
     """Each rule gets a core that lacks it."""
-    _fill(out, "book/ask/*.{html,js,css}",
-          {"rules.js": f"export const RULES = {json.dumps(rules)}\n"})
+    quiz = next(one for one in site.path() if one.kind == "quiz")
+    step = {"title": quiz.title, "place": site.place(quiz), "next": site.next_of(quiz.id)}
+    _fill(out, "book/ask/*.{html,js,css}", {
+        "rules.js": f"export const RULES = {json.dumps(rules)};\nexport const STEP = {json.dumps(step)};\n"})
     look.dress(out / "index.html")
     sources = [one for one in files("learn/ask/*.cc") if not re.search("_test|_main|/exam", one)]
     sources += files(f"{STAGES[6]}/raft/*.cc")
@@ -113,6 +117,10 @@ def _kit(builder: Builder, stage: str, work: pathlib.Path) -> dict[str, Object]:
     # The simulator would miss calls that are inlined: see tests/sim/node_calls.h.
     add("core", [*core_of(stage), "learn/practice/not_written_yet.cc"], *places,
         "-finline-hint-functions")
+    if stage in wasm.PLAYABLE:
+        kit |= {f"{stage}/{name}": built for name, built in wasm.engine_of(builder, stage).items()}
+    if stage == STAGES[6]:  # See book/write/page/attack.js.
+        add("level", ["learn/levels/servers.cc"], "-fno-access-control", is_changed=False)
     if has["log"]:
         add("live", files(_CLUSTER) + files(SERVER), is_changed=False)
         places.append("-fwasm-exceptions")  # The simulator's disks throw some.
@@ -173,7 +181,7 @@ def _make_write(builder: Builder, out: pathlib.Path, work: pathlib.Path) -> None
     exercises.write(work / "page", work / "overlay")
     tables.write(work / "page")
     sources = files("book/{write,hunt}/{*.*,page/*} book/programs.py learn/web/*.py",
-                    "learn/console/page/dom.js tests/sim/mutants.* tools/stages.bzl")
+                    "book/live/playground/wasm.py learn/console/page/dom.js tests/sim/mutants.* tools/stages.bzl")
     recipe = [digest(work, work.rglob("*")),
               digest(ROOT, (ROOT / one for one in sources if "_test." not in one))]
     shutil.copytree(builder.cached("write", recipe, make), out, dirs_exist_ok=True)
@@ -193,6 +201,7 @@ def main(directory: str, *words: str) -> None:
             return
         _make_live(builder, out / "live", COURSE["LOG_STAGES"], "-Oz")
         _make_ask(builder, out / "ask", rules)
+        make_playground(builder, out / "playground")
         _make_write(builder, out / "write", pathlib.Path(work))
         make_levels(builder, out / "levels", is_on_site=True)
 

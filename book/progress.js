@@ -1,23 +1,20 @@
 // What this browser knows of a visitor's work. The levels and the editors have stored it.
-import {stored} from "./path.js";
+import {namesAfter, parsed} from "./carry.js";
+import {isFinished, isPassed, pass} from "./path.js";
+import {FORMERLY} from "./steps.js";
 
-function parsed(key) {
-  try {
-    return JSON.parse(stored(key)) ?? {};
-  } catch {
-    return {};
-  }
+// What a visitor has read under an earlier name stays read.
+for (const [name, step] of Object.entries(FORMERLY)) {
+  if (isPassed(name)) pass(step, isFinished(name) ? "passed" : "skipped");
 }
 
 /** The fewest moves that have won a level; 0 if none have. */
 export const movesOf = (level) => Number(parsed("raft-levels")[level]?.best) || 0;
 
-export const isRead = (step) => stored(`path ${step}`) === "passed";
-
 /** For the dataset of an entry_html() of marks.py. A step with a verdict is done when it is won. */
 export function isDone({step, level, editor}) {
   if (level) return movesOf(level) > 0;
-  return editor ? Boolean(parsed(`write ${step}`).isDone) : isRead(step);
+  return editor ? Boolean(parsed(`write ${step}`).isDone) : isFinished(step);
 }
 
 /** Draws each step that is done as a committed entry. */
@@ -28,22 +25,13 @@ export function markEntries(isCommitted = isDone) {
   }
 }
 
-function namesAfter(prefix) {
-  try {
-    return Object.keys(localStorage).filter((key) => key.startsWith(prefix))
-      .map((key) => key.slice(prefix.length));
-  } catch {
-    return [];
-  }
-}
-
-/** All of it, as learn/path/importing.py reads it. After "#" stands a friend's link. */
+/** All of it, as learn/path/importing.py reads it. */
 export function everything() {
   const written = {};
-  for (const name of namesAfter("write ").filter((one) => one && !one.includes("#"))) {
+  for (const name of namesAfter("write ")) {
     const {text, isDone = false, passed = text} = parsed(`write ${name}`);
     if (text) written[name] = {text: isDone ? passed : text, isDone};
   }
   return {levels: Object.keys(parsed("raft-levels")).filter(movesOf),
-    steps: namesAfter("path ").filter(isRead), written};
+    steps: namesAfter("path ").filter(isFinished), written};
 }

@@ -1,8 +1,6 @@
 #!/usr/bin/python3
 """The pages of text in a real browser: read_test.py DIRECTORY, as make.sh has made it
 with the same $COURSE."""
-import gzip
-import html
 import json
 import os
 import pathlib
@@ -98,6 +96,28 @@ class ReadTest(SiteTest):
             self.open(site.MAP)
             self.assertEqual(done, self.done())
 
+    def test_the_text_after_a_question_and_the_short_write_wait_for_the_answer(self):
+        self.open(site.address(STEPS["full-buffers"]))
+        self.click("#buffer .go")
+        self.says("#buffer", "-1, EAGAIN")
+        self.assertNotRegex(self.text(), "send_all|at once")
+        self.click(".options button")
+        self.assertIn("send_all", self.text())
+        self.click("#buffer .go")
+        self.browser.wait_for("document.querySelectorAll('#buffer .full').length === 1")
+        self.click("#buffer .large")
+        self.says("#buffer", "A short write: the kernel takes 7 KB")
+
+    def test_a_chapter_begins_without_its_card_and_its_commands(self):
+        firsts = {step.page: step for step in reversed(site.path()) if step.page.startswith("stage")}
+        for step in (one for page, one in firsts.items() if page.endswith("README.md")):
+            self.open(site.address(step))
+            self.find(".options")
+            self.assertNotRegex(self.text(), "bazel run|TESTS.md", step.id)
+            for fold in self.browser.value(SEEN % ".aside summary"):
+                self.browser.driver.execute_script("arguments[0].click()", fold)
+            self.assertRegex(self.text(), "TESTS.md.*bazel run", step.id)
+
     def test_an_experiment_asks_and_then_shows_its_recorded_run(self):
         recorded = json.loads((site.COURSE.root / "learn/practice/recorded_runs.json").read_bytes())
         for one in EXPERIMENTS:
@@ -113,27 +133,14 @@ class ReadTest(SiteTest):
         self.open(site.MAP)
         self.assertCountEqual([one.name for one in EXPERIMENTS], self.done())
 
-    def test_a_step_links_to_no_diff_that_solves_a_later_exercise(self):
-        links = 0
-        for at, step in enumerate(site.path()):
-            if not (step.stretch and re.search(r"### Part|\*\*Read the diff", step.stretch.text)):
-                continue
-            if step.page.replace(".md", "") in self.browser.driver.current_url:
-                self.browser.value(f"location.hash = '{step.id}'")
-            else:
-                self.open(site.address(step))
-            self.find(f'a[data-from="{step.id}"]')
-            for name in self.browser.value(f"{SEEN % 'a[href*=diff]'}.map((one) => one.pathname)"
-                                           ".filter((one) => one.startsWith('/diff/'))"):
-                links += 1
-                page = gzip.decompress((SITE / name[1:]).with_suffix(".bin").read_bytes()).decode()
-                added = html.unescape(re.sub("<.*?>", "", "\n".join(
-                    re.findall(r'<td class="add">(.*?)</td>', page))))
-                self.assertTrue(added, name)
-                later = [site.COURSE.get(one.name) for one in site.path()[at:] if one.kind == "exercise"]
-                self.assertEqual([], [one.id for one in later if step.page.startswith(one.stage) and any(
-                    signature.partition("(")[0] + "(" in added for signature in one.functions)], step.id)
-        self.assertGreater(links, 0)
+    def test_old_links_and_progress_lead_to_the_step_that_has_taken_their_place(self):
+        moved = [(name, step) for step in site.path() for name in step.formerly]
+        for name, step in (next(one for one in moved if one[1].kind == kind) for kind in ("read", "mission")):
+            self.open(f"{site.MAP}#{name}")
+            self.browser.wait_for(f"location.href === {json.dumps(self.site + site.address(step))}")
+            self.browser.value(f"localStorage['path {name}'] = 'passed'")
+        self.open(site.MAP)
+        self.assertEqual([moved[0][1].id], self.done())  # A mission has to be won.
 
     def test_the_map_unfolds_only_the_chapter_of_the_next_step_or_of_its_address(self):
         self.browser.begin_anew(headless.PHONE)
@@ -161,18 +168,23 @@ class ReadTest(SiteTest):
 
     def test_a_friend_sees_the_same_evening_and_keeps_their_own_progress(self):
         self.play_a_little()
+        self.browser.value("localStorage['path chapter-0a'] = 'passed'")  # after the evening
         self.open(site.CLOSING)
         deeds = "broke a cluster in 2 ways, repaired 1 function, and caught 4 bugs."
         self.says("#headline", f"You {deeds}")
         lessons = f"{SEEN % '.lesson'}.length"
         done = self.done()
         self.assertEqual(4, self.browser.value(lessons))
+        self.assertIn("so no term has two leaders", self.text())
+        entries = self.browser.value("document.querySelectorAll('.banner .committed').length")
         self.click("#share")
-        address = self.find("#link").get_attribute("value").removeprefix(self.site)
+        address = self.find(".copied").get_attribute("value").removeprefix(self.site)
         self.setUp()
         self.open(f"{address},amnesia:{headless.MARKUP},unknown:1,,ghost")
         self.says("#headline", f"Your friend {deeds}")
         self.assertIn("in 6 moves", self.text())
+        self.assertEqual([6, 6], [entries, self.browser.value(
+            "document.querySelectorAll('.banner .committed').length")])
         self.assertEqual(0, self.browser.value(lessons))
         self.assertEqual((done, 0), (self.done(), self.browser.value("localStorage.length")))
 

@@ -30,6 +30,7 @@ play() {
 live_test() {
   programs --sample
   play a_newcomer_kills_the_leader_and_learns_why a_choice_is_seen_in_high_contrast \
+    a_newcomer_takes_the_majority_away_and_gives_it_back \
     a_visitors_program_outlives_its_leader_and_its_mistakes \
     the_programs_card_explains_a_replay_and_can_start_over \
     each_node_is_seen_on_each_screen_from_the_first_frame_on \
@@ -61,6 +62,13 @@ hunt_test() {
   programs
   python "$book/hunt/page_test.py" "$site"
   python "$book/hunt/agreement_test.py" "$site"
+}
+
+# The playground: its own page, the runs in the text, the missions, and a visitor's functions.
+playground_test() {
+  "$book/make.sh" "$site"
+  "$tree/learn/console/page_lint_test.sh" "$site"/playground/{in_text,mission,watch,worker}.js
+  python "$book/live/playground/page_test.py" "$site"
 }
 
 walk_test() {

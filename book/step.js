@@ -1,6 +1,14 @@
 // A step of the path in a page of text: its questions, and its "Next".
-import {pass} from "./path.js";
-import {isRead, markEntries} from "./progress.js";
+import {chooseWay, isFinished, pass} from "./path.js";
+import {markEntries} from "./progress.js";
+import {STEPS} from "./steps.js";
+
+// A link of an earlier release may name a step that has another name now, or another page.
+function followOldLink() {
+  const name = location.hash.replace(/^#(after-)?/, "");
+  if (document.getElementById(location.hash.slice(1)) || !Object.hasOwn(STEPS, name)) return;
+  location.replace(new URL(`../${STEPS[name]}`, import.meta.url));
+}
 
 // A page has a "Next" after each of its stretches. That of the stretch in the address stands out.
 function showStep() {
@@ -32,7 +40,8 @@ function ask(run, onAnswer) {
       Object.assign(run, {hidden: false, open: true});
       const verdict = run.querySelector("summary");
       verdict.textContent = (chosen === answer ? "As you predicted." : "A surprise!") +
-        " This is what a real run printed:";
+        (run.querySelector("[data-run]") ? " The stage's code, in the playground, does this:"
+          : " This is what a real run printed:");
       verdict.focus({preventScroll: true, focusVisible: false});
       buttons[answer].parentElement.scrollIntoView({block: "nearest"});
       onAnswer();
@@ -42,6 +51,26 @@ function ask(run, onAnswer) {
   options.classList.add("options");
   run.lastElementChild.remove();
   run.hidden = true;
+}
+
+// The elements between two others, in the order of the page.
+function between(first, last) {
+  const found = [];
+  for (let one = first; one !== last;) {
+    while (!one.nextElementSibling) one = one.parentElement;
+    one = one.nextElementSibling;
+    while (one !== last && one.contains(last)) one = one.firstElementChild;
+    if (one !== last) found.push(one);
+  }
+  return found;
+}
+
+// What follows an open question would give its answer away. `stop` holds the step's "Next".
+function veil(runs, stop, isDone) {
+  const open = !isDone && runs.find((run) => run.hidden);
+  for (const run of runs) for (const one of between(run, stop)) one.classList.remove("veiled");
+  for (const one of open ? between(open, stop) : []) one.classList.add("veiled");
+  stop.toggleAttribute("data-is-open", Boolean(open));
 }
 
 // A step with questions is done when they are answered, rightly or not. They stand before its
@@ -55,15 +84,25 @@ for (const one of document.querySelectorAll("ol + details, a[data-from]")) {
   const own = runs, step = one.dataset.from;
   const isOpen = () => one.matches(".skip") || own.some((run) => run.hidden);
   const note = () => {
-    pass(step, isOpen() && !isRead(step) ? "skipped" : "passed");
+    pass(step, isOpen() ? "skipped" : "passed");
+    chooseWay("whole");
     markEntries();
   };
-  for (const run of own) ask(run, () => isOpen() || note());
+  const drawVeil = () => one.closest(".stop") && veil(own, one.closest(".stop"), isFinished(step));
+  for (const run of own) {
+    ask(run, () => {
+      drawVeil();
+      if (!isOpen()) note();
+    });
+  }
+  drawVeil();
   one.addEventListener("click", note);
   runs = [];
 }
 addEventListener("hashchange", () => {
+  followOldLink();
   document.getElementById("menu").open = false;
   showStep()?.scrollIntoView();  // What is hidden has changed, and has moved it.
 });
+followOldLink();
 showStep();

@@ -1,5 +1,6 @@
 #!/usr/bin/python3
 """A visitor follows "Next" through the whole web site: walk_test.py DIRECTORY, as make.sh has made it."""
+import gzip
 import json
 import pathlib
 import unittest
@@ -11,7 +12,10 @@ from learn.path import site
 
 WINS = {line[1:].partition("/")[0]: line for line in (
     pathlib.Path(__file__).resolve().parents[1] / "learn/levels/tests/released_links.txt").read_text().split()}
+LEVELS = {one["id"]: one for one in json.loads((SITE / "levels/levels.json").read_bytes())}
 CONTROLS = SEEN % "a[href], button, input, select, textarea, [role=slider], #picture .node"
+STEPS = {step.id: step for step in site.path()}
+ENDINGS = {site.up_to(length)[-1].id: page for length, (page, _, _) in site.ENDINGS.items()}
 
 
 class WalkTest(SiteTest):
@@ -26,24 +30,48 @@ class WalkTest(SiteTest):
             self.find("#onward").click()
             self.says("#onward", "Next")
             return self.find("#onward")
-        elif not site.has_card(step) and not step.stretch:
+        elif step.kind in ("exercise", "hunt", "mission"):
             self.says("#title", step.title)
-        else:  # It is the only one.
+        elif step.stretch or site.has_card(step):  # It is the only one.
             self.browser.wait_for(f"{SEEN % 'a.next'}.length === 1")
             return self.find(f'a.next[data-from="{step.id}"]')
         return self.find("a.next")
 
-    def test_next_leads_through_every_step_once(self):
+    def arrives_at(self, address):
+        """The quiz adds its question to the address."""
+        self.browser.wait_for(f"location.href.startsWith({json.dumps(self.site + address)})")
+
+    def follow(self, link):
+        self.browser.driver.execute_script("arguments[0].click()", link)
+
+    def test_next_leads_through_every_step_that_needs_no_terminal_and_names_the_others(self):
         self.browser.driver.get(self.site)
-        for step in site.path():
-            if step is site.path()[len(site.evening())]:
-                self.browser.wait_for(f"location.href === {json.dumps(self.site + site.CLOSING)}")
-                self.says("#headline", "still unbroken")  # The wins came from links.
-                self.find("a.next").click()
+        for step in (one for one in site.path() if one.in_browser):
             if step.kind != "cluster":
-                self.browser.wait_for(f"location.href === {json.dumps(self.site + site.address(step))}")
-            self.browser.driver.execute_script("arguments[0].click()", self.next_of(step))
+                self.arrives_at(site.address(step))
+            link = self.next_of(step)
+            text = self.browser.value("document.body.innerText")
+            self.assertNotIn("This step needs a terminal", text)
+            self.assertEqual(bool(site.passed_over(step.id)), "\u201d passes over" in text, step.id)
+            self.follow(link)
+            if step.id in ENDINGS:
+                self.arrives_at(ENDINGS[step.id])
+                self.says("#headline", "still unbroken")  # The wins came from links.
+                self.follow(self.find("#own > .next, [data-way=whole] .next"))
         self.says("#continue", "You have reached the end")
+
+    def test_more_raft_leads_through_the_levels_missions_and_hunts_that_are_left(self):
+        first, *left = site.more_raft()
+        self.browser.driver.get(self.site + site.CLOSING)
+        self.browser.value(f"localStorage['raft-levels'] = JSON.stringify({{'{first.name}': {{best: 9}}}})")
+        self.browser.value(f"localStorage['path {first.id}'] = 'passed'")
+        self.browser.value(f"localStorage['write {first.id}'] = JSON.stringify({{isDone: true}})")
+        self.browser.driver.refresh()
+        self.follow(self.find("[data-way=more] .next"))
+        for step in left:
+            self.arrives_at(site.address(step))
+            self.follow(self.next_of(step))
+        self.arrives_at(site.CLOSING)
 
     def test_the_front_page_has_one_button_and_few_other_controls(self):
         for size in headless.LAPTOP, headless.PHONE:
@@ -61,6 +89,16 @@ class WalkTest(SiteTest):
             self.find("#acts button")
             self.assertLessEqual(self.browser.value(f"{SEEN % 'header :is(a, button, select)'}.length"), 4)
 
+    def test_the_front_page_needs_less_than_200_kb(self):
+        self.browser.driver.get(self.site)
+        self.find("#picture .leader")
+        names = {"index.html", *self.browser.value(
+            "performance.getEntriesByType('resource').map(({name}) => new URL(name).pathname.slice(1))")}
+        self.assertIn("live/stage6.wasm", names)
+        size = sum(len(gzip.compress((SITE / name).read_bytes())) for name in names)
+        print(f"The front page has {size} bytes with gzip.")
+        self.assertLess(size, 200_000)
+
     def test_a_visitor_who_returns_continues_at_the_next_step(self):
         self.browser.driver.get(self.site)
         self.next_of(site.path()[0]).click()
@@ -70,7 +108,7 @@ class WalkTest(SiteTest):
         self.browser.value("localStorage['write 6.9'] = JSON.stringify({isDone: true})")
         self.browser.driver.get(self.site)
         self.find("#scene .next").click()
-        self.says("#continue", "Next: Level 2")
+        self.says("#continue", "Next: Did it arrive?")
         self.assertEqual(["cluster", "level-1", "6.9"], self.done())
 
     def test_the_end_of_a_length_is_announced(self):
@@ -80,6 +118,63 @@ class WalkTest(SiteTest):
         self.browser.value("localStorage['write 6.9'] = JSON.stringify({isDone: true})")
         self.browser.driver.get(self.site + "write/?exercise=6.9")
         self.assertIn("The evening ends here", self.find("#next b").text)
+
+    def win(self, level):
+        for move in LEVELS[level]["solution"].split(", "):
+            button = f'[data-move="{move}"]'
+            if not self.browser.value(f"document.querySelector('{button}') !== null"):
+                self.browser.click(f".hand .{move.split()[0]}")
+            self.browser.click(button)
+
+    def copied(self, button):
+        self.follow(self.find(button))
+        return self.browser.wait_for("document.querySelector('.copied')?.value")
+
+    def test_a_friend_takes_a_challenge_on_a_phone_and_sees_no_move_of_it(self):
+        self.browser.driver.get(self.site + "levels/#two-votes")
+        self.find("#board .node")
+        self.win("two-votes")
+        self.find("#onward").click()
+        words, _, address = self.copied("#share button").partition(self.site)
+        self.assertEqual("I elected two leaders in 6 moves. Can you? ", words)
+
+        self.setUp()
+        self.browser.begin_anew(headless.PHONE)
+        self.browser.driver.get(self.site + address)
+        self.assertIn("A friend elected two leaders in 6 moves. Can you?", self.find("#dare").text)
+        self.find("#fold").click()
+        self.win("two-votes")
+        self.says("#verdict", "You matched your friend\u2019s 6.")
+        self.check_page()
+
+    def test_a_phone_plays_on_and_a_laptop_gets_its_progress_and_loses_none(self):
+        self.browser.begin_anew(headless.PHONE)
+        self.browser.driver.get(self.site + "levels/#two-votes")
+        self.find("#board .node")
+        self.win("two-votes")
+        self.browser.value("localStorage['path cluster'] = 'passed'")
+        self.browser.value("localStorage['write 6.5'] = JSON.stringify({text: 'of the phone'})")
+        self.browser.driver.get(self.site + site.address(STEPS["6.4"]))
+        self.find("#narrow a")
+        self.assertEqual([], self.browser.off_screen("#narrow a, #laptop"))
+        address = self.copied("#laptop").removeprefix(self.site)
+        self.find("#narrow a").click()
+        self.says("#title", "Amnesia")
+
+        self.setUp()
+        self.browser.driver.get(self.site + address[:-9])
+        self.says("#carried", "This link is incomplete")
+        self.browser.value("localStorage['raft-levels'] = JSON.stringify({twice: {best: 7}})")
+        self.browser.value("localStorage['write 6.5'] = JSON.stringify({text: 'of the laptop', isDone: true})")
+        self.browser.driver.get(self.site + address)
+        self.find("#bring").click()
+        self.says("#attack", "your 6 moves")
+        self.assertEqual([], self.browser.value(SEEN % "#narrow"))
+        kept = json.loads(self.browser.value("localStorage['write 6.5']"))
+        self.assertEqual(["of the laptop", "of the phone"], [kept["text"], kept["former"][0]["text"]])
+        self.browser.driver.get(self.site + site.MAP)
+        self.find(".committed")
+        self.assertEqual(["cluster", "level-2", "level-6", "6.5"], self.done())
 
     def test_the_editor_has_each_step_that_it_lists(self):
         offered = [one["id"] for file in ("exercises", "hunts") for one in json.loads((SITE / f"write/{file}.json").read_bytes())]

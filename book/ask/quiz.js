@@ -6,6 +6,7 @@ import {show} from "./answers.js";
 import {ask} from "./asker.js";
 import {addressOf, drawLogs} from "./drawing.js";
 import {KINDS, kindOf, learn, levelOf, score, sumUp} from "./kinds.js";
+import {countAnswer} from "./on_path.js";
 
 // See learn/ask/quiz.h. Smaller seeds are the first edition's, and a link that names no
 // edition is older than the third.
@@ -48,6 +49,7 @@ export async function quiz(level = levelOf("lead"), seed = 0, edition = 0) {
     const verdict = await ask(`${name}: ${words.join(" ")}`), isRight = verdict.is_right;
     const said = isRight ? "✓ Right" : "✗ Not quite", more = tag("p", "", "row");
     const next = learn(kind, isRight);
+    countAnswer();
     say(question, kind);
     for (const one of $("drawn").querySelectorAll("button")) {
       const isSo = verdict.right.includes(one.dataset.word);

@@ -6,7 +6,7 @@ import {codeOf, decode, fileOfMine, kept, textsIn} from "./page/kept.js";
 
 const HEADS = ["void Node::handle(Id, const Vote& args)", "bool Node::is_new(Term term) const",
   "std::vector<Entry> Node::take(const std::map<Id, Entry>* all, Id)"];
-const EXERCISES = HEADS.map((head, i) => ({id: `6.${i}`, stage: "stage6", file: "node.cc",
+const EXERCISES = HEADS.map((head, i) => ({id: `6.${i}`, folder: "stage6", file: "node.cc",
   functions: [head], earlier: [], around: "// Yours.\n#include \"head.h\"\n\nnamespace raft {\n\n"}));
 // None of these braces opens or closes anything.
 const PIECES = ["x(\"}{\");", "// It's }", "c = '{';", "n = 1'000;", "/* }\n } */", "if (x) {\n y();\n}",

@@ -87,6 +87,6 @@ for (const exercise of JSON.parse(text(`${out}/exercises.json`))) {
   for (const [i, {text: answer, scene}] of exercise.answers.entries()) {
     if (!scene || !stages.includes(exercise.stage)) continue;
     writeFileSync(`${out}/${exercise.id}-${i}.wasm`,
-      await link(tools, part, exercise, answer, "live"));
+      await link(tools, part, [{exercise, text: answer}], "live"));
   }
 }

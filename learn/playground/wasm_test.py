@@ -14,7 +14,7 @@ import tempfile
 import unittest
 
 from book.live.playground import wasm
-from learn.web.builder import ROOT, Builder, run
+from learn.web.builder import ROOT, STAGES, Builder, run
 
 GZIP_BYTES_MAX = 150_000
 
@@ -57,8 +57,9 @@ class WasmTest(unittest.TestCase):
         for program in PROGRAMS:
             stage = program.parent.name
             with self.subTest(stage=stage):
-                module = page / f"{stage}.wasm"
-                wasm.build(builder, stage, module).result()
+                module = page / wasm.name_of(STAGES.index(stage), [])
+                for built in wasm.build(builder, stage, page):
+                    built.result()
                 native = run(program.absolute(), text=text).splitlines()
                 in_page = run("node", page / "main.js", module, text=text).splitlines()
 
@@ -73,7 +74,8 @@ class WasmTest(unittest.TestCase):
 if __name__ == "__main__":
     # It prints a line if a package is missing.
     if skip := subprocess.check_output(
-            ["bash", "-c", 'source tools/setup.sh; skip_without "${wasm_packages[@]}" nodejs'],
+            ["bash", "-c",
+             'source tools/setup.sh; skip_without "${wasm_packages[@]}" binaryen nodejs'],
             cwd=ROOT, text=True):
         print(skip)
         sys.exit(0)

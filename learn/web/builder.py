@@ -9,6 +9,7 @@ import hashlib
 import os
 import pathlib
 import runpy
+import shutil
 import subprocess
 import sys
 from collections.abc import Callable, Iterable
@@ -149,3 +150,21 @@ class Builder:
             llvm() / "bin/clang", "--target=wasm32-wasi", "-mexec-model=reactor", "-Wl,--strip-all",
             *options, *(one.result() for one in objects), f"-L{llvm()}/lib/wasm32-wasi",
             "-lc++", "-lc++abi", "-o", program))
+
+    def shrink(self, program: pathlib.Path, linked: Future[str]) -> Object:
+        """Makes a program a tenth smaller, when link() has written it. That takes seconds."""
+        # A function that is inlined into its only caller packs worse.
+        flags = ["-Oz", "--one-caller-inline-max-function-size=0", "--enable-mutable-globals",
+                 "--enable-sign-ext"]
+
+        def make(path: pathlib.Path) -> None:
+            run("wasm-opt", *flags, program, "-o", path)
+            pathlib.Path(f"{path}.d").write_text("", "utf-8")  # The recipe has all.
+
+        def replace() -> pathlib.Path:
+            linked.result()
+            recipe = [digest(program.parent, [program]), *flags]
+            shutil.copy(self.cached(f"shrunk/{program.name}", recipe, make), program)
+            return program
+
+        return self._compilers.submit(replace)

@@ -3,7 +3,7 @@ import {systemOf} from "./system.js";
 
 /**
  * Returns a function that takes a line of commands, and returns what conversation.h says.
- * @type {(program: BufferSource) => Promise<(line: string) => string>}
+ * @type {(program: BufferSource | WebAssembly.Module) => Promise<(line: string) => string>}
  */
 export async function loadEngine(program) {
   let printed = "", told = "";
@@ -22,6 +22,7 @@ export async function loadEngine(program) {
     try {
       core.perform(work);
     } catch {
+      core.__stack_pointer.value = stack;  // It may have overflowed.
       step = core.last_step();
     }
     bytes().set(memory);
@@ -30,7 +31,9 @@ export async function loadEngine(program) {
     return step;
   }
 
-  const {instance} = await WebAssembly.instantiate(program, {
+  const module = program instanceof WebAssembly.Module ? program
+    : await WebAssembly.compile(program);
+  const instance = await WebAssembly.instantiate(module, {
     wasi_snapshot_preview1: systemOf(() => core.memory, (text) => printed += text),
     page: {
       rehearse,

@@ -65,7 +65,7 @@ const FOR_SOCKETS = ["-fsanitize=array-bounds", "-fsanitize-trap=array-bounds", 
 let head = {around: "", made: null};
 
 // Errors name the learner's own lines.
-async function compile(tools, {stage, around, detour}, files, text, isTest) {
+async function compile(tools, {stage, around, detour}, files, text, isCounted) {
   const begin = "namespace raft {\n";
   // What the text includes comes before the namespace, and a second time it is empty.
   // Views need no #include, as in ./practice.
@@ -83,34 +83,46 @@ async function compile(tools, {stage, around, detour}, files, text, isTest) {
   }
   all["head.pch"] = head.made;
   return run("head.pch", "-Wall", "-Werror=return-type", "-fsanitize=null",
-    "-fsanitize-trap=null", ...detour ? FOR_SOCKETS : isTest ? COUNTED : [], "-c", "mine.cc");
+    "-fsanitize-trap=null", ...detour ? FOR_SOCKETS : isCounted ? COUNTED : [], "-c", "mine.cc");
+}
+
+// The course's objects in each kind of program: see _kit() in book/programs.py.
+function kitOf({detour, runs}, program) {
+  if (detour) return ["trials.o"];
+  // Only a stage with a log has the simulator, and its servers.
+  const more = {tests: "sim.o", level: "server.o", playground: "server.o"}[program];
+  return ["core.o", `${program}.o`, ...runs > 0 && more ? [more] : []];
 }
 
 /**
- * Makes a program with a learner's functions in it, or with the course's for null:
- * "tests", or a "live" cluster. part(name) is what make.sh has written.
+ * Makes a program with a learner's functions in it: "tests", a "live" cluster, a "level" or a
+ * "playground". Each of `works` has an `exercise` of the same stage, and its `text`, which is
+ * null for the course's functions. part(name) is what make.sh has written.
  */
-export async function link(tools, part, exercise, text, program) {
-  const {stage, detour, calls} = exercise;
-  const objects = {}, hasTape = program === "tests" && exercise.runs > 0;
-  if (text !== null) {
-    objects["mine.o"] = await compile(tools, exercise, await headersOf(part), text, program === "tests");
+export async function link(tools, part, works, program) {
+  const [{exercise: first}] = works, {stage, detour, calls} = first, objects = {};
+  for (const {exercise, text} of works.filter((one) => one.text !== null)) {
+    objects[`mine-${exercise.id}.o`] = await compile(tools, exercise, await headersOf(part), text,
+      program === "tests" || program === "playground");
   }
-  const kit = detour ? ["trials.o"] : ["core.o", `${program}.o`, ...hasTape ? ["sim.o"] : []];
+  const kit = kitOf(first, program);
   for (const name of kit) objects[name] = await part(`${stage}/${name}`);
   // A call that the simulated kernel lacks does not link, even if WASI's library has it.
   const wraps = detour ? [...calls.simulated, ...calls.missing].map((call) => `--wrap=${call}`)
-    : hasTape ? exercise.tape : [];
+    : kit.includes("sim.o") ? first.tape : [];
+  // A level and a playground go on after a crash, for which they reset the stack.
+  const stack = program === "level" || program === "playground" ? ["--export=__stack_pointer"] : [];
   return linkWith(tools, part, objects, "--strip-all", "--export-table",
-    `--max-memory=${1 << 30}`, ...wraps);
+    `--max-memory=${1 << 30}`, ...wraps, ...stack);
 }
 
 /** The same, ready to run. */
-export async function build(tools, part, exercise, text, kind) {
-  const program = await WebAssembly.compile(await link(tools, part, exercise, text, kind));
+export async function build(tools, part, works, kind) {
+  const program = await WebAssembly.compile(await link(tools, part, works, kind));
   // Of the course's functions, those are exported that nothing has replaced.
   const names = WebAssembly.Module.exports(program).map(({name}) => name);
-  const absent = exercise.functions.filter((name) => names.includes(name));
-  if (text !== null && absent.length) throw new BuildError(`Your code does not define: ${absent.join(", ")}`);
+  const absent = works.filter(({text}) => text !== null)
+    .flatMap(({exercise}) => exercise.functions).filter((name) => names.includes(name));
+  if (absent.length) throw new BuildError(`Your code does not define: ${absent.join(", ")}`);
   return program;
 }

@@ -34,13 +34,12 @@ export function describe(exercise) {
   $("help").prepend(box);
 }
 
-/** The checks, and what has come of them. */
-export function drawClaims({claims, tests, detour}, passed = [], failed = "") {
+/** The checks, and what has come of them. One that has not run has not passed. */
+export function drawClaims({claims, tests}, passed = [], failed = "") {
   $("claims").replaceChildren(...Object.entries(claims).map(([test, claim]) => {
-    // The trial of a simulated kernel stands for the tests on real sockets.
-    const hasPassed = passed.includes(detour ? tests[0] : test);
+    const hasPassed = passed.includes(test);
     const item = prose("li", claim, test === failed ? "failed" : hasPassed ? "passed" : "");
-    if (!detour && !tests.includes(test)) tag("small", " Only a terminal runs this.", "", item);
+    if (!tests.includes(test)) tag("small", " Only a terminal runs this.", "", item);
     return item;
   }));
 }

@@ -95,6 +95,13 @@ export function runTest(program, test, callsMax = -1, onTrial = () => {}) {
   }
 }
 
+/**
+ * Whether the checks that run in a page can decide an exercise. The trial of a simulated kernel
+ * decides by itself; tests on real sockets only confirm it.
+ */
+export const isDecidable = ({tests, claims, detour}) =>
+  Boolean(detour) || Object.keys(claims).every((test) => tests.includes(test));
+
 /** All tests of a program: those of the exercise first, and the simulator last. */
 export const testsOf = (program, {tests, one_way: oneWay, runs, faults, detour}) => detour ? tests : [...new Set([
   ...tests, ...WebAssembly.Module.exports(program)

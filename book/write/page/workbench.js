@@ -1,11 +1,13 @@
 // What an exercise and a hunt share: the editor with the learner's text, which kept.js keeps;
 // one run at a time; the verdict below the text; and the way to the next step.
 import {Absent, Stopped, build, stop} from "./checker.js";
+import {carryLink} from "../live/carry.js";
 import {$, tag} from "./dom.js";
 import {makeEditor} from "./editor.js";
 import {decode, kept} from "./kept.js";
-import {nextLink} from "../live/path.js";
+import {nextLink, onWay} from "../live/path.js";
 import {folded, offerHints} from "./prose.js";
+import {copyOnClick} from "../live/share.js";
 import {sayAbsence} from "./verdict.js";
 
 export const table = async (name) => (await fetch(`${name}.json`)).json();
@@ -66,8 +68,18 @@ export class Workbench {
     $("size").hidden = kept.hasCompiler();
     offerHints($("hints"), task.hints, "Hint");
     this.offer("The solution", task.solution);
+    if (!kept.hasCompiler() && !sent) this.#offerWaysOut();
     this.#listen();
     this.#follow();
+  }
+
+  /** Only a narrow screen shows them. */
+  #offerWaysOut() {
+    const playOn = Object.assign(nextLink(this.step.level), {textContent: "Play on"});
+    playOn.classList.replace("next", "go");
+    $("laptop").before(playOn);
+    copyOnClick($("laptop"), () => carryLink("../", this.step.id));
+    $("narrow").hidden = false;
   }
 
   #listen() {
@@ -142,9 +154,9 @@ export class Workbench {
 
   /** The next step stands out in a good verdict. Else it is the last thing on offer. */
   #leadOn(isDone) {
-    const {opening} = this.step.next, onward = nextLink(this.step.next);
+    const {note} = onWay(this.step.next), onward = nextLink(this.step.next);
     onward.classList.toggle("go", isDone);
-    next.replaceChildren(...isDone && opening ? [tag("b", opening)] : [], onward);
+    next.replaceChildren(...note ? [tag("b", note)] : [], onward);
     next.className = isDone ? "more done" : "";
     if (isDone) $("verdict").firstChild.after(next);
     else $("help").append(next);
@@ -156,8 +168,8 @@ export class Workbench {
       : "You have edited your code since this result: run the tests again.");
     $("kept").className = kept.isSafe() ? "safe" : "lost";
     update("kept", kept.isSafe()
-      ? "Only this browser keeps your code, and it may forget it. To continue with ./practice, " +
-        `save the file into mine/${this.task.folder}/ of the course.`
+      ? "Only this browser keeps your code, and it may forget it. To continue with " +
+        `${this.step.command}, save the file into mine/${this.task.folder}/ of the course.`
       : "This browser can't keep your code: its storage is full or blocked. Press “Save file” " +
         "before you close this page.");
     const {former = []} = kept.of(this.task.id);

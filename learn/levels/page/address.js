@@ -49,16 +49,23 @@ function allProgress() {
   return progress;
 }
 
-/** The player's fewest moves that have won a level (0: none have), and the last game of its edition. */
+/** The player's fewest moves that have won a level (0: none have), and the last game and the last win of its edition. */
 export function progressOf({id, edition}) {
-  const {best, moves, edition: played} = allProgress()[id] ?? {};
-  return {best: Number.isInteger(best) && best > 0 ? best : 0, moves: Array.isArray(moves) && played === edition ? moves : []};
+  const {best, moves, win, edition: played} = allProgress()[id] ?? {};
+  const gameOf = (texts) => (Array.isArray(texts) && played === edition ? texts : []);
+  return {best: Number.isInteger(best) && best > 0 ? best : 0, moves: gameOf(moves), win: gameOf(win)};
+}
+
+/** In how many moves a friend has won this level, if the address has a challenge of learn/web/share.js; else 0. */
+export function challengeIn(search, {id}) {
+  const [, named, moves] = new URLSearchParams(search).get("beat")?.match(/^([\w-]+):(\d{1,3})$/) ?? [];
+  return named === id ? Number(moves) : 0;
 }
 
 /** Keeps a game of the player's own. False if the browser can't. */
 export function keep(level, moves, isWon) {
-  const old = progressOf(level).best, best = isWon ? Math.min(old || Infinity, moves.length) : old;
-  progress[level.id] = {best, moves, edition: level.edition};
+  const old = progressOf(level), best = isWon ? Math.min(old.best || Infinity, moves.length) : old.best;
+  progress[level.id] = {best, moves, win: isWon ? moves : old.win, edition: level.edition};
   try {
     localStorage.setItem(KEY, JSON.stringify(progress));
     return true;

@@ -8,7 +8,8 @@ export function factsOf({fixed_in}, {role, term, vote, votes, log, commit, x}) {
   return JSON.stringify(fixed_in ? [x] : [role, term, vote, votes, entries, commit, x]);
 }
 
-const pictureOf = (s) => JSON.stringify([
+/** All that the board shows of a state. */
+export const pictureOf = (s) => JSON.stringify([
   s.nodes.map((node) => factsOf(s.level, node)), s.past.calls.map(({status, x}) => [status, x]),
   s.level.fixed_in ? [] : s.flight.map(({message: {kind, to, vote_granted, success}}) => [kind, to, vote_granted, success])]);
 

@@ -5,12 +5,13 @@
 // starts that node from scratch, and repeats its inputs. Each step is computed only once.
 import {systemOf} from "./system.js";
 
-/** Starts a core. Its `call` returns the lines that it tells, and throws if a CHECK fails. */
-export async function load(bytes) {
+/** Starts a core, from its bytes or compiled. Its `call` returns the lines that it tells, and throws if a CHECK fails. */
+export async function load(program) {
   let told = [], printed = "";
   const tell = (at, size) => told.push(new TextDecoder().decode(new Uint8Array(host.memory.buffer, at, size)));
   const system = systemOf(() => host.memory, (text) => { printed += text; });
-  const {instance} = await WebAssembly.instantiate(bytes, {page: {tell}, wasi_snapshot_preview1: system});
+  const module = program instanceof WebAssembly.Module ? program : await WebAssembly.compile(program);
+  const instance = await WebAssembly.instantiate(module, {page: {tell}, wasi_snapshot_preview1: system});
   const host = /** @type {any} */ (instance.exports);
   host._initialize();
   const stackTop = host.__stack_pointer.value;

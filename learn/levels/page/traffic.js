@@ -73,7 +73,7 @@ export class Traffic {
     this.messages = messages;
     this.stamp = stamp;
     this.ways = draw("svg", {class: "ways", "aria-hidden": "true"}, this.ring);
-    this.more = tag("b", "", "more", this.ring);
+    this.more = tag("b", "", "beyond", this.ring);
     this.lay();
   }
 

@@ -1,0 +1,24 @@
+// The quiz as a step of the path: its heading, and its "Next". Any five answers finish it.
+import {$, tag} from "../live/dom.js";
+import {isFinished, nextLink, pass} from "../live/path.js";
+import {STEP} from "./rules.js";
+
+const ANSWERS = 5;
+let answers = 0;
+
+function draw() {
+  const isDone = isFinished(STEP.next.from) || answers >= ANSWERS;
+  const link = nextLink(STEP.next, "skipped");
+  link.classList.toggle("go", isDone);
+  $("onward").replaceChildren(tag("p", `${isDone ? "✓ This step is done. Go on asking, if you like."
+    : `Answer ${ANSWERS - answers} ${answers ? "more" : "questions"} to finish this step.`} ${
+    STEP.next.note}`), link);
+}
+
+export function countAnswer() {
+  if (++answers === ANSWERS) pass(STEP.next.from);
+  draw();
+}
+
+$("step").append(tag("small", STEP.place), tag("h2", STEP.title));
+draw();

@@ -1,0 +1,28 @@
+// The page that takes over the progress in a link from another browser: see learn/web/carry.js.
+import {bring, carriedBy} from "./carry.js";
+import {STEPS} from "./steps.js";
+
+const $ = (id) => document.getElementById(id);
+const countOf = (all, isDone) => Object.values(all).filter(isDone).length;
+
+async function offer() {
+  const carried = await carriedBy(location.hash).catch(() => null);
+  $("bring").hidden = !carried;
+  if (!carried) {
+    $("carried").textContent = "This link is incomplete. Copy all of it, to its very end.";
+    return;
+  }
+  $("carried").textContent = "This link has the progress of another browser. Levels won: " +
+    `${countOf(carried.levels, (game) => game?.best > 0)}. Exercises and hunts done: ${
+      countOf(carried.written, (work) => work?.isDone)}. What you have done here stays.`;
+  $("bring").onclick = () => {
+    if (bring(carried)) {
+      location.href = Object.hasOwn(STEPS, carried.next) ? STEPS[carried.next] : $("map").href;
+    } else {
+      $("carried").textContent = "This browser can't keep it: its storage is full or blocked.";
+    }
+  };
+}
+
+addEventListener("hashchange", offer);
+offer();

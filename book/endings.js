@@ -1,0 +1,68 @@
+// The page at the end of a length. An address that ends with "#done=two-votes:6,6.4:1" shows a
+// friend's steps: each level with its moves. It changes nothing in this browser.
+import {carryLink} from "./carry.js";
+import {chooseWay} from "./path.js";
+import {isDone, markEntries, movesOf} from "./progress.js";
+import {challengeOf, copyOnClick} from "./share.js";
+
+const $ = (id) => document.getElementById(id);
+const all = (selector) => [...document.querySelectorAll(selector)];
+const nameOf = ({step, level}) => level || step;
+const ownScore = (step) => step.level ? movesOf(step.level) : Number(isDone(step));
+const many = (count, word) => `${count} ${word}${count === 1 ? "" : "s"}`;
+
+function sharedScore(shared) {
+  const scores = new Map(shared.split(",").map((one) => one.split(":")));
+  return (step) => /^\d{1,4}$/.test(scores.get(nameOf(step))) ? +scores.get(nameOf(step)) : 0;
+}
+
+function headline(who) {
+  const done = (id) => all(`#${id} li:has(.committed)`);
+  const ways = done("broke").length, functions = done("repaired").length;
+  const bugs = done("caught").reduce((sum, row) => sum + Number(row.dataset.bugs), 0);
+  const deeds = [ways && `broke a cluster in ${many(ways, "way")}`,
+    functions && `repaired ${many(functions, "function")}`,
+    bugs && `caught ${many(bugs, "bug")}`].filter(Boolean);
+  return deeds.length ? `${who} ${new Intl.ListFormat("en").format(deeds)}.`
+    : "The cluster is still unbroken.";
+}
+
+function drawDeed(row, score, isOwn) {
+  const {feat} = row.dataset, [stamp, goal, lesson, dare] = row.querySelectorAll("small, p");
+  const won = feat ? `${feat} in ${many(score, "move")}` : "done";
+  stamp.textContent = score ? won : "still open";
+  // A lesson would spoil a step that this visitor has not done.
+  goal.hidden = isOwn && score > 0;
+  lesson.hidden = !goal.hidden;
+  if (dare) dare.hidden = !goal.hidden;
+}
+
+function drawEnding() {
+  const shared = new URLSearchParams(location.hash.slice(1)).get("done"), isOwn = shared === null;
+  const scoreOf = isOwn ? ownScore : sharedScore(shared);
+  markEntries((step) => scoreOf(step) > 0);
+  for (const row of all("#deeds li")) drawDeed(row, scoreOf(row.firstChild.dataset), isOwn);
+  const later = all("#later .committed").length;
+  $("later").firstChild.textContent = later ? `And ${many(later, "step")} after the evening.` : "";
+  $("headline").textContent = headline(isOwn ? "You" : "Your friend");
+  $("own").hidden = !isOwn;
+  $("invitation").hidden = isOwn;
+  const [open] = all("#ways li:not(:has(.committed)) a");
+  if (open) all("[data-way=more] .next")[0].href = open.href;
+}
+
+copyOnClick($("share"), () => {
+  const done = all(".banner .entry").map(({dataset}) => dataset).filter(ownScore)
+    .map((step) => `${nameOf(step)}:${ownScore(step)}`);
+  return new URL(`#done=${done}`, location.href).href;
+});
+copyOnClick($("carry"), () => carryLink("./", $("carry").dataset.next));
+for (const button of all(".dare button")) {
+  const row = button.closest("li"), {level: id} = row.firstChild.dataset;
+  copyOnClick(button, () => challengeOf({id, feat: row.dataset.feat}, movesOf(id),
+    new URL("levels/", location.href)));
+}
+for (const link of all("#ways a")) {
+  link.addEventListener("click", () => chooseWay(link.closest("[data-way]").dataset.way));
+}
+for (const type of ["pageshow", "hashchange"]) addEventListener(type, drawEnding);

@@ -1,0 +1,112 @@
+"""The pages with which the ten minutes and the evening end. endings.js fills them in."""
+import html
+import json
+
+from book import cards, marks
+from learn.hunts import ladder
+from learn.path import site
+from learn.path.steps import Step, duration
+
+_LEVELS = {one["id"]: one for one in json.loads(
+    (site.COURSE.root / "learn/levels/page/levels.json").read_bytes())}
+_LISTS = {"broke": "Broken", "repaired": "Repaired, in C++", "caught": "Caught by tests"}
+
+# What each function of the evening prevents that its starter allowed.
+_REPAIRS = {
+    "6.4": "Your node gives one vote in a term, so no term has two leaders.",
+    "6.5": "Your node refuses a candidate whose log is behind, so no leader lacks a saved write.",
+    "0.3": "Your function sends all of a large message, and not only its beginning.",
+    "6.9": "Your leader counts only entries of its own term, so no committed entry is lost.",
+}
+
+
+def ten_minutes_html() -> str:
+    steps = site.up_to(site.TEN_MINUTES)
+    following = site.after(steps[-1].id)[0]
+    return _page(site.TEN_MINUTES, steps, f"""<h2>An evening with Raft</h2>
+<p>These clusters were early versions of the course's server. Next you make one elect two leaders
+and lose a write, and then repair it in C++. That takes about three hours, and you can stop at
+any step. The puzzles work on a phone; for the C++, a laptop is better.</p>
+{_go(following, f"Next: {following.title}")}{_carry(following)}""")
+
+
+def evening_html() -> str:
+    more = site.more_raft()
+    first = next(one for one in site.path()[len(site.evening()):] if one.in_browser)
+    rows = "".join(
+        f'<li>{marks.entry_html(one)}<a href="{site.address(one)}">{html.escape(one.title)}</a> '
+        f"<small>{marks.kind_of(one)}, {duration(one.minutes)}</small></li>" for one in more)
+    return _page(site.EVENING, site.path(), f"""<h2>Two ways on</h2><div id="ways">
+<div data-way="more"><h3>More Raft, right here</h3>
+<p>Without the chapters: more levels, missions in which you command a cluster, and hunts for
+bugs, some of which real projects have had.</p>
+{_go(more[0], "More Raft")}
+<details><summary>All of them</summary><ul class="steps">{rows}</ul></details></div>
+<div data-way="whole"><h3>The whole course</h3>
+<p>From stage 0 on, it builds the server that you have broken: from one socket to a cluster that
+replaces its own machines. Most steps run on this site; in a terminal, all do.</p>
+{_go(first, "Begin with stage 0")}</div></div>
+{_carry(first)}{cards.door_html("./", first.id)}""")
+
+
+def continue_html() -> str:
+    """For continue.js."""
+    return f"""<div class="banner"><h1>Continue in this browser</h1></div>
+<p id="carried" role="status"></p>
+<p><button id="bring" class="go" hidden>Bring my progress here, and continue</button></p>
+<p><a id="map" href="{site.MAP}">The map of your course</a></p>
+{marks.script_html("continue", "./")}"""
+
+
+def _page(length: str, counted: list[Step], onward: str) -> str:
+    """Of the `counted` steps, those after this length are shown only if they are done."""
+    own = site.up_to(length)
+    deeds = dict.fromkeys(_LISTS, "")
+    for step in counted:
+        if deed := _deed(step, step in own):
+            deeds[deed[0]] += deed[1]
+    lists = "".join(f'<div id="{name}"><h2>{title}</h2><ul class="steps">{deeds[name]}</ul></div>'
+                    for name, title in _LISTS.items())
+    later = "".join(map(marks.entry_html, counted[len(own):]))
+    return f"""<div class="banner"><small>{length} with Raft</small>
+<h1 id="headline">{length} with Raft</h1>{marks.log_html(own)}
+<p id="later"><small></small><span hidden>{later}</span></p></div>
+<p id="invitation" hidden>Raft keeps a cluster's data safe when machines fail. This course lets you
+break it, and repair it.<a class="button go next" href="./">Try it: ten minutes, no code</a></p>
+<div id="deeds">{lists}</div>
+<div id="own"><p><button id="share">Share this page</button></p>{onward}</div>
+{marks.script_html("endings", "./")}"""
+
+
+def _deed(step: Step, is_own: bool) -> tuple[str, str] | None:
+    """The list to which a step belongs, and its row: its goal, and what it teaches."""
+    level, bugs = _LEVELS.get(step.name, {}), 0
+    if step.kind == "level" and ("mutant" in level or "fixed_in" in level):
+        name, goal, lesson = "broke", level["task"], level["lesson"]
+    elif step.kind == "exercise" and step.in_browser:
+        name, goal = "repaired", site.COURSE.get(step.name).task
+        lesson = _REPAIRS[step.name] if is_own else ""
+    elif step.kind == "hunt" and step.in_browser:
+        rules = [bug.rule for bug in ladder.get(step.name).bugs]
+        name, bugs = "caught", len(rules)
+        goal = f"Write tests that find {bugs} hidden bugs."
+        lesson = f"Your tests guard these rules: {'; '.join(rules)}."
+    else:
+        return None
+    return name, (
+        f'<li class="{"" if is_own else "later"}" data-bugs="{bugs}" '
+        f'data-feat="{html.escape(level.get("feat", ""))}">{marks.entry_html(step)}'
+        f'<a href="{site.address(step)}">{html.escape(step.title)}</a> <small></small>'
+        f'<p class="goal">{marks.text_html(goal)}</p>'
+        f'<p class="lesson" hidden>{marks.text_html(lesson)}</p>'
+        + '<p class="dare" hidden><button>Challenge a friend</button></p>' * (name == "broke")
+        + "</li>")
+
+
+def _go(step: Step, words: str) -> str:
+    return f'<a class="button go next" href="{site.address(step)}">{html.escape(words)}</a>'
+
+
+def _carry(step: Step) -> str:
+    return (f'<p><button id="carry" data-next="{step.id}">Continue on another device</button> '
+            "<small>by a link with all your progress and code</small></p>")

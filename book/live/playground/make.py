@@ -1,0 +1,57 @@
+"""Makes the site's folder playground/: its page, and the engine of each stage."""
+import dataclasses
+import json
+import pathlib
+from typing import Any
+
+from book.live.playground import wasm
+from learn.path import site
+from learn.playground import missions, scripts
+from learn.practice.course import in_one_program
+from learn.web import look
+from learn.web.builder import COURSE, STAGES, Builder, files, run
+
+_FILES = ("book/live/playground/{engine.js,page/*} learn/web/{path,system}.js "
+          "learn/console/page/dom.js")
+
+
+def make_page(out: pathlib.Path) -> None:
+    """All but the engines."""
+    out.mkdir(parents=True, exist_ok=True)
+    run("cp", *files(_FILES), out)
+    known = missions.load(site.COURSE.root)
+    steps = {step.name: step for step in site.path() if step.kind == "mission"}
+    tables = {
+        "places": {"stages": list(map(_stage, wasm.PLAYABLE)), "missions": [
+            {"name": name, "title": known[name].title, "stage": known[name].stage}
+            for name in steps]},
+        "watch": {"judge": scripts.JUDGE, "scripts": {
+            one.id: [{"title": script.title, "text": script.text, "lines": script.lines}
+                     for script in scripts.load(site.COURSE.root, one.id)]
+            for one in site.COURSE.exercises}},
+        **{f"mission-{name}": dataclasses.asdict(known[name]) | {
+            "opening": known[name].opening, "place": site.place(step),
+            "next": site.next_of(step.id)}
+           for name, step in steps.items()}}
+    for name, table in tables.items():
+        (out / f"{name}.json").write_text(json.dumps(table), encoding="utf-8")
+    look.dress(out / "index.html")
+
+
+def make_playground(builder: Builder, out: pathlib.Path) -> None:
+    make_page(out)
+    # The last stages take longest.
+    for program in [one for stage in reversed(wasm.PLAYABLE)
+                    for one in wasm.build(builder, stage, out)]:
+        program.result()
+
+
+def _stage(stage: str) -> dict[str, Any]:
+    """Its `exercises` are those whose functions can run in it."""
+    own = [site.COURSE.get(step.name) for step in site.path()
+           if step.kind == "exercise" and step.in_browser]
+    title = (site.COURSE.root / stage / "README.md").read_text(encoding="utf-8").partition("\n")[0]
+    return {"number": STAGES.index(stage), "title": title.removeprefix("# "),
+            "hasElections": COURSE["what_has"](stage)["elections"],
+            "exercises": {one.id: one.title for one in in_one_program(own) if one.stage == stage
+                          and not one.detour}}

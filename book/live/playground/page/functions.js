@@ -1,0 +1,37 @@
+// The playground with the functions that a visitor has finished in the editor. Only this file
+// loads the compiler.
+import {stored} from "./path.js";
+
+/** The texts that have passed, by exercise. */
+export function finishedIn(ids) {
+  const passedOf = (id) => {
+    try {
+      const {isDone, text, passed = text} = JSON.parse(stored(`write ${id}`));
+      return isDone && passed;
+    } catch {
+      return "";
+    }
+  };
+  return new Map(ids.map((id) => [id, passedOf(id)]).filter(([, text]) => text));
+}
+
+export const hasCompiler = () => Boolean(stored("compiler"));
+
+/** Fails if they don't compile together, or after stopCompiling(). `say` gets the progress. */
+export async function programWith(texts, say) {
+  const table = async (name) => (await fetch(`../write/${name}.json`)).json();
+  const [{build}, {withTodaysNames}, {kept}, exercises, earlier] = await Promise.all([
+    import("../write/checker.js"), import("../write/earlier.js"), import("../write/kept.js"),
+    table("exercises"), table("earlier")]);
+  const works = exercises.filter(({id}) => texts.has(id))
+    .map((exercise) => ({exercise, text: withTodaysNames(texts.get(exercise.id), earlier)}));
+  const {program, said} = await build({works, program: "playground"}, (bytes) => {
+    if (!bytes) kept.noteCompiler();
+    say(bytes ? `Loading the compiler: ${Math.round(bytes / 1e6)} of about 35 MB`
+      : "Compiling your functions…");
+  });
+  if (said) throw new Error(said.split("\n").find((line) => line.includes("error")) ?? said);
+  return program;
+}
+
+export const stopCompiling = async () => (await import("../write/checker.js")).stop();

@@ -1,0 +1,32 @@
+// The playground's runs in a page of text, which text.py has marked. Each is played when it comes
+// near the screen. Until then, and without an engine, the page shows it as a terminal would.
+import {button, tag} from "./dom.js";
+import {Screen} from "./screen.js";
+import {Session} from "./session.js";
+
+const isPhone = matchMedia("(pointer: coarse)").matches;
+
+async function play(box) {
+  const {program, script, before, isSetUp} = JSON.parse(box.dataset.run);
+  const session = new Session(program), screen = new Screen(box, session);
+  await screen.play(script, before);
+  session.close();  // A page has many runs, and few are taken over.
+  if (isSetUp) return;  // A visitor who could go on from here would not predict.
+  const offer = tag("p", "", "offer", box);
+  offer.append(button("Take over this cluster", async () => {
+    offer.firstChild.disabled = true;
+    const input = await screen.takeOver().finally(() => { offer.firstChild.disabled = false; });
+    offer.remove();
+    if (!isPhone) input.focus({preventScroll: true});
+    box.scrollIntoView({block: "nearest"});
+  }));
+}
+
+const observer = new IntersectionObserver((changes) => {
+  for (const {target} of changes.filter(({isIntersecting}) => isIntersecting)) {
+    observer.unobserve(target);
+    play(target).catch(({message}) =>
+      tag("small", `${message} This is its recording.`, "", target));
+  }
+}, {rootMargin: "600px"});
+for (const box of document.querySelectorAll("[data-run]")) observer.observe(box);

@@ -1,0 +1,100 @@
+// A playground in a box of any page: the stories, one table below them, and, when the visitor has
+// taken over, a prompt. The page needs playground.css.
+import {tag} from "./dom.js";
+import {Prompt} from "./prompt.js";
+import {drawTable} from "./table.js";
+import {drawReport} from "./transcript.js";
+
+export class Screen {
+  /** Hears the reports of each line that the visitor gives. @type {(reports: any[]) => void} */
+  listener = () => {};
+  /** The lines that the page carries out itself. @type {Map<string, () => void>} */
+  ownWords = new Map();
+  #cluster = null;  // as the table shows it
+  #prompt = /** @type {Prompt} */ (null);
+
+  /** @param {import("./session.js").Session} session */
+  constructor(box, session) {
+    this.box = box;
+    this.session = session;
+    this.stories = tag("div", "", "stories");
+    this.table = tag("div", "", "nodes");
+    this.verdict = tag("p", "", "judged none");
+    this.verdict.setAttribute("role", "status");
+  }
+
+  /**
+   * Runs the lines of a script, and puts the result in the place of what the box has. As in
+   * learn/playground/recording.py, a line of several commands only sets the scene. The lines
+   * `before` run unseen.
+   */
+  async play(script, before = []) {
+    for (const line of before) this.#cluster = (await this.session.run(line)).at(-1).cluster;
+    const told = [];
+    for (const line of script) {
+      const reports = await this.session.run(line), last = reports.at(-1);
+      const isScene = reports.length > 1;
+      told.push({...last, command: line, ...isScene && {story: [], answers: []}});
+    }
+    this.box.classList.add("playground");
+    this.box.replaceChildren(this.stories, this.table, this.verdict);
+    if (told.length) this.#show(told);
+  }
+
+  /** Gives the engine its command "judge", which is none of the visitor's. */
+  async judge(line) {
+    const [{verdict}] = await this.session.run(line);
+    this.#drawVerdict(verdict);
+  }
+
+  /** Adds the prompt, and returns its input. */
+  async takeOver() {
+    const [{help}] = await this.session.run("help");
+    this.#prompt = new Prompt(tag("div", "", "prompt", this.box), help, (line) => this.run(line));
+    this.box.classList.add("taken");
+    Object.assign(this.stories, {tabIndex: 0, ariaLabel: "What has happened"});
+    this.stories.setAttribute("role", "log");
+    this.stories.scrollTop = this.stories.scrollHeight;
+    this.#drawPrompt();
+    return this.#prompt.input;
+  }
+
+  /** Carries out a line, as if the visitor had typed it. Returns its reports. */
+  async run(line) {
+    if (this.ownWords.has(line)) {
+      this.ownWords.get(line)();
+      return [];
+    }
+    this.box.ariaBusy = "true";
+    const reports = await this.session.run(line).catch(({message}) => [
+      {command: line, mistake: message, story: [], answers: [], help: [],
+        cluster: this.#cluster ?? {nodes: []}}]);
+    this.box.ariaBusy = "false";
+    if (!reports.length) return reports;
+    this.#show(reports);
+    this.listener(reports);
+    return reports;
+  }
+
+  #show(reports) {
+    const rows = reports.map((report) => drawReport(this.stories, report));
+    const {cluster, verdict} = reports.at(-1);
+    if (verdict) this.#drawVerdict(verdict);  // An engine that has failed gives none.
+    drawTable(this.table, cluster, this.#cluster);
+    this.#cluster = cluster;
+    this.stories.scrollTop = rows.at(-1).offsetTop;
+    this.#drawPrompt();
+  }
+
+  #drawVerdict({state, text}) {
+    const words = `${{won: "✓ ", lost: "✗ "}[state] ?? ""}${text}`;
+    this.verdict.className = `judged ${state}`;
+    if (this.verdict.textContent !== words) this.verdict.textContent = words;
+  }
+
+  #drawPrompt() {
+    if (!this.#prompt) return;
+    this.#prompt.cluster = this.#cluster;
+    this.#prompt.draw();
+  }
+}

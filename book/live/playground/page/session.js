@@ -1,0 +1,72 @@
+// An engine in a thread of its own, so that no function of a learner can freeze the page.
+// learn/playground/report.h describes the reports.
+
+// The engine itself stops a loop in a learner's function: see playground_page.cc. This is for
+// one in the course's code, which a wrong function has confused.
+const PATIENCE_MS = 30000;
+
+export class Session {
+  #worker = /** @type {Worker} */ (null);
+  #lines = [];  // A new thread gets them again, and so comes to the same state.
+  #cluster = {nodes: []};
+  #last = /** @type {Promise<any>} */ (Promise.resolve());
+
+  /** @param {string | WebAssembly.Module} program  compiled, or its name in this folder */
+  constructor(program) {
+    this.program = program;
+  }
+
+  /**
+   * A report for each command of the line, up to the first mistake. Lines run in the order of
+   * the calls. Fails if the program can't be loaded.
+   * @type {(line: string) => Promise<any[]>}
+   */
+  run(line) {
+    return this.#last = this.#last.catch(() => {}).then(() => this.#run(line));
+  }
+
+  /** Ends the thread. Another line would start it again. */
+  close() {
+    this.#worker?.terminate();
+    this.#worker = null;
+  }
+
+  async #run(line) {
+    if (!this.#worker) await this.#start();
+    const {json, error} = await this.#ask(line, PATIENCE_MS);
+    if (json === undefined) {
+      this.close();
+      return [{command: line, story: [], answers: [], help: [], cluster: this.#cluster,
+        mistake: `Nothing of this line is done, because the playground ${error}.`}];
+    }
+    const reports = JSON.parse(json);
+    this.#lines.push(line);
+    this.#cluster = reports.at(-1)?.cluster ?? this.#cluster;
+    return reports;
+  }
+
+  async #start() {
+    this.#worker = new Worker(new URL("worker.js", import.meta.url), {type: "module"});
+    for (const message of [this.program, ...this.#lines]) {
+      const {error} = await this.#ask(message);
+      if (error === undefined) continue;
+      this.close();
+      throw new Error(`The playground ${error}.`);
+    }
+  }
+
+  #ask(message, patienceMs = 0) {
+    return new Promise((resolve) => {
+      const timer = patienceMs && setTimeout(resolve, patienceMs,
+        {error: `was stopped after ${patienceMs / 1000} seconds: a function does not return`});
+      const end = (result) => {
+        clearTimeout(timer);
+        resolve(result);
+      };
+      const fail = (why) => end({error: `has failed (${why || "it can't be loaded"})`});
+      this.#worker.onmessage = ({data}) => "error" in data ? fail(data.error) : end(data);
+      this.#worker.onerror = ({message: why}) => fail(why);
+      this.#worker.postMessage(message);
+    });
+  }
+}

@@ -1,0 +1,37 @@
+// A wrong function in the playground. If a stored script shows a guarantee break with it, that
+// script is played. Then the visitor takes over.
+import {tag} from "./dom.js";
+import {Screen} from "./screen.js";
+import {Session} from "./session.js";
+
+const WITHOUT_SCRIPT = {text: "Find commands that show what it does wrong.", lines: ["cluster 3"]};
+
+/** Runs lines up to the first mistake: a crash may have made it one. Returns the last report. */
+async function play(runner, lines) {
+  let last = null;
+  for (const line of lines) {
+    last = (await runner.run(line)).at(-1) ?? last;
+    if (last?.mistake) break;
+  }
+  return last;
+}
+
+async function scriptFor(program, judge, scripts) {
+  for (const script of scripts) {
+    const session = new Session(program);
+    const last = await play(session, [judge, ...script.lines]).finally(() => session.close());
+    if (last.verdict?.state === "lost") return script;
+  }
+  return scripts[0] ?? WITHOUT_SCRIPT;
+}
+
+/** Fills `box`. `program` has a function of the exercise `id`. Returns the prompt's input. */
+export async function watch(box, program, id) {
+  const {judge, scripts} = await (await fetch(new URL("watch.json", import.meta.url))).json();
+  const {text, lines} = await scriptFor(program, judge, scripts[id]);
+  tag("p", `Each node runs your function. ${text.replaceAll("`", "")}`, "", box);
+  const screen = new Screen(tag("div", "", "", box), new Session(program));
+  await screen.play([], [judge]);
+  await play(screen, lines);
+  return screen.takeOver();
+}

@@ -1,0 +1,34 @@
+// The words of the playground's language, for buttons. They come from the engine's help, in which
+// a form is such as "put KEY VALUE [at N]".
+
+const verbOf = ({form}) => form.match(/^[a-z ]*[a-z]/)[0];
+const COLORS = ["red", "blue", "green"];
+
+function examplesOf({nodes}, verb) {
+  const ids = nodes.map(({id}) => id), last = Math.max(0, ...ids);
+  const stored = nodes.flatMap(({store}) => Object.entries(store));
+  const values = [...COLORS, ...stored.map(([, value]) => value)];
+  return {
+    N: verb === "add" ? [...ids, last + 1, last + 2].filter((id) => id <= 9) : ids, M: ids,
+    LINK: [...ids, "to"], KEY: stored.length ? stored.map(([key]) => key) : ["color"],
+    VALUE: values, OLD: ["absent", ...values], NEW: values, NAME: ["alice", "bob"],
+    SERIAL: [1, 2, 3], TIME: ["400ms", "1s", "5s"], SIZE: [3, 5],
+    FACT: ["leaders", "store"], LOG: [],
+  };
+}
+
+/** The commands' first words. */
+export const verbsOf = (usages) => [...new Set(usages.map(verbOf))];
+
+/** The rows of the help for a command that has been begun. */
+export const usagesOf = (usages, begun) =>
+  usages.filter((usage) => `${begun.toLowerCase()} `.startsWith(`${verbOf(usage)} `));
+
+/** What may follow the first words of these rows, in this cluster. */
+export function argumentsOf(usages, cluster) {
+  return [...new Set(usages.flatMap((usage) => {
+    const verb = verbOf(usage), examples = examplesOf(cluster, verb);
+    const words = usage.form.slice(verb.length).match(/[A-Za-z]+/g) ?? [];
+    return words.flatMap((word) => /^[A-Z]/.test(word) ? examples[word] ?? [] : [word]).map(String);
+  }))];
+}

@@ -1,0 +1,22 @@
+// The engine's thread. Its first message has the program, compiled or as an address, and each
+// further one has a line of commands. See session.js.
+import {loadEngine} from "./engine.js";
+
+async function load(program) {
+  if (typeof program !== "string") return loadEngine(program);
+  const response = await fetch(program);
+  if (!response.ok) throw new Error(`${program}: ${response.status}`);
+  return loadEngine(await response.arrayBuffer());
+}
+
+let answer = /** @type {(line: string) => string} */ (null);
+
+onmessage = async ({data}) => {
+  try {
+    if (answer) return postMessage({json: answer(data)});
+    answer = await load(data);
+    return postMessage({});
+  } catch (error) {
+    return postMessage({error: error.message});
+  }
+};

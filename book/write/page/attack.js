@@ -1,0 +1,135 @@
+// Below the editor: the board of the level before this exercise, on which the learner's own win
+// is played against the learner's own function. It decides nothing; the tests do.
+import {progressOf} from "../levels/address.js";
+import {Board} from "../levels/board.js";
+import {reportOf, stepOf, winText} from "../levels/effects.js";
+import {listed} from "../levels/game.js";
+import {showMove} from "../levels/motion.js";
+import {serversOf} from "../levels/servers.js";
+import {inThread} from "./checker.js";
+import {button, tag} from "./dom.js";
+
+const PATIENCE_MS = 10000, MOVE_MS = 1100;
+const isStill = matchMedia("(prefers-reduced-motion: reduce)");
+
+/** A mood, a heading, a sentence, and the step that shows it. */
+function outcomeOf({states, first}, passes) {
+  const last = states.length - 1, {won} = states[last];
+  if (won) return ["bad", "✗ The attack still works", winText(won), last];
+  const crash = states.findIndex(({nodes}) => nodes.some(({stopped}) => stopped));
+  if (crash >= 0) return ["bad", "✗ A node crashes with your function", "", crash];
+  const where = first > 0 ? `Your function stops it at move ${first}.` : "";
+  return passes ? ["good", "✓ The attack fails", where, Math.max(first, 0)]
+    : ["", "This attack fails, but a check above does too", where, Math.max(first, 0)];
+}
+
+export class Attack {
+  #timer = 0;
+  #turn = 0;  // Only the latest request draws.
+
+  /** `level` is an entry of levels.json. */
+  constructor(box, level) {
+    this.box = box;
+    this.level = level;
+    this.heading = tag("h2", "", "", box);
+    this.about = tag("p", "", "about", box);
+    this.stage = tag("div", "", "", box);
+    this.board = new Board(tag("div", "", "board", this.stage), {hasStamp: true});
+    this.steps = tag("div", "", "more steps", this.stage);
+    this.said = tag("p", "", "said", this.stage);
+    box.hidden = false;
+  }
+
+  #say(mood, heading, about, hasBoard) {
+    clearTimeout(this.#timer);
+    this.box.className = mood;
+    this.heading.textContent = heading;
+    this.about.textContent = about;
+    this.stage.hidden = !hasBoard;
+  }
+
+  /** What attacker.js answers, with words for whose moves these are. Null if it is outdated. */
+  async #run(program) {
+    const {level} = this, {win, moves} = progressOf(level), turn = ++this.#turn;
+    const games = [win, moves, listed(level.solution)];
+    const run = await inThread("attacker.js", {level, games, program}, PATIENCE_MS);
+    if (turn !== this.#turn) return null;
+    // The nodes remember each step that they have taken, so a move can be shown without a core.
+    for (const s of run?.states ?? []) s.servers = serversOf(level, null);
+    const isOwn = run?.game < games.length - 1;
+    const whose = isOwn ? `your ${run.count} moves from` : `the ${run?.count} moves that win`;
+    return {...run, isEndless: !run, isOwn, whose: `${whose} “${level.title}”`};
+  }
+
+  /** Before a run: the attack on the level's own bug. */
+  async rest() {
+    const run = await this.#run(null);
+    if (!run) return;
+    if (!run.states) return this.#say("", "The level's board could not be loaded", "", false);
+    this.#say("", run.isOwn ? "Your attack" : "The attack",
+      `This is what ${run.whose} did. Run the tests, and they are played against your function.`,
+      true);
+    this.#offer(run, run.count, run.count);
+  }
+
+  /** While the tests run. */
+  wait() {
+    ++this.#turn;
+    this.#say("", "The attack waits for your function", "", false);
+  }
+
+  /** `passes` says whether the function in `program` has passed the tests. */
+  async play(program, passes) {
+    const run = await this.#run(program);
+    if (!run) return;
+    if (run.isEndless) {
+      return this.#say("bad", "The attack was stopped after ten seconds",
+        "An endless loop?", false);
+    }
+    if (run.error !== undefined) {
+      return this.#say("bad", "✗ The attack can't be played", "With your function, the cluster " +
+        "crashes, or does not reach the position in which the level begins.", false);
+    }
+    const [mood, heading, sentence, decisive] = outcomeOf(run, passes);
+    this.#say(mood, heading, `These are ${run.whose}. ${sentence}`, true);
+    this.#offer(run, decisive, isStill.matches ? decisive : 0);
+  }
+
+  /** Plays from the step `from` to the step `decisive`, and lets the learner go through all. */
+  #offer(run, decisive, from) {
+    const place = tag("b"), last = run.states.length - 1;
+    let shown = 0;
+    const show = (step, goesOn = false) => {
+      clearTimeout(this.#timer);
+      this.#draw(run, step, step === shown + 1 && step !== from);
+      shown = step;
+      place.textContent = step ? `Move ${step} of ${run.count}` : "The start";
+      this.box.dataset.phase = step === decisive ? "decisive" : "";
+      if (goesOn && step < decisive) this.#timer = setTimeout(show, MOVE_MS, step + 1, true);
+    };
+    const arrow = (text, ariaLabel, by) => Object.assign(
+      button(text, () => show(Math.max(0, Math.min(last, shown + by)))), {ariaLabel});
+    this.steps.replaceChildren(arrow("‹", "Previous move", -1), arrow("›", "Next move", 1),
+      button("Replay", () => show(0, true)), place);
+    // A screen reader gets only the moves that its user asks for.
+    this.steps.onclick = () => this.said.setAttribute("role", "status");
+    this.said.removeAttribute("role");
+    show(from, true);
+  }
+
+  #draw({states, first}, step, isAnimated) {
+    const s = states[step], isSkipped = s === states[step - 1];
+    this.board.draw(s);
+    this.board.ring.querySelector(".stamp small")?.replaceChildren("A guarantee is broken");
+    this.said.textContent = !step ? "" : isSkipped ? "This move is not possible here."
+      : reportOf(s).join(" ");
+    if (isAnimated && !isSkipped) showMove(this.board);
+    if (step !== first || !step || isSkipped || states.at(-1).won) return;
+    // The node that acts differently, and what it sends.
+    const {now, sent} = stepOf(s);
+    this.board.ring.querySelector(`.node.at-${now?.id}`)?.classList.add("stops");
+    for (const [{message}, element] of this.board.traffic.messages) {
+      element.classList.toggle("stops", message.kind === "vote" && sent.includes(message));
+    }
+  }
+}
