@@ -12,32 +12,24 @@ class ThreeLeaders : public Mission {
   ThreeLeaders() : Mission({Verb::kNominate, Verb::kCut, Verb::kHeal}) {}
 
  private:
-  std::string rule_against(const Action& action,
-                           const ClusterView&) const override {
-    const bool is_second = action.verb == Verb::kNominate && has_nominated_;
-    return is_second ? "You may nominate only once. Type undo to go back." : "";
-  }
-
+  // A candidate does not repeat its requests, and no message is slow. So the
+  // election is over when its command is.
   Verdict judge(const Action& action, const Report& report) override {
-    if (action.verb == Verb::kNominate) has_nominated_ = true;
     std::set<NodeId> leaders;
-    bool has_candidate = false;
     for (const NodeView& node : report.cluster.nodes) {
       if (node.role == "leader") leaders.insert(node.id);
-      has_candidate = has_candidate || node.role == "candidate";
     }
     const std::string who =
         leaders.empty() ? "No node leads." : subject(leaders, "lead") + ".";
     if (leaders.size() >= 3) return won(who);
-    if (leaders.size() < 2) {
-      return lost(who + " A leader that hears of a later term steps down.");
+    if (action.verb == Verb::kNominate) {
+      return lost(who + " Your one election is over.");
     }
-    if (!has_nominated_) return open(who);
-    return has_candidate ? open(who + " Your candidate lacks a majority.")
-                         : lost(who + " Your one election is over.");
+    if (leaders.size() < 2) {
+      return lost(who + " One election can't add two leaders.");
+    }
+    return open(who);
   }
-
-  bool has_nominated_ = false;
 };
 
 class LostWrite : public Mission {
@@ -128,18 +120,24 @@ class ErasePassword : public Mission {
   Verdict judge(const Action& action, const Report& report) override {
     if (action.verb == Verb::kSnapshot) left_ -= action.nodes.size();
     std::set<NodeId> holders;
-    bool has_clean_snapshot = false;
+    std::uint64_t clean_index = 0;  // of the latest snapshot without it
     for (const NodeView& node : report.cluster.nodes) {
       const bool is_in_snapshot = node.snapshot.contains(kKey);
       const bool is_in_log = std::ranges::any_of(node.log, [](const auto& one) {
         return one.kind == "put" && one.key == kKey;
       });
       if (is_in_snapshot || is_in_log) holders.insert(node.id);
-      if (node.snapshot_index > 0 && !is_in_snapshot) has_clean_snapshot = true;
+      if (!is_in_snapshot) {
+        clean_index = std::max(clean_index, node.snapshot_index);
+      }
     }
     if (holders.empty()) return won("No log and no snapshot has the password.");
-    if (left_ == 0 && !has_clean_snapshot) {
-      return lost("Your snapshots are used up, and each holds the password.");
+    // A node that has committed an index takes no snapshot of it from a leader.
+    for (const NodeId id : holders) {
+      if (left_ == 0 && report.cluster.find(id)->commit_index >= clean_index) {
+        return lost("Your snapshots are used up, and " + named({id}) +
+                    " will never be sent one without the password.");
+      }
     }
     return open(subject(holders, "store") +
                 " the password. Snapshots left: " + text_of(left_) + ".");

@@ -99,7 +99,7 @@ class TwoUnknowns : public Mission {
              "color blue.";
     }
     if (!action.client.empty() && action.client != (is_red ? "alice" : "bob")) {
-      return "Only alice puts red, and only bob puts blue.";
+      return "Red belongs in the session alice, and blue in the session bob.";
     }
     if (is_red && reds_in(view.nodes.front()).size() == 2) {
       return "Alice's put is in the log twice already.";
@@ -115,8 +115,8 @@ class TwoUnknowns : public Mission {
     const std::vector<EntryView> reds = reds_in(leader);
     if (reds.empty()) return open("Alice's put is not in the log yet.");
     if (reds.size() == 1) return after_first(reds[0], leader);
-    if (reds[1].index == reds[0].index + 1) {
-      return lost("Bob's put does not stand between Alice's two.");
+    if (!has_overwritten_first_) {
+      return lost("No put of Bob's has taken effect between Alice's two.");
     }
     if (!reds[1].is_committed) {
       return open("Alice's second put is in the log, but not committed.");
@@ -136,12 +136,13 @@ class TwoUnknowns : public Mission {
     if (!leader.log.back().is_committed) {
       return open("The leader's last entry is not committed at present.");
     }
-    if (leader.value_of("color") != (is_last ? "red" : "blue")) {
-      return lost(is_last ? "Alice's first put is committed, without effect."
-                          : "Bob's put is committed, without effect.");
+    const bool is_red = leader.value_of("color") == "red";
+    if (is_last && !is_red) {
+      return lost("Alice's first put is committed, without effect.");
     }
-    return open(is_last ? "Alice's first put has taken effect. Bob is next."
-                        : "Bob's put has taken effect. Alice is next.");
+    has_overwritten_first_ = !is_red;
+    return open(is_red ? "Alice's first put has taken effect. Bob is next."
+                       : "Bob's put has taken effect. Alice is next.");
   }
 
   // A refusal is no result, and neither is the death of the leader.
@@ -165,6 +166,7 @@ class TwoUnknowns : public Mission {
   }
 
   bool has_committed_first_ = false;
+  bool has_overwritten_first_ = false;
 };
 
 class NeverCommitted : public Mission {

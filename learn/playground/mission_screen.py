@@ -45,9 +45,13 @@ class MissionScreen(Screen):
             told = [self._terminal.paint("blue", transcript.PROMPT + line), *answer()]
             self._draw(told, self._standing())
             return
-        self.run(line)
-        if self._verdict["state"] == "won":
+        reports = self._engine.run(line)
+        if reports and reports[-1]["verdict"]["state"] == "won":
             self._on_win()
+            # Only the winning move has the words of the win, and the line may go on after it.
+            wins = [one["verdict"] for one in reports if one["verdict"]["state"] == "won"]
+            reports[-1]["verdict"] = wins[0]
+        self._tell(reports)
 
     def _hint(self) -> list[str]:
         """After the last one, they begin again."""

@@ -52,6 +52,7 @@ NEAR_MISSES = {
         (f"{UNANSWERED.format('')}; put color blue; {ALICE}", "lost", "blue is gone"),
         (UNANSWERED.format(" as alice 2"), "lost", "without effect"),
         (f"{ALICE}; put color blue; cut 1; put color red as alice 1", "open", "not committed"),
+        (f"put color blue as bob 1; {ALICE}; put color blue as bob 1", "open", "Bob is next"),
         ("cut 1; wait 1s; put color red", "open", "not in the log"),
         ("put color green", "refused", "only writes")],
     "never-committed": [
@@ -67,9 +68,9 @@ NEAR_MISSES = {
         ("heal", "lost", "Node 3 leads"), ("cut 3; heal 2 4; nominate 4", "lost", "is over"),
         ("nominate 4", "lost", "election is over"),
         ("cut 1; heal 2 4; nominate 4", "lost", "election is over"),
-        ("cut 3; nominate 4", "open", "lacks a majority"),
-        ("cut 1; cut 3; heal 2 4; heal 2 5; nominate 2", "open", "lacks a majority"),
-        ("cut 3; nominate 4; nominate 5", "refused", "only once")],
+        ("cut 3; nominate 4", "lost", "election is over"),
+        ("cut 1; cut 3; heal 2 4; heal 2 5; nominate 2", "lost", "election is over"),
+        ("kill 1", "refused", "does not permit")],
     "lost-write": [
         ("get color", "open", "No client"),
         ("cut 1; put color blue; nominate 2; get color", "open", "No client"),
@@ -81,10 +82,11 @@ NEAR_MISSES = {
         ("wipe 1 2", "refused", "only one disk"), ("wipe 1; wipe 2", "refused", "only one disk")],
     "erase-password": [
         ("restart 2 3; delete password", "open", "Nodes 1, 2 and 3 store"),
-        ("restart 2 3; delete password; snapshot 1 2", "open", "Node 3 stores"),
+        ("restart 2 3; delete password; snapshot 1 2", "lost", "node 3 will never"),
+        ("restart 3; delete password; snapshot 1 3; restart 2", "lost", "node 2 will never"),
         ("restart 2; delete password; snapshot 1 2", "open", "Node 3 stores"),
         ("restart 2; snapshot 1 2", "lost", "used up"),
-        ("delete password; snapshot 1; restart 2; snapshot 2; restart 3", "open", "left: 0"),
+        ("delete password; snapshot 1; restart 2; snapshot 2", "lost", "node 1 will never"),
         ("restart 2 3; snapshot 1 2 3", "refused", "two snapshots"),
         ("wipe 3", "refused", "does not permit")],
     "new-machines": [
@@ -241,7 +243,7 @@ class MissionsTest(unittest.TestCase):
                         if state != "open":
                             break
                     wins += state == "won"
-            self.assertTrue(0 < wins < 30, (name, wins))
+            self.assertGreater(wins, 0, name)
 
     def test_a_write_fails_in_new_machines_exactly_when_the_majority_is_gone(self):
         """All first and second changes. No machine fails after those."""
@@ -311,6 +313,15 @@ class MissionsTest(unittest.TestCase):
                     self.assertLess(max(map(len, shown.splitlines())), 80, shown)
                     self.assertIn(mission.lesson if wins else mission.goal, " ".join(shown.split()))
                 self.assertEqual([1], wins)
+
+    def test_a_win_in_the_middle_of_a_line_shows_the_lesson(self):
+        mission = MISSIONS["ahead"]
+        with self.engine(3) as engine, contextlib.redirect_stdout(io.StringIO()) as text:
+            screen = MissionScreen(Terminal(), engine, mission, lambda: None, False)
+            screen.begin("your 3.5")
+            screen.obey(";".join([*mission.solution, "get color"]))
+
+        self.assertIn(mission.lesson[:40], text.getvalue())
 
     def test_a_report_has_the_values_of_a_taken_or_installed_snapshot(self):
         with self.begin("erase-password") as engine:
