@@ -177,6 +177,8 @@ class Practice:
         try:
             which, name = self.last.read_text().split()
             name = self.name_of(name) or name
+            if which == "all":
+                name = returning.place_for(self.mine, self.path, name)
             if name[0].isdigit() and which == "all" and not self.name_of(name):
                 which = name  # An exercise off the path, or a whole file.
             elif which in SUBJECTS and not self.terminal.is_interactive:
@@ -187,7 +189,7 @@ class Practice:
         for which, chosen in {**choices, "all": self.steps_of("all")}.items():
             ids = [one.id for one in chosen]
             # After an exercise off the path, its chapter goes on.
-            places = (name, f"chapter-{name[:1]}a")
+            places = (name, self.name_of(f"chapter-{name[:1]}a"))
             start = next((ids.index(one) for one in places if one in ids), 0)
             if step := self.walk(chosen).first_open(start):
                 return which, step.id
