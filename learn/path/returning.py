@@ -16,15 +16,15 @@ def welcome_back(mine: Mine) -> str:
 
 
 def place_for(mine: Mine, path: list[Step], name: str) -> str:
-    """Where a learner goes on who has stopped at the step of this name. Detours have moved behind
-    chapters that used to follow them, and the learner must not miss those."""
-    stopped = next((one for one in path if one.id == name), None)
-    if not stopped or stopped.subject != table.NETWORKS or not _are_news_due(mine):
+    """Where a learner goes on who has stopped at the step of this name. That step may have moved
+    behind a chapter that used to follow it, and the learner must not miss that chapter."""
+    names = [one.id for one in path]
+    if name not in names or not _are_news_due(mine):
         return name
     is_ticked = progress.Progress(mine).is_ticked
-    lessons = [one for one in path[:path.index(stopped)] if one.name.startswith("chapter-")]
-    begun = {one.name for one in lessons if is_ticked(one.id)}
-    return next((one.id for one in lessons if one.name not in begun), name)
+    lessons = [one for one in path[:names.index(name)] if one.name.startswith("chapter-")]
+    last_begun = max((one.name for one in lessons if is_ticked(one.id)), default="")
+    return next((one.id for one in lessons if one.name > last_begun), name)
 
 
 def _are_news_due(mine: Mine) -> bool:
