@@ -4,7 +4,8 @@
   ./practice hunt 3            one hunt: A to E, or 1 to 9; in a terminal, each
                                save is judged
   ./practice hunt 3 hint       hints for the hunt
-  ./practice hunt 3 hint 2     hints for its second bug
+  ./practice hunt 3 hint 2     the first hint for its second bug
+  ./practice hunt 3 hint 2 3   the first three hints for that bug
   ./practice hunt 3 solution   the course's tests
   ./practice hunt record [--server HOST:PORT,...]
                                records a running stage, or your own server,
@@ -53,9 +54,9 @@ def main(mine: Mine, words: list[str], home: pathlib.Path) -> int:
             return Session(work, terminal, home, hunt).judge_once()
         case ["hint"]:
             terminal.write(_wrapped(terminal, hunt.hints))
-        case ["hint", number] if number in map(str, range(1, len(hunt.bugs) + 1)):
-            terminal.write(_wrapped(terminal, hunt.bugs[int(number) - 1].hints))
-        case ["hint", number]:
+        case ["hint", number, *count] if number in map(str, range(1, len(hunt.bugs) + 1)):
+            terminal.write(_wrapped(terminal, _hints_for(hunt, int(number), " ".join(count))))
+        case ["hint", number, *_]:
             raise Failure(f'hunt {hunt.label} has {len(hunt.bugs)} '
                           f'bug{"s" * (len(hunt.bugs) != 1)}, and no bug "{number}"')
         case ["solution"]:
@@ -64,6 +65,16 @@ def main(mine: Mine, words: list[str], home: pathlib.Path) -> int:
         case _:
             raise Failure(f'"{" ".join(words[1:])}" is no command; see ./practice hunt --help')
     return 0
+
+
+def _hints_for(hunt: Hunt, bug: int, count: str) -> list[str]:
+    """The first `count` of them, or one. The last hint gives the whole test away."""
+    hints = hunt.bugs[bug - 1].hints
+    if count not in ("", *map(str, range(1, len(hints) + 1))):
+        raise Failure(f'bug {bug} has the hints 1 to {len(hints)}, and no hint "{count}"')
+    shown = int(count or 1)
+    more = [f"For one more: ./practice hunt {hunt.label} hint {bug} {shown + 1}"]
+    return [*hints[:shown], *(more if shown < len(hints) else [])]
 
 
 def _first(work: Work) -> Hunt:

@@ -25,6 +25,8 @@ _LINES_MAX = 24  # of what a compiler or a test says
 _LINES_MIN = 3  # of each objection but the first: enough for its reason
 _STEP_LINES_MAX = 100  # of a test that fails on a correct core: hunt 7 prints a whole run
 _CALLS_MAX = 3
+# What g++ says of a TEST() whose Fixture is no Test: see tests/support/test.h.
+_OWN_FIXTURE = re.compile(r"::runTest\(\). marked .override.")
 _LONG_NUMBER = re.compile(r"\b(?:\d[\d']{8,}|0[xX][\da-fA-F']{7,})")
 
 
@@ -49,7 +51,8 @@ def judge(bench: Workbench, kits: Kits, hunt: Hunt, source: pathlib.Path,
                 kits.kits)))
         except BuildError as error:
             said = str(error).replace(f"{source.parent}/", "").splitlines()
-            return Verdict(say("does_not_compile", said=_indented(said[:_LINES_MAX])))
+            advice = say("own_fixture") if _OWN_FIXTURE.search(str(error)) else ""
+            return Verdict(say("does_not_compile", said=_indented(said[:_LINES_MAX])) + advice)
         return _Judge(hunt, optional, programs, pool).verdict()
 
 

@@ -85,7 +85,10 @@ class LadderTest(unittest.TestCase):
 
     def test_hints_are_for_the_hunt_or_for_one_bug(self):
         self.assertEqual(" ".join(FIRST.hints), self.said("a", "hint"))
-        self.assertEqual(" ".join(ladder.get("2").bugs[1].hints), self.said("2", "hint", "2"))
+        hints = ladder.get("2").bugs[1].hints
+        self.assertEqual(f"{hints[0]} For one more: ./practice hunt 2 hint 2 2",
+                         self.said("2", "hint", "2"))
+        self.assertEqual(" ".join(hints), self.said("2", "hint", "2", str(len(hints))))
 
     def test_a_hint_is_about_a_bug_that_still_hides(self):
         def hints_after(verdict, keys=""):
@@ -118,6 +121,7 @@ class LadderTest(unittest.TestCase):
     def test_a_wrong_command_is_told_why(self):
         for words, why in {"0": "A to E and 1 to 9", "1 hint 5": "has 4 bugs",
                            "B hint 3": "has 2 bugs,", "1 x": "no command",
+                           "1 hint 1 9": 'no hint "9"', "1 hint 1 1 1": "no hint",
                            "record x": "only --server",
                            "record --server=x": "expected HOST:PORT"}.items():
             with self.assertRaisesRegex(Failure, why):

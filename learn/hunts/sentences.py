@@ -4,6 +4,8 @@ The page only replaces each {name}, so a field has no format and no attribute.
 """
 SENTENCES = {
     "does_not_compile": "It does not compile:\n{said}",
+    "own_fixture": "\nEach TEST derives from the type named Fixture. So give your helper another "
+                   "name, or declare it as `struct Fixture : Test`.",
     "ends_early": "The program ends before any test{where}:\n{said}",
 
     # Objections to a test.

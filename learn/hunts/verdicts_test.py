@@ -294,6 +294,10 @@ class VerdictsTest(unittest.TestCase):
         self.expect(1, "int main() {}", "Found: 0")
         self.expect(9, hunt_of(9).start + "int main() {}", "No test has run")
 
+    def test_a_helper_named_fixture_is_explained(self):
+        self.expect(1, with_code(1, "namespace own { struct Fixture {}; TEST(mine) {} }"),
+                    "^It does not compile", "give your helper another name")
+
     def test_other_styles_count(self):
         as_saved = "\ufeff" + hunt_of(1).solution.replace("\n", "\r\n")
         self.expect(1, as_saved, is_done=True)
