@@ -50,7 +50,6 @@ EDITS = [
     ("files.cc", r"static_cast<unsigned>\(data.size\(\)\)", "data.size()"),
     ("*", r"tl::unexpected<Error>|tl::make_unexpected", "Error"),
     ("*", r"\bCHECK\(", "RAFT_CHECK("),
-    ("*.h", r"\bstd::(min|max)\(", r"(std::\1)("),  # macros of windows.h
 ]
 
 COMMENT = f"""\
