@@ -3,8 +3,9 @@ import re
 
 from book import cards, marks
 from book.map import map_html
-from learn.path import site
+from learn.path import site, table
 from learn.path.predictions import OPENING
+from learn.path.steps import Step
 
 _AT_HOME = "\n## On your machine\n"
 _RAW = "\n```{raw} html\n%s\n```\n"
@@ -39,7 +40,7 @@ def with_steps(name: str, page: str) -> str:
             anchor = f'\n\n<div id="{step.id}" class="stretch">{marks.banner_html(step)}</div>\n\n'
             text = anchor + text if start else text.replace("\n", anchor, 1)  # The title stays first.
             whole = f'<a class="whole" href="#after-{step.id}">Show the whole page</a>'
-            onward = marks.next_html(step, top) + marks.passed_html(step, top)
+            onward = marks.next_html(step, top) + marks.passed_html(step, top) + _put_off(step, top)
             lines[start:end] = [text, f'\n<p class="stop" id="after-{step.id}">{onward}{whole}</p>\n']
     page = "\n".join(lines)
     if f"{name}.html" == site.MAP:
@@ -49,6 +50,14 @@ def with_steps(name: str, page: str) -> str:
     if name == "README":
         page = page.replace(_AT_HOME, _AT_HOME + _RAW % cards.door_html("./"))
     return page
+
+
+def _put_off(step: Step, top: str) -> str:
+    if step.idea not in table.OPTIONAL:
+        return ""
+    raft = next(one for one in site.after(step.id) if one.in_browser and one.subject != table.NETWORKS)
+    return (f'<small class="passed">This topic is optional: you may <a href="{top}{site.address(raft)}">'
+            "go on with Raft</a>.</small>")
 
 
 def _folded(chapter: str) -> str:
@@ -64,7 +73,7 @@ def menu(readme: str) -> str:
     trees = ""
     groups = re.findall(r"^\| \*\*(\w+)\*\*(.*?)(?=^\| \*\*|\Z)", readme, re.MULTILINE | re.DOTALL)
     for group, rows in groups:
-        on_path = [step.page for step in site.path() if step.page and step.subject == group.lower()]
+        on_path = [step.page for step in site.path() if step.stretch and step.subject == group.lower()]
         pages = re.findall(r"(\S+)\.md", " ".join(on_path + re.findall(r"\]\((\S+)\)", rows)))
         pages = list(dict.fromkeys([page for page in pages if "EXTRAS" not in page] + _UNLISTED.get(group, [])))
         trees += _TREE % (f":caption: {group}", "\n".join(sorted(pages, key=lambda page: f"{page}.html" != site.MAP)))

@@ -85,7 +85,7 @@ class ReadTest(SiteTest):
         self.find("#a-frozen-follower h2")
 
     def test_a_step_is_done_when_its_questions_are_answered_also_wrongly(self):
-        step = STEPS["no-fsync"]
+        step = next(one for one in site.path() if one.stretch and len(one.stretch.predictions) == 2)
         for answers, done in (1, []), (2, [step.id]), (0, [step.id]):
             self.open(site.address(step))
             self.assertNotRegex(self.text(), r"\bYes\. ")
@@ -120,7 +120,8 @@ class ReadTest(SiteTest):
 
     def test_an_experiment_asks_and_then_shows_its_recorded_run(self):
         recorded = json.loads((site.COURSE.root / "learn/practice/recorded_runs.json").read_bytes())
-        for one in EXPERIMENTS:
+        experiments = [one for one in EXPERIMENTS if one.name in STEPS]
+        for one in experiments:
             self.open(site.address(STEPS[one.name]))
             told = [one.why, *(" ".join(note) for run in recorded[one.name] for note in run)]
             self.assertIn(one.question, self.text())
@@ -131,7 +132,7 @@ class ReadTest(SiteTest):
             self.assertIn("As you predicted" if one.answer == 1 else "A surprise", said)
             self.assertEqual([], [words for words in told if words not in said])
         self.open(site.MAP)
-        self.assertCountEqual([one.name for one in EXPERIMENTS], self.done())
+        self.assertCountEqual([one.name for one in experiments], self.done())
 
     def test_old_links_and_progress_lead_to_the_step_that_has_taken_their_place(self):
         moved = [(name, step) for step in site.path() for name in step.formerly]

@@ -32,6 +32,13 @@ class WalkTest(SiteTest):
             return self.find("#onward")
         elif step.kind in ("exercise", "hunt", "mission"):
             self.says("#title", step.title)
+        elif step.kind == "quiz":
+            self.says("#step", step.title)
+            for left in range(5, 0, -1):
+                self.says("#onward", f"Answer {left}")
+                self.find("#buttons button").click()
+                self.find("#told .go").click()
+            self.says("#onward", "This step is done")
         elif step.stretch or site.has_card(step):  # It is the only one.
             self.browser.wait_for(f"{SEEN % 'a.next'}.length === 1")
             return self.find(f'a.next[data-from="{step.id}"]')

@@ -2,6 +2,7 @@
 import dataclasses
 import json
 import pathlib
+import re
 from typing import Any
 
 from book.live.playground import wasm
@@ -31,7 +32,7 @@ def make_page(out: pathlib.Path) -> None:
             for one in site.COURSE.exercises}},
         **{f"mission-{name}": dataclasses.asdict(known[name]) | {
             "opening": known[name].opening, "place": site.place(step),
-            "next": site.next_of(step.id)}
+            "next": site.next_of(step.id), "names": _names_in(known[name])}
            for name, step in steps.items()}}
     for name, table in tables.items():
         (out / f"{name}.json").write_text(json.dumps(table), encoding="utf-8")
@@ -44,6 +45,14 @@ def make_playground(builder: Builder, out: pathlib.Path) -> None:
     for program in [one for stage in reversed(wasm.PLAYABLE)
                     for one in wasm.build(builder, stage, out)]:
         program.result()
+
+
+def _names_in(mission: missions.Mission) -> dict[str, list[str]]:
+    """The keys and values of its writes, so that it can be won without typing."""
+    writes = re.findall(r"\b(?:put ([\w-]+)|cas ([\w-]+) [\w-]+) ([\w-]+)",
+                        "\n".join(mission.set_up + mission.solution))
+    return {"keys": sorted({of_put or of_cas for of_put, of_cas, _ in writes}),
+            "values": sorted({value for _, _, value in writes})}
 
 
 def _stage(stage: str) -> dict[str, Any]:

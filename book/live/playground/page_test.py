@@ -206,7 +206,7 @@ class PlaygroundTest(SiteTest):
             self.find("#code button").click()  # Nobody gets 35 MB without being asked.
             self.browser.wait_for("/your functions of/.test(code.textContent) && "
                                   "document.activeElement.matches('.prompt input')", SECONDS)
-            self.assertRegex(self.type("nominate 1"), f"{story}.*node 1 leads")
+            self.assertRegex(self.type("nominate 1"), f"node 1 leads.*{story}")
             self.assertIn("→ ok", self.type("put color red"))
 
     def test_a_function_that_fails_its_check_is_watched_breaking_a_guarantee(self):

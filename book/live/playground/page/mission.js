@@ -21,6 +21,7 @@ export class Mission {
     $("place").textContent = `${mission.place} · Mission`;
     $("title").textContent = mission.title;
     drawText(mission.task, $("words"));
+    drawText("You command a simulated cluster. `help` explains its commands.", $("words"));
     drawText(mission.goal, $("goal"))[0].prepend(tag("b", "Goal: "));
     drawText(mission.rules, $("goal"))[0].prepend(tag("b", "Rules: "));
     this.hints = tag("div", "", "", $("hints"));
@@ -32,13 +33,14 @@ export class Mission {
 
   /** @param {import("./screen.js").Screen} screen  of a new engine */
   async begin(screen) {
-    const {opening, lesson, next} = this.mission, won = tag("div", "", "lesson");
+    const {opening, lesson, names, next} = this.mission, won = tag("div", "", "lesson");
     await screen.play(opening.slice(0, -1));
     await screen.judge(opening.at(-1));
     drawText(lesson, won);
     won.append(this.#onward("go"));
     won.hidden = true;
     screen.verdict.after(won);
+    screen.names = names;
     screen.ownWords = new Map([["hint", () => this.#hint()], ["again", this.startOver],
       ["solution", () => this.#solve()]]);
     screen.listener = (reports) => {

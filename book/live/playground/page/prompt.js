@@ -10,8 +10,9 @@ export class Prompt {
   #draft = "";  // what was typed before that
   #offered = "";
 
-  /** `usages` are the rows of the engine's help. `run` gets each line. */
-  constructor(box, usages, run) {
+  /** `usages` are the rows of the engine's help. `run` gets each line. For `names`, see Screen. */
+  constructor(box, usages, names, run) {
+    this.names = names;
     this.usages = usages;
     this.run = run;
     const form = tag("form", "", "", box);
@@ -36,7 +37,8 @@ export class Prompt {
   /** Offers the commands, or the words that may follow in the one that has been begun. */
   draw() {
     const begun = usagesOf(this.usages, this.input.value.split(";").at(-1).trim());
-    const words = begun.length ? argumentsOf(begun, this.cluster) : verbsOf(this.usages);
+    const words = begun.length ? argumentsOf(begun, this.cluster, this.names)
+      : verbsOf(this.usages);
     this.hint.replaceChildren(
       ...begun.length ? [tag("b", begun[0].form), ` ${begun[0].meaning}`] : []);
     if (`${words}` === this.#offered) return;

@@ -10,6 +10,8 @@ export class Screen {
   listener = () => {};
   /** The lines that the page carries out itself. @type {Map<string, () => void>} */
   ownWords = new Map();
+  /** The keys and values that the buttons offer. @type {{keys?: string[], values?: string[]}} */
+  names = {};
   #cluster = null;  // as the table shows it
   #prompt = /** @type {Prompt} */ (null);
 
@@ -50,7 +52,8 @@ export class Screen {
   /** Adds the prompt, and returns its input. */
   async takeOver() {
     const [{help}] = await this.session.run("help");
-    this.#prompt = new Prompt(tag("div", "", "prompt", this.box), help, (line) => this.run(line));
+    this.#prompt = new Prompt(tag("div", "", "prompt", this.box), help, this.names,
+      (line) => this.run(line));
     this.box.classList.add("taken");
     Object.assign(this.stories, {tabIndex: 0, ariaLabel: "What has happened"});
     this.stories.setAttribute("role", "log");
@@ -87,7 +90,7 @@ export class Screen {
   }
 
   #drawVerdict({state, text}) {
-    const words = `${{won: "✓ ", lost: "✗ "}[state] ?? ""}${text}`;
+    const words = {won: `✓ ${text || "You have won."}`, lost: `✗ ${text}`}[state] ?? text;
     this.verdict.className = `judged ${state}`;
     if (this.verdict.textContent !== words) this.verdict.textContent = words;
   }

@@ -4,16 +4,17 @@
 const verbOf = ({form}) => form.match(/^[a-z ]*[a-z]/)[0];
 const COLORS = ["red", "blue", "green"];
 
-function examplesOf({nodes}, verb) {
+function examplesOf({nodes}, verb, {keys = [], values: named = []}) {
   const ids = nodes.map(({id}) => id), last = Math.max(0, ...ids);
   const stored = nodes.flatMap(({store}) => Object.entries(store));
-  const values = [...COLORS, ...stored.map(([, value]) => value)];
+  const values = [...named.length ? named : COLORS, ...stored.map(([, value]) => value)];
+  const known = [...keys, ...stored.map(([key]) => key)];
   return {
     N: verb === "add" ? [...ids, last + 1, last + 2].filter((id) => id <= 9) : ids, M: ids,
-    LINK: [...ids, "to"], KEY: stored.length ? stored.map(([key]) => key) : ["color"],
+    LINK: [...ids, "to"], KEY: known.length ? known : ["color"],
     VALUE: values, OLD: ["absent", ...values], NEW: values, NAME: ["alice", "bob"],
-    SERIAL: [1, 2, 3], TIME: ["400ms", "1s", "5s"], SIZE: [3, 5],
-    FACT: ["leaders", "store"], LOG: [],
+    SERIAL: [1, 2, 3], TIME: ["100ms", "300ms", "600ms", "1s", "3s", "10s"],
+    SIZE: [3, 5], FACT: ["leaders", "store"], LOG: [],
   };
 }
 
@@ -24,10 +25,10 @@ export const verbsOf = (usages) => [...new Set(usages.map(verbOf))];
 export const usagesOf = (usages, begun) =>
   usages.filter((usage) => `${begun.toLowerCase()} `.startsWith(`${verbOf(usage)} `));
 
-/** What may follow the first words of these rows, in this cluster. */
-export function argumentsOf(usages, cluster) {
+/** What may follow the first words of these rows, in this cluster. A mission has `names`. */
+export function argumentsOf(usages, cluster, names) {
   return [...new Set(usages.flatMap((usage) => {
-    const verb = verbOf(usage), examples = examplesOf(cluster, verb);
+    const verb = verbOf(usage), examples = examplesOf(cluster, verb, names);
     const words = usage.form.slice(verb.length).match(/[A-Za-z]+/g) ?? [];
     return words.flatMap((word) => /^[A-Z]/.test(word) ? examples[word] ?? [] : [word]).map(String);
   }))];
