@@ -94,8 +94,8 @@ class Lesson:
         self.actions[f"{PUT_OFF} go on with Raft"] = leave
 
     def run(self, heading: list[str]) -> str:
-        """Until a key of LEAVING, or PUT_OFF, which it returns. A step with questions is done when
-        they are answered, rightly or not; any other one when it is left by `n`."""
+        """Until a key of LEAVING, or PUT_OFF, which it returns. A step with questions is done
+        when they are answered, rightly or not; any other one when it is left by `n`."""
         try:
             while True:
                 self.terminal.show(heading)
@@ -164,8 +164,9 @@ class Lesson:
         self._show([terminal.paint("green", "\u2713 As you predicted.") if chosen == answer else
                     terminal.paint("yellow", "A surprise!")])
         for option in dict.fromkeys([chosen, answer]):
-            self._show([*rendering.wrapped(prediction.options[option - 1], terminal, f"  {option}  "),
-                        *rendering.wrapped(prediction.reasons[option - 1], terminal, " " * 5)])
+            text, reason = prediction.options[option - 1], prediction.reasons[option - 1]
+            self._show([*rendering.wrapped(text, terminal, f"  {option}  "),
+                        *rendering.wrapped(reason, terminal, " " * 5)])
         return True
 
     def _run_in_playground(self, prediction: Prediction, programs: list[pathlib.Path]) -> None:
@@ -175,7 +176,8 @@ class Lesson:
             take = runs.run_in_playground(engine, prediction)
         self._show([line for report in take.told
                     for line in transcript.lines_of(report, terminal.width, terminal.paint)])
-        table = Table(take.cluster, terminal.width, terminal.paint if terminal.has_colours else None)
+        paint = terminal.paint if terminal.has_colours else None
+        table = Table(take.cluster, terminal.width, paint)
         self._show(table.rows(take.before) + table.legend())
         self.actions["t take over"] = lambda: self._take_over(prediction, program)
 

@@ -165,7 +165,7 @@ class Practice:
         return self.show(walk.end(is_whole_path=which == "all"))
 
     def path_with(self, optional: Step) -> list[Step]:
-        """The path, with an exercise that is not on it before the first open step of its chapter."""
+        """The path, plus an exercise from off the path, before its chapter's first open step."""
         walk, page = self.walk(self.path), f"chapter-{optional.id.partition('.')[0]}"
         places = [at for at, one in enumerate(self.path) if one.name == page] or [0]
         at = next((at for at in range(places[0], places[-1])

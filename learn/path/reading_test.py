@@ -27,13 +27,15 @@ QUESTIONS = [(step, one) for step in LESSONS for one in step.stretch.predictions
 def released_names():
     """The names of the released steps, and each page's released anchors."""
     text = (ROOT / "learn/path/released_names.txt").read_text(encoding="utf-8")
-    return {title: set(names.split()) for title, names in re.findall(r"(?m)^\[(.*)\]\n([^[]*)", text)}
+    sections = re.findall(r"(?m)^\[(.*)\]\n([^[]*)", text)
+    return {title: set(names.split()) for title, names in sections}
 
 
 def anchors_of(page):
     text = re.sub(r"(?ms)^```.*?^```$", "", (ROOT / page).read_text(encoding="utf-8"))
-    headings = [re.sub(r"<.*?>|[^\w\- ]", "", one).strip() for one in re.findall(r"(?m)^##+ (.*)", text)]
-    return {one.lower().replace(" ", "-") for one in headings} | set(re.findall(r'<a id="(.*?)"', text))
+    of_headings = {re.sub(r"<.*?>|[^\w\- ]", "", one).strip().lower().replace(" ", "-")
+                   for one in re.findall(r"(?m)^##+ (.*)", text)}
+    return of_headings | set(re.findall(r'<a id="(.*?)"', text))
 
 
 def shown(markdown, width=80, folder=ROOT):
@@ -45,7 +47,8 @@ class LessonTest(unittest.TestCase):
     def test_the_name_of_a_released_step_leads_to_a_step_or_an_exercise(self):
         names = [name for step in PATH for name in (step.id, *step.formerly)]
         self.assertEqual(len(names), len(set(names)))
-        self.assertEqual(set(), released_names()["steps"] - {*names, *(one.id for one in COURSE.exercises)})
+        known = {*names, *(one.id for one in COURSE.exercises)}
+        self.assertEqual(set(), released_names()["steps"] - known)
 
     def test_a_page_keeps_its_released_anchors(self):
         for page, anchors in released_names().items():
@@ -70,7 +73,8 @@ class LessonTest(unittest.TestCase):
             if page.startswith("chapter"):
                 self.assertRegex(text, r"(?m)^\$ .*\bkill9 ", page)
                 self.assertRegex(text, r"(?m)^## Summary$", page)
-                self.assertTrue(page in ("chapter-0", "chapter-1") or reading.PAPER.search(text), page)
+                if page not in ("chapter-0", "chapter-1"):
+                    self.assertRegex(text, reading.PAPER, page)
 
     def test_no_lesson_defines_a_shell_function(self):
         for step in LESSONS:
@@ -86,8 +90,10 @@ class LessonTest(unittest.TestCase):
         terminal = types.SimpleNamespace(width=79, has_colours=False, paint=lambda _, text: text)
         for step, one in QUESTIONS:
             table_rows = one.set_up.lines[one.set_up.lines.index(""):] if one.set_up else []
-            rows = [*table_rows, *(line for lines in shown(one.question, 79) for line in [*lines, ""]),
-                    *(line for option in one.options for line in rendering.wrapped(option, terminal, "  1  "))]
+            question = [line for lines in shown(one.question, 79) for line in [*lines, ""]]
+            options = [line for option in one.options
+                       for line in rendering.wrapped(option, terminal, "  1  ")]
+            rows = [*table_rows, *question, *options]
             self.assertLessEqual(len(rows) + KEY_ROWS, 24, f"{step.page}:{one.start + 1}")
 
     def test_no_simple_rule_finds_the_answers(self):
@@ -98,7 +104,8 @@ class LessonTest(unittest.TestCase):
         rules = {"the shortest": with_length(min), "the longest": with_length(max),
                  **{f"number {at}": lambda _, at=at: [at] for at in (1, 2, 3)}}
         for name, rule in rules.items():
-            score = sum((one.answer in rule(one.options)) / len(rule(one.options)) for _, one in QUESTIONS)
+            score = sum((one.answer in rule(one.options)) / len(rule(one.options))
+                        for _, one in QUESTIONS)
             self.assertLessEqual(score / len(QUESTIONS), 0.42, name)
 
     def test_a_chapter_states_its_time(self):
@@ -164,16 +171,17 @@ class QuestionTest(unittest.TestCase):
 
     def test_a_block_of_the_playground_is_read_as_it_was_recorded(self):
         draw = random.Random(SEED)
-        cluster = {"nodes": [node(1, "leader", [(1, "a")])], "cuts": [], "delay_ms": 1, "delays": [],
-                   "has_logs": True, "has_elections": True}
+        cluster = {"nodes": [node(1, "leader", [(1, "a")])], "cuts": [], "delay_ms": 1,
+                   "delays": [], "has_logs": True, "has_elections": True}
 
         def line():
-            command = " ".join(draw.choices(["put", "a", "at", "[1", "2]", "12345678"], k=draw.randint(1, 5)))
-            return command + draw.choice(["", "", "  # a comment"])
+            words = draw.choices(["put", "a", "at", "[1", "2]", "12345678"], k=draw.randint(1, 5))
+            return " ".join(words) + draw.choice(["", "", "  # a comment"])
 
         def take(script):
             return recording.Take([
-                {"command": one, "mistake": "", "help": [], "answers": [], "cluster": cluster, "is_forced": False,
+                {"command": one, "mistake": "", "help": [], "answers": [], "cluster": cluster,
+                 "is_forced": False,
                  "story": [{"text": "Node 1 is > 2. " * draw.randint(1, 9)}] * draw.randrange(3)}
                 for one in script])
 
@@ -184,8 +192,9 @@ class QuestionTest(unittest.TestCase):
             set_up, run = ([line() for _ in range(draw.randint(1, 4))] for _ in range(2))
             run.append(f"get a  {predictions.DECIDES}")
             question, = predictions.find(
-                block([line()]) + "Text.\n\n" + block(set_up) + "**Predict.** Why?\n\n1. `a`: b\n\n"
-                + "<details><summary>Run it</summary>\n\n" + block(run) + "1. Yes. c\n\n</details>\n")
+                block([line()]) + "Text.\n\n" + block(set_up)
+                + "**Predict.** Why?\n\n1. `a`: b\n\n<details><summary>Run it</summary>\n\n"
+                + block(run) + "1. Yes. c\n\n</details>\n")
 
             self.assertEqual((set_up, run, 1), (question.set_up.script, question.run.script,
                                                 len(question.deciding_outputs)), f"SEED={SEED}")

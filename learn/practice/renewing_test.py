@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-"""A file of an earlier release gets today's task and starting code, and keeps what the learner wrote."""
+"""A file of an earlier release gets today's task and starting code, and keeps what the
+learner wrote."""
 import pathlib
 import tempfile
 import unittest
@@ -34,7 +35,8 @@ class RenewingTest(unittest.TestCase):
         self.assertNotEqual(OLD, self.renewed(OLD))
 
     def test_an_editors_line_ends_are_no_change_and_stay(self):
-        self.assertEqual(self.renewed("").replace("\n", "\r\n"), self.renewed(OLD.replace("\n", "\r\n")))
+        self.assertEqual(self.renewed("").replace("\n", "\r\n"),
+                         self.renewed(OLD.replace("\n", "\r\n")))
 
     def test_a_function_with_as_little_as_a_comment_of_the_learner_stays(self):
         text = self.renewed(OLD.replace(BLANK, f"{BLANK}  // ask Bob", 1))
@@ -44,7 +46,8 @@ class RenewingTest(unittest.TestCase):
         self.assertIn(" ".join(EXERCISE.task.split()[:5]), text)
 
     def test_a_task_with_a_note_of_the_learner_stays(self):
-        noted = OLD.replace("\nvoid RaftNode::count_votes", "\n// Mine!\nvoid RaftNode::count_votes")
+        noted = OLD.replace("\nvoid RaftNode::count_votes",
+                            "\n// Mine!\nvoid RaftNode::count_votes")
 
         text = self.renewed(noted)
 
