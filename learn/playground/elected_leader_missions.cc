@@ -1,5 +1,6 @@
 // The missions of the stages that have elections.
 #include <algorithm>
+#include <map>
 
 #include "learn/playground/english.h"
 #include "learn/playground/mission.h"
@@ -22,11 +23,13 @@ class ThreeLeaders : public Mission {
     const std::string who =
         leaders.empty() ? "No node leads." : subject(leaders, "lead") + ".";
     if (leaders.size() >= 3) return won(who);
-    if (action.verb == Verb::kNominate) {
-      return lost(who + " Your one election is over.");
+    for (const NodeId id : {1U, 3U}) {
+      if (leaders.contains(id)) continue;
+      return lost(subject(id) +
+                  " has heard of a later term, and stepped down.");
     }
-    if (leaders.size() < 2) {
-      return lost(who + " One election can't add two leaders.");
+    if (action.verb == Verb::kNominate) {
+      return lost("Your candidate got no majority, and it won't ask again.");
     }
     return open(who);
   }
@@ -71,8 +74,30 @@ class LostWrite : public Mission {
         return won("A client got ok for blue, and a later one has read red.");
       }
     }
+    if (has_wiped_ && moves_since_ok_ && is_blue_safe(report.cluster)) {
+      return lost(
+          "Your wipe is used up, and a majority still stores blue. So each "
+          "later leader will have it.");
+    }
     return open(standing_in(report.cluster) +
                 (has_wiped_ ? " Your wipe is used up." : ""));
+  }
+
+  // Two nodes have the same blue entry, and the third can't win their votes
+  // without it (§5.4.1).
+  static bool is_blue_safe(const ClusterView& view) {
+    std::map<std::pair<std::uint64_t, std::uint64_t>, int> copies;
+    std::uint64_t last_term = 0;  // of any log
+    for (const NodeView& node : view.nodes) {
+      for (const EntryView& entry : node.log) {
+        if (entry.value == "blue") ++copies[{entry.term, entry.index}];
+        last_term = std::max(last_term, entry.term);
+      }
+    }
+    return std::ranges::any_of(copies, [&](const auto& one) {
+      return one.second == 3 ||
+             (one.second == 2 && one.first.first == last_term);
+    });
   }
 
   std::string standing_in(const ClusterView& view) const {
@@ -178,10 +203,10 @@ class NewMachines : public Mission {
     if (action.verb == Verb::kPut) {
       forced_move_.clear();
       if (!has_outcome(report, Outcome::kDone)) {
-        return lost("The write has failed. " + census_in(report.cluster));
+        return lost("The write has got no ok. " + census_in(report.cluster));
       }
       if (members_ == std::set<NodeId>{4, 5, 6}) {
-        return won("The members are nodes 4, 5 and 6. No write has failed.");
+        return won("The members are nodes 4, 5 and 6. Each write got ok.");
       }
     } else if (!forced_move_.empty() ||
                (leader != nullptr && note_change(*leader))) {

@@ -1,6 +1,5 @@
 // The missions of the stages in which node 1 always leads.
 #include <algorithm>
-#include <vector>
 
 #include "learn/playground/english.h"
 #include "learn/playground/mission.h"
@@ -36,21 +35,31 @@ class TwoOwners : public Mission {
     if (action.verb == Verb::kCas && report.answers.at(0).text == "ok") {
       winners_.insert(action.value);
     }
-    if (winners_.size() < 2) {
-      return open((winners_.empty()
-                       ? "Nobody has won the lock yet."
-                       : "Only " + *winners_.begin() + " has won the lock.") +
-                  (has_restarted_ ? " Your restart is used up." : ""));
-    }
-    std::set<std::string> without_witness = winners_;
+    std::set<std::string> named_owners;  // "" for a follower without the lock
     for (const NodeView& node : report.cluster.nodes) {
-      if (node.role == "follower") without_witness.erase(node.value_of("lock"));
+      if (node.role == "follower") named_owners.insert(node.value_of("lock"));
     }
-    if (without_witness.empty()) {
+    if (winners_.size() == 2 && named_owners == winners_) {
       return won("Both have won the lock, and a follower confirms each.");
     }
-    return open("Both have won the lock, but no follower names " +
-                *without_witness.begin() + " as its owner.");
+    // Without a restart, a node that has the lock keeps it.
+    const bool is_settled = has_restarted_ && !named_owners.contains("");
+    if (winners_.size() == 2) {
+      const std::string& first = *winners_.begin();
+      const std::string text =
+          "Both have won the lock, but no follower names " +
+          (named_owners.contains(first) ? *winners_.rbegin() : first) +
+          " as its owner.";
+      return is_settled ? lost(text) : open(text);
+    }
+    const std::string text =
+        winners_.empty() ? "Nobody has won the lock yet."
+                         : "Only " + *winners_.begin() + " has won the lock.";
+    if (!has_restarted_) return open(text);
+    if (winners_.empty() || !fixed_leader(report).store.empty()) {
+      return lost(text + " Without a restart, the leader grants it only once.");
+    }
+    return open(text + " The leader has forgotten that.");
   }
 
   std::set<std::string> winners_;
@@ -62,19 +71,44 @@ class Ahead : public Mission {
   Ahead() : Mission({Verb::kKill, Verb::kRestart}) {}
 
  private:
-  Verdict judge(const Action&, const Report& report) override {
-    const NodeView& leader = fixed_leader(report);
-    if (!leader.is_running) return open("The leader does not run.");
-    if (!leader.store.empty()) return open("The leader's store has red.");
-    std::set<NodeId> ids;
-    for (const NodeView& node : report.cluster.nodes) {
-      if (!node.store.empty()) ids.insert(node.id);
-    }
-    if (ids.empty()) {
-      return open("The leader's store is empty, but no follower's has red.");
-    }
-    return won(subject(ids, "serve") + " red, and the leader has no color.");
+  std::string rule_against(const Action& action,
+                           const ClusterView&) const override {
+    const bool is_too_many = has_killed_ || action.nodes.size() > 1;
+    return action.verb == Verb::kKill && is_too_many
+               ? "You may kill only one node, once."
+               : "";
   }
+
+  Verdict judge(const Action& action, const Report& report) override {
+    if (action.verb == Verb::kKill) has_killed_ = true;
+    const NodeView& leader = fixed_leader(report);
+    std::size_t followers = 0;  // that run
+    std::set<NodeId> with_red;
+    for (const NodeView& node : report.cluster.nodes) {
+      if (node.role != "follower") continue;
+      ++followers;
+      if (!node.store.empty()) with_red.insert(node.id);
+    }
+    if (followers >= (has_killed_ ? 2U : 3U)) {
+      return lost(
+          "Too many followers run: the leader can always learn from a majority "
+          "that red is committed.");
+    }
+    if (with_red.empty()) {
+      return has_killed_
+                 ? lost("No follower has red, and your kill is used up.")
+                 : open("No follower has red in its store.");
+    }
+    const std::string text = subject(with_red, "serve") + " red";
+    if (!leader.is_running) return open(text + ". The leader does not run.");
+    if (!leader.store.empty()) return open(text + ", and so does the leader.");
+    const bool is_read = action.verb == Verb::kGet && action.key == "color" &&
+                         report.cluster.addressee_of(action) == &leader;
+    return is_read ? won(text + ", yet the leader knows no such key.")
+                   : open(text + ", and the leader's store is empty. Ask it.");
+  }
+
+  bool has_killed_ = false;
 };
 
 // Without "delay", a leader that can't commit an entry refuses the next write.
@@ -101,8 +135,9 @@ class TwoUnknowns : public Mission {
     if (!action.client.empty() && action.client != (is_red ? "alice" : "bob")) {
       return "Red belongs in the session alice, and blue in the session bob.";
     }
-    if (is_red && reds_in(view.nodes.front()).size() == 2) {
-      return "Alice's put is in the log twice already.";
+    const std::size_t entries = view.nodes.front().log.size();
+    if (entries > 2 || is_red == (entries == 1)) {
+      return "The log must become red, blue, red, in that order.";
     }
     return "";
   }
@@ -112,37 +147,27 @@ class TwoUnknowns : public Mission {
       return lost("Alice has got an answer, so she knows what has happened.");
     }
     const NodeView& leader = fixed_leader(report);
-    const std::vector<EntryView> reds = reds_in(leader);
-    if (reds.empty()) return open("Alice's put is not in the log yet.");
-    if (reds.size() == 1) return after_first(reds[0], leader);
-    if (!has_overwritten_first_) {
-      return lost("No put of Bob's has taken effect between Alice's two.");
-    }
-    if (!reds[1].is_committed) {
-      return open("Alice's second put is in the log, but not committed.");
-    }
-    if (leader.value_of("color") == "red") {
-      return lost("Alice's second put has taken effect: Bob's blue is gone.");
-    }
-    return won("The log ends with red, and yet the store has blue.");
-  }
-
-  Verdict after_first(const EntryView& red, const NodeView& leader) {
-    const bool is_last = red.index == leader.log.size();
-    has_committed_first_ = has_committed_first_ || red.is_committed;
-    if (!has_committed_first_) {
-      return open("Alice's first put is in the log, but not committed.");
-    }
+    const std::size_t entries = leader.log.size();
+    if (entries == 0) return open("Alice's put is not in the log yet.");
     if (!leader.log.back().is_committed) {
-      return open("The leader's last entry is not committed at present.");
+      return open("Entry " + text_of(entries) +
+                  " is in the leader's log, but not known to be committed.");
     }
-    const bool is_red = leader.value_of("color") == "red";
-    if (is_last && !is_red) {
-      return lost("Alice's first put is committed, without effect.");
+    const std::string color = leader.value_of("color");
+    if (entries == 3) {
+      return color == "blue"
+                 ? won("The store has skipped entry 3 and kept blue.")
+                 : lost(
+                       "The store took Alice's retry for a new write, so "
+                       "Bob's blue is gone.");
     }
-    has_overwritten_first_ = !is_red;
-    return open(is_red ? "Alice's first put has taken effect. Bob is next."
-                       : "Bob's put has taken effect. Alice is next.");
+    if (color != leader.log.back().value) {
+      return lost("Entry " + text_of(entries) +
+                  " has no effect: a session must begin with serial number 1.");
+    }
+    return open(entries == 1
+                    ? "Alice's first put has taken effect. Bob is next."
+                    : "Bob's put has taken effect. Alice is next.");
   }
 
   // A refusal is no result, and neither is the death of the leader.
@@ -156,17 +181,6 @@ class TwoUnknowns : public Mission {
                !(is_death && answer.text.ends_with(kHasDied))));
     });
   }
-
-  static std::vector<EntryView> reds_in(const NodeView& node) {
-    std::vector<EntryView> reds;
-    for (const EntryView& entry : node.log) {
-      if (entry.value == "red") reds.push_back(entry);
-    }
-    return reds;
-  }
-
-  bool has_committed_first_ = false;
-  bool has_overwritten_first_ = false;
 };
 
 class NeverCommitted : public Mission {
@@ -176,13 +190,13 @@ class NeverCommitted : public Mission {
 
  private:
   static constexpr std::size_t kCutsMax = 3;
-  static constexpr std::uint64_t kDelayMsMax = 1000;
-  static constexpr std::uint64_t kProofMs = 10'000;  // five round trips
+  static constexpr std::uint64_t kDelayMsMax = 2000;
+  static constexpr std::uint64_t kProofMs = 10'000;  // over two round trips
 
   std::string rule_against(const Action& action,
                            const ClusterView& view) const override {
     if (action.verb == Verb::kDelay && action.time_ms > kDelayMsMax) {
-      return "A message may take at most 1s.";
+      return "A message may take at most 2s.";
     }
     if (action.verb != Verb::kCut && action.verb != Verb::kHeal) return "";
     if (action.is_one_way) {
@@ -201,9 +215,13 @@ class NeverCommitted : public Mission {
 
   Verdict judge(const Action& action, const Report& report) override {
     const NodeView& leader = fixed_leader(report);
+    // The time counts only while the position stays as it is.
+    const std::optional<std::uint64_t> before = std::exchange(lasted_ms_, {});
     if (leader.log.empty()) return open("No write is in the log yet.");
     if (leader.log.back().is_committed) {
-      return open("All writes are committed. Undo, or try with another one.");
+      return open(
+          "A majority has responded to each write, so all are committed. Undo, "
+          "or try with another one.");
     }
     const std::uint64_t index = leader.commit_index + 1;
     const std::string entry = "entry " + text_of(index);
@@ -214,12 +232,20 @@ class NeverCommitted : public Mission {
     if (!lacking.empty()) {
       return open(subject(lacking, "lack") + " " + entry + ".");
     }
-    if (action.verb != Verb::kWait || action.time_ms < kProofMs) {
-      return open("All nodes store " + entry +
-                  ", and it is not committed. Will that last for wait 10s?");
+    const bool goes_on =
+        before && (action.verb == Verb::kWait || action.verb == Verb::kGet);
+    lasted_ms_ = goes_on ? *before + action.time_ms : 0;
+    if (*lasted_ms_ >= kProofMs) {
+      return won("All nodes store " + entry + ", and it stays uncommitted.");
     }
-    return won("All nodes store " + entry + ", and it stays uncommitted.");
+    const std::uint64_t seconds_left = (kProofMs - *lasted_ms_ + 999) / 1000;
+    return open("All nodes store " + entry +
+                ", but the leader has not heard that from a majority. Will "
+                "that last? Then wait " +
+                text_of(seconds_left) + "s.");
   }
+
+  std::optional<std::uint64_t> lasted_ms_;  // since all nodes store the entry
 };
 
 }  // namespace

@@ -320,8 +320,9 @@ std::variant<Action, Mistake> parse(const std::string& command, int stage) {
   read_arguments(words, stage, action);
   words.expect_end();
   if (!words.has_failed()) return action;
+  const std::string session = action.client.empty() ? "" : " as alice 1";
   return Mistake{words.complaint() +
-                 "\nFor example: " + std::string(usage->example)};
+                 "\nFor example: " + std::string(usage->example) + session};
 }
 
 }  // namespace raft::playground

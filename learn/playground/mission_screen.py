@@ -75,7 +75,9 @@ class MissionScreen(Screen):
     def _below(self, table: Table) -> list[str]:
         has_lesson = self._verdict["state"] == "won" and self._verdict["text"]
         legend = [] if has_lesson else table.legend()  # The window has no room for both.
-        return [*legend, "", *self._status(), self._word_line()]
+        # Elsewhere they only take room from the story.
+        snapshots = table.snapshots() if "`snapshot`" in self._mission.rules else []
+        return [*snapshots, *legend, "", *self._status(), self._word_line()]
 
     def _below_help(self) -> list[str]:
         # After a win, all commands are permitted, and their list fills the window.
@@ -90,7 +92,7 @@ class MissionScreen(Screen):
                     *self._prose(mission.lesson, "    ")]
         goal = self._prose(mission.goal, "  Goal   ")
         if state == "lost":
-            return goal + self._coloured("red", f"{text} Type undo, or again.", "  ✗ Lost ")
+            return goal + self._coloured("red", f"{text} Type undo, or again.", "  Lost:  ")
         return [*goal, *self._prose(mission.rules, "  Rules  "),
                 *self._coloured("yellow", text, "  Now    ")]
 

@@ -26,57 +26,61 @@ ALICE = UNANSWERED.format(" as alice 1")
 # Plays that don't win, how they end, and some words of the verdict or of the refusal.
 NEAR_MISSES = {
     "two-owners": [
-        ("cas lock absent a; restart 1; cas lock absent b", "open", "no follower names b"),
+        ("cas lock absent a; restart 1; cas lock absent b", "lost", "no follower names b"),
+        ("cut 3; cas lock absent a; restart 2", "lost", "only once"),
+        ("restart 1", "lost", "only once"),
         ("cut 3; cas lock absent a; restart 1; cas lock absent b", "open", "no follower names b"),
         ("cut 3; cas lock absent a; heal; cas lock absent b", "open", "Only a"),
-        ("cut 3; cas lock absent a; restart 1; heal; cas lock absent a", "open", "Only a"),
+        ("cut 3; cas lock absent a; restart 1; heal; cas lock absent a", "lost", "Only a"),
         ("cas lock absent a; restart 1 3", "refused", "only one node"),
         ("cas lock absent a; restart 1; restart 3", "refused", "only one node"),
         ("cas lock absent a; cas lock a b", "refused", "only write"),
         ("cas door absent a", "refused", "only write"),
         ("delete lock", "refused", "does not permit")],
     "ahead": [
-        ("restart 1", "open", "has red"), ("kill 1", "open", "does not run"),
-        ("kill 4 5; restart 1", "open", "has red"),
-        ("restart 1; kill 3 4 5", "open", "has red"),
-        ("kill 2 3 4 5; restart 1; restart 2", "open", "no follower's"),
+        ("restart 2; get color", "open", "No follower"), ("restart 2 3 4", "lost", "Too many"),
+        ("restart 2 3; restart 1; get color", "open", "so does the leader"),
+        ("restart 2 3; kill 1", "lost", "Too many"), ("restart 2; kill 2", "lost", "used up"),
+        ("restart 2 3; kill 3; restart 1; get color at 2", "open", "Ask it"),
+        ("restart 2 3; kill 3; restart 1; get size", "open", "Ask it"),
+        ("restart 2 3; kill 2 3", "refused", "only one node"),
         ("cut 1", "refused", "does not permit"), ("wipe 1", "refused", "does not permit")],
     "two-unknowns": [
         ("put color red as alice 1", "lost", "got an answer"),
         ("cut 1; put color red as alice 1; heal", "lost", "got an answer"),
         ("put color red as alice 2", "lost", "got an answer"),
-        (f"{ALICE}; cut 1; put color red as alice 1", "lost", "between"),
+        (f"{ALICE}; put color red as alice 1", "refused", "in that order"),
+        ("put color blue", "refused", "in that order"),
+        ("put color red as alice", "refused", "as alice 1"),
         (f"{ALICE}; put color blue; put color red as alice 1", "lost", "got an answer"),
         (f"{ALICE}; put color blue; {UNANSWERED.format('')}", "lost", "blue is gone"),
         (f"{ALICE}; put color blue; {UNANSWERED.format(' as alice 2')}", "lost", "blue is gone"),
         (f"{UNANSWERED.format('')}; put color blue; {ALICE}", "lost", "blue is gone"),
-        (UNANSWERED.format(" as alice 2"), "lost", "without effect"),
-        (f"{ALICE}; put color blue; cut 1; put color red as alice 1", "open", "not committed"),
-        (f"put color blue as bob 1; {ALICE}; put color blue as bob 1", "open", "Bob is next"),
+        (UNANSWERED.format(" as alice 2"), "lost", "serial number 1"),
+        (f"{ALICE}; put color blue; cut 1; put color red as alice 1", "open", "not known"),
         ("cut 1; wait 1s; put color red", "open", "not in the log"),
         ("put color green", "refused", "only writes")],
     "never-committed": [
-        ("put color red; wait 10s", "open", "All writes are committed"),
+        ("put color red; wait 10s", "open", "all are committed"),
         ("cut 1 2; cut 1 3; cut 1 4; put color red; wait 10s", "open", "Nodes 2, 3 and 4 lack"),
-        ("delay 600ms; put color red; wait 10s", "open", "All writes are committed"),
+        ("delay 600ms; put color red; wait 10s", "open", "all are committed"),
         ("delay 600ms; put color red; cut 1 2; cut 1 3; wait 10s", "open", "are committed"),
-        ("delay 600ms; put color red; cut 1 2; cut 1 3; cut 1 4; wait 9s", "open", "wait 10s"),
-        ("delay 2s", "refused", "at most 1s"), ("cut 2 to 1", "refused", "both directions"),
+        ("delay 600ms; put color red; cut 1 2; cut 1 3; cut 1 4; wait 9s", "open", "wait 1s"),
+        ("delay 3s", "refused", "at most 2s"), ("cut 2 to 1", "refused", "both directions"),
         ("cut 1 2; heal 1 to 2", "refused", "both directions"), ("cut 1", "refused", "four links"),
         ("cut 1 2; cut 1 3; cut 1 4; cut 1 5", "refused", "three links")],
     "three-leaders": [
-        ("heal", "lost", "Node 3 leads"), ("cut 3; heal 2 4; nominate 4", "lost", "is over"),
-        ("nominate 4", "lost", "election is over"),
-        ("cut 1; heal 2 4; nominate 4", "lost", "election is over"),
-        ("cut 3; nominate 4", "lost", "election is over"),
-        ("cut 1; cut 3; heal 2 4; heal 2 5; nominate 2", "lost", "election is over"),
+        ("heal", "lost", "Node 1 has heard"), ("nominate 4", "lost", "Node 3 has heard"),
+        ("cut 3; heal 2 4; nominate 4", "lost", "Node 1 has heard"),
+        ("cut 3; nominate 4", "lost", "no majority"),
+        ("cut 1; cut 3; heal 2 4; heal 2 5; nominate 2", "lost", "no majority"),
         ("kill 1", "refused", "does not permit")],
     "lost-write": [
         ("get color", "open", "No client"),
         ("cut 1; put color blue; nominate 2; get color", "open", "No client"),
-        ("put color blue; kill 1; wipe 2; nominate 3; get color", "open", "store it"),
+        ("put color blue; wipe 1", "lost", "still stores blue"),
         ("cut 3; put color blue; kill 1; heal; nominate 3; get color", "open", "store it"),
-        ("wipe 2; cut 3; put color blue; kill 1; heal; nominate 3; get color", "open", "used up"),
+        ("wipe 2; get color", "open", "used up"),
         ("cut 3; put color blue; get color at 3", "open", "store it"),
         ("put color blue; put color red", "refused", "only write"),
         ("wipe 1 2", "refused", "only one disk"), ("wipe 1; wipe 2", "refused", "only one disk")],
@@ -118,22 +122,28 @@ def has_two_owners(reports):
 
 def is_ahead(reports):
     leader, *followers = nodes(reports[-1])
-    return leader["is_running"] and not leader["store"] and any(one["store"] for one in followers)
+    return (reports[-1]["command"] in ("get color", "get color at 1") and leader["is_running"]
+            and not leader["store"] and any(one["store"] for one in followers))
 
 
 def has_two_unknowns(reports):
     leader = nodes(reports[-1])[0]
     values = "".join(one["value"][0] for one in leader["log"] if one["is_committed"])
-    return (values.strip("b").count("r") == 2 and "rr" not in values
+    return (values == "rbr"
             and any(nodes(one)[0]["store"] == {"color": "red"} for one in reports)
             and leader["store"] == {"color": "blue"}
             and all(one["text"] != "ok" for _, one in answers(reports, "put color red")))
 
 
 def is_never_committed(reports):
-    everywhere = min(len(node["log"]) for node in nodes(reports[-1]))
-    return (reports[-1]["command"] == "wait 10s"
-            and all(node["commit_index"] < everywhere for node in nodes(reports[-1])))
+    seconds = 0
+    for before, report in reversed(list(itertools.pairwise(reports))):
+        everywhere = min(len(node["log"]) for node in nodes(before))
+        verb, _, time = report["command"].partition(" ")
+        if verb not in ("wait", "get") or nodes(report)[0]["commit_index"] >= everywhere:
+            break
+        seconds += int(time.removesuffix("s")) if verb == "wait" else 0
+    return seconds >= 10
 
 
 def has_lost_a_write(reports):
@@ -313,6 +323,16 @@ class MissionsTest(unittest.TestCase):
                     self.assertLess(max(map(len, shown.splitlines())), 80, shown)
                     self.assertIn(mission.lesson if wins else mission.goal, " ".join(shown.split()))
                 self.assertEqual([1], wins)
+
+    def test_waits_add_up(self):
+        with self.begin("never-committed") as engine:
+            lines = [*MISSIONS["never-committed"].solution[:-1], "wait 5s", "wait 5s"]
+            self.assertEqual("won", engine.run(";".join(lines))[-1]["verdict"]["state"])
+
+    def test_pre_votes_without_an_election_are_told_as_such(self):
+        with self.engine(8) as engine:
+            report = engine.run("cluster 3 with timers; kill 2 3; wait 3s")[-1]
+        self.assertEqual("No election begins.", report["story"][-1]["text"])
 
     def test_a_win_in_the_middle_of_a_line_shows_the_lesson(self):
         mission = MISSIONS["ahead"]

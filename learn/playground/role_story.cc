@@ -179,6 +179,10 @@ Sentences RoleStory::summary() const {
     story.push_back("The nodes start " + counted(pre_votes, "round") +
                     " of pre-votes.");
   }
+  if (begun == 0 && won == 0) {
+    story.emplace_back("No election begins.");
+    return story;
+  }
   story.push_back("The nodes start " + counted(begun, "election") +
                   ", and win " + (won == 0 ? "none" : text_of(won)) + ".");
   if (last_won != nullptr) {

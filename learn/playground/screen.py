@@ -72,10 +72,10 @@ class Screen:
         terminal = self._terminal
         table = Table(self._cluster, terminal.width,
                       terminal.paint if terminal.has_colours else None)
-        return ["", *table.rows(before), *table.snapshots(), *self._below(table), ""]
+        return ["", *table.rows(before), *self._below(table), ""]
 
     def _below(self, table: Table) -> list[str]:
-        return ["", *table.legend()]
+        return [*table.snapshots(), "", *table.legend()]
 
     def _below_help(self) -> list[str]:
         return []

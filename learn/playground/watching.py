@@ -93,7 +93,7 @@ class WatchScreen(Screen):
 
     def _below(self, table: Table) -> list[str]:
         terminal = self._terminal
-        lines = [*table.legend(), ""]
+        lines = [*table.snapshots(), *table.legend(), ""]
         has_crash = any(node["role"] == "crashed" for node in table.cluster["nodes"])
         if fault := self._verdict["text"] or has_crash and _CRASH:
             lines += [terminal.paint("red", line) for line in wrapped(fault, terminal, "  ✗ ")]
