@@ -83,6 +83,16 @@ class CourseTest(unittest.TestCase):
                 with self.assertRaisesRegex(Failure, "exercises/0.1 does not have the form"):
                     Course(root, root / "exercises.bzl")
 
+    def test_a_number_at_the_start_of_a_line_stays_in_the_task(self):
+        with tempfile.TemporaryDirectory() as folder:
+            root = made_up_course.make(pathlib.Path(folder)).root
+            path = root / "exercises/0.1/task.md"
+            path.write_text(re.sub(r"(?m)^# .*\n+", r"\g<0>See Figure\n2. ", path.read_text()))
+
+            task = Course(root, root / "exercises.bzl").exercises[0].task
+
+        self.assertRegex(task, r"^See Figure 2\. \w")
+
     def test_a_failed_comparison_shows_its_values(self):
         for test in {test for exercise in COURSE.exercises for test in exercise.tests}:
             self.assertNotRegex(claims.source(ROOT, test).text,

@@ -70,13 +70,14 @@ def _task(text: str) -> dict[str, Any]:
     settings: dict[str, Any] = dict(line.split(": ", 1) for line in head.splitlines())
     (title, task), *others = _sections(text).items()
     hints = dict(others)
+    paragraph, *rules = re.split(r"^- ", task, flags=re.MULTILINE)
     if unknown := (settings.keys() - _SETTINGS) | (hints.keys() - {"Hint", "Plan"}):
         raise ValueError(f"task.md can't have {', '.join(sorted(unknown))}")
     is_drawn = settings.pop("diagram", "") != "no"
     return {**settings, "title": title, "is_drawn": is_drawn,
             "servers": [int(one) for one in settings.get("servers", "").split()],
             "replaces": settings.get("replaces", "").split(),
-            "task": _unwrapped(_ITEM.split(task)[0]), "rules": _items(task),
+            "task": _unwrapped(paragraph), "rules": [_unwrapped(rule) for rule in rules],
             "hint": _unwrapped(hints.get("Hint", "")), "plan": _items(hints.get("Plan", ""))}
 
 
