@@ -73,7 +73,7 @@ class FinaleTest(unittest.TestCase):
         self.write("0.3", is_done=True)
         self.write_checker(HUNT.solution)
         self.expect("678", "done", 'sockets run on your 0.3 "short writes"',
-                    'Act 1.*6.4 "The careful voter".*Act 2.*7.2 "Pull the plug.*Act 3',
+                    'Act 1.*6.4 "The careful voter".*Act 2.*7.2 "A power fail.*Act 3',
                     "gets a snapshot", "Your checker rejects that", "Your checker accepts",
                     r"Stage 8: Membership changes \S+ \s*\d+ lines")
 

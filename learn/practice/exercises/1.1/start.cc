@@ -5,7 +5,8 @@ Reply Client::call(const JsonWriter& request, Kind kind) {
     Reply reply = attempt(request, deadline);  // sends the request once
     const bool is_lost = reply.outcome == Outcome::kUnknown;
     if (!is_lost && !is_worth_another_try(reply)) return reply;
-    // wait() pauses, or returns false if the pause would end after this time.
+    // wait(t) pauses and returns true. If the pause would end after the time t,
+    // it returns false at once.
     if (!backoff.wait(deadline)) {
       reply.message +=
           "; gave up, the limit is " + std::to_string(timeout_ms_) + " ms";

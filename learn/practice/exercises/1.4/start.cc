@@ -9,7 +9,7 @@ Result<void> connect_to(int socket,
   //   socklen_t bytes = sizeof value;
   //   ::getsockopt(socket, SOL_SOCKET, option, &value, &bytes);
   //
-  // SO_SNDBUF is the size of its buffer, and SO_ERROR its pending errno, or 0.
+  // The option SO_ERROR is the errno of a failed handshake, or 0.
   if (::connect(socket, address, size) != 0) return failure_of(errno);
   return {};  // success
 }

@@ -11,8 +11,8 @@ void RaftNode::handle(NodeId from, const AppendEntriesResult& result) {
     progress.next_index = result.match_index + 1;
     return;
   }
-  // A rejection names the follower's last entry that may match. This is the
-  // last entry of the leader that may.
+  // A rejection names an entry of the follower. From it, the leader computes
+  // `prev`: the last index at which the two logs may still match.
   const Index prev =
       log_.find_conflict_by_term(result.match_index, result.match_term);
   progress.next_index = prev + 1;

@@ -7,7 +7,8 @@ Result<void> ConnectClient::call(const std::string& method,
   // it empties connection_. Clock::now() is the time.
   const HttpRequest http = request_of(method, request);
   auto answer = exchange(http, deadline);
-  // The address may belong to another server by now.
+  // After an error status, the next call makes a new connection, because
+  // another server may have this address by now.
   if (answer && answer->status != 200) disconnect();
   return decode(answer, response);
 }

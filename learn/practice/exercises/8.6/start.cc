@@ -9,7 +9,7 @@ void RaftNode::continue_change() {
     return append({.members = change_->members});
   }
 
-  // The rest is right, once no change is under way.
+  // Leave the rest as it is. It must run only when C_new is committed.
   if (change_) change_result_ = ChangeResult::kDone;
   change_.reset();
   if (!non_voting_.empty()) release_informed();
