@@ -185,7 +185,7 @@ def _end(event: Event | None, why: str) -> str:
     """Behind the last event of a tape."""
     if event and not why:
         why = "a CHECK fails"
-    return f"(its process ends: {why})" if why else "(nothing more)"
+    return f"(its process ends: {why})" if why else "(does nothing here)"
 
 
 def draw(difference: Difference, width: int, mine_is: str = "your node next:",

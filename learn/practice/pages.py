@@ -123,8 +123,8 @@ class Pages:
             lines += ["", *terminal.wrap(self._with_names(exercise, warning))]
         waiting = len(exercise.tests) - len(verdict.passed) - len(verdict.unjudged) - 1
         if waiting > 0 and verdict.failed.test in exercise.tests:
-            tests = "test waits" if waiting == 1 else "tests wait"
-            lines += ["", f"  {waiting} more {tests} behind this one."]
+            tests = "test runs" if waiting == 1 else "tests run"
+            lines += ["", f"  {waiting} more {tests} when this one passes."]
         return lines
 
     def _missing(self, exercise: Exercise, names: str) -> list[str]:

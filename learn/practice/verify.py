@@ -95,7 +95,8 @@ def _verdict(course: Course, mine: Mine, exercise: Exercise, bazel: Bazel,
 def _reason(exercise: Exercise, verdict: Verdict) -> str:
     if verdict.state == "failed" and verdict.failed:
         report = claims.broken_rule(verdict.failed.said)
-        return report[-1] if report else f"this fails: {exercise.claim(verdict.failed.test)}"
+        claim = exercise.claim(verdict.failed.test)
+        return report[-1] if report else f"a test fails, which expects this: {claim}"
     if verdict.state in ("compiler", "broken"):
         return re.sub(".*error: ", "", claims.errors(verdict.said)[0],
                       flags=re.IGNORECASE)
