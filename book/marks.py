@@ -70,7 +70,7 @@ def passed_html(step: Step, top: str) -> str:
     passed = site.passed_over(step.id)
     links = ", ".join(f'<a href="{top}{site.address(one)}">{html.escape(one.title)}</a>'
                       for one in passed)
-    return f'<small class="passed">{site.note_on(passed)[:-1]}: {links}.</small>' if passed else ""
+    return f'<small class="passed">{site.note_on(passed)[:-1]}: {links}</small>' if passed else ""
 
 
 def script_html(name: str, top: str) -> str:

@@ -1,4 +1,5 @@
 """What the path adds to the pages of the web site: "Next" links, the map and the menu."""
+import html
 import re
 
 from book import cards, marks
@@ -50,6 +51,22 @@ def with_steps(name: str, page: str) -> str:
     if name == "README":
         page = page.replace(_AT_HOME, _AT_HOME + _RAW % cards.door_html("./"))
     return page
+
+
+def with_links_to_steps(page: str, top: str) -> str:
+    """A step's command becomes its title, and a bare number stays. Both lead to the step's page."""
+    steps = {step.id if step.kind == "quiz" else step.command.removeprefix("./practice "): step
+             for step in site.path()
+             if step.in_browser and step.kind in ("exercise", "hunt", "mission", "quiz")}
+
+    def link(match: re.Match[str]) -> str:
+        step = steps.get(match["name"])
+        if not step or not match["command"] and step.kind not in ("exercise", "hunt"):
+            return match[0]
+        words = html.escape(step.title) if match["command"] else match["name"]
+        return f'<a href="{top}{site.address(step)}">{words}</a>'
+
+    return re.sub(r"`(?P<command>\./practice )?(?P<name>\d\.\d+|hunt \w|mission [\w-]+|quiz)`", link, page)
 
 
 def _put_off(step: Step, top: str) -> str:

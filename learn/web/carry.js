@@ -1,6 +1,7 @@
 // A visitor's progress in a link, for another browser. Later releases read such links.
 //
-// Behind its "#" stands, packed: {next: a step, levels: {...}, steps: {...}, written: {...}}.
+// Behind its "#" stands, packed:
+// {next: a step, levels: {...}, wins: {...}, steps: {...}, written: {...}}.
 import {pack, unpack} from "./packed.js";
 import {pass, store, stored} from "./path.js";
 
@@ -31,23 +32,28 @@ export async function carryLink(top, next) {
   const each = (prefix, read) => Object.fromEntries(
     namesAfter(prefix).map((name) => [name, read(prefix + name)]));
   const written = each("write ", (key) => ({...parsed(key), former: undefined}));
-  const progress = {next, levels: parsed(LEVELS), steps: each("path ", stored), written};
+  const progress = {next, levels: parsed(LEVELS), wins: each("win ", parsed),
+    steps: each("path ", stored), written};
   return new URL(`${top}continue.html#${await pack(JSON.stringify(progress))}`, location.href).href;
 }
 
 /** What a link carries. Fails if it is damaged. */
 export async function carriedBy(hash) {
-  const {next, levels, steps, written} = JSON.parse(await unpack(hash.slice(1)));
-  return {next, levels: objectOr(levels), steps: objectOr(steps), written: objectOr(written)};
+  const {next, levels, wins, steps, written} = JSON.parse(await unpack(hash.slice(1)));
+  return {next, levels: objectOr(levels), wins: objectOr(wins), steps: objectOr(steps),
+    written: objectOr(written)};
 }
 
 const textOr = (value) => typeof value === "string" ? value : undefined;
 
 /** Adds it to this browser's progress, of which nothing is lost. False if it can't be kept. */
-export function bring({levels, steps, written}) {
+export function bring({levels, wins, steps, written}) {
   const own = parsed(LEVELS), movesOf = (game) => game?.best || Infinity;
   for (const [id, game] of Object.entries(levels)) {
     if (!Object.hasOwn(own, id) || movesOf(game) < movesOf(own[id])) own[id] = objectOr(game);
+  }
+  for (const [id, win] of Object.entries(wins)) {
+    if (stored(`win ${id}`) === null) store(`win ${id}`, JSON.stringify(win));
   }
   for (const [step, how] of Object.entries(steps)) pass(step, how === "passed" ? how : "skipped");
   const areKept = Object.entries(written).map(([id, work]) => {

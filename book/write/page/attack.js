@@ -1,6 +1,6 @@
 // Below the editor: the board of the level before this exercise, on which the learner's own win
 // is played against the learner's own function. It decides nothing; the tests do.
-import {progressOf} from "../levels/address.js";
+import {lastWinOf, progressOf} from "../levels/address.js";
 import {Board} from "../levels/board.js";
 import {reportOf, stepOf, winText} from "../levels/effects.js";
 import {listed} from "../levels/game.js";
@@ -50,8 +50,9 @@ export class Attack {
 
   /** What attacker.js answers, with words for whose moves these are. Null if it is outdated. */
   async #run(program) {
-    const {level} = this, {win, moves} = progressOf(level), turn = ++this.#turn;
-    const games = [win, moves, listed(level.solution)];
+    const {level} = this, turn = ++this.#turn;
+    // An earlier release has kept only the last game.
+    const games = [lastWinOf(level), progressOf(level).moves, listed(level.solution)];
     const run = await inThread("attacker.js", {level, games, program}, PATIENCE_MS);
     if (turn !== this.#turn) return null;
     // The nodes remember each step that they have taken, so a move can be shown without a core.

@@ -49,11 +49,20 @@ function allProgress() {
   return progress;
 }
 
-/** The player's fewest moves that have won a level (0: none have), and the last game and the last win of its edition. */
+/** The player's fewest moves that have won a level (0: none have), and the last game of its edition. */
 export function progressOf({id, edition}) {
-  const {best, moves, win, edition: played} = allProgress()[id] ?? {};
-  const gameOf = (texts) => (Array.isArray(texts) && played === edition ? texts : []);
-  return {best: Number.isInteger(best) && best > 0 ? best : 0, moves: gameOf(moves), win: gameOf(win)};
+  const {best, moves, edition: played} = allProgress()[id] ?? {};
+  return {best: Number.isInteger(best) && best > 0 ? best : 0, moves: Array.isArray(moves) && played === edition ? moves : []};
+}
+
+/** The moves of the player's last win in this edition. They stay when the player starts over. */
+export function lastWinOf({id, edition}) {
+  try {
+    const {moves, edition: played} = JSON.parse(localStorage.getItem(`win ${id}`));
+    return Array.isArray(moves) && played === edition ? moves : [];
+  } catch {
+    return [];
+  }
 }
 
 /** In how many moves a friend has won this level, if the address has a challenge of learn/web/share.js; else 0. */
@@ -64,10 +73,11 @@ export function challengeIn(search, {id}) {
 
 /** Keeps a game of the player's own. False if the browser can't. */
 export function keep(level, moves, isWon) {
-  const old = progressOf(level), best = isWon ? Math.min(old.best || Infinity, moves.length) : old.best;
-  progress[level.id] = {best, moves, win: isWon ? moves : old.win, edition: level.edition};
+  const old = progressOf(level).best, best = isWon ? Math.min(old || Infinity, moves.length) : old;
+  progress[level.id] = {best, moves, edition: level.edition};
   try {
     localStorage.setItem(KEY, JSON.stringify(progress));
+    if (isWon) localStorage.setItem(`win ${level.id}`, JSON.stringify({moves, edition: level.edition}));
     return true;
   } catch {
     return false;

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import {it} from "node:test";
 import {readFileSync} from "node:fs";
-import {addressOf, gameIn, keep, progressOf} from "./address.js";
+import {addressOf, gameIn, keep, lastWinOf, progressOf} from "./address.js";
 import {editionOf, playAll, textsTo} from "./game.js";
 import {ALL_LEVELS, LEVELS, below, pick, startOn, wander} from "./games.mjs";
 
@@ -60,6 +60,13 @@ it("stored progress keeps its best win, and what it says of other levels", () =>
   keep({id: "twice"}, Array(9).fill("run"), true);
   keep({id: "twice"}, ["read 1"], false);
   assert.deepEqual(stored(), {twice: {best: 8, moves: ["read 1"]}, future: {stars: 3}});
+});
+
+it("the last win outlives a new game, but not a new edition", () => {
+  storing("{}");
+  keep({id: "twice"}, ["write 1"], true);
+  keep({id: "twice"}, [], false);
+  assert.deepEqual([lastWinOf({id: "twice"}), lastWinOf({id: "twice", edition: 2})], [["write 1"], []]);
 });
 
 it("a new edition of a level keeps its best win, but not its last game", () => {

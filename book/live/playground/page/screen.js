@@ -6,8 +6,8 @@ import {drawTable} from "./table.js";
 import {drawReport} from "./transcript.js";
 
 export class Screen {
-  /** Hears the reports of each line that the visitor gives. @type {(reports: any[]) => void} */
-  listener = () => {};
+  /** Hears the reports of each line that the visitor gives. */
+  listener = (_reports) => {};
   /** The lines that the page carries out itself. @type {Map<string, () => void>} */
   ownWords = new Map();
   /** The keys and values that the buttons offer. @type {{keys?: string[], values?: string[]}} */
