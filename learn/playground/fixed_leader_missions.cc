@@ -57,7 +57,9 @@ class TwoOwners : public Mission {
                          : "Only " + *winners_.begin() + " has won the lock.";
     if (!has_restarted_) return open(text);
     if (winners_.empty() || !fixed_leader(report).store.empty()) {
-      return lost(text + " Without a restart, the leader grants it only once.");
+      return lost(text +
+                  " Your restart is used up, so the leader will grant the lock "
+                  "only once.");
     }
     return open(text + " The leader has forgotten that.");
   }
@@ -82,6 +84,13 @@ class Ahead : public Mission {
   Verdict judge(const Action& action, const Report& report) override {
     if (action.verb == Verb::kKill) has_killed_ = true;
     const NodeView& leader = fixed_leader(report);
+    if (action.verb == Verb::kKill || action.verb == Verb::kRestart) {
+      if (std::ranges::count(action.nodes, leader.id) > 0) {
+        leader_remembers_victim_ = false;
+      } else if (action.verb == Verb::kKill) {
+        leader_remembers_victim_ = true;
+      }
+    }
     std::size_t followers = 0;  // that run
     std::set<NodeId> with_red;
     for (const NodeView& node : report.cluster.nodes) {
@@ -95,7 +104,10 @@ class Ahead : public Mission {
           "that red is committed.");
     }
     if (with_red.empty()) {
-      return has_killed_
+      // The dead follower's copy still counts, so one more follower would make
+      // a majority.
+      const bool can_commit = followers == 0 && leader_remembers_victim_;
+      return has_killed_ && !can_commit
                  ? lost("No follower has red, and your kill is used up.")
                  : open("No follower has red in its store.");
     }
@@ -109,6 +121,8 @@ class Ahead : public Mission {
   }
 
   bool has_killed_ = false;
+  // The killed node is a follower, and the leader has not restarted since.
+  bool leader_remembers_victim_ = false;
 };
 
 // Without "delay", a leader that can't commit an entry refuses the next write.
@@ -144,22 +158,26 @@ class TwoUnknowns : public Mission {
 
   Verdict judge(const Action& action, const Report& report) override {
     if (hears_result_of_red(action, report)) {
-      return lost("Alice has got an answer, so she knows what has happened.");
+      return lost("Alice has got an answer, but in this story she gets none.");
     }
     const NodeView& leader = fixed_leader(report);
     const std::size_t entries = leader.log.size();
     if (entries == 0) return open("Alice's put is not in the log yet.");
+    if (entries == 1 && action.verb == Verb::kPut && action.value == "red") {
+      has_session_ = !action.client.empty();
+    }
     if (!leader.log.back().is_committed) {
       return open("Entry " + text_of(entries) +
                   " is in the leader's log, but not known to be committed.");
     }
     const std::string color = leader.value_of("color");
-    if (entries == 3) {
-      return color == "blue"
-                 ? won("The store has skipped entry 3 and kept blue.")
-                 : lost(
-                       "The store took Alice's retry for a new write, so "
-                       "Bob's blue is gone.");
+    if (entries == 3 && color == "red") {
+      return lost(
+          "The store took Alice's retry for a new write, so Bob's blue is "
+          "gone.");
+    }
+    if (entries == 3 && has_session_) {
+      return won("The store has skipped entry 3 and kept blue.");
     }
     if (color != leader.log.back().value) {
       return lost("Entry " + text_of(entries) +
@@ -181,6 +199,8 @@ class TwoUnknowns : public Mission {
                !(is_death && answer.text.ends_with(kHasDied))));
     });
   }
+
+  bool has_session_ = false;  // whether Alice's first put was in one
 };
 
 class NeverCommitted : public Mission {

@@ -40,7 +40,10 @@ NEAR_MISSES = {
     "ahead": [
         ("restart 2; get color", "open", "No follower"), ("restart 2 3 4", "lost", "Too many"),
         ("restart 2 3; restart 1; get color", "open", "so does the leader"),
-        ("restart 2 3; kill 1", "lost", "Too many"), ("restart 2; kill 2", "lost", "used up"),
+        ("restart 2 3; kill 1", "lost", "Too many"), ("restart 2; kill 1", "lost", "used up"),
+        ("restart 2; kill 2; restart 1", "lost", "used up"),
+        ("restart 2; kill 2; restart 2", "lost", "used up"),
+        ("restart 2; kill 2; restart 3; restart 1", "open", "Ask it"),
         ("restart 2 3; kill 3; restart 1; get color at 2", "open", "Ask it"),
         ("restart 2 3; kill 3; restart 1; get size", "open", "Ask it"),
         ("restart 2 3; kill 2 3", "refused", "only one node"),
@@ -57,6 +60,8 @@ NEAR_MISSES = {
         (f"{ALICE}; put color blue; {UNANSWERED.format(' as alice 2')}", "lost", "blue is gone"),
         (f"{UNANSWERED.format('')}; put color blue; {ALICE}", "lost", "blue is gone"),
         (UNANSWERED.format(" as alice 2"), "lost", "serial number 1"),
+        (f"{UNANSWERED.format('')}; put color blue; {UNANSWERED.format(' as alice 2')}",
+         "lost", "serial number 1"),
         (f"{ALICE}; put color blue; cut 1; put color red as alice 1", "open", "not known"),
         ("cut 1; wait 1s; put color red", "open", "not in the log"),
         ("put color green", "refused", "only writes")],
@@ -132,6 +137,7 @@ def has_two_unknowns(reports):
     return (values == "rbr"
             and any(nodes(one)[0]["store"] == {"color": "red"} for one in reports)
             and leader["store"] == {"color": "blue"}
+            and "as alice" in next(one["command"] for one in reports if nodes(one)[0]["log"])
             and all(one["text"] != "ok" for _, one in answers(reports, "put color red")))
 
 
