@@ -102,7 +102,7 @@ class LessonTest(unittest.TestCase):
 
         self.assertNotIn("take over", before)
         self.assertIn("t take over", after)
-        self.assertRegex(taken, r'1 down .*as it was before "kill 1".*Node 1 commits it. → ok')
+        self.assertRegex(taken, r'as it was before "kill 1".*1 leader .*Node 1 commits it. → ok')
 
     def test_a_run_that_differs_from_the_page_gives_no_verdict(self):
         after = self.take("2q", page=PAGE.replace("*  1   down  ", "*  1   leader"))[1]
