@@ -1,4 +1,6 @@
 // The Follower of hunt.h.
+#include <optional>
+
 #include "learn/hunts/nodes.h"
 #include "learn/hunts/observer.h"
 
@@ -34,7 +36,8 @@ std::string reason_for(const NodeState& own, const AppendEntries& args) {
   }
   return (prev == 0 ? 0 : own.log[prev - 1]) == args.prev_log_term
              ? "passes steps 1 and 2: its term is not lower, and the entry at "
-               "prevLogIndex has prevLogTerm."
+               "prevLogIndex has prevLogTerm. Steps 3 to 5 then decide node "
+               "1's log and its commit index."
              : "must be refused: the term at prevLogIndex is not prevLogTerm.";
 }
 
@@ -53,12 +56,16 @@ bool says_yes(Nodes& nodes,
                       : reason_for(own, request)) +
                  "\n";
   nodes.arrive({.from = from, .to = kFollowerId, .message = request});
-  bool is_yes = false;
+  std::optional<bool> is_yes;
   for (const Envelope& sent : std::exchange(nodes.waiting, {})) {
     const auto* response = std::get_if<Response>(&sent.message);
     if (response != nullptr) is_yes = response->*yes;
   }
-  return observed(is_yes, new_moment());
+  if (!is_yes.has_value()) {
+    nodes.remark +=
+        "But node 1 has not responded yet: it waits for its disk.\n";
+  }
+  return observed(is_yes.value_or(false), new_moment());
 }
 
 }  // namespace

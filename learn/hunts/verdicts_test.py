@@ -260,6 +260,13 @@ class VerdictsTest(unittest.TestCase):
                                      f'node.{request}; CPPUNIT_FAIL(""); }}'),
                         f"\n  The last request .*{reason}")
 
+    def test_an_invalid_test_is_told_that_the_response_waits_for_the_disk(self):
+        self.expect(4, with_code(4, """TEST(wrong) {
+            Follower node({4, {1}});
+            node.hold_disk();
+            CPPUNIT_ASSERT(node.grants({4, 2, 1, 1}));
+        }"""), "But node 1 has not responded yet: it waits for its disk")
+
     def test_a_test_that_asks_for_more_than_the_paper_is_too_strict(self):
         self.expect(4, with_code(4, """TEST(eager) {
             Follower node({});
