@@ -20,7 +20,7 @@ function outcomeOf({states, first}, passes) {
   if (crash >= 0) return ["bad", "✗ A node crashes with your function", "", crash];
   const where = first > 0 ? `Your function stops it at move ${first}.` : "";
   return passes ? ["good", "✓ The attack fails", where, Math.max(first, 0)]
-    : ["", "This attack fails, but a check above does too", where, Math.max(first, 0)];
+    : ["", "You stop this attack, but a check above still fails", where, Math.max(first, 0)];
 }
 
 export class Attack {
