@@ -1,7 +1,7 @@
 # The playground, see README.md. Each stage builds its engine: see suites.bzl.
 load("//tools:cc.bzl", "layer", "shared_sources")
 load("//tools:python.bzl", "python_test")
-load("//tools:stages.bzl", "needs_stage", "stages_with")
+load("//tools:stages.bzl", "STAGES", "needs_stage", "stages_with")
 load("//tools:suites.bzl", "suite", "test_program")
 load("//tools:tree.bzl", "ALL_CODE", "ALL_PAGES", "code_in", "package_files", "pages_in")
 
@@ -86,7 +86,7 @@ python_test(
     size = "large",
     args = ["stage2_naive_repl/practice_playground.json"],
     data = [":sources"] + ["//%s:practice_playground" % stage for stage in _STAGES] +
-           code_in(["common", "tests"] + _STAGES),
+           code_in(["common", "tests"] + STAGES),
     tags = ["local", "thorough"] + needs_stage(8),
 )
 
