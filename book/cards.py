@@ -56,7 +56,8 @@ def _task(step: Step) -> str:
         task = f"<p><b>Your task:</b> {marks.text_html(exercise.task)}</p><ul>{rules}</ul>"
     elif step.kind == "hunt":
         comment = re.sub("(?m)^// ?", "", ladder.get(step.name).start.partition("\n#")[0])
-        task = "<p><b>Your task:</b> write the tests. In a terminal, their file begins so:</p>" + "".join(
+        task = "<p><b>Your task:</b> write the tests. In a terminal, their file begins so:</p>"
+        task += "".join(
             f"<pre>{html.escape(textwrap.dedent(part))}</pre>" if part.startswith(" ")
             else f"<p>{marks.text_html(part)}</p>" for part in comment.split("\n\n")[1:])
     elif not step.page:

@@ -1,7 +1,8 @@
 """Makes the web site's pages that run C++: python3 -m book.programs DIRECTORY [--sample]
 
 They are live/, a cluster in the console's page; ask/, the quiz; write/, the exercises and hunts;
-playground/; and levels/. --sample makes only what CI tests: two stages of live/, and one rule of ask/.
+playground/; and levels/. --sample makes only what CI tests: two stages of live/, and one rule
+of ask/.
 """
 import contextlib
 import gzip
@@ -83,7 +84,8 @@ def _make_ask(builder: Builder, out: pathlib.Path, rules: dict[str, str]) -> Non
     quiz = next(one for one in site.path() if one.kind == "quiz")
     step = {"title": quiz.title, "place": site.place(quiz), "next": site.next_of(quiz.id)}
     _fill(out, "book/ask/*.{html,js,css}", {
-        "rules.js": f"export const RULES = {json.dumps(rules)};\nexport const STEP = {json.dumps(step)};\n"})
+        "rules.js": f"export const RULES = {json.dumps(rules)};\n"
+                    f"export const STEP = {json.dumps(step)};\n"})
     look.dress(out / "index.html")
     sources = [one for one in files("learn/ask/*.cc") if not re.search("_test|_main|/exam", one)]
     sources += files(f"{STAGES[6]}/raft/*.cc")
@@ -181,7 +183,8 @@ def _make_write(builder: Builder, out: pathlib.Path, work: pathlib.Path) -> None
     exercises.write(work / "page", work / "overlay")
     tables.write(work / "page")
     sources = files("book/{write,hunt}/{*.*,page/*} book/programs.py learn/web/*.py",
-                    "book/live/playground/wasm.py learn/console/page/dom.js tests/sim/mutants.* tools/stages.bzl")
+                    "book/live/playground/wasm.py learn/console/page/dom.js",
+                    "tests/sim/mutants.* tools/stages.bzl")
     recipe = [digest(work, work.rglob("*")),
               digest(ROOT, (ROOT / one for one in sources if "_test." not in one))]
     shutil.copytree(builder.cached("write", recipe, make), out, dirs_exist_ok=True)

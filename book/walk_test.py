@@ -77,7 +77,10 @@ class WalkTest(SiteTest):
         self.follow(self.find("[data-way=more] .next"))
         for step in left:
             self.arrives_at(site.address(step))
-            self.follow(self.next_of(step))
+            link = self.next_of(step)
+            self.assertIn(f"More Raft: {left.index(step) + 2} of {len(left) + 1}",
+                          self.browser.value("document.body.textContent"))
+            self.follow(link)
         self.arrives_at(site.CLOSING)
 
     def test_the_front_page_has_one_button_and_few_other_controls(self):

@@ -88,6 +88,8 @@ def next_of(step_id: str, top: str = "../") -> dict[str, Any]:
     if any(one.id == step_id for one in more_raft()):
         link["more"] = _link(step_id, [one for one in after(step_id) if one in more_raft()], top,
                              ("What you have done", CLOSING))
+        number = [one.id for one in more_raft()].index(step_id) + 1
+        link["more"]["place"] = f"More Raft: {number} of {len(more_raft())}"
     return link
 
 

@@ -37,6 +37,9 @@ export const wantsMoreRaft = () => stored("way") === "more";
 /** What next_of() of learn/path/site.py has made, for the way that this visitor has chosen. */
 export const onWay = (next) => wantsMoreRaft() && next.more || next;
 
+/** A step's counter. The shorter way counts only its own steps. */
+export const placeOf = ({place, next}) => onWay(next).place ?? place;
+
 /** A link for what next_of() has made. `how` is as for pass(). */
 export function nextLink(next, how = "passed") {
   const {from, title, href} = onWay(next);

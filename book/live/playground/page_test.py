@@ -212,7 +212,8 @@ class PlaygroundTest(SiteTest):
     def test_a_function_that_fails_its_check_is_watched_breaking_a_guarantee(self):
         self.open("write/?exercise=6.4", "#claims li")
         self.browser.click("#run")
-        self.browser.wait_for("document.querySelector('#verdict > .more button')", SECONDS).click()
+        self.browser.wait_for("document.querySelector('#verdict.bad') && !run.disabled", SECONDS)
+        self.browser.click("#verdict > .more button")
         self.browser.wait_for("document.activeElement.matches('.prompt input')", SECONDS)
         self.assertIn("Election Safety is broken", self.find(".judged.lost").text)
         self.assertIn("as it was before", self.type("undo"))

@@ -34,7 +34,9 @@ async function attack({level, games, program}) {
   const start = begin(level, serversOf(level, await fetchCore(`../levels/${coreOf(level)}`)));
   const ends = games.map((moves) => playAll(start, moves)), game = ends.findIndex((s) => s?.won);
   const originals = pathTo(ends[game]);
-  const states = program ? statesOn(await load(program), ends[game]) : originals;
+  const core = program && await load(program);
+  postMessage({isLoaded: true});
+  const states = core ? statesOn(core, ends[game]) : originals;
   const first = states.findIndex((s, i) => pictureOf(s) !== pictureOf(originals[i]));
   for (const s of states) delete s.servers;  // A message can't carry functions.
   return {game, count: originals.length - 1, states, first};

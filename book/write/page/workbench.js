@@ -5,7 +5,7 @@ import {carryLink} from "../live/carry.js";
 import {$, tag} from "./dom.js";
 import {makeEditor} from "./editor.js";
 import {decode, kept} from "./kept.js";
-import {nextLink, onWay} from "../live/path.js";
+import {nextLink, onWay, placeOf} from "../live/path.js";
 import {folded, offerHints} from "./prose.js";
 import {copyOnClick} from "../live/share.js";
 import {sayAbsence} from "./verdict.js";
@@ -64,7 +64,7 @@ export class Workbench {
     }, () => $("run").click(), (text) => this.takePaste(text));
     document.title = document.title.replace(/^[^–]*/, () => `${this.step.name} `);
     $("title").textContent = this.step.name;
-    $("place").textContent = this.step.place;
+    $("place").textContent = placeOf(this.step);
     $("size").hidden = kept.hasCompiler();
     offerHints($("hints"), task.hints, "Hint");
     this.offer("The solution", task.solution);

@@ -1,6 +1,6 @@
 // What the page adds for a mission: its task, hints and solution, and what follows a win.
 import {$, button, tag} from "./dom.js";
-import {isFinished, nextLink, onWay, pass} from "./path.js";
+import {isFinished, nextLink, onWay, pass, placeOf} from "./path.js";
 
 /** Adds a paragraph for each one of a text, in which commands stand in backticks. */
 function drawText(text, box, className = "") {
@@ -14,14 +14,16 @@ function drawText(text, box, className = "") {
 export class Mission {
   #hintsGiven = 0;
 
-  /** `mission` is what make.py has written. `startOver` has the page call begin() again. */
-  constructor(mission, startOver) {
+  /** make.py has written the mission and its stage. `startOver` has begin() called again. */
+  constructor(mission, {hasElections}, startOver) {
     this.mission = mission;
     this.startOver = startOver;
-    $("place").textContent = `${mission.place} · Mission`;
+    $("place").textContent = `${placeOf(mission)} · Mission`;
     $("title").textContent = mission.title;
     drawText(mission.task, $("words"));
-    drawText("You command a simulated cluster. `help` explains its commands.", $("words"));
+    const early = hasElections ? "" : " that is not Raft yet: its leader is fixed";
+    drawText(`You command a simulated cluster${early}. \`help\` explains its commands.`,
+      $("words"));
     drawText(mission.goal, $("goal"))[0].prepend(tag("b", "Goal: "));
     drawText(mission.rules, $("goal"))[0].prepend(tag("b", "Rules: "));
     this.hints = tag("div", "", "", $("hints"));

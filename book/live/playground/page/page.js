@@ -37,7 +37,7 @@ function freePlay() {
 async function missionOf({name}) {
   const [{Mission}, mission] =
     await Promise.all([import("./mission.js"), table(`mission-${name}`)]);
-  return new Mission(mission, start);
+  return new Mission(mission, stage, start);
 }
 
 async function start() {
