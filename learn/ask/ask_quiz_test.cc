@@ -30,7 +30,7 @@ std::string right_answers(unsigned levels, unsigned seed, unsigned edition) {
 TEST(a_terminal_quiz_asks_again_after_a_slip_and_counts_the_right_answers) {
   const unsigned seed = kOldSeeds + 1;
   std::string typed = "\nS9\n";
-  for (const unsigned level : {1, 4, 6, 11}) {
+  for (const unsigned level : {1U, 4U, 6U, 11U}) {
     const Choices right = quiz(level, seed).right;
     for (const std::string& choice : right) typed += choice + ", ";
     typed += right.empty() ? "None\r\n" : "\r\n";
