@@ -158,6 +158,12 @@ class CourseTest(unittest.TestCase):
                 mistakes.asked_about(COURSE, exercise)
             mistakes.answers(COURSE, exercise, [*exercise.wrong, *exercise.right])
 
+    def test_a_change_that_no_required_test_notices_is_no_known_mistake(self):
+        names = [one.name for one in mistakes.of(COURSE, COURSE.get("7.12"))]
+
+        self.assertTrue(names)
+        self.assertNotIn("snapshot_contradicts_a_committed_entry", names)
+
     # Otherwise its digest would change, and the exercise would be open again.
     def test_a_function_that_has_moved_to_another_class_is_no_helper(self):
         text = "void Replica::count_seconds() { own(); }"

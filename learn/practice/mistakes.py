@@ -31,7 +31,9 @@ def of(course: Course, exercise: Exercise) -> list[Mistake]:
     for mutant in table["MUTANTS"]:
         if mutant["file"] in files and mutant["since"] <= stage <= mutant["until"]:
             bodies = _without(mutant["changes"], course.bodies(exercise))
-            if bodies:
+            # If only tests that are not required notice it, it is just another way.
+            is_allowed = mutant["killed_by"] and {*mutant["killed_by"]} <= {*exercise.one_way}
+            if bodies and not is_allowed:
                 found.append(Mistake(mutant["name"], mutant["rule"], bodies,
                                      tuple(mutant["killed_by"])))
     return found
