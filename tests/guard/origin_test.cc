@@ -52,6 +52,13 @@ std::vector<Message> one_of_each_kind() {
   return make(std::make_index_sequence<std::variant_size_v<Message>>());
 }
 
+// Some requests name their sender, as their envelope does.
+void set_sender(Message& message, NodeId id) {
+  if (auto* args = std::get_if<AppendEntries>(&message)) args->leader_id = id;
+  if (auto* args = std::get_if<InstallSnapshot>(&message)) args->leader_id = id;
+  if (auto* args = std::get_if<RequestVote>(&message)) args->candidate_id = id;
+}
+
 bool grants(RaftNode node, const Envelope& request) {
   node.receive(request);
   const auto answers = messages_of(next_output(node));
@@ -249,15 +256,8 @@ TEST(late_message_of_a_failed_first_leader_does_no_harm) {
 TEST(message_whose_term_is_far_ahead_changes_nothing) {
   for (Message& message : one_of_each_kind()) {
     RaftNode node = node_with(kOwnForEver);
-    std::visit(
-        [](auto& any) {
-          any.term = Term{1} << 33;
-          if constexpr (requires { any.leader_id; }) any.leader_id = kLeader;
-          if constexpr (requires { any.candidate_id; }) {
-            any.candidate_id = kLeader;
-          }
-        },
-        message);
+    std::visit([](auto& any) { any.term = Term{1} << 33; }, message);
+    set_sender(message, kLeader);
 
     node.receive({.from = kLeader,
                   .to = kSelf,

@@ -118,7 +118,9 @@ class Compactions : public Elections {
   std::vector<Envelope> held_chunks_;
   std::map<NodeId, std::size_t> chunks_;
   std::map<NodeId, std::size_t> begun_;
-  std::uint32_t starts_ = 0;
+#if RAFT_GUARDED
+  std::uint32_t starts_ = 0;  // gives each start its own cluster number
+#endif
 };
 
 inline const InstallSnapshot& chunk_in(const Envelope& envelope) {

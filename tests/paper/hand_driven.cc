@@ -7,12 +7,11 @@
 namespace raft {
 namespace {
 
-template <typename AnyOutput>
-std::string reason_to_stop(const AnyOutput& output) {
-  if constexpr (requires { output.objection; }) {
-    const auto& objection = output.objection;
-    if (objection && objection->must_stop) return objection->reason;
-  }
+std::string reason_to_stop([[maybe_unused]] const Output& output) {
+#if RAFT_HAS_SNAPSHOTS
+  const auto& objection = output.objection;
+  if (objection && objection->must_stop) return objection->reason;
+#endif
   return "";
 }
 

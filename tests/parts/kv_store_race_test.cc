@@ -142,7 +142,7 @@ TEST(of_two_deletes_at_the_same_moment_one_succeeds) {
   }
 }
 
-#if __has_include("store/kv_snapshot.h")
+#if RAFT_HAS_SNAPSHOTS
 // Every write of the client tells the same to the key and to its session.
 TEST(a_snapshot_has_a_write_that_comes_meanwhile_or_not) {
   bool has_met = true;

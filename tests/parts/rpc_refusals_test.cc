@@ -9,12 +9,6 @@ namespace raft::rpc_refusals_test {
 
 using namespace std::string_literals;
 
-// Where the members can change, a new one may call before it is known.
-template <typename T>
-constexpr bool kKnowsAllMembers = !requires(T transport) {
-  transport.update();
-};
-
 void check_error(const HttpResponse& answer,
                  int status,
                  const std::string& code) {
@@ -51,7 +45,8 @@ TEST(what_is_meant_for_somebody_else_is_refused) {
                                   json_with("from", "2")}) {
     check_refused(json_call(body), 400, "failed_precondition");
   }
-  if (kKnowsAllMembers<Transport>) {
+  // Where the members can change, a new one may call before it is known.
+  if (!RAFT_HAS_MEMBERS) {
     const Call stranger = json_call(json_with("from", "4"));
     check_refused(stranger, 400, "failed_precondition");
   }

@@ -12,20 +12,18 @@
 
 namespace raft {
 
-template <typename Owner>
-Result<std::uint64_t> store_snapshot(Directory& directory,
-                                     const Owner& owner,
-                                     EntryId last,
-                                     const KvSnapshot& snapshot,
-                                     const std::atomic<bool>* gives_up = {}) {
-  if constexpr (requires {
-                  write_snapshot(directory, owner, last, snapshot);
-                }) {
-    return write_snapshot(directory, owner, last, snapshot, gives_up);
-  } else {
-    return write_snapshot(
-        directory, owner, last, owner.founding, snapshot, gives_up);
-  }
+inline Result<std::uint64_t> store_snapshot(
+    Directory& directory,
+    const LogOwner& owner,
+    EntryId last,
+    const KvSnapshot& snapshot,
+    const std::atomic<bool>* gives_up = {}) {
+#if RAFT_HAS_MEMBERS
+  return write_snapshot(
+      directory, owner, last, owner.founding, snapshot, gives_up);
+#else
+  return write_snapshot(directory, owner, last, snapshot, gives_up);
+#endif
 }
 
 inline std::vector<std::string> keys_and_values(const KvSnapshot& snapshot) {
