@@ -18,7 +18,7 @@ declare -rA tests_of_group=(
   [mutants]='//tests:mutants'
   [seeds]='//tests:seeds + //tests/playground:random_test'
   [builds]='//tests:examples + //tests:tags_test + //library:cmake_test + //tools:conda_test +
-    //tools:newest_test'
+    //tools:newest_test + //tests:mixed_cluster_test'
   [asan]=$sanitized
   [tsan]=$sanitized
   [root]='//tests:operating_test + //tests/net:real_links_test'

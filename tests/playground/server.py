@@ -71,7 +71,7 @@ class Server:
                  "--trace", str(self._trace)],
                 stdin=subprocess.DEVNULL, stdout=output, stderr=output)
         if not comes_true(lambda: self.has_ended() or self.status()):
-            raise TimeoutError(f"a server does not start: {self._output.read_text()}")
+            raise TimeoutError(f"a server does not start: {self.output()}")
 
     def kill(self) -> None:
         if self._process and self.is_running():
@@ -88,6 +88,10 @@ class Server:
     def has_ended(self) -> bool:
         """By itself, and not by kill()."""
         return self._process is not None and not self.is_running()
+
+    def output(self) -> str:
+        """What it has printed since its last start."""
+        return self._output.read_text()
 
     def traced(self, event: str, **fields: object) -> list[Json]:
         """The events with these fields since its last start: see common/trace/trace.h."""
