@@ -7,9 +7,8 @@
 
 #include "common/check.h"
 #include "common/files/files.h"
-#include "common/guard/foreign_disk.h"
 #include "common/program/service.h"
-#include "extras/data_directory_restore.h"
+#include "extras/data_directory_owner.h"
 
 namespace raft {
 
@@ -26,8 +25,6 @@ LogOwner owner_of(const ServerOptions& options, NodeId id) {
 }
 
 std::unique_ptr<Storage> open_storage(const ServerOptions& options) {
-  check_disk(options);
-  if (!options.restore_file.empty()) restore(options);
   const NodeId id = *options.id;
   auto directory = std::make_unique<PosixDirectory>(path_of(options, id));
   const LogOwner owner = owner_in(*directory, options, id);
@@ -37,7 +34,6 @@ std::unique_ptr<Storage> open_storage(const ServerOptions& options) {
 }
 
 void check_data_directories(const ServerOptions& options) {
-  check_restorable(options);
   for (const NodeAddress& node : options.cluster.nodes) {
     const std::string path = path_of(options, node.id);
     std::error_code error;  // then the node itself will say what is wrong
@@ -47,7 +43,6 @@ void check_data_directories(const ServerOptions& options) {
         check_owner(directory, owner_in(directory, options, node.id));
     if (!checked) fatal(checked.error().message);
   }
-  check_restored_majority(options);
 }
 
 }  // namespace raft

@@ -3,7 +3,6 @@
 
 #include <set>
 #include <string>
-#include <string_view>
 
 #include "common/node_id.h"
 
@@ -18,8 +17,5 @@ struct LogOwner {
 // What the records of a file say of its owner.
 std::string identity_of(const LogOwner& owner);
 std::string members_of(const LogOwner& owner);
-
-// The cluster's id in what identity_of() has returned.
-std::string cluster_id_in(std::string_view identity);
 
 }  // namespace raft

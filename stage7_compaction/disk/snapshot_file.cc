@@ -4,8 +4,6 @@
 #include <string>
 #include <utility>
 
-#include "common/files/input_file.h"
-#include "common/journal/record_file.h"
 #include "store/kv_snapshot.h"
 
 namespace raft {
@@ -81,12 +79,9 @@ bool take_record(const Record& record, StoredSnapshot& stored) {
   }
 }
 
-namespace {
-
-// Stops after the record `last`.
 Result<StoredSnapshot> decode(RecordReader& reader,
                               const std::string& path,
-                              RecordType last = RecordType::kEnd) {
+                              RecordType last) {
   StoredSnapshot stored;
   std::uint64_t offset = 0;
   bool has_base = false;  // after which the store follows, and nothing else
@@ -101,8 +96,6 @@ Result<StoredSnapshot> decode(RecordReader& reader,
   return failure(path + " is damaged at offset " + std::to_string(offset) +
                  ", or is not a snapshot");
 }
-
-}  // namespace
 
 Result<std::uint64_t> write_snapshot(Directory& directory,
                                      const LogOwner& owner,
@@ -143,30 +136,6 @@ Result<KvSnapshot> read_snapshot(Directory& directory,
   return failure(path + " is another snapshot: up to entry " +
                  std::to_string(stored->last.index) + " of " +
                  cluster_of(stored->cluster_id));
-}
-
-Result<StoredSnapshot> read_backup(const std::string& file, bool is_whole) {
-  InputFile in(file);
-  std::uint64_t bytes = 0;
-  const auto read = [&](std::size_t size) {
-    std::string data = in.read(size);
-    bytes += data.size();
-    return data;
-  };
-  RecordReader reader(read);
-  auto backup =
-      decode(reader, file, is_whole ? RecordType::kEnd : RecordType::kBase);
-  while (backup && is_whole && !read(64 * 1024).empty()) {
-  }
-  if (!in.error().empty()) return failure("cannot read " + in.error());
-  // With ">>", the newest backup comes last.
-  if (backup && is_whole && bytes > reader.offset()) {
-    return failure(file + " has more data after a complete backup of " +
-                   std::to_string(reader.offset()) +
-                   " bytes: is the newest one at its end?");
-  }
-  if (backup) backup->checksum = in.crc32();
-  return backup;
 }
 
 bool read_chunk(Directory& directory,

@@ -1,6 +1,6 @@
 // A backup counts once it was read, and this stage can do that.
 #include "client/client.h"
-#include "disk/snapshot_file.h"
+#include "data_directory_backup.h"
 
 namespace raft {
 

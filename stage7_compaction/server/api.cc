@@ -64,23 +64,16 @@ const ApiRoute<Api> Api::kRoutes[] = {
     {"GET", kFaults, &Api::handle_faults},
     {"PUT", kFaults, &Api::handle_faults, ""},
     {"DELETE", kFaults, &Api::handle_faults, ""},
-    {"GET", "/v1/snapshot", &Api::handle_download, "index offset"},
-    {"POST", "/v1/snapshot", &Api::handle_snapshot, "consistency"},
-    {"POST", "/v1/backups", &Api::count_backup, ""},
 };
 
 Api::Api(Server& server, const std::string& address)
     : server_(server),
-      worker_([this](const std::vector<std::function<void()>>& tasks) {
-        for (const auto& task : tasks) task();
-        return close_idle_downloads();
-      }),
+      front_(*this, server),
       http_(api_server(
           address,
           std::bind_front(&Api::route, this),
           std::bind_front(&Metrics::count_request, &server.metrics()),
           std::bind_front(&KvStore::value_bytes, &server.store()))) {
-  worker_.start();
   log_information("serving clients at " + address);
 }
 
@@ -91,6 +84,7 @@ void Api::stop() {
 }
 
 void Api::route(const HttpRequest& request, const Respond& respond) {
+  if (front_.take(request, respond)) return;
   if (request.path() == kFaults && !server_.options().enable_faults) {
     return respond(no_such_path());
   }
@@ -178,7 +172,6 @@ void Api::send_list(const ListRange& range,
   respond(json(200, page_of(listing.entries, listing.has_more)));
 }
 
-// Calls `on_ready` once the store is as fresh as the request asks.
 void Api::read(const HttpRequest& request,
                const Respond& respond,
                std::function<void()> on_ready) {

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <string>
-#include <string_view>
 
 #include "common/node_id.h"
 #include "raft/raft_log.h"
@@ -19,8 +18,5 @@ struct LogOwner {
 // older programs.
 std::string identity_of(const LogOwner& owner);
 std::string members_of(const LogOwner& owner);
-
-// The cluster's id in what identity_of() has returned.
-std::string cluster_id_in(std::string_view identity);
 
 }  // namespace raft

@@ -1,6 +1,7 @@
 // Commands and queries for a user's program: docs/own_machine.md.
 #include <utility>
 
+#include "api_front.h"
 #include "common/api/api_request.h"
 #include "common/api/api_response.h"
 #include "common/check.h"
@@ -51,13 +52,17 @@ HttpResponse response_of(const ProgramAnswer& answer, Index index = 0) {
 
 }  // namespace
 
-void Api::handle_run(const HttpRequest& request, const Respond& respond) {
+OwnMachine& Front::machine() const {
+  return server_.operations().machine();
+}
+
+void Front::handle_run(const HttpRequest& request, const Respond& respond) {
   auto write = command_in(request);
   if (!write) return respond(bad_request(write.error().message));
   Command command = {.value = MachineState::entry_of(write->value),
                      .client_id = std::move(write->client_id),
                      .serial = write->serial};
-  const auto objection = server_.machine().objection_to(write->value, false);
+  const auto objection = machine().objection_to(write->value, false);
   // A retry must not hear "not executed" if its command is in the log.
   if (objection && !server_.store().known_result(command)) {
     return respond(response_of(*objection));
@@ -67,27 +72,26 @@ void Api::handle_run(const HttpRequest& request, const Respond& respond) {
       [this, respond, target = request.target](const WriteResult& result) {
         if (result.status != WriteStatus::kApplied ||
             result.applied.status != ApplyStatus::kDone) {
-          return respond(response_to(result, target));
+          return respond(api_.response_to(result, target));
         }
         // For a retry, this is the entry that came first.
         const Index index = result.applied.index;
-        server_.machine().await(index,
-                                [respond, index](const ProgramAnswer& answer) {
-                                  respond(response_of(answer, index));
-                                });
+        machine().await(index, [respond, index](const ProgramAnswer& answer) {
+          respond(response_of(answer, index));
+        });
       });
 }
 
-void Api::handle_ask(const HttpRequest& request, const Respond& respond) {
+void Front::handle_ask(const HttpRequest& request, const Respond& respond) {
   const auto query = query_in(request);
   if (!query) return respond(bad_request(query.error().message));
-  const auto objection = server_.machine().objection_to(*query, true);
+  const auto objection = machine().objection_to(*query, true);
   if (objection) return respond(response_of(*objection));
-  read(request, respond, [this, query, is_stale = is_stale(request), respond] {
-    server_.machine().query(
-        *query, is_stale, [respond](const ProgramAnswer& answer) {
-          respond(response_of(answer));
-        });
+  const bool is_stale = Api::is_stale(request);
+  api_.read(request, respond, [this, query, is_stale, respond] {
+    machine().query(*query, is_stale, [respond](const ProgramAnswer& answer) {
+      respond(response_of(answer));
+    });
   });
 }
 

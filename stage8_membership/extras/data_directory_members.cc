@@ -1,4 +1,5 @@
-// Finds a local cluster's members in its logs: what the options say may be old.
+#include "data_directory_members.h"
+
 #include <algorithm>
 #include <filesystem>
 #include <optional>
@@ -11,7 +12,8 @@
 #include "common/files/files.h"
 #include "common/logging.h"
 #include "common/number.h"
-#include "data_directory_restore.h"
+#include "data_directory_owner.h"
+#include "disk/data_directory.h"
 
 namespace raft {
 namespace {

@@ -11,6 +11,7 @@
 #include "common/journal/last_file.h"
 #include "common/journal/record_file.h"
 #include "common/logging.h"
+#include "data_directory_owner.h"
 #include "data_directory_program.h"
 #include "disk/log_files.h"
 #include "disk/log_record.h"

@@ -5,7 +5,7 @@
 
 namespace raft {
 
-std::string doubt_in(const ServerStatus& status) {
+std::string unheard_member_warning(const OperationsStatus& status) {
   const std::string name = "node " + std::to_string(status.unheard_member);
   if (!status.its_cluster.empty()) {
     return name + " still runs in the other cluster " + status.its_cluster +
@@ -29,7 +29,7 @@ std::string doubt_in(const ServerStatus& status) {
                 "with a cluster.json that does not name it");
 }
 
-std::string stall_in(const ServerStatus& status) {
+std::string stall_warning(const ServerStatus& status) {
   std::string host;  // of a member that does not store
   for (const PeerStatus& peer : status.peers) {
     if (peer.match_index == status.last_log_index) continue;

@@ -3,22 +3,22 @@
 #include <vector>
 
 #include "common/server/moved_members.h"
-#include "disk/data_directory.h"
+#include "data_directory_members.h"
 #include "server/server.h"
 
 namespace raft {
 
-void Server::check_members() const {
+void Operations::check_members() const {
   const std::vector<NodeAddress> members =
       replica_.node().log().configuration().all();
-  check_old_addresses(members, cluster_id());
-  if (options_.join) return;
-  log_other_members(options_, {.members = after_moves(members)});
+  check_old_addresses(members, server_.cluster_id());
+  if (server_.options().join) return;
+  log_other_members(server_.options(), {.members = after_moves(members)});
 }
 
 // After all members have moved, their old addresses are in the log until a
 // leader proposes the new ones, as an operator would.
-void Server::propose_moves(std::vector<Event>& events) const {
+void Operations::propose_moves(std::vector<Event>& events) const {
   if (!has_moves()) return;
   const RaftNode& node = replica_.node();
   const Configuration& latest = node.log().configuration();

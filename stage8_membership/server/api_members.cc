@@ -64,7 +64,7 @@ void Api::change_members(const HttpRequest& request, const Respond& respond) {
   }
   const auto update = members_update_in(request);
   if (!update) return respond(bad_request(update.error().message));
-  ServerStatus status = server_.status();
+  const ServerStatus status = server_.status();
   if (status.role != Role::kLeader) return respond(not_leader(request.target));
   const Configuration& latest = status.configuration;
   if (update->config_index.value_or(latest.index) != latest.index) {
@@ -77,14 +77,8 @@ void Api::change_members(const HttpRequest& request, const Respond& respond) {
         "not_found",
         "there is no such member; this request changed nothing"));
   }
-  const bool is_unheard =
-      std::ranges::any_of(status.peers, [&](const PeerStatus& peer) {
-        return peer.id == update->removed && peer.is_unheard;
-      });
-  if (status.unheard_member != kNoNode && is_unheard) {
-    status.unheard_member = update->removed;  // of all that are unheard
-    return respond(error_response(
-        409, "unheard_member", "nothing was changed: " + doubt_in(status)));
+  if (const auto error = removal_error(status, update->removed)) {
+    return respond(*error);
   }
   auto members = updated(latest.members, *update);
   if (!members) return respond(bad_request(members.error().message));

@@ -12,7 +12,8 @@
 #include "common/server/set_up_snapshots.h"
 #include "common/server/set_up_tls.h"
 #include "common/server/stop_signal.h"
-#include "disk/data_directory.h"
+#include "extras/data_directory_members.h"
+#include "extras/server_storage.h"
 #include "server.h"
 
 int main(int argc, char** argv) {
@@ -26,7 +27,7 @@ int main(int argc, char** argv) {
   raft::set_up_members(options);
   if (!options.id) {
     raft::use_stored_members(options);
-    raft::check_data_directories(options);
+    raft::check_for_operators(options);
     raft::launch(options, argc, argv);
   }
   raft::check_addresses(options);

@@ -314,10 +314,10 @@ TEST(watch_beyond_the_limit_is_refused_and_writes_go_on) {
   lead();
   const Index seen = status().last_applied;
   for (int i = 0; i < 20'000; ++i) {
-    server_->watch({.range = {.key = "other"},
-                    .changed_after = seen,
-                    .wait_s = kHourMs / 1000,
-                    .done = [](bool) {}});
+    server_->post(Watch{.range = {.key = "other"},
+                        .changed_after = seen,
+                        .wait_s = kHourMs / 1000,
+                        .done = [](bool) {}});
   }
 
   const HttpResponse response =
@@ -380,13 +380,13 @@ TEST(stall_is_reported_by_status_readiness_and_one_line_of_logging) {
 TEST(stalled_leader_names_the_host_of_a_member_that_does_not_store) {
   const ServerStatus stalled{
       .last_log_index = 9,
-      .is_stalled = true,
       .configuration = {.members = {{.id = 1, .peer = "one:7101"},
                                     {.id = 2, .peer = "two:7102"},
                                     {.id = 3, .peer = "three:7103"}}},
+      .operations = {.is_stalled = true},
       .peers = {{.id = 2, .match_index = 8}, {.id = 3, .match_index = 9}}};
 
-  const std::string report = stall_in(stalled);
+  const std::string report = stall_warning(stalled);
 
   CPPUNIT_ASSERT_MESSAGE(report, report.ends_with(": ping -M do -s 1472 two"));
 }

@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "extras/data_directory_backup.h"
 #include "tests/parts/forged_record.h"
 #include "tests/parts/stored_log.h"
 #include "tests/parts/stored_snapshot.h"

@@ -1,4 +1,4 @@
-#include "data_directory_restore.h"
+#include "server_restore.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -12,26 +12,15 @@
 #include "common/logging.h"
 #include "common/program/service.h"
 #include "common/program/usable_memory.h"
+#include "data_directory_backup.h"
+#include "data_directory_owner.h"
 #include "data_directory_salvage.h"
+#include "disk/data_directory.h"
 #include "disk/log_files.h"
 #include "disk/snapshot_file.h"
 
 namespace raft {
 namespace {
-
-// Who protects data by the index of a lock refuses smaller ones. So a restored
-// cluster has greater ones than the old one ever had.
-constexpr Index kSkipped = Index{1} << 32;
-
-bool is_built_in(const std::string& cluster_id) {
-  return cluster_id == kBuiltInClusterId;
-}
-
-// A restored cluster with the built-in addresses has an id that only its data
-// directories know.
-bool is_restored_built_in(const std::string& cluster_id) {
-  return cluster_id.starts_with(std::string(kBuiltInClusterId) + "-");
-}
 
 // The backup that `options` name. It may also be the directory of a node.
 Result<StoredSnapshot> read_restored(const ServerOptions& options) {
@@ -52,12 +41,6 @@ StoredSnapshot backup_for(const ServerOptions& options) {
     refuse("cannot restore: " + backup.error().message +
            "; nothing was changed" + (is_file ? ". Take another backup" : ""));
   }
-  if (backup->is_damaged && !options.state_machine.empty()) {
-    refuse("cannot restore: " + options.restore_file +
-           " is damaged, so the program's state may not be whole; nothing was "
-           "changed. Take a backup, or another node's directory. Without "
-           "--state-machine, the keys alone are restored");
-  }
   std::string cluster_id = options.cluster.cluster_id;
   if (is_built_in(cluster_id)) {
     cluster_id += "-" + std::to_string(backup->checksum);
@@ -71,10 +54,6 @@ StoredSnapshot backup_for(const ServerOptions& options) {
            "the file of --cluster");
   }
   backup->cluster_id = std::move(cluster_id);
-  // An older program does not do that: its log has another origin.
-  backup->last.index += kSkipped;
-  backup->snapshot.last_applied = backup->last.index;
-  backup->checksum = ~backup->checksum;
   return std::move(*backup);
 }
 
@@ -109,20 +88,7 @@ void check_empty(Directory& directory, EntryId last) {
 
 }  // namespace
 
-LogOwner owner_in(Directory& directory,
-                  const ServerOptions& options,
-                  NodeId id) {
-  LogOwner owner = owner_of(options, id);
-  std::string stored_id = stored_cluster_id(directory);
-  if (is_built_in(owner.cluster_id) && is_restored_built_in(stored_id)) {
-    owner.cluster_id = std::move(stored_id);
-  }
-  return owner;
-}
-
-void restore(const ServerOptions& options,
-             const IsAlive& is_alive,
-             const ReviseBackup& revise) {
+void restore(const ServerOptions& options) {
   const NodeId id = *options.id;
   const std::string path = path_of(options, id);
   if (options.restore_stays && has_log_in(path)) {
@@ -135,25 +101,14 @@ void restore(const ServerOptions& options,
            ", and a restored cluster begins with the nodes there; nothing was "
            "changed. Leave out --join or --restore");
   }
-  StoredSnapshot backup = backup_for(options);
+  const StoredSnapshot backup = backup_for(options);
   auto directory = std::make_unique<PosixDirectory>(path);
   check_empty(*directory, backup.last);
-  // Nodes whose states differ get different origins, and reject each other.
-  backup.checksum ^= revise(options, backup.snapshot.others_commands);
-  // Somebody only tries the backup. Then nobody may take this cluster for the
-  // one that has come after the other.
-  std::vector<std::string>& former = backup.snapshot.former_clusters;
-  const Index last = backup.last.index - kSkipped;
-  if (is_alive(former.back(), backup.configuration.members, last)) {
-    log_warning("the cluster " + former.back() +
-                " is still running, so this one does not take its place");
-    former.clear();
-  }
   for (const std::string& name : directory->list()) directory->remove(name);
   LogOwner owner = owner_of(options, id);
   owner.cluster_id = backup.cluster_id;
-  const auto bytes = write_snapshot(
-      *directory, owner, backup.last, owner.founding, backup.snapshot);
+  const auto bytes =
+      write_snapshot(*directory, owner, backup.last, backup.snapshot);
   if (!bytes) fatal("cannot restore: " + bytes.error().message);
   Storage::found(std::move(directory), owner, backup.last, backup.checksum);
   log_information("restored " + std::to_string(backup.snapshot.values.size()) +
@@ -170,6 +125,28 @@ void check_restorable(const ServerOptions& options) {
     if (!std::filesystem::is_directory(path, error)) continue;
     PosixDirectory directory(path);
     check_empty(directory, backup.last);
+  }
+}
+
+void check_restored_majority(const ServerOptions& options) {
+  std::size_t nodes_with_data = 0;
+  bool has_restored = false;
+  for (const NodeAddress& node : options.cluster.nodes) {
+    const std::string path = path_of(options, node.id);
+    std::error_code error;  // then it has no data
+    if (!std::filesystem::is_directory(path, error)) continue;
+    PosixDirectory directory(path);
+    const std::string cluster_id = stored_cluster_id(directory);
+    if (!cluster_id.empty()) ++nodes_with_data;
+    has_restored |= is_restored_built_in(cluster_id);
+  }
+  // The other nodes would be a majority, and found a cluster without the data
+  // of the backup.
+  if (has_restored && 2 * nodes_with_data < options.cluster.nodes.size()) {
+    fatal("most nodes of the restored cluster have no data in " +
+          options.data_dir +
+          "; nothing was changed. If --restore was interrupted, delete the "
+          "directory, and restore again");
   }
 }
 

@@ -1,13 +1,13 @@
-// Snapshots for operators (§7): one is taken now, or is downloaded as a backup.
+#include "api_downloads.h"
+
 #include <algorithm>
 #include <chrono>
 #include <fstream>
 #include <mutex>
+#include <vector>
 
-#include "common/api/api_request.h"
 #include "common/api/api_response.h"
 #include "disk/log_record.h"
-#include "server/api.h"
 #include "server/server.h"
 
 namespace raft {
@@ -43,52 +43,27 @@ std::string part_at(std::ifstream& file, std::uint64_t offset) {
 
 }  // namespace
 
-void Api::handle_download(const HttpRequest& request, const Respond& respond) {
-  const auto part = snapshot_part_in(request);
-  if (!part) return respond(bad_request(part.error().message));
-  const bool is_backup = part->index == 0 && part->has_rest;
-  worker_.post(when_there_is_room(respond, [=, this] {
-    const auto unknown = doubt(!is_backup);
-    respond(unknown ? *unknown : snapshot_part(*part));
-  }));
+Downloads::Downloads(const Server& server)
+    : server_(server),
+      worker_([this](const std::vector<std::function<void()>>& tasks) {
+        for (const auto& task : tasks) task();
+        return close_idle_files();
+      }) {
+  worker_.start();
 }
 
-void Api::handle_snapshot(const HttpRequest& request, const Respond& respond) {
-  const bool is_stale = consistency_in(request, Consistency::kLinearizable) ==
-                        Consistency::kStale;
-  // As a read does, a backup sees all writes that were acknowledged before.
-  read(request, respond, [this, is_stale, respond] {
-    if (const auto unknown = doubt(is_stale)) return respond(*unknown);
-    server_.take_snapshot(is_stale, [this, respond](auto index) {
-      if (!index) {
-        return respond(unavailable(
-            "no snapshot was taken: the disk has no room for it, or this node "
-            "stops or is not ready; the log keeps its entries"));
-      }
-      JsonWriter body;
-      body.add("ok", true).add("snapshot_index", *index);
-      const ServerStatus status = server_.status();
-      const Index committed = status.commit_index;
-      if (committed < *index) body.add("commit_index", committed);
-      if (status.unheard_member != kNoNode) body.add("doubt", doubt_in(status));
-      respond(json(200, body));
-    });
-  });
+void Downloads::send(const SnapshotPart& part, const Respond& respond) {
+  worker_.post(
+      when_there_is_room(respond, [=, this] { respond(snapshot_part(part)); }));
 }
 
-// Only who has saved a backup knows that it is safe.
-void Api::count_backup(const HttpRequest& request, const Respond& respond) {
-  ++backups_;
-  handle_health(request, respond);
-}
-
-// It may hold more than the one after which the log begins.
-Index Api::newest_snapshot() const {
+// The newest snapshot may hold more than the one after which the log begins.
+Index Downloads::newest_snapshot() const {
   const ServerStatus status = server_.status();
   return std::max(status.snapshot_index, status.snapshot.last.index);
 }
 
-HttpResponse Api::snapshot_part(SnapshotPart part) {
+HttpResponse Downloads::snapshot_part(SnapshotPart part) {
   const bool is_newest = part.index == 0;
   std::shared_ptr<std::ifstream> file;
   while (file == nullptr) {
@@ -126,7 +101,8 @@ HttpResponse Api::snapshot_part(SnapshotPart part) {
 
 // A newer snapshot replaces the file, but not for those who have it open. Null
 // if there is no such snapshot.
-std::shared_ptr<std::ifstream> Api::open_snapshot(const SnapshotPart& part) {
+std::shared_ptr<std::ifstream> Downloads::open_snapshot(
+    const SnapshotPart& part) {
   const Index index = part.index;
   // A new download does not take the open file of another one. That may be a
   // snapshot with the same index, which a later leader has overruled.
@@ -153,7 +129,7 @@ std::shared_ptr<std::ifstream> Api::open_snapshot(const SnapshotPart& part) {
 }
 
 // Returns when the next one may be idle.
-TimePoint Api::close_idle_downloads() {
+TimePoint Downloads::close_idle_files() {
   const TimePoint now = Clock::now();
   TimePoint next = TimePoint::max();
   std::erase_if(downloads_, [&](const auto& download) {

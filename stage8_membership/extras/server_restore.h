@@ -12,20 +12,12 @@
 // its directory must be restored from the same backup.
 #pragma once
 
-#include "common/files/files.h"
-#include "disk/data_directory.h"
+#include "common/server/server_options.h"
 
 namespace raft {
 
-// The owner that the log in `directory` should have.
-LogOwner owner_in(Directory& directory,
-                  const ServerOptions& options,
-                  NodeId id);
-
 // Founds the node's log after the backup.
-void restore(const ServerOptions& options,
-             const IsAlive& is_alive,
-             const ReviseBackup& revise);
+void restore(const ServerOptions& options);
 
 // Ends the process if the options name a backup that not all nodes of a local
 // cluster can restore.

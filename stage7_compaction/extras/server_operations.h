@@ -1,0 +1,39 @@
+// What a Server does for operators, beside Raft: it acts on the guard's
+// objections, and keeps track of other clusters that call this one.
+//
+// The Server calls these functions on its event loop, unless a comment says
+// otherwise.
+#pragma once
+
+#include <set>
+
+#include "peers/transport.h"
+#include "replica/replica.h"
+
+namespace raft {
+
+class Operations {
+ public:
+  // Both must outlive this. `transport` need not be constructed before start().
+  Operations(Replica& replica, Transport& transport)
+      : replica_(replica), transport_(transport) {}
+
+  // To be called when the store is restored, before the loop starts.
+  void start();
+
+  // To be called before anything of `output` is sent or stored, because the
+  // guard may demand that the process ends.
+  void after_run(const ReplicaOutput& output);
+
+  // Any thread may call.
+  OtherClusters& other_clusters() { return transport_.other_clusters(); }
+
+ private:
+  void report(const Objection& objection);
+
+  Replica& replica_;
+  Transport& transport_;
+  std::set<NodeId> reported_;  // the nodes that report() has warned of
+};
+
+}  // namespace raft

@@ -1,0 +1,50 @@
+// Sends a node's snapshot file to clients, which save it as a backup. A client
+// asks for the whole file, or for one part after the other.
+//
+// Any thread may call. The files are read on this class's own threads.
+#pragma once
+
+#include <functional>
+#include <iosfwd>
+#include <map>
+#include <memory>
+
+#include "common/api/api_server.h"
+#include "common/deadline.h"
+#include "common/threads/event_loop.h"
+#include "common/threads/worker.h"
+#include "raft/raft_log.h"
+
+namespace raft {
+
+class Server;
+
+class Downloads {
+ public:
+  using Respond = HttpServerOptions::Respond;
+
+  // `server` must outlive this.
+  explicit Downloads(const Server& server);
+
+  // Responds with that part, or with 404 if this node lacks the snapshot.
+  void send(const SnapshotPart& part, const Respond& respond);
+
+ private:
+  // A snapshot's file, which stays open between a client's requests.
+  struct Download {
+    std::shared_ptr<std::ifstream> file = {};
+    TimePoint last_use = {};
+  };
+
+  Index newest_snapshot() const;
+  HttpResponse snapshot_part(SnapshotPart part);
+  std::shared_ptr<std::ifstream> open_snapshot(const SnapshotPart& part);
+  TimePoint close_idle_files();
+
+  const Server& server_;
+  std::map<Index, Download> downloads_;  // for worker_ only
+  EventLoop<std::function<void()>> worker_;  // responds to the requests
+  Worker part_worker_;  // reads the further parts of whole downloads
+};
+
+}  // namespace raft

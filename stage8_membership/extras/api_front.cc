@@ -1,0 +1,115 @@
+#include "api_front.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "common/api/api_request.h"
+#include "common/api/api_response.h"
+#include "server/api.h"
+#include "server/server.h"
+
+namespace raft {
+
+const ApiRoute<Front> Front::kRoutes[] = {
+    {"GET", "/v1/snapshot", &Front::handle_download, "index offset"},
+    {"POST", "/v1/snapshot", &Front::handle_snapshot, "consistency"},
+    {"POST", "/v1/backups", &Front::count_backup, ""},
+    {"POST", "/v1/run", &Front::handle_run, ""},
+    {"GET", "/v1/ask", &Front::handle_ask, "query consistency"},
+};
+
+bool Front::take(const HttpRequest& request, const Respond& respond) {
+  const std::string other = other_cluster(request);
+  if (!other.empty() && request.path().starts_with("/v1/") &&
+      request.path() != "/v1/status") {
+    respond(early_refusal(421, "other_cluster", other, &request.headers));
+    return true;
+  }
+  if (std::ranges::count(kRoutes, request.path(), &ApiRoute<Front>::path) ==
+      0) {
+    return false;
+  }
+  if (const auto handler = handler_for(request, kRoutes)) {
+    (this->*handler.value())(request, respond);
+  } else {
+    respond(handler.error());
+  }
+  return true;
+}
+
+// A client with an old cluster file may find another cluster at one of its
+// addresses. Returns the message for such a client, and otherwise "".
+std::string Front::other_cluster(const HttpRequest& request) const {
+  const auto named = header_in(request.headers, "Raft-Cluster");
+  if (!named) return "";
+  const std::string cluster_id = percent_decode(*named).value_or("");
+  if (server_.operations().other_clusters().is_meant_by(cluster_id)) return "";
+  return "this server belongs to the other cluster " + server_.cluster_id() +
+         ", and not to that of the client's file, which may be old";
+}
+
+void Front::handle_download(const HttpRequest& request,
+                            const Respond& respond) {
+  const auto part = snapshot_part_in(request);
+  if (!part) return respond(bad_request(part.error().message));
+  // A client that fetches parts has asked handle_snapshot() before.
+  const bool is_whole_backup = part->index == 0 && part->has_rest;
+  if (is_whole_backup) {
+    if (const auto error = missing_keys_error()) return respond(*error);
+  }
+  downloads_.send(*part, respond);
+}
+
+void Front::handle_snapshot(const HttpRequest& request,
+                            const Respond& respond) {
+  const bool is_stale = consistency_in(request, Consistency::kLinearizable) ==
+                        Consistency::kStale;
+  // As a read does, a backup sees all writes that were acknowledged before.
+  api_.read(request, respond, [this, is_stale, respond] {
+    if (const auto error = missing_keys_error(is_stale)) return respond(*error);
+    server_.take_snapshot(is_stale, [this, respond](auto index) {
+      if (!index) {
+        return respond(unavailable(
+            "no snapshot was taken: the disk has no room for it, or this node "
+            "stops or is not ready; the log keeps its entries"));
+      }
+      JsonWriter body;
+      body.add("ok", true).add("snapshot_index", *index);
+      const ServerStatus status = server_.status();
+      const Index committed = status.commit_index;
+      if (committed < *index) body.add("commit_index", committed);
+      if (status.operations.unheard_member != kNoNode) {
+        body.add("doubt", unheard_member_warning(status.operations));
+      }
+      respond(json(200, body));
+    });
+  });
+}
+
+// Only the client knows whether it has saved a backup, so it tells the server.
+void Front::count_backup(const HttpRequest&, const Respond& respond) {
+  ++backups_;
+  respond(json(200, JsonWriter().add("ok", true)));
+}
+
+void Front::read_range(const HttpRequest& request,
+                       const Respond& respond,
+                       const KeyRange& range,
+                       std::function<void()> on_ready) {
+  const auto time = watch_time_in(request);
+  if (!time) return respond(bad_request(time.error().message));
+  if (!time->is_given) return api_.read(request, respond, std::move(on_ready));
+  // One change may call thousands, and heartbeats would wait for their answers.
+  const WatchDone done = [this, respond, on_ready](bool is_taken) {
+    if (is_taken) return watch_worker_.post(on_ready);
+    respond(unavailable("too many clients wait for changes"));
+  };
+  api_.read(request, respond, [this, range, time, done] {
+    server_.post(Watch{.range = range,
+                       .changed_after = time->changed_after,
+                       .wait_s = time->wait_s,
+                       .done = done});
+  });
+}
+
+}  // namespace raft

@@ -1,0 +1,39 @@
+// Two of three nodes of a new cluster may in fact be old ones that have lost
+// their disks. Then the third one has the keys that they don't find. So while a
+// member is *unheard* (it has never responded), no node says that a key is
+// absent, or that a list has all keys, and nobody may remove that member.
+#include <algorithm>
+
+#include "api_front.h"
+#include "common/api/api_response.h"
+#include "server/server.h"
+
+namespace raft {
+
+std::optional<HttpResponse> Front::missing_keys_error(bool is_stale) const {
+  const OperationsStatus status = server_.status().operations;
+  if (is_stale || status.unheard_member == kNoNode) return std::nullopt;
+  return unavailable("nothing was changed: " + unheard_member_warning(status));
+}
+
+WriteStatus Front::status_of(const WriteResult& result) const {
+  const ApplyResult& applied = result.applied;
+  const bool finds_nothing =
+      applied.status == ApplyStatus::kNotFound ||
+      (applied.status == ApplyStatus::kConflict && !applied.value);
+  if (finds_nothing && missing_keys_error()) return WriteStatus::kUnheardMember;
+  return result.status;
+}
+
+std::optional<HttpResponse> removal_error(const ServerStatus& status,
+                                          NodeId removed) {
+  OperationsStatus about = status.operations;
+  if (std::ranges::count(about.all_unheard, removed) == 0) return std::nullopt;
+  about.unheard_member = removed;  // the warning names this one
+  return error_response(
+      409,
+      "unheard_member",
+      "nothing was changed: " + unheard_member_warning(about));
+}
+
+}  // namespace raft

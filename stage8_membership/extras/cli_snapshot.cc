@@ -1,0 +1,23 @@
+#include "cli_snapshot.h"
+
+#include <string>
+
+#include "common/cli/backup_directory.h"
+#include "data_directory_backup.h"
+
+namespace raft {
+
+Reply run_snapshot_command(Client& client, const ClientOptions& options) {
+  const auto save = [&](const std::string& file) {
+    return client.snapshot(file, options.stale);
+  };
+  const auto read = [](const std::string& file) -> Result<BackupOrigin> {
+    const auto backup = read_backup(file, /*is_whole=*/false);
+    if (!backup) return tl::make_unexpected(backup.error());
+    return BackupOrigin{
+        backup->cluster_id, backup->last.term, backup->last.index};
+  };
+  return save_backup(client, options, {.save = save, .read = read});
+}
+
+}  // namespace raft

@@ -1,0 +1,31 @@
+#include "data_directory_backup.h"
+
+#include "common/files/input_file.h"
+
+namespace raft {
+
+Result<StoredSnapshot> read_backup(const std::string& file, bool is_whole) {
+  InputFile in(file);
+  std::uint64_t bytes = 0;
+  const auto read = [&](std::size_t size) {
+    std::string data = in.read(size);
+    bytes += data.size();
+    return data;
+  };
+  RecordReader reader(read);
+  auto backup =
+      decode(reader, file, is_whole ? RecordType::kEnd : RecordType::kBase);
+  while (backup && is_whole && !read(64 * 1024).empty()) {
+  }
+  if (!in.error().empty()) return failure("cannot read " + in.error());
+  // With ">>", the newest backup comes last.
+  if (backup && is_whole && bytes > reader.offset()) {
+    return failure(file + " has more data after a complete backup of " +
+                   std::to_string(reader.offset()) +
+                   " bytes: is the newest one at its end?");
+  }
+  if (backup) backup->checksum = in.crc32();
+  return backup;
+}
+
+}  // namespace raft

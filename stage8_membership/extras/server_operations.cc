@@ -1,0 +1,98 @@
+#include "server_operations.h"
+
+#include <algorithm>
+#include <string>
+
+#include "common/logging.h"
+#include "common/program/service.h"
+#include "server/server.h"
+
+namespace raft {
+
+Operations::Operations(Server& server,
+                       Replica& replica,
+                       Transport& transport,
+                       Trace& trace,
+                       Worker& snapshot_worker)
+    : server_(server),
+      replica_(replica),
+      transport_(transport),
+      trace_(trace),
+      snapshot_worker_(snapshot_worker),
+      known_data_(server.options()),
+      machine_(server.options(), machine_host()) {
+  replica_.attach(machine_);
+}
+
+void Operations::start() {
+  other_clusters().set_former(replica_.store().former_clusters());
+  check_members();
+}
+
+void Operations::before_run(std::vector<Event>& events) {
+  propose_moves(events);
+  if (is_stopping_) replica_.end_watches();
+}
+
+void Operations::after_run(const ReplicaOutput& output) {
+  if (output.objection) report(*output.objection);
+  if (output.replaced_store) {
+    other_clusters().set_former(replica_.store().former_clusters());
+  }
+  const GuardedNode& node = replica_.node();
+  const TimePoint now = Clock::now();
+  if (replica_.is_ready() && !node.is_outside()) {
+    other_clusters().note_service(now);
+  }
+  const Index stored = std::min(node.commit_index(), node.durable_index());
+  known_data_.note(stored, now, snapshot_worker_);
+  if (replica_.may_be_outdated() && !was_outdated_) {
+    log_warning(unheard_member_warning(status()));
+  }
+  was_outdated_ = replica_.may_be_outdated();
+}
+
+// Logs one line for each such node, and not one for each of its messages.
+void Operations::report(const Objection& objection) {
+  if (objection.must_stop) refuse(objection.reason);
+  if (!reported_.insert(objection.from).second) return;
+  log_warning("ignoring node " + std::to_string(objection.from) + ": " +
+              objection.reason);
+}
+
+void Operations::prepare_stop(std::int64_t stop_ms) {
+  settle_machine();
+  machine_.prepare_stop(deadline_in_ms(stop_ms));
+  is_stopping_ = true;
+}
+
+void Operations::stop() {
+  machine_.stop();
+}
+
+OperationsStatus Operations::status() const {
+  OperationsStatus status{
+      .data_bytes_max = replica_.data_bytes_max(),
+      .waiting_clients = replica_.waiting_clients(),
+      .is_stalled = replica_.is_stalled(),
+      .unheard_member = replica_.unheard_member(),
+      .its_cluster = other_clusters().cluster_of(replica_.unheard_member()),
+      .may_be_outdated = replica_.may_be_outdated()};
+  if (status.unheard_member == kNoNode) return status;
+  const GuardedNode& node = replica_.node();
+  for (const NodeAddress& member : node.log().configuration().all()) {
+    if (member.id != server_.options().id && !node.has_heard(member.id)) {
+      status.all_unheard.push_back(member.id);
+    }
+  }
+  return status;
+}
+
+SnapshotOptions within_data_limit(SnapshotOptions snapshots,
+                                  const ServerOptions& options) {
+  snapshots.kept_log_bytes =
+      std::min(snapshots.kept_log_bytes, options.data_bytes_max);
+  return snapshots;
+}
+
+}  // namespace raft

@@ -1,0 +1,34 @@
+#include "server_storage.h"
+
+#include <string>
+#include <system_error>
+#include <utility>
+
+#include "common/guard/foreign_disk.h"
+#include "common/guard/known_data.h"
+#include "data_directory_program.h"
+#include "disk/data_directory.h"
+#include "server_restore.h"
+
+namespace raft {
+
+std::unique_ptr<Storage> open_for_operators(const ServerOptions& options) {
+  check_disk(options);
+  const std::string path = path_of(options, *options.id);
+  const KnownData known(options);
+  std::error_code error;  // then there is nothing
+  if (files_in(path, error).empty()) known.check(path, {});
+  if (!options.restore_file.empty()) restore(options);
+  std::unique_ptr<Storage> storage = open_storage(options);
+  known.check(path, storage->last_index());
+  if (!has_program_file(path)) return storage;
+  migrate_program_file(std::move(storage));
+  return open_storage(options);
+}
+
+void check_for_operators(const ServerOptions& options) {
+  check_restorable(options);
+  check_data_directories(options);
+}
+
+}  // namespace raft
