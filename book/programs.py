@@ -101,7 +101,8 @@ def _kit(builder: Builder, stage: str, work: pathlib.Path) -> dict[str, Object]:
     """What a learner's function is linked with. `work` has what exercises.py has changed."""
     kit, has = {}, COURSE["what_has"](stage)
     trials, suites = (_read(work / f"{kind}{stage[5]}").split() for kind in ("trials", "suites"))
-    places = [f"-iquote{stage}/{one}" for one in ("raft", "guard", "store", "disk", "replica")]
+    places = [f"-iquote{stage}/{one}" for one in ("raft", "store", "disk", "replica")]
+    places += [f"-iquoteoperations/{stage}/{one}" for one in ("guard", "extras")]
 
     def add(name: str, sources: list[str], *options: str, is_changed: bool = True) -> None:
         kit[f"{stage}/{name}.o"] = builder.compile(  # The simulator runs 200 times for a verdict.

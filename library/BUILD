@@ -17,7 +17,7 @@ filegroup(
 )
 
 # The library is made of these.
-_SOURCES = code_in(["common", "library", "stage8_membership"]) + ["//:LICENSE"]
+_SOURCES = code_in(["common", "library", "operations", "stage8_membership"]) + ["//:LICENSE"]
 
 [
     python_test(

@@ -13,6 +13,7 @@ import sys
 HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parent
 STAGE = ROOT / "stage8_membership"
+OPERATIONS = ROOT / "operations" / STAGE.name
 STAND_INS = {"common/result.h": "stand_ins.h", "common/logging.h": "stand_ins.h",
              "common/files/for_operator.h": "stand_ins.h",
              "Poco/Checksum.h": "file_stand_ins.h", "library.h": "cluster_id.h"}
@@ -102,7 +103,7 @@ def amalgamate(directory: pathlib.Path) -> None:
                 if not (include := re.match('#include [<"](.+)[>"]', line)):
                     own += line.replace("#pragma once\n", "")
                     continue
-                places = [folder / include[1] for folder in (file.parent, STAGE, ROOT)]
+                places = [folder / include[1] for folder in (file.parent, OPERATIONS, STAGE, ROOT)]
                 if include[1] in STAND_INS:
                     places = [HERE / STAND_INS[include[1]]]
                 if found := next(filter(pathlib.Path.is_file, places), None):

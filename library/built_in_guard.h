@@ -13,7 +13,7 @@
 
 #include "../common/cluster/cluster.h"
 #include "../common/guard/guard_fields.h"
-#include "../stage8_membership/guard/origin.h"
+#include "../operations/stage8_membership/guard/origin.h"
 #include "bindings.h"
 
 namespace raft {

@@ -61,7 +61,7 @@ class FieldsTest(unittest.TestCase):
         directory = tempfile.TemporaryDirectory()
         self.addCleanup(directory.cleanup)
         self.root = pathlib.Path(directory.name)
-        for folder in "common", "library", STAGE.name:
+        for folder in "common", "library", STAGE.name, f"operations/{STAGE.name}":
             shutil.copytree(ROOT / folder, self.root / folder)
         shutil.copy(ROOT / "LICENSE", self.root)
         (self.root / "unusual.h").write_text(UNUSUAL)

@@ -29,7 +29,7 @@ LINK = re.compile(r'\]\((?P<file>[\w./-]+)#L(?P<line>\d+) "(?P<text>[^"]+)"\)')
 
 
 def pages() -> Iterator[pathlib.Path]:
-    for pattern in ("*.md", "docs/*.md", "stage*/*.md"):
+    for pattern in ("*.md", "docs/*.md", "stage*/*.md", "operations/**/*.md"):
         yield from sorted(ROOT.glob(pattern))
 
 

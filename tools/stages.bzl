@@ -24,6 +24,7 @@ FIRST_WITH = {
     "rpcs": 5,
     "elections": 6,
     "snapshots": 7,
+    "operations": 7,  # a folder in operations/, with features for operators
     "ttl": 8,  # keys with a ttl, and clients that wait for a change: locks
     "members": 8,  # that change, and what protects a cluster meanwhile
     "tls": 8,

@@ -50,15 +50,16 @@ TABLE = "\n## {title}\n\n| Suite | What it proves | Part |\n|---|---|---|\n"
 TEST_PARAGRAPH = re.compile(
     r"^(?P<prose>\*\*The tests?\.\*\*.*(?:\n(?!```).+)*)"
     r"(?P<commands>\n+```(?s:.*?)\n```)?", re.MULTILINE)
-SOURCE_LINK = re.compile(r"\[(`\w+`)\]\(\.\./[\w/]+_test\.cc\)")
+SOURCE_LINK = re.compile(r"\[(`\w+`)\]\((?:\.\./)+[\w/]+_test\.cc\)")
 SOURCE_LIST = re.compile(rf"\s\((?:{SOURCE_LINK.pattern}(?:,\s)?)+\)(?=[.:]?\Z)")
 ANY_TEST_LINK = re.compile(r"\]\([\w./]+_test\.\w+")
 SUMMARY_TABLE = re.compile(r"^\| \| \|\n(?:\|.*\n)+", re.MULTILINE)
 PAGE_ROW = f"| Tests | [{PAGE}]({PAGE}) lists this stage's suites, and what each one proves |\n"
 
 
-def link(suite: Suite) -> str:
-    return f"[`{suite.name}`](../{suite.path})"
+def link(suite: Suite, top: str = "../") -> str:
+    """`top` leads from the page's folder to the repository's root."""
+    return f"[`{suite.name}`]({top}{suite.path})"
 
 
 # --- TESTS.md ---------------------------------------------------------------
@@ -97,27 +98,28 @@ def page_of(stage: pathlib.Path, suites: list[Suite]) -> str:
 # --- A chapter's links ------------------------------------------------------
 
 
-def with_source_links(paragraph: re.Match[str], suites: dict[str, Suite]) -> str:
+def with_source_links(paragraph: re.Match[str], suites: dict[str, Suite], top: str) -> str:
     """Links the suites that the prose names in place, and lists the others at its end.
     Old links go first, so that they follow a changed command or a moved source."""
     commands = paragraph["commands"] or ""
     prose = SOURCE_LINK.sub(r"\1", SOURCE_LIST.sub("", paragraph["prose"]))
-    others = [link(suites[name])
+    others = [link(suites[name], top)
               for name in dict.fromkeys(re.findall(r"//stage\w+:(\w+)", commands))
               if name in suites and f"`{name}`" not in prose]
     prose = re.sub(r"(?<!\[)`(\w+)`", lambda name:
-                   link(suites[name[1]]) if name[1] in suites else name[0], prose)
+                   link(suites[name[1]], top) if name[1] in suites else name[0], prose)
     if others:
         sentence = prose.rstrip(".:")
         prose = sentence + "\n(" + ",\n".join(others) + ")" + prose[len(sentence):]
     return prose + commands
 
 
-def with_links(name: str, text: str, suites: list[Suite]) -> str:
+def with_links(path: pathlib.Path, text: str, suites: list[Suite]) -> str:
     """The text of README.md or EXTRAS.md, with all links that can be derived."""
     by_name = {suite.name: suite for suite in suites}
-    text = TEST_PARAGRAPH.sub(lambda one: with_source_links(one, by_name), text)
-    if name == "README.md" and f"]({PAGE})" not in text:
+    top = "../" * len(path.parent.relative_to(stages.ROOT).parts)
+    text = TEST_PARAGRAPH.sub(lambda one: with_source_links(one, by_name, top), text)
+    if path.name == "README.md" and f"]({PAGE})" not in text:
         text = SUMMARY_TABLE.sub(lambda table: table[0] + PAGE_ROW, text, count=1)
     return text
 
@@ -156,9 +158,9 @@ def complaints(stage: pathlib.Path, may_write: bool, declared: list[str]) -> Ite
                    "put #if around the test, or return skip_test()")
 
     wanted = {stage / PAGE: page_of(stage, suites)}
-    for path in (stage / "README.md", stage / "EXTRAS.md"):
+    for path in (stage / "README.md", stages.operations_of(stage) / stages.EXTRAS):
         if path.is_file():
-            wanted[path] = with_links(path.name, path.read_text("utf-8"), suites)
+            wanted[path] = with_links(path, path.read_text("utf-8"), suites)
             yield from link_complaints(path, wanted[path], suites)
     for path, text in wanted.items():
         if stages.read(path) == text.encode():
@@ -167,7 +169,7 @@ def complaints(stage: pathlib.Path, may_write: bool, declared: list[str]) -> Ite
             path.write_text(text, "utf-8")
         else:
             what = "is out of date" if path.name == PAGE else "has missing or outdated links to tests"
-            yield f"{stage.name}/{path.name} {what}: run {WRITE}"
+            yield f"{path.relative_to(stages.ROOT)} {what}: run {WRITE}"
 
 
 def main(arguments: list[str]) -> int:

@@ -26,6 +26,7 @@ def stage_suites():
 SUMMARY = "| | |\n|---|---|\n| Time | 1 hour |\n"
 RUN = f"\n\n```sh\nbazel test //{B}:new_test //{B}:old_test\n```\n"
 NEW, OLD = (f"[`{name}_test`](../tests/{name}_test.cc)" for name in ("new", "old"))
+EXTRAS = f"operations/{B}/EXTRAS.md"
 
 
 class TestsPageTest(unittest.TestCase):
@@ -45,7 +46,7 @@ class TestsPageTest(unittest.TestCase):
         self.run_main("--write")
 
     def put(self, path, text):
-        (self.root / path).parent.mkdir(exist_ok=True)
+        (self.root / path).parent.mkdir(parents=True, exist_ok=True)
         (self.root / path).write_text(text, encoding="utf-8")
 
     def get(self, path):
@@ -88,10 +89,11 @@ class TestsPageTest(unittest.TestCase):
                 (f"{NEW} runs\n([`gone_test`](../tests/gone_test.cc)):" + RUN,
                  f"{NEW} runs\n({OLD}):" + RUN)):
             with self.subTest(before):
-                self.put(f"{B}/EXTRAS.md", "**The tests.** " + before)
+                self.put(EXTRAS, "**The tests.** " + before)
                 self.assertIn(tests_page.WRITE, self.run_main(status=1))
                 self.run_main("--write")
-                self.assertEqual("**The tests.** " + after, self.get(f"{B}/EXTRAS.md"))
+                self.assertEqual("**The tests.** " + after.replace("(../", "(../../"),
+                                 self.get(EXTRAS))
                 self.run_main()
 
     def test_a_chapter_links_to_its_page(self):
@@ -101,8 +103,8 @@ class TestsPageTest(unittest.TestCase):
         for path, text, complaint in (
                 (f"{B}/README.md", "No table.\n", "0 links to TESTS.md"),
                 (f"{B}/README.md", "[a](TESTS.md) [b](TESTS.md)\n", "2 links to TESTS.md"),
-                (f"{B}/EXTRAS.md", "**The test.** None.\n", "links to no test"),
-                (f"{B}/EXTRAS.md", "**The test.** It:" + RUN.replace("old", "gone"), "runs gone_test"),
+                (EXTRAS, "**The test.** None.\n", "links to no test"),
+                (EXTRAS, "**The test.** It:" + RUN.replace("old", "gone"), "runs gone_test"),
                 ("tests/new_test.cc", "int n;\n", "no opening comment"),
                 ("tests/new_test.cc", "// A.\nTEST(a) {\n  if (!RAFT_HAS_LOG) return;\n}\n",
                  "a returns early"),

@@ -44,6 +44,7 @@ _PACKAGES = STAGES + [
     "learn/sockets",
     "learn/timeline",
     "library",
+    "operations",
     "packaging",
     "tests",
     "tests/chaos",

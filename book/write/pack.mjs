@@ -68,6 +68,7 @@ const given = {
   "given.h": text("book/write/given.h"),
   learn: {web: folder("learn/web")},
   common: folder("common"),
+  operations: folder("operations"),
   system: {"c++": folder(`${llvm}/include/wasm32-wasi/c++/v1`),
     linux: folder("book/write/linux"), c: folder("/usr/include/wasm32-wasi"),
     tl: folder("/usr/include/tl")},

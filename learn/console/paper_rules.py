@@ -21,6 +21,9 @@ RULE = re.compile(r"(\s*//.*\n)*(\s*const [^;]*;)*[^;{]*[;{]")
 
 def code_around(text: str, file: pathlib.Path, stage: pathlib.Path) -> Any:
     """The function with the only line of `stage` that has `text`, or None."""
+    root = stage.parent
+    if file.parts[0] == "operations":
+        stage = root / "operations" / stage.name
     files = sorted(stage.glob(f"**/{file.name}")) or sorted(stage.glob("**/*.cc"))
     found = [(path, lines, number) for path in files
              for lines in [path.read_text(encoding="utf-8").split("\n")]
@@ -34,7 +37,7 @@ def code_around(text: str, file: pathlib.Path, stage: pathlib.Path) -> Any:
     while lines[last + 1].strip():
         last += 1
     rule = RULE.match("\n".join(lines[number:last + 1]))
-    return {"file": f"{stage.name}/{path.relative_to(stage)}", "first": first + 1,
+    return {"file": path.relative_to(root).as_posix(), "first": first + 1,
             "marked": [number + 1, number + 1 + (rule[0].count("\n") if rule else 0)],
             "text": lines[first:last + 1]}
 
@@ -49,9 +52,10 @@ def main(paper: str, *stages: str) -> None:
         is_rule = len(cells) == 6  # Others say where the course departs.
         words = cells[1:2] if is_rule else cells
         file = pathlib.Path(link[2])
-        code = {file.parts[0][5]: {"file": link[2], "find": link[3]}}
+        linked_stage = link[2].removeprefix("operations/").partition("/")[0]
+        code = {linked_stage[5]: {"file": link[2], "find": link[3]}}
         for stage in map(pathlib.Path, stages):
-            if stage.name >= file.parts[0]:
+            if stage.name >= linked_stage:
                 around = code_around(link[3], file, stage)
                 code.update({stage.name[5]: around} if around else {})
         rules[cells[0]] = {"rule": LINK.sub(r"\1", " ".join(words)),

@@ -86,7 +86,7 @@ python_test(
     size = "large",
     args = ["stage2_naive_repl/practice_playground.json"],
     data = [":sources"] + ["//%s:practice_playground" % stage for stage in _STAGES] +
-           code_in(["common", "tests"] + STAGES),
+           code_in(["common", "operations", "tests"] + STAGES),
     tags = ["local", "thorough"] + needs_stage(8),
 )
 

@@ -65,8 +65,8 @@ class Builds:
     def is_current(self, kits: Kits) -> bool:
         """False if `bazel clean` has deleted the kits, or if the stage has
         changed since, as after `git pull`. Then all is built again."""
-        stage = self.course.root / kits.stage
-        changed = max(path.stat().st_mtime for path in stage.glob("**/*.*")
+        changed = max(path.stat().st_mtime for folder in (kits.stage, "operations")
+                      for path in self.course.root.glob(f"{folder}/**/*.*")
                       if path.suffix in (".h", ".cc", ".proto") and path.exists())
         is_there = all(kit.link.exists() for kit in kits.kits)
         if is_there and self._changed.setdefault(kits.stage, changed) == changed:

@@ -30,6 +30,7 @@ def declaration(course: Course, stage: str, signature: str) -> Declaration | Non
     owner = functions.owner_of(signature)
     wanted = functions.key_of(re.sub(r"\b\w+::(?=\w+\()", "", signature, count=1))
     for header in sorted([*course.root.glob(f"{stage}/**/*.h"),
+                          *course.root.glob(f"operations/{stage}/**/*.h"),
                           *course.root.glob("common/journal/*.h"),
                           *course.root.glob("common/net/*/*.h")]):
         text = header.read_text(encoding="utf-8")

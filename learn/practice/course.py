@@ -179,7 +179,7 @@ class Course:
         """What a failure must add if the programs are not built of the course's own files."""
         changed = subprocess.run(
             ["git", "diff", "--name-only", "--relative", "--diff-filter=MDT", "-z", "HEAD", "--",
-             *stages, "common", "tests", "learn/hunts", ":!*.md"],
+             *stages, "common", "operations", "tests", "learn/hunts", ":!*.md"],
             cwd=(self.root / "common").resolve().parent,  # The root may hold only links.
             capture_output=True, text=True, errors="replace", check=False)
         files = shlex.join(changed.stdout.split("\0")[:-1])

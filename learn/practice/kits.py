@@ -158,11 +158,11 @@ class Workbench:
     def include_flags(self, kits: Kits) -> list[str]:
         out = str(kits.kits[0].link).split("/bin/")[0] + "/bin"
         root = self.course.root
-        stage = root / kits.stage
+        tops = [root / "operations" / kits.stage, root / kits.stage]
+        folders = [path for top in tops for path in sorted(top.glob("*")) if path.is_dir()]
         # The learner's file is in none of the stage's folders, and includes what
         # is beside the course's.
-        places = [self._headers(kits.stage), root, out, stage,
-                  *sorted(path for path in stage.glob("*") if path.is_dir()), kits.root]
+        places = [self._headers(kits.stage), root, out, *tops, *folders, kits.root]
         return [*(word for place in places for word in ("-iquote", str(place))),
                 "-isystem", f"{out}/{kits.stage}", f'-DRAFT_STAGE="{kits.stage}"']
 

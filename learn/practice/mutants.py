@@ -81,7 +81,8 @@ def _each(pattern: re.Pattern[str], body: str) -> Iterator[re.Match[str]]:
 def _fields(course: Course, stage: str) -> dict[str, list[str]]:
     """For each field, the next one of its type in its class."""
     found: dict[str, list[str]] = collections.defaultdict(list)
-    for path in sorted((course.root / stage).glob("**/*.h")):
+    for path in [*sorted(course.root.glob(f"{stage}/**/*.h")),
+                 *sorted(course.root.glob(f"operations/{stage}/**/*.h"))]:
         for _, inside in _CLASS.findall(path.read_text(encoding="utf-8")):
             by_type = collections.defaultdict(list)
             for kind, member in _MEMBER.findall(inside):

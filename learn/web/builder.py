@@ -23,7 +23,7 @@ _MUTANTS = runpy.run_path(str(ROOT / "tests/sim/mutants.py"))
 
 SERVER = "tests/sim/sim_{content,core,core_log,disk,keys,members,server,snapshots,store}.cc"
 _NEEDS_A_SYSTEM = ("*/client/*", "*/peers/*", "*/server/*", "api_*", "client_*", "server_*",
-                   "data_directory*", "log_writer*")
+                   "cli_*", "data_directory*", "log_writer*")
 
 Object = Future[pathlib.Path]
 
@@ -54,7 +54,11 @@ def files(*patterns: str) -> list[str]:
 
 def core_of(stage: str) -> list[str]:
     """The sources of a stage that need no thread, socket or file, and what they use."""
-    own = [one for one in files(f"{stage}/*/*.cc")
+    # The stage's guard/ only forwards to operations/.
+    sources = [one for one in files(f"{stage}/*/*.cc") if not one.startswith(f"{stage}/guard/")]
+    if COURSE["what_has"](stage)["operations"]:
+        sources += files(f"operations/{stage}/*/*.cc")
+    own = [one for one in sources
            if not any(map(pathlib.Path(one).match, _NEEDS_A_SYSTEM))]
     return own + files("common/{netstrings,json_writer,trace/{json_excerpt,trace,trace_pipe}}.cc",
                        "common/store/{sorted_map,ttl_map,watches}.cc learn/web/without_system.cc"
@@ -130,7 +134,8 @@ class Builder:
         flags = ["--target=wasm32-wasi", "-std=c++20", "-Oz", "-fno-rtti", "-nostdinc++",
                  "-Wno-c++11-narrowing", "-isystem", f"{llvm()}/include/wasm32-wasi/c++/v1",
                  *([] if "-fwasm-exceptions" in options else ["-fignore-exceptions"]),
-                 "-idirafter", "/usr/include", *options, "-I.", "-iquote.", f"-iquote{stage}",
+                 "-idirafter", "/usr/include", *options, "-I.", "-iquote.",
+                 f"-iquoteoperations/{stage}", f"-iquote{stage}",
                  *([f"-iquote{os.path.dirname(mutant.path)}"] if mutant else []),
                  *(f"-D{one}" for one in COURSE["defines_of"](stage)),
                  "-include", "learn/web/one_thread.h", "-x", "c++", "-c", "-"]

@@ -10,8 +10,8 @@ const FLAGS = ["--target=wasm32-wasi", "-std=c++20", "-fno-rtti", "-fignore-exce
 export const LIBRARY = ["crt1-reactor.o", "libc++.a", "libc++abi.a", "libc.a",
   "libclang_rt.builtins-wasm32.a"];
 
-const flagsOf = (stage) => ["", "raft", "store", "disk", "replica"].flatMap(
-  (folder) => ["-iquote", `${stage}/${folder}`]);
+const flagsOf = (stage) => [`operations/${stage}`, stage, `${stage}/raft`, `${stage}/store`,
+  `${stage}/disk`, `${stage}/replica`].flatMap((folder) => ["-iquote", folder]);
 
 /** What the compiler or the linker says. */
 export class BuildError extends Error {}
