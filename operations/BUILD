@@ -13,19 +13,32 @@ exports_files(glob(
     allow_empty = True,
 ))
 
-# The files that each of a stage's libraries gets, without their endings.
-_FILES_OF_LIBRARY = {
-    "client_lib": ["{stage}/extras/client_*"],
-    "client_main": ["{stage}/extras/cli_*"],
-    "disk": ["{stage}/extras/data_directory_*"],
-    "guard": ["{stage}/guard/*"],
-    "guarded_node": ["{stage}/guard/guarded_node"],
-    "replica": ["{stage}/extras/replica_*"],
+# Which of a stage's libraries gets a file of extras/ or shared/, by the start of its name.
+_PREFIXES_OF_LIBRARY = {
+    "client_lib": ["client_"],
+    "client_main": ["cli_"],
+    "disk": ["data_directory_"],
+    "replica": ["replica_"],
     "server_lib": [
-        "{stage}/extras/api_*",
-        "{stage}/extras/server_*",
+        "api_",
+        "server_",
     ],
 }
+
+# The files of each library, without their endings.
+_FILES_OF_LIBRARY = {
+    library: [
+        folder + prefix + "*"
+        for folder in ("{stage}/extras/", "shared/")
+        for prefix in prefixes
+    ]
+    for library, prefixes in _PREFIXES_OF_LIBRARY.items()
+}
+
+_FILES_OF_LIBRARY.update(
+    guard = ["{stage}/guard/*"],
+    guarded_node = ["{stage}/guard/guarded_node"],
+)
 
 # Such as :stage8_membership_disk_cc, and :stage8_membership_disk_h.
 [

@@ -57,7 +57,7 @@ def core_of(stage: str) -> list[str]:
     # The stage's guard/ only forwards to operations/.
     sources = [one for one in files(f"{stage}/*/*.cc") if not one.startswith(f"{stage}/guard/")]
     if COURSE["what_has"](stage)["operations"]:
-        sources += files(f"operations/{stage}/*/*.cc")
+        sources += files(f"operations/{stage}/*/*.cc", "operations/shared/*.cc")
     own = [one for one in sources
            if not any(map(pathlib.Path(one).match, _NEEDS_A_SYSTEM))]
     return own + files("common/{netstrings,json_writer,trace/{json_excerpt,trace,trace_pipe}}.cc",

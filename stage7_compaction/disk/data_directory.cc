@@ -8,7 +8,7 @@
 #include "common/check.h"
 #include "common/files/files.h"
 #include "common/program/service.h"
-#include "extras/data_directory_owner.h"
+#include "operations/shared/data_directory_owner.h"
 
 namespace raft {
 

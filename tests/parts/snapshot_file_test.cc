@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "extras/data_directory_backup.h"
+#include "operations/shared/data_directory_backup.h"
 #include "tests/parts/forged_record.h"
 #include "tests/parts/stored_log.h"
 #include "tests/parts/stored_snapshot.h"

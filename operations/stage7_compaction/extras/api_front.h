@@ -7,8 +7,8 @@
 #include <cstdint>
 #include <string>
 
-#include "api_downloads.h"
 #include "common/api/api_server.h"
+#include "operations/shared/api_downloads.h"
 
 namespace raft {
 

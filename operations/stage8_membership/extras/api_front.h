@@ -11,10 +11,10 @@
 #include <optional>
 #include <string>
 
-#include "api_downloads.h"
 #include "common/api/api_server.h"
 #include "common/store/watches.h"
 #include "common/threads/worker.h"
+#include "operations/shared/api_downloads.h"
 #include "store/write_result.h"
 
 namespace raft {

@@ -8,7 +8,7 @@
 #include "common/guard/known_data.h"
 #include "data_directory_program.h"
 #include "disk/data_directory.h"
-#include "server_restore.h"
+#include "operations/shared/server_restore.h"
 
 namespace raft {
 

@@ -12,9 +12,12 @@
 #include "common/journal/record_file.h"
 #include "common/logging.h"
 #include "data_directory_owner.h"
-#include "data_directory_program.h"
 #include "disk/log_files.h"
 #include "disk/log_record.h"
+
+#if RAFT_HAS_MEMBERS
+#include "extras/data_directory_program.h"
+#endif
 
 namespace raft {
 namespace {
@@ -174,10 +177,12 @@ bool Salvage::has_log_after(EntryId last) const {
 Result<StoredSnapshot> Salvage::result() {
   KvStore store;
   store.restore(std::move(found_.snapshot));
+#if RAFT_HAS_MEMBERS
   const auto left = read_program_file(
       directory_, found_.cluster_id, found_.last.index, [this](Index index) {
         return log_.contains(index) ? log_.at(index).command : "";
       });
+#endif
   for (const auto& [index, entry] : log_) {
     EntryId& last = found_.last;
     if (index <= last.index) continue;
@@ -193,7 +198,9 @@ Result<StoredSnapshot> Salvage::result() {
     if (command) store.apply(*command, index, entry.term);
     if (!command) store.skip(index);
     if (is_command && !command) note_missing("a write by a newer program");
+#if RAFT_HAS_MEMBERS
     if (left && left->index == index) store.restore(left->put_into(store));
+#endif
     last = {.index = index, .term = entry.term};
   }
   if (found_.last.index == 0) {
@@ -206,11 +213,13 @@ Result<StoredSnapshot> Salvage::result() {
   // The same on each machine that gets a copy of the directory.
   found_.checksum = crc32(found_.cluster_id + " " + keys + " " +
                           std::to_string(found_.last.index));
-  found_.is_damaged = !missing_.empty();
-  if (found_.is_damaged) {
+  if (!missing_.empty()) {
+#if RAFT_HAS_MEMBERS
+    found_.is_damaged = true;
     if (!std::exchange(found_.snapshot.others_commands, "").empty()) {
       note_missing("the state of the user's program");
     }
+#endif
     log_warning(directory_ + " is damaged. Missing: " + missing_ +
                 ". Keys that were written there are missing, or have an "
                 "earlier value");

@@ -7,11 +7,9 @@
 #include <utility>
 #include <vector>
 
-#include "common/api/node_status.h"
 #include "common/check.h"
 #include "common/cluster/cluster.h"
 #include "common/logging.h"
-#include "common/machine/present_responses.h"
 #include "common/program/service.h"
 #include "common/program/usable_memory.h"
 #include "data_directory_backup.h"
@@ -21,12 +19,61 @@
 #include "disk/log_files.h"
 #include "disk/snapshot_file.h"
 
+#if RAFT_HAS_MEMBERS
+#include "common/api/node_status.h"
+#include "common/machine/present_responses.h"
+#endif
+
 namespace raft {
 namespace {
 
-// Who protects data by the index of a lock refuses smaller ones. So a restored
-// cluster has greater ones than the old one ever had.
+#if RAFT_HAS_MEMBERS
+
+// The indexes of a restored cluster begin so far after those of its backup.
+// Clients use indexes as fencing tokens, so these must be greater than any that
+// the old cluster has handed out.
 constexpr Index kSkipped = Index{1} << 32;
+
+void check_program_state(const ServerOptions& options,
+                         const StoredSnapshot& backup) {
+  if (backup.is_damaged && !options.state_machine.empty()) {
+    refuse("cannot restore: " + options.restore_file +
+           " is damaged, so the program's state may not be whole; nothing was "
+           "changed. Take a backup, or another node's directory. Without "
+           "--state-machine, the keys alone are restored");
+  }
+}
+
+void skip_indexes(StoredSnapshot& backup) {
+  backup.last.index += kSkipped;
+  backup.snapshot.last_applied = backup.last.index;
+  // An older program skips none, so its log must get another origin.
+  backup.checksum = ~backup.checksum;
+}
+
+// The last changes to a backup, when it is certain to be restored.
+void revise(const ServerOptions& options, StoredSnapshot& backup) {
+  // Nodes whose states differ get different origins, and reject each other.
+  backup.checksum ^= revise_backup(options, backup.snapshot.others_commands);
+  // Somebody only tries the backup. Then nobody may take this cluster for the
+  // one that has come after the other.
+  std::vector<std::string>& former = backup.snapshot.former_clusters;
+  const Index last = backup.last.index - kSkipped;
+  if (is_alive(former.back(), backup.configuration.members, last)) {
+    log_warning("the cluster " + former.back() +
+                " is still running, so this one does not take its place");
+    former.clear();
+  }
+}
+
+#else
+
+// A stage without leases and without a user's program needs none of these.
+void check_program_state(const ServerOptions&, const StoredSnapshot&) {}
+void skip_indexes(StoredSnapshot&) {}
+void revise(const ServerOptions&, StoredSnapshot&) {}
+
+#endif
 
 // The backup that `options` name. It may also be the directory of a node.
 Result<StoredSnapshot> read_restored(const ServerOptions& options) {
@@ -47,12 +94,7 @@ StoredSnapshot backup_for(const ServerOptions& options) {
     refuse("cannot restore: " + backup.error().message +
            "; nothing was changed" + (is_file ? ". Take another backup" : ""));
   }
-  if (backup->is_damaged && !options.state_machine.empty()) {
-    refuse("cannot restore: " + options.restore_file +
-           " is damaged, so the program's state may not be whole; nothing was "
-           "changed. Take a backup, or another node's directory. Without "
-           "--state-machine, the keys alone are restored");
-  }
+  check_program_state(options, *backup);
   std::string cluster_id = options.cluster.cluster_id;
   if (is_built_in(cluster_id)) {
     cluster_id += "-" + std::to_string(backup->checksum);
@@ -66,10 +108,7 @@ StoredSnapshot backup_for(const ServerOptions& options) {
            "the file of --cluster");
   }
   backup->cluster_id = std::move(cluster_id);
-  // An older program does not do that: its log has another origin.
-  backup->last.index += kSkipped;
-  backup->snapshot.last_applied = backup->last.index;
-  backup->checksum = ~backup->checksum;
+  skip_indexes(*backup);
   return std::move(*backup);
 }
 
@@ -120,22 +159,17 @@ void restore(const ServerOptions& options) {
   StoredSnapshot backup = backup_for(options);
   auto directory = std::make_unique<PosixDirectory>(path);
   check_empty(*directory, backup.last);
-  // Nodes whose states differ get different origins, and reject each other.
-  backup.checksum ^= revise_backup(options, backup.snapshot.others_commands);
-  // Somebody only tries the backup. Then nobody may take this cluster for the
-  // one that has come after the other.
-  std::vector<std::string>& former = backup.snapshot.former_clusters;
-  const Index last = backup.last.index - kSkipped;
-  if (is_alive(former.back(), backup.configuration.members, last)) {
-    log_warning("the cluster " + former.back() +
-                " is still running, so this one does not take its place");
-    former.clear();
-  }
+  revise(options, backup);
   for (const std::string& name : directory->list()) directory->remove(name);
   LogOwner owner = owner_of(options, id);
   owner.cluster_id = backup.cluster_id;
+#if RAFT_HAS_MEMBERS
   const auto bytes = write_snapshot(
       *directory, owner, backup.last, owner.founding, backup.snapshot);
+#else
+  const auto bytes =
+      write_snapshot(*directory, owner, backup.last, backup.snapshot);
+#endif
   if (!bytes) fatal("cannot restore: " + bytes.error().message);
   Storage::found(std::move(directory), owner, backup.last, backup.checksum);
   log_information("restored " + std::to_string(backup.snapshot.values.size()) +
