@@ -1,10 +1,12 @@
-# The last stage's core for programs that have another build: see docs/library.md.
+# The last stage's Raft core as a library, for programs with any build system: see
+# README.md.
 load("//tools:python.bzl", "python_test")
 load("//tools:stages.bzl", "needs_stage")
 load("//tools:tree.bzl", "code_in", "package_files")
 
 package_files()
 
+# The files that `@raft//stage8_membership:raft` compiles in addition to the stage's own.
 filegroup(
     name = "built_in_guard",
     srcs = [
@@ -16,7 +18,7 @@ filegroup(
     visibility = ["//:__subpackages__"],
 )
 
-# The library is made of these.
+# The folders from which amalgamate.py generates the library.
 _SOURCES = code_in(["common", "library", "operations", "stage8_membership"]) + ["//:LICENSE"]
 
 [

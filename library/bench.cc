@@ -1,5 +1,8 @@
-// How many entries three nodes in one process commit for a second of processor
-// time, when so many commands come at once: bench AT_ONCE
+// Measures throughput: bench BATCH_SIZE
+//
+// Three nodes run in one process, without disks or sockets. The leader gets
+// BATCH_SIZE commands at a time. The program prints how many entries the
+// cluster commits per second of CPU time.
 //
 // bench.go does the same work with etcd's library. Keep the two alike.
 #include <algorithm>
@@ -12,7 +15,9 @@
 
 #include "raft.h"
 
-constexpr int kEntries = 200'000;  // of 100 bytes
+constexpr int kEntries = 200'000;
+constexpr std::size_t kCommandBytes = 100;
+constexpr int kTurnsPerTick = 64;  // once there is a leader
 
 std::map<raft::NodeId, raft::RaftNode> nodes;
 std::deque<raft::Envelope> network;
@@ -22,6 +27,7 @@ void send(std::vector<raft::Envelope>& messages) {
   for (auto& message : messages) network.push_back(std::move(message));
 }
 
+// Handles the node's output until there is none. A write completes at once.
 void process(raft::NodeId id, raft::RaftNode& node) {
   for (bool has_more = true; has_more;) {
     raft::Output output = node.take_output();
@@ -40,18 +46,20 @@ void process(raft::NodeId id, raft::RaftNode& node) {
 }
 
 int main(int argc, char** argv) {
-  const int at_once = argc > 1 ? std::atoi(argv[1]) : 1;
+  const int batch_size = argc > 1 ? std::atoi(argv[1]) : 1;
   const raft::RaftLog log({}, {.members = {{.id = 1}, {.id = 2}, {.id = 3}}});
   for (const auto& [id, client, peer] : log.configuration().members) {
     nodes.emplace(id, raft::RaftNode({.id = id, .seed = id}, {.log = log}));
   }
-  std::clock_t began = 0;
+  std::clock_t start_time = 0;  // 0 until there is a leader
   for (int turn = 0; std::ranges::min(commands_committed) < kEntries; ++turn) {
     for (auto& [id, node] : nodes) {
-      if (turn % 64 == 0 || began == 0) node.tick();
+      if (turn % kTurnsPerTick == 0 || start_time == 0) node.tick();
       if (node.leader() == id) {
-        if (began == 0) began = std::clock();
-        for (int i = 0; i < at_once; ++i) node.propose(std::string(100, 'x'));
+        if (start_time == 0) start_time = std::clock();
+        for (int i = 0; i < batch_size; ++i) {
+          node.propose(std::string(kCommandBytes, 'x'));
+        }
       }
       process(id, node);
     }
@@ -61,6 +69,7 @@ int main(int argc, char** argv) {
       process(network.front().to, receiver);
     }
   }
-  std::cout << std::int64_t{kEntries} * CLOCKS_PER_SEC / (std::clock() - began)
+  std::cout << std::int64_t{kEntries} * CLOCKS_PER_SEC /
+                   (std::clock() - start_time)
             << "\n";
 }

@@ -1,4 +1,4 @@
-// The same work as bench.cc, with etcd's library: bench AT_ONCE
+// Measures the throughput of etcd's Raft library as bench.cc does ours: bench BATCH_SIZE
 package main
 
 import (
@@ -13,7 +13,7 @@ import (
 	pb "go.etcd.io/etcd/raft/raftpb"
 )
 
-const total = 200000 // of 100 bytes
+const total = 200000 // entries to commit, each of 100 bytes
 
 type server struct {
 	id                uint64
@@ -42,8 +42,8 @@ func newServer(id uint64) *server {
 	return &server{id: id, node: node, storage: storage}
 }
 
-// One MsgProp carries the whole batch, and so one message takes it to each
-// follower. Propose() would send messages for each command.
+// One MsgProp carries the whole batch, so each follower gets the batch in one message.
+// Propose() would send a message for each command.
 func (s *server) propose(commands int) {
 	batch := make([]pb.Entry, commands)
 	for i := range batch {
@@ -52,6 +52,7 @@ func (s *server) propose(commands int) {
 	must(s.node.Step(pb.Message{Type: pb.MsgProp, From: s.id, Entries: batch}))
 }
 
+// Handles the node's output until there is none.
 func (s *server) process() {
 	for s.node.HasReady() {
 		ready := s.node.Ready()
@@ -89,25 +90,25 @@ func cpuMicroseconds() int64 {
 }
 
 func main() {
-	atOnce, err := strconv.Atoi(os.Args[1])
+	batchSize, err := strconv.Atoi(os.Args[1])
 	must(err)
 	raft.SetLogger(&raft.DefaultLogger{Logger: log.New(ioutil.Discard, "", 0)})
 	servers = []*server{newServer(1), newServer(2), newServer(3)}
-	began := int64(0)
+	startTime := int64(0)
 	for turn := 0; !allHaveCommitted(); turn++ {
 		for _, s := range servers {
-			if turn%64 == 0 || began == 0 {
+			if turn%64 == 0 || startTime == 0 {
 				s.node.Tick()
 			}
 			if s.node.BasicStatus().RaftState == raft.StateLeader {
-				if began == 0 {
-					began = cpuMicroseconds()
+				if startTime == 0 {
+					startTime = cpuMicroseconds()
 				}
-				s.propose(atOnce)
+				s.propose(batchSize)
 			}
 			s.process()
 		}
-		// The network grows meanwhile. Its memory is reused in the next turn.
+		// The receivers append to the network during this loop. The next turn reuses its memory.
 		for i := 0; i < len(network); i++ {
 			receiver := servers[network[i].To-1]
 			must(receiver.node.Step(network[i]))
@@ -115,5 +116,5 @@ func main() {
 		}
 		network = network[:0]
 	}
-	fmt.Println(total * 1000000 / (cpuMicroseconds() - began))
+	fmt.Println(total * 1000000 / (cpuMicroseconds() - startTime))
 }

@@ -1,5 +1,7 @@
-// Lets a struct get more fields, while `auto [a, b, c] = it` in a program of an
-// earlier release still names all that it named.
+// Keeps structured bindings compiling when the library adds fields to a struct.
+// A program of an earlier release may say `auto [a, b, c] = envelope`, which
+// normally fails once there is a fourth field. These macros make the struct
+// tuple-like, with only its original fields as elements.
 //
 //   RAFT_BINDS_ONLY(Envelope, 3);  // outside of any namespace
 //   RAFT_ADDS_FIELDS(Envelope, 1);
@@ -13,21 +15,25 @@
 
 namespace raft {
 
+// BoundField::type is the type of the struct's element number kField.
 template <typename Struct, std::size_t kField>
 struct BoundField
     : std::remove_reference<
           decltype(std::declval<Struct&>().template get<kField>())> {};
 
-// How many fields the library adds to those of the course, for fields.h.
+// The number of fields that the library adds to the course's struct. fields.h
+// needs it to count fields.
 template <typename Struct>
 inline constexpr std::size_t kAddedFields = 0;
 
 }  // namespace raft
 
+// Declares that the library adds `count` fields to the struct.
 #define RAFT_ADDS_FIELDS(Struct, count) \
   template <>                           \
   inline constexpr std::size_t raft::kAddedFields<raft::Struct> = count
 
+// Declares that a structured binding of the struct has `count` names.
 #define RAFT_BINDS_ONLY(Struct, count)             \
   namespace raft {                                 \
   struct Struct;                                   \
@@ -39,6 +45,7 @@ inline constexpr std::size_t kAddedFields = 0;
   struct std::tuple_size<raft::Struct>             \
       : std::integral_constant<std::size_t, count> {}
 
+// Lists, inside the struct, the fields to which those names refer.
 #define RAFT_BOUND_FIELDS(...)                      \
   template <std::size_t kField>                     \
   auto& get() {                                     \

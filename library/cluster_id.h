@@ -1,4 +1,7 @@
-// These structs have a cluster_id or an acked_index, which the core lacks.
+// In the four generated files, these structs have one field more than in the
+// course: amalgamate.py adds a cluster_id or an acked_index. It includes this
+// header in place of the stage's raft/library.h. bindings.h explains the
+// macros.
 #pragma once
 
 #include "bindings.h"

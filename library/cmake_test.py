@@ -1,5 +1,8 @@
 #!/usr/bin/env python3
-"""A CMake project takes raft::raft by FetchContent, for the queue of release 15384488."""
+"""A CMake project can get raft::raft by FetchContent.
+
+The test builds and runs the example job queue as the first release (commit 15384488) had it.
+"""
 import os
 import pathlib
 import shutil
@@ -39,23 +42,26 @@ class CMakeTest(unittest.TestCase):
 
     def test_the_queue_of_the_first_release_works(self):
         sockets = [socket.socket(type=socket.SOCK_DGRAM) for _ in range(3)]
-        for one in sockets:
-            one.bind(("127.0.0.1", 0))
-        ports = " ".join(str(one.getsockname()[1]) for one in sockets)
-        for one in sockets:
-            one.close()
-        how = {"cwd": self.work, "env": {**os.environ, "QUEUE_PORTS": ports}}
+        for udp_socket in sockets:
+            udp_socket.bind(("127.0.0.1", 0))
+        ports = " ".join(str(udp_socket.getsockname()[1]) for udp_socket in sockets)
+        for udp_socket in sockets:
+            udp_socket.close()
+        options = {"cwd": self.work, "env": {**os.environ, "QUEUE_PORTS": ports}}
         for id in "123":
-            node = subprocess.Popen(["build/queue", id], **how)
+            node = subprocess.Popen(["build/queue", id], **options)
             self.addCleanup(node.wait)
             self.addCleanup(node.kill)
 
-        for command, answer in (("add a", "added a"), ("take anna", "a"),
-                                ("done anna a", "done a")):
-            # A busy machine may take longer than the client waits.
-            asked = (subprocess.run(["build/queue", *command.split()], stdout=subprocess.PIPE,
-                                    text=True, **how).stdout for _ in range(10))
-            self.assertEqual(answer + "\n", next(filter(None, asked), ""))
+        for command, expected in (("add a", "added a"), ("take anna", "a"),
+                                  ("done anna a", "done a")):
+            # Retry, because a busy machine may take longer than the client waits.
+            for _ in range(10):
+                response = subprocess.run(["build/queue", *command.split()],
+                                          stdout=subprocess.PIPE, text=True, **options).stdout
+                if response:
+                    break
+            self.assertEqual(expected + "\n", response)
 
 
 if __name__ == "__main__":

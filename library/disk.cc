@@ -1,3 +1,4 @@
+// Disk wraps the last stage's Storage, and returns its errors as Results.
 #include "disk.h"
 
 #include <utility>
@@ -9,7 +10,8 @@
 #include "file_stand_ins.h"
 #include "snapshots.h"
 
-// amalgamate.py leaves nothing of a function that gives advice.
+// amalgamate.py removes the advice for the server's operator from error
+// messages, which leaves some parameters unused.
 #pragma GCC diagnostic ignored "-Wunused-parameter"
 
 namespace raft {
@@ -47,13 +49,14 @@ Result<void> Disk::store(const Write& write) {
   return result_of([&] {
     if (write.chunk) storage_->store(*write.chunk);
     if (write.compaction) {
-      snapshots_->note(*write.compaction);
+      snapshots_->note_compaction(*write.compaction);
       storage_->compact(*write.compaction, write.hard_state, write.entries);
     } else {
       storage_->append(write.hard_state, write.entries);
     }
-    // Without the marker, damage to this write would pass for a torn one. The
-    // server writes it when it is idle; a Disk can't know when that is.
+    // The marker records that the write was completed. Without it, later damage
+    // would look like a torn write, which recovery drops. The server writes the
+    // marker when it is idle, but a Disk can't know when that is.
     storage_->write_marker();
   });
 }

@@ -1,11 +1,11 @@
-// The disk of a node, for Linux: term, vote, log, and snapshots of the state
-// machine. It is in a directory of its own.
+// A node's durable storage, for Linux: its term, vote and log, and snapshots of
+// its state machine. Each node needs a directory of its own.
 //
-// A function that fails says why. Then nobody knows what the disk holds: end
-// the node and its Disk, and open the directory again.
+// A function that fails returns the reason. The state on disk is then unknown:
+// destroy the node and its Disk, and open the directory again.
 //
 // store() may run on one thread, write_snapshot() on a second, and the other
-// functions on the node's.
+// functions on the thread that uses the RaftNode.
 #pragma once
 
 #include <memory>
@@ -21,28 +21,29 @@ namespace raft {
 
 class Storage;
 
-// Says which state a snapshot holds.
+// Identifies the point in the log at which a snapshot was taken.
 struct SnapshotLabel {
-  Index last = 0;  // the last entry that was applied to it
+  Index last = 0;  // the last entry that the snapshot includes
   Configuration configuration = {};  // as of that entry
 };
 
 class Disk {
  public:
-  // Fails, with nothing changed, if another process has the directory, if it
-  // belongs to another node, or if what was durable is damaged.
+  // Opens the directory, and recovers the node's state from it. Fails, with
+  // nothing changed, if another process uses the directory, if it belongs to
+  // another node, or if durable data in it is damaged.
   static Result<Disk> open(const std::string& directory, const LogOwner& owner);
 
   Disk(Disk&& other) noexcept;
   Disk& operator=(Disk&& other) noexcept;
   ~Disk();
 
-  // What the node begins with, and the state machine: "" if that is nothing.
-  // Each is to be called once.
+  // Return the recovered state for RaftNode's constructor, and the latest
+  // snapshot of the state machine ("" if there is none). Call each only once.
   PersistentState take_state() { return std::move(state_); }
   std::string take_snapshot() { return std::move(snapshot_); }
 
-  // Makes a write durable. Its messages may be sent then.
+  // Makes a write durable. Send the write's messages only after this.
   Result<void> store(const Write& write);
 
   // The first of a snapshot's three steps: labels the state after the entry at
@@ -54,14 +55,15 @@ class Disk {
   Result<void> write_snapshot(const SnapshotLabel& label,
                               std::string_view state);
 
-  // The third step lets the log forget what the snapshot replaces, but for
-  // entries that other nodes may need. REQUIRES: the second has succeeded.
+  // The third step compacts the log: it drops the entries that the snapshot
+  // replaces, except for up to `kept_bytes_max` that other nodes may need.
+  // REQUIRES: the second step has succeeded.
   void finish_snapshot(RaftNode& node,
                        const SnapshotLabel& label,
                        std::size_t kept_bytes_max = 16 * 1024 * 1024);
 
-  // All three steps, for node.last_applied().
-  // REQUIRES: `state` has all entries of the last Output::committed.
+  // Performs all three steps, for node.last_applied().
+  // REQUIRES: all entries of the last Output::committed are applied to `state`.
   Result<void> save_snapshot(RaftNode& node,
                              std::string_view state,
                              std::size_t kept_bytes_max = 16 * 1024 * 1024);
@@ -70,13 +72,14 @@ class Disk {
   // snapshot replaces that one.
   bool needs_snapshot() const;
 
-  // For Output::received_snapshot: what replaces the state machine, if anything
-  // must.
+  // Call this for Output::received_snapshot. Returns the state that must
+  // replace the state machine's, or nothing if the snapshot is unusable or the
+  // node no longer needs it.
   std::optional<std::string> load_snapshot(RaftNode& node, EntryId last);
 
-  // To be called for each message before it leaves. It gets the cluster's id,
-  // and a part of a snapshot gets its data, `bytes_max` at most. False if there
-  // is none any more: then the message is not sent.
+  // Call this for each message before sending it. Adds the cluster's id, and
+  // fills an InstallSnapshot with at most `bytes_max` of the snapshot's file.
+  // Returns false if that file is deleted or damaged: then drop the message.
   bool complete(Envelope& message, std::size_t bytes_max = 1024 * 1024) const;
 
  private:

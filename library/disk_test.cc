@@ -1,5 +1,6 @@
-// What docs/library.md promises of raft_disk.h: disk_test FOLDER_OF_STORED_DATA
-// It writes into the working directory.
+// Tests what docs/library.md promises of raft_disk.h. library_test.py builds
+// it, and runs `disk_test library/stored`. It writes into the working
+// directory.
 #include <filesystem>
 #include <fstream>
 #include <functional>
@@ -12,13 +13,14 @@
 using namespace raft;
 namespace fs = std::filesystem;
 
-// The library takes no name from a program, also with `using namespace raft`.
+// The library must not declare these namespaces, which a program may have too.
+// Otherwise `using namespace raft` would make the aliases ambiguous.
 namespace Poco {}
 namespace tl {}
 namespace other_poco = Poco;
 namespace other_tl = tl;
 
-std::string warnings;
+std::string warnings;  // from log_warning and from objections
 
 LogOwner owner_of(const std::string& cluster, NodeId id, NodeId size) {
   LogOwner owner{.cluster_id = cluster, .id = id};
@@ -40,19 +42,21 @@ void damage(const fs::path& file, const std::string& word) {
   std::fstream(file).seekp(static_cast<long>(begin.find(word))).put('?');
 }
 
-// Its state machine is all commands, one after the other.
+// A node whose state machine concatenates all commands.
 struct Node {
   Disk disk;
   RaftNode raft;
   std::string state = disk.take_snapshot();
 };
 
-// Nodes that follow the steps of docs/library.md.
-struct Nodes {
-  Nodes(const std::string& cluster, NodeId count) : name(cluster), size(count) {
+// A cluster in one process, whose nodes follow the steps of docs/library.md.
+struct TestCluster {
+  TestCluster(const std::string& cluster, NodeId count)
+      : name(cluster), size(count) {
     for (NodeId id = 1; id <= size; ++id) start(id, name);
   }
 
+  // Starts or restarts a node, on its directory of the named cluster.
   void start(NodeId id, const std::string& cluster) {
     nodes.erase(id);
     auto disk =
@@ -63,7 +67,7 @@ struct Nodes {
     nodes.emplace(id, Node{std::move(*disk), std::move(raft)});
   }
 
-  void pass(int ticks) {
+  void run_ticks(int ticks) {
     for (; ticks > 0; --ticks) {
       for (auto& [id, node] : nodes) {
         node.raft.tick();
@@ -80,11 +84,12 @@ struct Nodes {
     }
   }
 
+  // Handles one output. Returns false if it was empty.
   bool process(Node& node, const Output& output) {
     const auto send = [&](std::vector<Envelope> messages) {
       for (Envelope& message : messages) {
         if (!node.disk.complete(message, 1000)) continue;
-        chunks += std::holds_alternative<InstallSnapshot>(message.message);
+        chunks_sent += std::holds_alternative<InstallSnapshot>(message.message);
         network.push_back(encode(message));
       }
     };
@@ -105,8 +110,9 @@ struct Nodes {
     return !output.empty();
   }
 
+  // Runs the cluster until it has a leader.
   NodeId leader_id() {
-    for (int ticks = 0;; ++ticks, pass(1)) {
+    for (int ticks = 0;; ++ticks, run_ticks(1)) {
       EXPECT(ticks < 1000);
       for (auto& [id, node] : nodes) {
         if (node.raft.role() == Role::kLeader) return id;
@@ -117,14 +123,14 @@ struct Nodes {
 
   void commit(const std::string& command) {
     EXPECT(leader().raft.propose(command));
-    pass(20);
+    run_ticks(20);
   }
 
   const std::string name;
   const NodeId size;
   std::map<NodeId, Node> nodes = {};
   std::vector<std::string> network = {};
-  int chunks = 0;  // that were sent
+  int chunks_sent = 0;  // InstallSnapshot messages
   std::function<void(Node&, const Entry&)> after_entry = [](auto&, auto&) {};
 };
 
@@ -134,13 +140,14 @@ void test_checksum() {
   EXPECT(crc32(std::string(32, '\xFF')) == 0xFF6CAB0B);
 }
 
-// A release has written `stored`: a snapshot after "a" and "b", then "c" and
-// "d". The zeros at the end of its log are cut off. Never write it anew.
+// An earlier release has written the directory `stored`: a snapshot after "a"
+// and "b", then the entries "c" and "d". The zeros at the end of its log were
+// cut off to save space. Never regenerate that directory.
 void test_directory_of_an_earlier_release(const fs::path& stored) {
   fs::remove_all("stored1");
   fs::copy(stored, "stored1");
   fs::resize_file("stored1/00000002.log", 16 * 1024 * 1024);
-  Nodes cluster("stored", 1);
+  TestCluster cluster("stored", 1);
   Node& node = cluster.nodes.at(1);
   EXPECT(node.state == "ab");
   EXPECT(node.raft.current_term() == 1 && node.raft.voted_for() == 1);
@@ -152,13 +159,13 @@ void test_directory_of_an_earlier_release(const fs::path& stored) {
 
   cluster.commit("e");
   cluster.start(1, "stored");
-  cluster.pass(100);
+  cluster.run_ticks(100);
   EXPECT(cluster.leader().state == "abcde");
 }
 
-// The copy is what kill -9 leaves.
+// A copy of an open directory is in the state that kill -9 would leave.
 void test_damaged_last_write_is_refused() {
-  Nodes cluster("last", 1);
+  TestCluster cluster("last", 1);
   cluster.commit("PAYMENT");
   fs::copy("last1", "killed");
   damage("killed/00000001.log", "PAYMENT");
@@ -172,7 +179,7 @@ void test_failed_open_leaves_nothing_open() {
   const auto open_files = [] {
     return std::distance(fs::directory_iterator("/proc/self/fd"), {});
   };
-  const Nodes cluster("busy", 1);
+  const TestCluster cluster("busy", 1);
   EXPECT(Disk::open("free", owner_of("free", 1, 1)));
   fs::create_directories("unlockable/lock");
   const auto before = open_files();
@@ -184,9 +191,10 @@ void test_failed_open_leaves_nothing_open() {
   EXPECT(open_files() == before);
 }
 
-// One Output has all eight entries. The node goes on beside the other thread.
+// The snapshot is taken in the middle of an Output that commits eight entries.
+// The node keeps running while another thread writes the snapshot.
 void test_snapshot_of_a_named_entry_on_another_thread() {
-  Nodes cluster("named", 1);
+  TestCluster cluster("named", 1);
   SnapshotLabel label;
   std::future<Result<void>> written;
   cluster.after_entry = [&](Node& node, const Entry& entry) {
@@ -204,77 +212,78 @@ void test_snapshot_of_a_named_entry_on_another_thread() {
 
   EXPECT(written.get());
   node.disk.finish_snapshot(node.raft, label);
-  cluster.pass(1);
+  cluster.run_ticks(1);
 
   cluster.start(1, "named");
   EXPECT(cluster.nodes.at(1).state == "abcd");
-  cluster.pass(100);
+  cluster.run_ticks(100);
   EXPECT(cluster.leader().state == "abcdefghij");
 }
 
 void test_sizes_of_snapshots() {
-  Nodes cluster("sizes", 1);
+  TestCluster cluster("sizes", 1);
   for (const std::size_t size : {0u, 4u << 20, (4u << 20) + 1}) {
     cluster.commit("a");
     const std::string state(size, 'x');
     EXPECT(cluster.leader().disk.save_snapshot(cluster.leader().raft, state));
-    cluster.pass(1);
+    cluster.run_ticks(1);
     cluster.start(1, "sizes");
     EXPECT(cluster.nodes.at(1).state == state);
   }
+  // A state of 4 GiB must be refused before any byte of it is read.
   const std::size_t size = std::size_t{4} << 30;
-  const void* nothing =
+  const void* unreadable =
       mmap(nullptr, size, PROT_NONE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
   const auto saved = cluster.leader().disk.save_snapshot(
-      cluster.leader().raft, {static_cast<const char*>(nothing), size});
+      cluster.leader().raft, {static_cast<const char*>(unreadable), size});
   EXPECT(!saved && saved.error().message.ends_with("must be below 4 GiB"));
 }
 
 // The log still has all entries after the damaged snapshot, so only the damage
 // is a reason to send another one.
-void test_harmed_snapshot_is_replaced(const std::string& name,
-                                      void (*harm)(const fs::path&),
-                                      bool has_new_entry) {
-  Nodes cluster(name, 3);
+void test_corrupt_snapshot_is_replaced(const std::string& name,
+                                       void (*corrupt)(const fs::path&),
+                                       bool has_new_entry) {
+  TestCluster cluster(name, 3);
   const NodeId id = cluster.leader_id();
-  const NodeId away = id % 3 + 1;
-  cluster.nodes.erase(away);
+  const NodeId lagging = id % 3 + 1;
+  cluster.nodes.erase(lagging);
   cluster.commit("PAYMENT" + std::string(3000, '.'));
   Node& leader = cluster.leader();
   EXPECT(leader.disk.save_snapshot(leader.raft, leader.state, 0));
-  cluster.pass(10);
+  cluster.run_ticks(10);
   EXPECT(!leader.disk.needs_snapshot());
-  harm(fs::path(name + std::to_string(id)) /
-       snapshot_name(leader.raft.snapshot_index()));
+  corrupt(fs::path(name + std::to_string(id)) /
+          snapshot_name(leader.raft.snapshot_index()));
   warnings.clear();
 
-  cluster.start(away, name);
-  cluster.pass(100);
-  const int chunks = cluster.chunks;
-  cluster.pass(100);
+  cluster.start(lagging, name);
+  cluster.run_ticks(100);
+  const int chunks_sent = cluster.chunks_sent;
+  cluster.run_ticks(100);
 
-  EXPECT(cluster.chunks == chunks);
+  EXPECT(cluster.chunks_sent == chunks_sent);
   EXPECT(leader.disk.needs_snapshot());
-  const std::string said = "waits for the next snapshot";
-  EXPECT(warnings.find(said) != warnings.npos &&
-         warnings.find(said) == warnings.rfind(said));
+  const std::string warning = "waits for the next snapshot";
+  EXPECT(warnings.find(warning) != warnings.npos &&
+         warnings.find(warning) == warnings.rfind(warning));
 
   if (has_new_entry) cluster.commit("b");
   EXPECT(leader.disk.save_snapshot(leader.raft, leader.state));
-  cluster.pass(100);
+  cluster.run_ticks(100);
 
   EXPECT(!leader.disk.needs_snapshot());
-  EXPECT(cluster.nodes.at(away).state == leader.state);
+  EXPECT(cluster.nodes.at(lagging).state == leader.state);
 }
 
 void test_node_of_another_cluster_is_refused() {
-  Nodes("staging", 3).commit("S");
-  Nodes shop("shop", 3);
+  TestCluster("staging", 3).commit("S");
+  TestCluster shop("shop", 3);
   shop.commit("P");
   warnings.clear();
 
   shop.start(3, "staging");
-  shop.pass(100);
+  shop.run_ticks(100);
   shop.commit("Q");
 
   EXPECT(shop.nodes.at(1).state == "PQ" && shop.nodes.at(3).state == "");
@@ -293,11 +302,11 @@ int main(int, char** argv) {
   test_snapshot_of_a_named_entry_on_another_thread();
   test_sizes_of_snapshots();
   const auto change = [](const fs::path& file) { damage(file, "PAYMENT"); };
-  test_harmed_snapshot_is_replaced("changed", change, true);
-  test_harmed_snapshot_is_replaced("idle", change, false);
-  test_harmed_snapshot_is_replaced(
+  test_corrupt_snapshot_is_replaced("changed", change, true);
+  test_corrupt_snapshot_is_replaced("idle", change, false);
+  test_corrupt_snapshot_is_replaced(
       "cut", [](const fs::path& file) { fs::resize_file(file, 0); }, true);
-  test_harmed_snapshot_is_replaced(
+  test_corrupt_snapshot_is_replaced(
       "gone", [](const fs::path& file) { fs::remove(file); }, false);
   test_node_of_another_cluster_is_refused();
 }

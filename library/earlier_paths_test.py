@@ -1,5 +1,8 @@
 #!/usr/bin/env python3
-"""The commands of earlier releases' docs/library.md still work: they name tools/library/."""
+"""The commands in earlier releases of docs/library.md still work.
+
+They name tools/library/, where the library used to be. That folder now forwards to this one.
+"""
 import pathlib
 import subprocess
 import sys

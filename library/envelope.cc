@@ -1,3 +1,6 @@
+// The encoding is nested netstrings (common/netstrings.h). A number is written
+// in decimal, a struct as its fields, a vector as its elements, and a Message
+// as its index in the variant followed by its struct.
 #include "envelope.h"
 
 #include <algorithm>
@@ -14,8 +17,9 @@
 namespace raft {
 namespace {
 
-// What encode() sends. The envelope carries AppendEntries::acked_index, as its
-// last field. The fields of the messages are listed in fields.h.
+// The struct that encode() sends. AppendEntries::acked_index travels as the
+// last field of the packet, not inside the message. fields.h lists the
+// messages' own fields.
 struct Packet {
   Envelope envelope = {};
   Index acked_index = 0;
@@ -33,6 +37,7 @@ std::string join(const std::vector<std::string>& texts) {
   return join_netstrings({texts.begin(), texts.end()});
 }
 
+// Encodes a string, a number, a Message, a vector or a struct.
 template <typename T>
 std::string text_of(T& it) {
   if constexpr (std::is_same_v<T, std::string>) {
@@ -52,10 +57,12 @@ std::string text_of(T& it) {
   }
 }
 
-// The inverse. False if it is the text of no T.
+// Decodes `text` into `it`. Returns false if it is no encoding of a T.
 template <typename T>
 bool read(const std::string& text, T& it);
 
+// Decodes the fields of a struct. For compatibility between releases, missing
+// fields keep their defaults, and extra fields are ignored.
 template <typename T>
 bool read_all(const std::vector<std::string>& texts, T& it) {
   auto text = texts.begin();
@@ -72,6 +79,7 @@ bool read_all(const std::vector<std::string>& texts, std::vector<T>& it) {
   return std::ranges::equal(texts, it, read<T>);
 }
 
+// Decodes a Message, by trying each index of the variant from kType on.
 template <std::size_t kType = 0>
 bool read_all(const std::vector<std::string>& texts, Message& it) {
   if constexpr (kType == std::variant_size_v<Message>) {
@@ -105,7 +113,8 @@ std::string encode(Envelope envelope) {
   const Index acked_index = args != nullptr ? args->acked_index : 0;
   Packet packet{std::move(envelope), acked_index};
   std::string text = text_of(packet);
-  // Without the last two fields, the text is that of releases which had none.
+  // Leave out the trailing acked_index and cluster_id if they are not set. The
+  // text is then the same as that of the releases without these fields.
   if (acked_index != 0) return text;
   text.resize(text.size() - join({"0"}).size());
   if (packet.envelope.cluster_id.empty()) {
@@ -117,8 +126,8 @@ std::string encode(Envelope envelope) {
 std::optional<Envelope> decode_envelope(std::string_view text) {
   Packet packet;
   Envelope& envelope = packet.envelope;
-  const bool is_whole = read(std::string(text), packet);
-  if (!is_whole || envelope.from == envelope.to) return std::nullopt;
+  const bool is_valid = read(std::string(text), packet);
+  if (!is_valid || envelope.from == envelope.to) return std::nullopt;
   auto* args = std::get_if<AppendEntries>(&envelope.message);
   if (args != nullptr) args->acked_index = packet.acked_index;
   const auto known = [](const Entry& entry) { return is_known(entry); };
@@ -150,28 +159,30 @@ std::optional<Objection> objection_to(const Envelope& envelope,
                          ", and no longer has it: if it has lost its data, add "
                          "it as a new member"};
   }
-  const auto is_replaced = [&](Index index, Term term) {
+  const auto replaces_committed = [&](Index index, Term term) {
     return log.base().index <= index && index <= node.commit_index() &&
            !log.matches(index, term);
   };
-  const auto is_changed = [&](const Entry& entry) {
-    const bool is_here =
+  const auto conflicts_with_log = [&](const Entry& entry) {
+    const bool is_in_log =
         entry.index > log.base().index && log.matches(entry.index, entry.term);
-    return is_here ? log.at(entry.index) != entry
-                   : is_replaced(entry.index, entry.term);
+    return is_in_log ? log.at(entry.index) != entry
+                     : replaces_committed(entry.index, entry.term);
   };
   const auto contradicts = [&](const auto& args) {
     if constexpr (requires { args.leader_id; }) {
-      // The node rejects an old leader, whose entries were replaced since.
+      // The entries of an earlier term's leader may have been replaced since.
+      // That is no contradiction, and the node rejects the message by itself.
       if (args.term < node.current_term()) return false;
-      const bool is_led =
+      const bool has_other_leader =
           node.leader() != kNoNode && node.leader() != args.leader_id;
-      if (is_led && args.term == node.current_term()) return true;
+      if (has_other_leader && args.term == node.current_term()) return true;
     }
     if constexpr (requires { args.entries; }) {
-      return std::ranges::any_of(args.entries, is_changed);
+      return std::ranges::any_of(args.entries, conflicts_with_log);
     } else if constexpr (requires { args.data; }) {
-      return is_replaced(args.last_included_index, args.last_included_term);
+      return replaces_committed(args.last_included_index,
+                                args.last_included_term);
     }
     return false;
   };

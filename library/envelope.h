@@ -1,8 +1,8 @@
-// Messages as text, for programs that send them by themselves.
+// Encodes Raft's messages as text, for programs with a transport of their own.
 //
-// Programs of different versions understand each other: a later one may have
-// more fields in a message. An earlier one ignores them, and what it does not
-// send keeps its default.
+// Programs of different releases understand each other. A later release may add
+// fields to a message. An earlier release ignores those, and a field that it
+// does not send keeps its default.
 #pragma once
 
 #include <optional>
@@ -15,14 +15,15 @@ namespace raft {
 
 std::string encode(Envelope envelope);
 
-// Nothing if `text` is damaged, or if this program does not know such a
-// message. Then it counts as lost.
+// Returns nothing if `text` is damaged, or has a type of message or entry that
+// this release does not know. Treat such a message as lost.
 std::optional<Envelope> decode_envelope(std::string_view text);
 
-// Why `node` must not receive the message, if it must not. It may come from
-// another cluster. Or it says that two nodes lead one term, changes what is
-// committed, or names an entry that `node` has acknowledged and lacks: then a
-// node has lost what it had stored, or the network has damaged the message.
+// Returns the reason why `node` must not receive the message, or nothing if it
+// may. The message may come from another cluster. Or it implies that two nodes
+// lead one term, changes a committed entry, or names an entry that `node` has
+// acknowledged but no longer has. In these three cases, a node has lost stored
+// data, or the network has damaged the message.
 std::optional<Objection> objection_to(const Envelope& envelope,
                                       const RaftNode& node);
 

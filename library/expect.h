@@ -1,4 +1,6 @@
-// The assertion of test programs that have no other file of the course.
+// EXPECT(condition) prints the failed condition, and exits with status 1. It is
+// for test programs that are built from the generated files alone, without
+// CppUnit.
 #pragma once
 
 #include <cstdio>

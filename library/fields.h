@@ -1,6 +1,7 @@
-// The fields of Raft's structs, as far as the library sends or stores them one
-// by one. Both the four files and the Bazel target compile this header, so a
-// new field is a compile error in both, and can't get lost unnoticed.
+// Lists or counts the fields of each struct that the library sends or stores
+// field by field. Both forms of the library, amalgamate.py's four files and the
+// Bazel target, compile this header. So a new field is a compile error in both,
+// and can't be dropped silently.
 //
 // Structured bindings can't do that check, because they skip some fields on
 // purpose: see bindings.h.
@@ -16,7 +17,7 @@
 
 namespace raft {
 
-// Initializes a field of any type. It is never evaluated.
+// Converts to a field of any type. It is only used in unevaluated expressions.
 struct AnyField {
   template <typename T>
   operator T() const;
@@ -32,11 +33,12 @@ constexpr std::size_t count_fields() {
   }
 }
 
-// Fails to compile unless the struct has `count` fields, beside those that the
-// library adds to it. `lister` names the code that must learn of a new one.
-#define RAFT_CHECK_FIELDS(Struct, count, lister)                          \
+// Fails to compile unless the struct has `count` fields, besides those that the
+// library adds to it. `code_to_update` names the code that must handle a new
+// field.
+#define RAFT_CHECK_FIELDS(Struct, count, code_to_update)                  \
   static_assert(count_fields<Struct>() == (count) + kAddedFields<Struct>, \
-                #Struct " has a field that " lister " lacks")
+                #Struct " has a field that " code_to_update " lacks")
 
 // Defines what encode() sends of a struct, and in which order. A new field
 // must come last in its list, where nodes of earlier releases ignore it.

@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
 """The library can't lose a new field: it does not compile until the field is encoded.
 
-Each test changes a copy of the sources. It changes all structs at once, because a compiler
-takes seconds, and reports each of them.
+Each test changes a copy of the sources. It changes all structs at once, because one compilation
+takes seconds, and reports an error for each struct. The library has two forms: the four files of
+amalgamate.py, and the Bazel target `@raft//stage8_membership:raft`.
 """
 import pathlib
 import re
@@ -24,11 +25,11 @@ IN_BOTH = {*MESSAGES, "Entry", "Envelope", "Configuration", "NodeAddress", "Entr
 IN_THE_FOUR_FILES = {"LogOwner", "SnapshotLabel"}
 IN_THE_BAZEL_TARGET = {"Letter", "GuardMemory", "GuardFields", "Origin"}
 
-# The structs take turns, so that fields of each type are counted.
+# Each struct gets the next of these fields, so that the count is tried with each type.
 NEW_FIELDS = ["Unusual extra = Unusual(1);", "bool extra = false;", "std::string extra = {};",
               "std::optional<int> extra = {};", "std::vector<int> extra = {};",
               "int extra[2] = {};"]
-UNUSUAL = """
+UNUSUAL_H = """
 #include <optional>
 #include <string>
 #include <vector>
@@ -64,15 +65,15 @@ class FieldsTest(unittest.TestCase):
         for folder in "common", "library", STAGE.name, f"operations/{STAGE.name}":
             shutil.copytree(ROOT / folder, self.root / folder)
         shutil.copy(ROOT / "LICENSE", self.root)
-        (self.root / "unusual.h").write_text(UNUSUAL)
+        (self.root / "unusual.h").write_text(UNUSUAL_H)
 
     def edit(self, files, pattern, replacement):
-        """Replaces the only match that the files have."""
+        """Replaces the pattern in the one file of `files` that has it."""
         [file] = [file for file in files if re.search(pattern, file.read_text("utf-8"))]
         file.write_text(re.sub(pattern, replacement, file.read_text("utf-8")), "utf-8")
 
     def add_field(self, struct, field):
-        """The field comes last, where no initializer misses it."""
+        """Appends the field to the struct, so that existing initializers still compile."""
         headers = list(self.root.glob("*/**/*.h"))
         self.edit(headers, rf"(?ms)(^struct {struct} {{$.*?)^}};", rf"\1  {field}\n}};")
 
@@ -92,21 +93,21 @@ class FieldsTest(unittest.TestCase):
     def errors_of_the_bazel_target(self):
         return self.compile("-fsyntax-only", "-DRAFT_AS_LIBRARY", f"{STAGE.name}/raft/library.cc")
 
-    def assert_names(self, structs, errors):
+    def assert_errors_name(self, structs, errors):
         self.assertEqual(structs, set(re.findall(r"failed: (\w+) has a field that", errors)))
 
     def test_the_four_files_reject_each_new_field(self):
         self.add_a_field_to_each(IN_BOTH | IN_THE_FOUR_FILES)
         self.amalgamate()
 
-        self.assert_names(IN_BOTH, self.compile("-fsyntax-only", "raft.cc"))
-        self.assert_names(IN_BOTH | IN_THE_FOUR_FILES,
-                          self.compile("-fsyntax-only", "raft_disk.cc"))
+        self.assert_errors_name(IN_BOTH, self.compile("-fsyntax-only", "raft.cc"))
+        self.assert_errors_name(IN_BOTH | IN_THE_FOUR_FILES,
+                                self.compile("-fsyntax-only", "raft_disk.cc"))
 
     def test_the_bazel_target_rejects_each_new_field(self):
         self.add_a_field_to_each(IN_BOTH | IN_THE_BAZEL_TARGET)
 
-        self.assert_names(IN_BOTH | IN_THE_BAZEL_TARGET, self.errors_of_the_bazel_target())
+        self.assert_errors_name(IN_BOTH | IN_THE_BAZEL_TARGET, self.errors_of_the_bazel_target())
 
     def test_a_new_message_needs_a_list(self):
         ping = "struct Ping { Term term = 0; Index index = 0; };"

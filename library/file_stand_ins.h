@@ -1,5 +1,5 @@
-// What the course's files.cc needs, without Poco and without ending the
-// process.
+// Replacements that amalgamate.py gives to common/files/files.cc: a checksum
+// without Poco, and errors that don't end the process.
 #pragma once
 
 #include <array>
@@ -13,12 +13,12 @@
 
 namespace raft {
 
-// The course's server ends here. The library returns the error: result_of().
+// Replaces fatal(), which would end the process. result_of() catches the error.
 [[noreturn]] inline void fail(std::string message) {
   throw Error{std::move(message)};
 }
 
-// What `action` returns, or the error at which it has failed.
+// Calls `action`. Returns its result, or the error that it passed to fail().
 template <typename Action>
 Result<std::invoke_result_t<Action>> result_of(const Action& action) {
   try {
@@ -34,6 +34,7 @@ Result<std::invoke_result_t<Action>> result_of(const Action& action) {
 }
 
 // kCrcTables[n][byte] is what `byte` adds to a CRC when n more bytes follow it.
+// 0xEDB88320 is the polynomial of CRC-32, with its bits reversed.
 inline constexpr auto kCrcTables = [] {
   std::array<std::array<std::uint32_t, 256>, 8> tables = {};
   for (std::uint32_t byte = 0; byte < 256; ++byte) {
@@ -53,7 +54,7 @@ class Crc32 {
     const auto* byte = reinterpret_cast<const unsigned char*>(data);
     const auto& table = kCrcTables;
     std::uint32_t crc = crc_;
-    // Eight look-ups that do not wait for each other.
+    // "Slicing-by-8": the processor can do these eight look-ups in parallel.
     for (; size >= 8; size -= 8, byte += 8) {
       crc = table[7][(crc ^ byte[0]) & 255] ^
             table[6][(crc >> 8 ^ byte[1]) & 255] ^

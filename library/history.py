@@ -1,11 +1,17 @@
-"""Files as releases had them, for tests."""
+"""Reads files of earlier releases from git's history, for tests."""
 import subprocess
 
 from amalgamate import ROOT
 
 
 def versions_of(path: str, releases: list[str]) -> set[bytes]:
-    """Today's text stands in for that of a release which this clone does not have."""
-    shown = (subprocess.run(["git", "-c", "safe.directory=*", "show", f"{release}:{path}"],
-                            cwd=ROOT, capture_output=True, check=False) for release in releases)
-    return {one.stdout or (ROOT / path).read_bytes() for one in shown}
+    """Returns the file's distinct contents in these commits.
+
+    For a commit that this clone lacks, it uses the file's present content.
+    """
+    versions = set()
+    for release in releases:
+        shown = subprocess.run(["git", "-c", "safe.directory=*", "show", f"{release}:{path}"],
+                               cwd=ROOT, capture_output=True, check=False)
+        versions.add(shown.stdout or (ROOT / path).read_bytes())
+    return versions

@@ -1,5 +1,5 @@
-// What docs/library.md promises of raft.h, tried by a program that has no other
-// file of the course.
+// Tests what docs/library.md promises of raft.h. library_test.py builds it from
+// the generated files alone, as a user would.
 #include <random>
 
 #include "expect.h"
@@ -7,9 +7,10 @@
 
 using namespace raft;
 
-// Programs of two versions understand each other. So a text never changes, but
-// for new fields at the end of a message.
-const std::vector<std::pair<Message, std::string>> kTexts = {
+// A message of each type, and its encoding from node 3 to node 2. Programs of
+// different releases must understand each other, so an encoding never changes,
+// except for new fields at the end of a message.
+const std::vector<std::pair<Message, std::string>> kEncodings = {
     {AppendEntries{1, 3, 1, 1, {{1, 2, "x"}, {1, 3, "", EntryType::kNoOp}}, 2},
      "1:3,1:2,75:1:0,67:1:1,1:3,1:1,1:1,39:16:1:1,1:2,1:x,1:0,,15:1:1,1:3,0:,1:"
      "1,,,1:2,1:0,,,"},
@@ -27,8 +28,8 @@ const std::vector<std::pair<Message, std::string>> kTexts = {
     {TimeoutNowResult{1}, "1:3,1:2,11:1:9,4:1:1,,,"},
 };
 
-void test_texts() {
-  for (const auto& [message, text] : kTexts) {
+void test_encodings() {
+  for (const auto& [message, text] : kEncodings) {
     const Envelope envelope{.from = 3, .to = 2, .message = message};
     EXPECT(encode(envelope) == text);
     EXPECT(decode_envelope(text) == envelope);
@@ -39,9 +40,9 @@ void test_texts() {
   const Envelope no_vote{3, 2, RequestVoteResult{2}};
   EXPECT(decode_envelope("1:3,1:2,11:1:3,4:1:2,,,") == no_vote);
   // The fourth field of an envelope is the cluster's id.
-  Envelope marked = vote;
-  marked.cluster_id = "shop";
-  EXPECT(encode(marked) == encode(vote) + "4:shop,");
+  Envelope with_cluster_id = vote;
+  with_cluster_id.cluster_id = "shop";
+  EXPECT(encode(with_cluster_id) == encode(vote) + "4:shop,");
   // The fifth is what the receiver of an AppendEntries has acknowledged.
   Envelope acked{3, 2, AppendEntries{.term = 1, .leader_id = 3}};
   const std::string without = encode(acked);
@@ -50,7 +51,7 @@ void test_texts() {
   EXPECT(decode_envelope(encode(acked) + "5:later,") == acked);
   // A message, and an entry, that only a later program knows.
   EXPECT(!decode_envelope("1:3,1:2,12:2:10,4:1:1,,,"));
-  Envelope entries{3, 2, kTexts[0].first};
+  Envelope entries{3, 2, kEncodings[0].first};
   std::get<AppendEntries>(entries.message).entries[0].type = EntryType{77};
   EXPECT(!decode_envelope(encode(entries)));
 }
@@ -67,14 +68,14 @@ RaftNode follower() {
 
 void test_objections() {
   const RaftNode node = follower();
-  const auto is_welcome = [&](Message message) {
+  const auto is_accepted = [&](Message message) {
     return !objection_to({3, 2, std::move(message)}, node);
   };
-  EXPECT(is_welcome(AppendEntries{2, 3, 0, 0, {{1, 1, "x"}, {2, 2, "y"}}}));
-  EXPECT(!is_welcome(AppendEntries{1, 3}));  // Node 1 leads that term.
-  EXPECT(!is_welcome(AppendEntries{2, 3, 0, 0, {{2, 1, "x"}}}));
-  EXPECT(!is_welcome(AppendEntries{2, 3, 0, 0, {{1, 1, "y"}}}));
-  EXPECT(!is_welcome(InstallSnapshot{2, 3, 1, 2}));
+  EXPECT(is_accepted(AppendEntries{2, 3, 0, 0, {{1, 1, "x"}, {2, 2, "y"}}}));
+  EXPECT(!is_accepted(AppendEntries{1, 3}));  // Node 1 leads that term.
+  EXPECT(!is_accepted(AppendEntries{2, 3, 0, 0, {{2, 1, "x"}}}));
+  EXPECT(!is_accepted(AppendEntries{2, 3, 0, 0, {{1, 1, "y"}}}));
+  EXPECT(!is_accepted(InstallSnapshot{2, 3, 1, 2}));
 }
 
 // Node 2 acknowledges an entry, and comes back with an empty disk.
@@ -95,17 +96,18 @@ void test_lost_disk() {
     }
     for (RaftNode& node : nodes) {
       const Output output = node.take_output();
-      for (const Envelope& one : output.messages) network.push_back(one);
+      for (const Envelope& sent : output.messages) network.push_back(sent);
       if (!output.write) continue;
-      for (const Envelope& one : output.write->messages) network.push_back(one);
+      for (const Envelope& sent : output.write->messages)
+        network.push_back(sent);
       node.written();
     }
   }
   EXPECT(is_noticed);
 }
 
-// Those that examples/queue does not call.
-void test_functions() {
+// Calls the functions of RaftNode that examples/queue does not use.
+void test_remaining_functions() {
   RaftNode node = follower();
   EXPECT(!node.change_members({{.id = 1}}));  // It does not lead.
   EXPECT(!node.transfer_leadership(3));
@@ -116,7 +118,7 @@ void test_functions() {
   node.drop_snapshot({7, 1});
 }
 
-// An id that stands twice would have two votes.
+// A member that is listed twice would have two votes, and 0 is no node id.
 void test_members_that_are_refused() {
   RaftNode node({.id = 1}, {.log = RaftLog({}, {.members = {{.id = 1}}})});
   for (int ticks = 0; ticks < 100; ++ticks) {
@@ -128,7 +130,8 @@ void test_members_that_are_refused() {
   EXPECT(node.change_members({{.id = 1}, {.id = 2}}));
 }
 
-// The structs have got a field since programs were written like this.
+// Structured bindings of earlier programs still compile, although these structs
+// have one more field now: see bindings.h.
 void test_bindings() {
   Envelope envelope{3, 2, TimeoutNow{1}};
   auto& [from, to, message] = envelope;
@@ -138,13 +141,13 @@ void test_bindings() {
   EXPECT(hard_state.current_term + log.last_index() + commit_index == 9);
 }
 
-// Whatever the network makes of a message, no process ends.
-void test_damage() {
+// A fuzz test: no corruption of a message may crash the receiver.
+void test_corrupt_messages() {
   std::mt19937 random(1);
   for (int run = 0; run < 3000; ++run) {
     RaftNode node = follower();
     for (int i = 0; i < 30; ++i) {
-      std::string text = kTexts[random() % kTexts.size()].second;
+      std::string text = kEncodings[random() % kEncodings.size()].second;
       for (int n = 0; n < 2; ++n) {
         text[random() % text.size()] = "0123456789:,x"[random() % 13];
       }
@@ -160,11 +163,11 @@ void test_damage() {
 }
 
 int main() {
-  test_texts();
+  test_encodings();
   test_objections();
   test_lost_disk();
-  test_functions();
+  test_remaining_functions();
   test_members_that_are_refused();
   test_bindings();
-  test_damage();
+  test_corrupt_messages();
 }

@@ -1,14 +1,16 @@
 #!/usr/bin/env python3
-"""Nodes of examples/queue are killed while clients work: queue_test.py [SECONDS [DIRECTORY]]
+"""A chaos test of the job queue in examples/queue: queue_test.py [SECONDS [DIRECTORY]]
 
-Packets get lost, too, and a disk of less than 1 GiB in DIRECTORY is full now and then. Each job
-that was added must be done, and once.
+It kills nodes and drops packets while clients add jobs and work on them. If DIRECTORY is on a
+disk of less than 1 GiB, it also fills that disk now and then. Each job that was added must be
+done exactly once.
 """
 import contextlib
 import os
 import pathlib
 import random
 import shutil
+import signal
 import socket
 import subprocess
 import sys
@@ -18,7 +20,7 @@ import time
 
 import amalgamate
 
-# Snapshots come often, and each tenth packet is lost.
+# Edits of the example's source: it takes snapshots often, and loses a tenth of its packets.
 CHANGES = {"kEntriesMax = 1000": "kEntriesMax = 20",
            "kKeptBytes = 1024 * 1024": "kKeptBytes = 0",
            " sendto(": " if (std::random_device()() % 10 > 0) sendto("}
@@ -37,48 +39,51 @@ def build(directory):
 
 def test(seconds, queue, directory):
     sockets = [socket.socket(type=socket.SOCK_DGRAM) for _ in range(3)]
-    for one in sockets:
-        one.bind(("127.0.0.1", 0))
-    os.environ["QUEUE_PORTS"] = " ".join(str(one.getsockname()[1]) for one in sockets)
-    for one in sockets:
-        one.close()
+    for udp_socket in sockets:
+        udp_socket.bind(("127.0.0.1", 0))
+    ports = [udp_socket.getsockname()[1] for udp_socket in sockets]
+    os.environ["QUEUE_PORTS"] = " ".join(map(str, ports))
+    for udp_socket in sockets:
+        udp_socket.close()
+    # Wrong usage has the exit status 2.
     for words in ["take"], ["take", ""], ["add", "a b"], ["done", "anna"], ["ad", "x"]:
         assert subprocess.run([queue, *words], stderr=subprocess.DEVNULL).returncode == 2, words
     end = time.monotonic() + seconds
-    added, worked, nodes, kills, faults = [], [], {}, 0, 0
+    added, worked, nodes, kills, disk_faults = [], [], {}, 0, 0
 
-    def ask(*words):
-        """The answer; "" if there is none in time."""
+    def run_client(*words):
+        """Runs the queue's client. Returns its output, which is "" after a timeout."""
         return subprocess.run([queue, *words], stdout=subprocess.PIPE, stderr=subprocess.DEVNULL,
                               text=True).stdout.strip()
 
     def add():
         while time.monotonic() < end:
             job = f"job-{time.time_ns()}"
-            if ask("add", job):
+            if run_client("add", job):
                 added.append(job)
 
     def work(worker):
         while True:
-            is_last = not client.is_alive()
-            job = ask("take", worker)
-            if job == "no job" and is_last:
+            are_all_added = not producer.is_alive()
+            job = run_client("take", worker)
+            if job == "no job" and are_all_added:
                 return
             if job not in ("", "no job"):
                 worked.append(job)
-                while not ask("done", worker, job):
+                while not run_client("done", worker, job):
                     pass
 
-    client = threading.Thread(target=add)
+    producer = threading.Thread(target=add)
     workers = [threading.Thread(target=work, args=[name]) for name in ("anna", "ben")]
-    for thread in [client, *workers]:
+    for thread in [producer, *workers]:
         thread.start()
-    ballast = directory / "ballast"
+    ballast = directory / "ballast"  # the file that fills the disk
     while any(worker.is_alive() for worker in workers):
         ballast.unlink(missing_ok=True)
         for id in "123":
             if id not in nodes or nodes[id].poll() is not None:
-                faults += id in nodes and nodes[id].returncode == 1
+                if id in nodes and nodes[id].returncode == 1:
+                    disk_faults += 1
                 nodes[id] = subprocess.Popen([queue, id], cwd=directory)
         time.sleep(random.random())
         if time.monotonic() > end:
@@ -90,13 +95,14 @@ def test(seconds, queue, directory):
             time.sleep(random.random())
         for id in random.sample("123", random.choice([1, 1, 1, 2])):
             nodes[id].kill()
-            kills += nodes[id].wait() == -9
+            if nodes[id].wait() == -signal.SIGKILL:
+                kills += 1
         time.sleep(random.random())
     for node in nodes.values():
         node.kill()
         node.wait()
     lost, twice = len(set(added) - set(worked)), len(worked) - len(set(worked))
-    print(f"{kills} kills, {faults} faults of the disk; "
+    print(f"{kills} kills, {disk_faults} faults of the disk; "
           f"{len(added)} jobs added, {lost} lost, {twice} done twice")
     assert added and lost == twice == 0
 

@@ -10,17 +10,18 @@
 namespace raft {
 namespace {
 
-// Until a snapshot is durable.
+// The name of a snapshot's file until it is durable.
 constexpr char kSavedName[] = "saved.part";
 
-// One sync for a large file would hold up those of the log.
+// A snapshot is synced after this many bytes, because one fsync of a large file
+// would delay the log's fsyncs.
 constexpr std::size_t kSavedSyncBytes = 4 * 1024 * 1024;
 
-// As append_record(), but only the record's header, which needs no copy of the
-// state.
+// Appends the header that append_record() would write for `state`, but not the
+// state itself, so that it need not be copied.
 void append_state_header(std::string& records, std::string_view state) {
   const char type = static_cast<char>(RecordType::kState);
-  std::string covered;
+  std::string covered;  // the checksum covers these bytes, then the state
   append_u64(covered, 0);
   append_u64(covered, records.size());
   covered += type;
@@ -51,12 +52,13 @@ void Disk::Snapshots::write(const SnapshotLabel& label,
   const std::lock_guard lock(write_mutex_);
   auto file = directory_.create(kSavedName);
   file->write(0, records);
-  std::size_t done = 0;
+  std::size_t written_bytes = 0;
   do {
-    file->write(records.size() + done, state.substr(done, kSavedSyncBytes));
+    file->write(records.size() + written_bytes,
+                state.substr(written_bytes, kSavedSyncBytes));
     file->sync();
-    done += kSavedSyncBytes;
-  } while (done < state.size());
+    written_bytes += kSavedSyncBytes;
+  } while (written_bytes < state.size());
   file.reset();
   directory_.rename(kSavedName, snapshot_name(label.last));
   directory_.sync();
@@ -78,8 +80,8 @@ bool Disk::Snapshots::fill(NodeId to,
                            std::size_t bytes_max) {
   const Index last = chunk.last_included_index;
   std::unique_lock lock(mutex_);
-  const bool is_known = damaged_.contains(last);
-  if (is_known && damaged_[last] == Damage::kContent) return false;
+  const bool is_known_damaged = damaged_.contains(last);
+  if (is_known_damaged && damaged_[last] == Damage::kContent) return false;
   const auto is_read =
       result_of([&] { return read_chunk(to, chunk, bytes_max); });
   if (is_read && *is_read) return true;
@@ -88,7 +90,7 @@ bool Disk::Snapshots::fill(NodeId to,
   if (is_deleted) return false;
   damaged_[last] = is_read ? Damage::kContent : Damage::kReadError;
   lock.unlock();
-  if (is_known) return false;
+  if (is_known_damaged) return false;
   log_warning((is_read ? path_of(last) + " is damaged or missing"
                        : is_read.error().message) +
               "; node " + std::to_string(to) +
@@ -96,8 +98,8 @@ bool Disk::Snapshots::fill(NodeId to,
   return false;
 }
 
-// A follower that has got the whole file, and starts over, may have found it
-// damaged. Only then does the leader take the time to check it.
+// A follower that starts over after it got the whole file may have found it
+// damaged. Only then does the leader take the time to verify the file.
 bool Disk::Snapshots::read_chunk(NodeId to,
                                  InstallSnapshot& chunk,
                                  std::size_t bytes_max) {
@@ -114,7 +116,7 @@ bool Disk::Snapshots::read_chunk(NodeId to,
   return true;
 }
 
-void Disk::Snapshots::note(const Compaction& compaction) {
+void Disk::Snapshots::note_compaction(const Compaction& compaction) {
   const std::lock_guard lock(mutex_);
   compaction_ = compaction;
 }
@@ -132,8 +134,8 @@ void Disk::Snapshots::restart_transfers(RaftNode& node) {
 
 std::unique_ptr<File> Disk::Snapshots::open(Index last) {
   const std::string name = snapshot_name(last);
-  const bool is_there = std::ranges::count(directory_.list(), name) > 0;
-  return is_there ? directory_.open(name) : nullptr;
+  const bool exists = std::ranges::count(directory_.list(), name) > 0;
+  return exists ? directory_.open(name) : nullptr;
 }
 
 }  // namespace raft

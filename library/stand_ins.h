@@ -1,5 +1,5 @@
-// Result and logging, in place of those of the course's common/, which need
-// other libraries.
+// Replacements for common/result.h and common/logging.h, which need third-party
+// libraries. amalgamate.py includes this header in their place.
 #pragma once
 
 #include <cstdint>
@@ -35,9 +35,9 @@ class [[nodiscard]] Result : public std::optional<ValueOf<T>> {
   Error error_ = {};
 };
 
-// Gets what an operator should know. A program may set another function. It is
-// called on the thread that calls Disk. One variable serves a program and its
-// shared libraries.
+// Receives warnings for the operator. A program may assign another function,
+// which is called on the thread that calls Disk. The visibility makes a program
+// and its shared libraries share this variable.
 [[gnu::visibility("default")]] inline void (*log_warning)(const std::string&) =
     [](const std::string& line) {
       std::fprintf(stderr, "warning: %s\n", line.c_str());

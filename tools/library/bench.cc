@@ -1,2 +1,2 @@
-// The earlier path of library/bench.cc.
+// Forwards to library/bench.cc, because earlier releases documented this path.
 #include "../../library/bench.cc"
