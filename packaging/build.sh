@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds raft-kv.deb and raft-kv.tar.gz, and puts them where you are.
+# Builds raft-kv.deb and raft-kv.tar.gz, and puts them into the current directory.
 set -euo pipefail
 
 here=$PWD

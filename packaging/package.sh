@@ -1,12 +1,13 @@
 #!/usr/bin/env bash
 # package.sh deb|tar OUTPUT VERSION "SCRIPT..." FILE=PATH...
-# Packs each FILE as PATH; a .deb also has the SCRIPTs, which dpkg runs. The same
-# files make the same package, byte by byte. Others make one of another version:
-# apt installs nothing that has the version of what is there.
+#
+# Packs each FILE as PATH. A .deb also has the SCRIPTs, which dpkg runs. The build is
+# reproducible: the same files give the same bytes. Different files give a .deb of a
+# different version, because apt skips a package whose version is installed already.
 set -euo pipefail
 umask 022
 
-# All files get the date of the paper: lintian takes none before 1975.
+# All files get the date of the Raft paper, because lintian rejects dates before 1975.
 export LC_ALL=C SOURCE_DATE_EPOCH=1403136000
 
 format=$1 output=$2 version=$3
@@ -27,8 +28,8 @@ for item in "$@"; do
 done
 strip --remove-section=.comment --remove-section=.note "${programs[@]}"
 
-# For a .deb: the packages with the libraries that the programs name, as old as
-# those that they were linked with or newer. Debian and Ubuntu differ in them.
+# Prints a .deb's Depends: the packages of the shared libraries that the programs need, in
+# at least the version on this machine. They differ between Debian and Ubuntu.
 depends() {
   local folder names package version
   folder=$(gcc -print-multiarch)
@@ -43,10 +44,10 @@ depends() {
   echo "systemd-standalone-sysusers | systemd"
 }
 
-# For a tar: the libraries themselves. The programs look for them there, see
-# tools/stage.bzl. The C library is one of them, for an older one lacks what the others
-# need. So the programs are also started by its loader, whose path is shorter than the
-# one in them.
+# Copies the shared libraries into the tarball. tools/stage.bzl makes the programs look for
+# them in usr/lib/raft-kv. The C library is included, because an older one lacks symbols
+# that the other libraries need. So the programs also need its dynamic loader. Perl patches
+# that path into them, which works because the new path is shorter.
 add_libraries() {
   local folder=$root/usr/lib/raft-kv library loader
   mkdir -p "$folder"
@@ -71,7 +72,8 @@ if [[ $format == tar ]]; then
   exit
 fi
 
-# 0.9.0+TIME.CHECKSUM, by tools/commit.sh and by what is in the package.
+# The full version is VERSION+TIME.CHECKSUM. The time comes from tools/commit.sh, and the
+# checksum from the package's files.
 time=$(sed -n 's/^STABLE_PACKAGE_TIME //p' bazel-out/stable-status.txt 2>/dev/null ||
   true)
 content=$(cd "$root" && find . -type f | sort | xargs sha256sum | sha256sum)

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Builds the packages as an operator does, by build.sh. Then the server of the .deb must
-# serve a put and a get. Installs nothing but what the build needs. CI runs this.
+# A smoke test for CI. It builds the packages with build.sh, as an operator does, and checks
+# that the server in the .deb serves a put and a get. It installs only what the build needs.
 set -euo pipefail
 
 packaging=$(cd -P "$(dirname "${BASH_SOURCE[0]}")" && pwd)
@@ -17,7 +17,7 @@ tar -tzf raft-kv.tar.gz ./usr/bin/raft-server >/dev/null
 python3 - >cluster.json <<'END'
 import json, socket
 sockets = {name: socket.create_server(("127.0.0.1", 0)) for name in ("client", "peer")}
-node = {name: "%s:%d" % one.getsockname() for name, one in sockets.items()}
+node = {name: "%s:%d" % listener.getsockname() for name, listener in sockets.items()}
 print(json.dumps({"cluster_id": "package", "nodes": [{"id": 1, **node}]}))
 END
 root/usr/bin/raft-server --cluster cluster.json --id 1 --data-dir data &
