@@ -1,9 +1,10 @@
 #!/bin/sh
-# Tells Bazel's --stamp from which commit the programs are, see .bazelrc, and what
-# time stands in the packages' version: that of the commit, so that a later one
-# has a greater version, or the present if there are changes besides.
+# Bazel's workspace status command: see .bazelrc. It prints the commit from which the
+# programs are built, and the time for the packages' version. That is the commit's time, so
+# that a later commit has a greater version, or the current time if the tree has uncommitted
+# changes.
 
-# Bazel may work in links to the tree.
+# The workspace may consist of symbolic links to the source tree: see setup.sh.
 cd -P tools || exit
 
 # `git archive` puts the commit here, by .gitattributes.
@@ -12,8 +13,8 @@ archived='$Format:%H %ct$'
 
 case $archived in
   \$*)
-    # Told where the repository is, git also reads that of another user, as when root
-    # builds the package.
+    # With an explicit GIT_DIR, git also reads a repository that another user owns, as when
+    # root builds the package.
     export GIT_DIR=../.git GIT_WORK_TREE=..
     commit=$(git describe --always --abbrev=40 --exclude='*' --dirty=-changed \
       2>/dev/null)
@@ -27,6 +28,6 @@ case $archived in
     time=${archived#* }
     ;;
 esac
-# Without a commit the programs say so, and that is no error.
+# An unknown commit is no error: the programs then say that they don't know it.
 if [ -n "$commit" ]; then echo "BUILD_SCM_REVISION $commit"; fi
 echo "STABLE_PACKAGE_TIME $(date -u -d "@$time" +%Y%m%d.%H%M%S)"

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# A cluster on conda-forge's packages, as for whoever may not install others.
+# Builds and runs a cluster with conda-forge's packages, as a user without root does.
 set -euo pipefail
 # shellcheck source=tools/setup.sh
 source "$(dirname "$(realpath "${BASH_SOURCE[0]}")")/setup.sh"
@@ -8,7 +8,7 @@ trap 'chmod -R u+w "$HOME"; find "$HOME" -mindepth 1 -delete' EXIT
 command -v micromamba >/dev/null || { echo "SKIPPED: micromamba is not installed"; exit; }
 install_by_conda
 enter_tree "$tree"
-# Bazel's links in the tree are another one's.
+# --symlink_prefix=/ creates no bazel-* links: those in the tree belong to the user's Bazel.
 bazel build --symlink_prefix=/ //stage6_election:server
 cd "$(bazel info bazel-bin)"
 PYTHONPATH=$tree/tests/console python3 -B - <<'END'

@@ -1,12 +1,13 @@
-"""Reads what `llvm-cov export` writes, and prints a line for each folder.
+"""Reads the JSON of `llvm-cov export` from stdin, and prints each folder's coverage.
 
     coverage_table.py [--core-floor | --all-floors]
 
-With an option, the exit status is 1 if coverage is below that floor.
+A floor is a minimum coverage. With an option, the exit status is 1 if coverage is below the floor
+of the core (a stage's raft/ folder), or below any of the floors.
 
-A branch is one outcome of one condition: `a && b` has four. The failure of a CHECK,
-which a right program can't reach, is none. Nor are `if constexpr` and `while (true)`, which
-the compiler decides, or the missing default of a switch. All instances of a template count as one.
+A branch is one outcome of one condition: `a && b` has four. These don't count: the failure of a
+CHECK, which a correct program can't reach; `if constexpr` and `while (true)`, which the compiler
+decides; and the missing default of a switch. All instances of a template count as one.
 """
 import collections
 import json
@@ -16,7 +17,7 @@ import re
 import sys
 from typing import Any
 
-# In percent. The core's holds in each stage, the others in the last one.
+# The floors, in percent. The first applies to each stage, and the others to the last stage.
 CORE_BRANCHES_MIN = 100
 LINES_MIN = 98
 BRANCHES_MIN = 93
@@ -24,16 +25,18 @@ FOLDER_BRANCHES_MIN = 85
 
 _ALL = "all"
 _NO_BRANCH = re.compile(r"\b(if constexpr \(|while \(true\)|switch \()")
-Sums = collections.Counter[str]
+Sums = collections.Counter[str]  # keys: lines, lines_hit, branches, branches_hit
 
 
 def sums_of(file: dict[str, Any]) -> Sums:
+    """Counts the lines and branches of one file of the export, and how many of them ran."""
     taken: dict[tuple[int, ...], bool] = collections.defaultdict(bool)
     for branch in file["branches"]:
-        if _NO_BRANCH.search(linecache.getline(file["filename"], branch[0])):
+        line, column, end_line, end_column, true_count, false_count = branch[:6]
+        if _NO_BRANCH.search(linecache.getline(file["filename"], line)):
             continue
-        for outcome in (4, 5):  # how often true, how often false
-            taken[(*branch[:4], outcome)] |= branch[outcome] > 0
+        for outcome, count in (True, true_count), (False, false_count):
+            taken[line, column, end_line, end_column, outcome] |= count > 0
     lines = file["summary"]["lines"]
     return Sums(lines=lines["count"], lines_hit=lines["covered"],
                 branches=len(taken), branches_hit=sum(taken.values()))
@@ -46,12 +49,13 @@ def by_folder(files: list[dict[str, Any]]) -> dict[str, Sums]:
     return {**dict(sorted(folders.items())), _ALL: sum(folders.values(), Sums())}
 
 
-def percent(sums: Sums, what: str) -> float:
-    """Rounded down, so that 100 means all."""
-    return 1000 * sums[what + "_hit"] // sums[what] / 10 if sums[what] else 100
+def percent(sums: Sums, metric: str) -> float:
+    """Returns the coverage of "lines" or "branches", rounded down so that 100 means all."""
+    return 1000 * sums[metric + "_hit"] // sums[metric] / 10 if sums[metric] else 100
 
 
 def shortfalls(folders: dict[str, Sums], options: list[str]) -> list[str]:
+    """Returns a message for each floor that the options select and the coverage misses."""
     floors = {}
     if "--all-floors" in options:
         floors = {(folder, "branches"): FOLDER_BRANCHES_MIN for folder in folders}
@@ -61,8 +65,12 @@ def shortfalls(folders: dict[str, Sums], options: list[str]) -> list[str]:
             return ["the report has no folder raft/, so the core's floor can't be checked"]
         floors |= {(folder, "branches"): CORE_BRANCHES_MIN for folder in folders
                    if folder.endswith("/raft")}
-    return [f"{folder}: {percent(folders[folder], what)} % of {what} is below the floor of {floor} %"
-            for (folder, what), floor in floors.items() if percent(folders[folder], what) < floor]
+    messages = []
+    for (folder, metric), floor in floors.items():
+        covered = percent(folders[folder], metric)
+        if covered < floor:
+            messages.append(f"{folder}: {covered} % of {metric} is below the floor of {floor} %")
+    return messages
 
 
 def main(options: list[str]) -> int:
@@ -70,8 +78,8 @@ def main(options: list[str]) -> int:
     print(f"{'':30}{'lines':>24}{'branches':>24}")
     for folder, sums in folders.items():
         print(f"{folder:30}" + "".join(
-            f"{sums[what + '_hit']:>7} of {sums[what]:<5} {percent(sums, what):>5.1f} %"
-            for what in ("lines", "branches")))
+            f"{sums[metric + '_hit']:>7} of {sums[metric]:<5} {percent(sums, metric):>5.1f} %"
+            for metric in ("lines", "branches")))
     too_low = shortfalls(folders, options)
     for line in too_low:
         print(line)

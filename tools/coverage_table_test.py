@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""How branches are counted, and when coverage is too low."""
+"""Tests how coverage_table.py counts branches, and when it finds coverage too low."""
 import tempfile
 import unittest
 
@@ -7,7 +7,8 @@ import coverage_table
 
 
 def file(name, *branches):
-    """A branch is its line, and how often it was true and false."""
+    """Returns one file's record as llvm-cov exports it. Each branch is given as its line, and how
+    often it was true and false."""
     return {"filename": name, "summary": {"lines": {"count": 10, "covered": 10}},
             "branches": [[line, 1, line, 9, true, false, 0, 0, 4] for line, true, false in branches]}
 

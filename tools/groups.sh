@@ -1,15 +1,17 @@
 # shellcheck shell=bash
-# ./check --all: everything that tests the course, in groups. Sourced, after setup.sh.
+# The functions behind ./check --all, which runs all checks of the course in named groups.
+# CONTRIBUTING.md says what each group checks. ./check sources this file after setup.sh.
 # shellcheck disable=SC2154 # setup.sh sets the lists of packages.
 
 readonly groups=(lint tests site console firefox exercises mutants seeds pages builds apart bazels asan tsan coverage root)
 
-readonly usual='(tests(//...) - attr(tags, "\bmanual\b", //...))'
-readonly sanitized="kind(cc_test, $usual) + //tests:client_lock_test + //tests:service_test"
+# Bazel queries: the tests of `bazel test //...`, and the tests that run with sanitizers.
+readonly default_tests='(tests(//...) - attr(tags, "\bmanual\b", //...))'
+readonly sanitized_tests="kind(cc_test, $default_tests) + //tests:client_lock_test + //tests:service_test"
 
 # Each group's Bazel tests, as a query. A new test with the tag "manual" must match one.
 declare -rA tests_of_group=(
-  [tests]="$usual + //tests:greedy_clients_test + //tests/figures:traces_again_test"
+  [tests]="$default_tests + //tests:greedy_clients_test + //tests/figures:traces_again_test"
   [site]='//book:all'
   [console]='attr(tags, manual, //tests/console:all + //learn/levels:all + //learn/playground:wasm_test)'
   [firefox]='//book:walk_test + //book:write_test + //book:hunt_test + //learn/levels:levels_test'
@@ -19,21 +21,23 @@ declare -rA tests_of_group=(
   [seeds]='//tests:seeds + //tests/playground:random_test'
   [builds]='//tests:examples + //tests:tags_test + //library:cmake_test + //tools:conda_test +
     //tools:newest_test + //tests:mixed_cluster_test'
-  [asan]=$sanitized
-  [tsan]=$sanitized
+  [asan]=$sanitized_tests
+  [tsan]=$sanitized_tests
   [root]='//tests:operating_test + //tests/net:real_links_test'
 )
 
 # Installs what the group $1 needs, runs its commands, and then its Bazel tests.
 run_group() {
-  local status=0 stage tests options=(--local_test_jobs=HOST_CPUS) # Most keep a core busy.
+  # One test per core, because most tests keep a core busy.
+  local status=0 stage tests options=(--local_test_jobs=HOST_CPUS)
   case $1 in
     lint) run check_groups; run tools/lint.sh; run from_conda actionlint ;;
-    tests) needs node-typescript; options=(//...) ;; # This also builds what is no test.
+    # This also builds the other targets.
+    tests) require_packages node-typescript; options=(//...) ;;
     site) run book/make.sh "$scratch/site" ;;
-    console) needs "${browser_packages[@]}" ;;
+    console) require_packages "${browser_packages[@]}" ;;
     firefox)
-      needs firefox-esr "${browser_packages[@]}"
+      require_packages firefox-esr "${browser_packages[@]}"
       run from_conda geckodriver --version
       [[ -d $scratch/geckodriver ]] || return "$status"
       options+=(--test_env=BROWSER=firefox "--test_env=PATH=$scratch/geckodriver/bin:$PATH") ;;
@@ -42,20 +46,20 @@ run_group() {
       run bazel build $(stages | sed 's|.*|//&:server //&:client|')
       run python3 -B tests/chapters.py --nightly
       run examples/patroni/demo.sh ;;
-    builds) needs cmake; run packaging/try.sh ;;
+    builds) require_packages cmake; run packaging/try.sh ;;
     apart) run bazel build --config=ci --keep_going --define=files=apart //... ;;
-    bazels) needs ${npm:+npm}; run check_later_bazels ;;
+    bazels) require_packages ${npm:+npm}; run check_later_bazels ;;
     asan | tsan) options+=("--config=$1") ;;
     coverage) for stage in $(stages); do ./check --strict --coverage "$stage" || status=1; done ;;
     root)
-      needs sudo systemd-container
-      # shellcheck disable=SC2016 # Expanded there.
+      require_packages sudo systemd-container
+      # shellcheck disable=SC2016 # The inner shell expands $0.
       run unshare --map-root-user --mount sh -c 'mount -t tmpfs -o size=100m tmpfs "$0" &&
         python3 -B library/queue_test.py 600 "$0"' "$(mktemp -dp "$scratch")" ;;
   esac
   if [[ ${tests_of_group[$1]-} ]]; then
     tests=$(bazel query --noshow_progress "tests(${tests_of_group[$1]})") && [[ $tests ]] || return
-    # Bazel would remember a skip from before the packages were installed.
+    # No cached results: a test may have skipped before its packages were installed.
     # shellcheck disable=SC2086 # Labels have no spaces.
     ./check --strict --config=ci --nocache_test_results "${options[@]}" $tests || status=1
   fi
@@ -73,7 +77,7 @@ check_groups() (
     die "$nightly must run each group of tools/groups.sh"
 )
 
-# Installs the program $1, which Debian 12 lacks, and runs it.
+# Installs the program $1, which Debian 12 lacks, from conda-forge, and runs it.
 from_conda() {
   command -v micromamba >/dev/null || { echo "SKIPPED: micromamba is not installed"; return; }
   micromamba create -y -p "$scratch/$1" --override-channels -c conda-forge "$1" &&
@@ -104,22 +108,25 @@ END
   check_an_exercise && check_the_examples
 )
 
-# The course's own function is a solution. ./practice itself would choose Debian's Bazel.
+# Verifies exercise 6.4, with the course's own file as the solution. It bypasses ./practice,
+# which would choose Debian's Bazel.
 check_an_exercise() {
   install -D -m 644 -t mine/stage6_election stage6_election/raft/raft_election.cc &&
     python3 -B -m learn.path.practice verify 6.4
 }
 
+# Builds and runs an example in examples/, a separate workspace that depends on this clone.
 check_the_examples() (
   sed -i "s|file:///srv/git/raft.git|file://$PWD|; s|COMMIT|$(git rev-parse HEAD)|" \
     examples/MODULE.bazel && cd examples && bazel run //:account
 )
 
-needs() {
+# Installs these Debian packages, or exits. setup.sh puts the reason into $trouble.
+require_packages() {
   install_by_apt "$@" || die "--all needs Debian 12, and packages that are missing$trouble"
 }
 
-# Runs a command as a test of the current group.
+# Runs a command as a test of the current group. A failure sets run_group's $status.
 run() {
   say "Running $*"
   "$@" 2>&1 | tee "$scratch/command"
@@ -133,7 +140,7 @@ run_groups() {
   for group; do
     [[ " ${groups[*]} " == *" $group "* ]] || die "\"$group\" is none of the groups: ${groups[*]}"
   done
-  needs ca-certificates "${test_packages[@]}" # Downloads fail without the certificates.
+  require_packages ca-certificates "${test_packages[@]}" # Downloads fail without the certificates.
   unset CI # or each ./check would run the linters
   enter_tree "$tree"
   scratch=$(mktemp -d)

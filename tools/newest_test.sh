@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# The last stage's server builds without a warning, and runs, with the newest GCC and the
-# newest libraries of conda-forge. Distributions get them later.
+# Checks that the last stage's server builds without a warning, and runs, with the newest
+# GCC and libraries of conda-forge. Distributions get these versions later.
 set -euo pipefail
 # shellcheck source=tools/setup.sh
 source "$(dirname "$(realpath "${BASH_SOURCE[0]}")")/setup.sh"
@@ -11,7 +11,7 @@ newest=$HOME/newest
 micromamba create -y -p "$newest" --override-channels -c conda-forge \
   conda-gcc-specs cpp-expected gxx libedit libprotobuf openssl pkg-config poco prometheus-cpp zlib
 enter_tree "$tree"
-# Bazel's links in the tree are another one's.
+# --symlink_prefix=/ creates no bazel-* links: those in the tree belong to the user's Bazel.
 bazel build --symlink_prefix=/ --config=werror --repo_env=CC="$newest/bin/gcc" \
   --action_env=PATH="$newest/bin:/usr/bin:/bin" //stage8_membership:server
 cd "$(bazel info bazel-bin)"

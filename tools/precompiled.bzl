@@ -1,4 +1,4 @@
-"""The standard headers that most sources include, parsed once for all of them.
+"""A precompiled header with the standard headers that most sources include.
 
 cc.bzl includes them before each source. g++ loads the precompiled file if it fits the
 compilation's flags, and otherwise reads the headers as usual. A source must still include
@@ -12,7 +12,7 @@ _HEADERS = """
     memory mutex optional random set sstream string thread unordered_map variant vector tl/expected.hpp
 """
 
-# Those of .bazelrc, and of Bazel's own, that g++ compares.
+# The flags from .bazelrc and from Bazel's defaults that must match for g++ to use the file.
 _FLAGS = "-std=c++20 -Og -fPIC -fstack-protector"
 
 def precompiled_header(name):

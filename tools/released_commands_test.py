@@ -1,4 +1,7 @@
-"""The scripts that a release has named by their paths still run, from any directory."""
+"""Scripts whose paths a release has documented still run, from any directory.
+
+The examiner is the conformance test for a learner's own node: see docs/own_node.md.
+"""
 import pathlib
 import subprocess
 import sys
@@ -14,19 +17,19 @@ class ReleasedCommandsTest(unittest.TestCase):
         self.addCleanup(directory.cleanup)
         self.directory = pathlib.Path(directory.name)
 
-    def python(self, script, *words):
+    def run_script(self, script, *words):
         return subprocess.run([sys.executable, "-B", script, *words], cwd=self.directory,
                               text=True, stdout=subprocess.PIPE, check=True).stdout
 
     def test_the_timeline_draws_a_trace(self):
         (self.directory / "trace.jsonl").write_text(
             '{"event": "role", "node": 1, "clock": 1, "term": 1, "role": "leader"}\n')
-        self.python(ROOT / "tools/timeline.py", "trace.jsonl")
+        self.run_script(ROOT / "tools/timeline.py", "trace.jsonl")
         self.assertIn("<svg", (self.directory / "timeline.html").read_text("utf-8"))
 
     def test_prove_starts(self):
         for script in "learn/practice/prove.py", "tools/practice/prove.py":
-            self.assertIn("usage: prove.py", self.python(ROOT / script, "--help"))
+            self.assertIn("usage: prove.py", self.run_script(ROOT / script, "--help"))
 
     def test_practice_starts(self):
         self.assertIn("./practice hunt", subprocess.check_output(
@@ -34,14 +37,14 @@ class ReleasedCommandsTest(unittest.TestCase):
 
     def test_pack_makes_an_examiner(self):
         for folder in "learn", "tools":
-            self.python(ROOT / folder / "own_node/pack.py", f"{folder}.pyz")
-            self.python(f"{folder}.pyz", "--new", f"{folder}_node.py")
+            self.run_script(ROOT / folder / "own_node/pack.py", f"{folder}.pyz")
+            self.run_script(f"{folder}.pyz", "--new", f"{folder}_node.py")
             self.assertIn("request_vote", (self.directory / f"{folder}_node.py").read_text("utf-8"))
 
     def test_the_examiner_starts_on_python_3_8(self):
         if subprocess.run("python3.8 -V", shell=True, capture_output=True, check=False).returncode:
             self.skipTest("python3.8 is not installed")
-        self.python(ROOT / "learn/own_node/pack.py", "raft-exam.pyz")
+        self.run_script(ROOT / "learn/own_node/pack.py", "raft-exam.pyz")
         subprocess.run(["python3.8", "raft-exam.pyz", "--new", "my_node.py"], cwd=self.directory,
                        check=True)
 

@@ -15,8 +15,11 @@ SOURCES = pathlib.Path("declared_sources")  # see python.bzl
 
 
 def link_built_files(copy: pathlib.Path) -> None:
-    """A stage's program `server` has the name of a folder of sources. If a test declares both,
-    the copy has the folder, and the program stays below $TEST_SRCDIR."""
+    """Links the built files of the runfiles into the copy.
+
+    A stage's program `server` has the name of a folder of sources. If a test declares both, the
+    copy has the folder, and the program stays below $TEST_SRCDIR.
+    """
     for folder, subfolders, files in os.walk("."):
         subfolders[:] = [name for name in subfolders if name != SOURCES.name]
         (copy / folder).mkdir(exist_ok=True)
@@ -31,7 +34,7 @@ def main() -> None:
     shutil.copytree(SOURCES, copy, copy_function=shutil.copy)
     link_built_files(copy)
     os.chdir(copy)
-    # Bazel's directories above the copy have a link to the course's repository.
+    # Keep git from finding the course's repository, to which Bazel links above the copy.
     os.environ["GIT_CEILING_DIRECTORIES"] = str(scratch)
     os.execv("tools/run_python.sh", ["run_python.sh", *sys.argv[1:]])
 

@@ -1,8 +1,8 @@
 """The CppUnit suites of a stage, read from the suites.bzl files without Bazel.
 
-These files are also Python. This module runs stage_suites() of tests/suites.bzl,
-as a stage's BUILD does, with macros that only take note of the suites.
-//STAGE:suite_list_test compares the result with Bazel's own targets.
+The suites.bzl files are also valid Python. This module runs stage_suites() of tests/suites.bzl,
+as a stage's BUILD does, but with fake macros that only record the suites. //STAGE:suite_list_test
+compares the result with Bazel's own targets.
 """
 import dataclasses
 import pathlib
@@ -12,15 +12,15 @@ from typing import Any, Optional
 
 ENTRY = "//tests:suites.bzl"
 MACROS = "//tools:suites.bzl"
-# In a test's own body, and not in a lambda, which is indented further.
+# Matches `if (...) return;` in a test's own body. In a lambda, it would be indented further.
 EARLY_RETURN = re.compile(r"^  if .*\s+return;", re.MULTILINE)
 
 
 @dataclasses.dataclass(frozen=True)
 class Suite:
     name: str
-    path: str  # Of its source, from the root on.
-    text: str  # The source.
+    path: str  # of the source file, relative to the repository's root
+    text: str  # the content of that file
 
     def summary(self) -> str:
         """The first paragraph of the opening comment; "" if there is none."""
@@ -30,24 +30,24 @@ class Suite:
         return re.sub(r"(?<=\.) [^.]*:$", "", " ".join(words.split()))
 
     def is_named_by(self, name: str) -> bool:
-        """Whether this is the name of the suite, or of one of its tests."""
+        """Whether `name` is the name of this suite, or of one of its tests."""
         return name == self.name or f"TEST({name})" in self.text
 
     def tests_that_return_early(self) -> list[str]:
-        """Their names. Such a test counts as passed, even where it has checked nothing."""
+        """Names the tests with an early return. Such a test counts as passed, checked or not."""
         tests = re.findall(r"^TEST\((\w+)\) {\n(.*?)^}", self.text, re.MULTILINE | re.DOTALL)
         return [name for name, body in tests if EARLY_RETURN.search(body)]
 
 
 class _Ignored(list[Any]):
-    """Stands for a macro or a table that declares no suite."""
+    """Replaces a macro or a list that declares no suite. It can be called, and is empty."""
 
     def __call__(self, *_: Any, **__: Any) -> "_Ignored":
         return self
 
 
 class _Package:
-    """A stage's package, with the macros of //tools that declare suites."""
+    """A stage's Bazel package, with fakes of the macros in //tools that declare suites."""
 
     def __init__(self, root: pathlib.Path, stage: str) -> None:
         self.root = root
@@ -65,8 +65,8 @@ class _Package:
     def run(self, label: str) -> dict[str, Any]:
         """Runs a suites.bzl, and returns its definitions."""
         def load(other: str, *names: str) -> None:
-            is_list = other.endswith(":suites.bzl") and other != MACROS
-            found = self.run(other) if is_list else self.macros
+            is_suite_list = other.endswith(":suites.bzl") and other != MACROS
+            found = self.run(other) if is_suite_list else self.macros
             scope.update({name: found.get(name, _Ignored()) for name in names})
 
         scope: dict[str, Any] = {"load": load}
@@ -79,9 +79,9 @@ class _Package:
             self.each_stage(name, folder, since, until)
 
     def each_stage(self, name: str, folder: str, since: int = 0,
-                   until: Optional[int] = None, **more: Any) -> None:
-        is_here = since <= self.number and (until is None or self.number <= until)
-        if is_here and "rule" not in more:  # Other rules make libraries and programs.
+                   until: Optional[int] = None, **attributes: Any) -> None:
+        is_in_stage = since <= self.number and (until is None or self.number <= until)
+        if is_in_stage and "rule" not in attributes:  # Other rules make no test suite.
             path = f"{folder.removeprefix('//')}/{name}.cc"
             self.suites.append(Suite(name, path, (self.root / path).read_text("utf-8")))
 

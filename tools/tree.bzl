@@ -1,8 +1,7 @@
 """The source tree as the input of tests: see "What a test reads" in tests/README.md.
 
-A glob ends at the border of its package. So each package calls package_files(), and
-is listed here. //tools:tree_test fails if one is missing.
-"""
+A glob does not reach into other packages. So each package calls package_files(), and is listed
+here. //tools:tree_test fails if one is missing."""
 
 load("//tools:stages.bzl", "STAGES")
 
@@ -67,8 +66,8 @@ _PACKAGES = STAGES + [
 # Python, npm and editors leave these in the tree. In a worktree of git, .git is a file.
 _LEFT_OUT = ["**/__pycache__/**", "**/node_modules/**", "**/.*.swp", ".git"]
 
-# Bazel refuses some other characters in the name of a test's input, such as a space.
-_CHARACTERS = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789/._+-"
+# The characters allowed in a file's name. Bazel rejects some others, such as a space.
+_ALLOWED_CHARACTERS = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789/._+-"
 
 def package_files(patterns = ["**"], no_pages = []):
     """Declares the package's Markdown files as :all_pages, and the others as :all_code.
@@ -78,7 +77,8 @@ def package_files(patterns = ["**"], no_pages = []):
       no_pages: Markdown files that a program reads as its data. They count as code.
     """
     found = native.glob(patterns, exclude = _LEFT_OUT, allow_empty = True)
-    files = [file for file in found if not file.strip(_CHARACTERS)]
+    # strip() leaves nothing of a name that has only allowed characters.
+    files = [file for file in found if not file.strip(_ALLOWED_CHARACTERS)]
     data = native.glob(no_pages, allow_empty = True)
     pages = {file: None for file in files if file.endswith(".md") and file not in data}
     native.filegroup(

@@ -1,4 +1,4 @@
-"""No source escapes the tests that scan the tree: tree.bzl declares each one.
+"""Checks that tree.bzl declares each source file, so that the tests that scan the tree see it.
 
 This test runs every time, because Bazel can't notice a file that nobody has declared.
 """
@@ -19,7 +19,10 @@ No test reads these files, because they are not declared.
 
 
 def files_in_tree() -> list[pathlib.Path]:
-    """All but those of .gitignore. An empty repository lists them, so the tree needs none."""
+    """Lists all files except those that .gitignore names.
+
+    It asks git through an empty repository, so that the tree itself need not be a repository.
+    """
     with tempfile.TemporaryDirectory() as empty:
         subprocess.run(["git", "init", "--quiet", empty], check=True)
         listed = subprocess.check_output(
@@ -29,7 +32,7 @@ def files_in_tree() -> list[pathlib.Path]:
 
 
 def must_be_declared(file: pathlib.Path) -> bool:
-    """C++ is checked anywhere; pages and Python only in the course's folders."""
+    """BUILD files and C++ must be declared anywhere; Markdown and Python only in known folders."""
     is_in_course = (DECLARED / file.parts[0]).is_dir()
     return (file.name in ("BUILD", "BUILD.bazel") or file.suffix in (".h", ".cc")
             or is_in_course and file.suffix in (".md", ".py"))

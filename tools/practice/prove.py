@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The earlier path of learn/practice/prove.py."""
+"""Forwards to learn/practice/prove.py, because earlier releases documented this path."""
 import pathlib
 import runpy
 import sys
