@@ -8,7 +8,7 @@
 
 #include "common/json.h"
 #include "tests/chaos/chaos_client.h"
-#include "tests/chaos/client_line.h"
+#include "tests/chaos/client_connection.h"
 
 namespace raft {
 namespace {
@@ -16,30 +16,33 @@ namespace {
 constexpr std::uint64_t kLocks = 3;
 constexpr std::uint64_t kOwners = 6;
 
-// A client waits for a minute, and must hear of a change long before.
+// A watcher's request may wait for a minute, so its timeout is kWatchMs. But it
+// must learn of a change within kNotifyMs.
 constexpr std::int64_t kWatchMs = 70'000;
-constexpr std::int64_t kSoonMs = 10'000;
+constexpr std::int64_t kNotifyMs = 10'000;
 
-// 0 if there is none.
-std::uint64_t index_in(const HttpResponse& answer) {
-  const auto body = JsonObject::parse(answer.body);
+// Returns the log index in a response, or 0 if there is none.
+std::uint64_t index_in(const HttpResponse& response) {
+  const auto body = JsonObject::parse(response.body);
   return body ? body->number("index").value_or(0) : 0;
 }
 
-// The value in an answer, or in its list; 0 if there is none.
-std::uint64_t change_in(const std::string& answer) {
+// Returns the number of the change: the first value in a response's body, or 0
+// if there is none.
+std::uint64_t change_in(const std::string& response) {
   const std::string name = "\"value\":\"";
-  const std::size_t at = answer.find(name);
-  return at == std::string::npos ? 0
-                                 : std::stoull(answer.substr(at + name.size()));
+  const std::size_t at = response.find(name);
+  return at == std::string::npos
+             ? 0
+             : std::stoull(response.substr(at + name.size()));
 }
 
 }  // namespace
 
 ChaosLocks::ChaosLocks(std::vector<std::string> servers, std::uint64_t seed)
-    : servers_(std::move(servers)), seed_(seed), known_(servers_.size()) {
+    : servers_(std::move(servers)), seed_(seed), seen_(servers_.size()) {
   threads_.emplace_back([this] { make_changes(); });
-  for (std::size_t number = 0; number < known_.size(); ++number) {
+  for (std::size_t number = 0; number < seen_.size(); ++number) {
     threads_.emplace_back([this, number] { watch(number); });
   }
   for (std::uint64_t number = 0; number < kOwners; ++number) {
@@ -49,19 +52,20 @@ ChaosLocks::ChaosLocks(std::vector<std::string> servers, std::uint64_t seed)
 
 void ChaosLocks::await_watchers() {
   std::unique_lock lock(mutex_);
-  is_calm_ = true;
+  is_writer_paused_ = true;
   changed_.wait(lock, [this] { return !is_changing_; });
   const TimePoint start = Clock::now();
-  changed_.wait_until(lock, start + std::chrono::milliseconds(kSoonMs), [this] {
-    return std::ranges::min(known_) >= change_;
-  });
+  changed_.wait_until(
+      lock, start + std::chrono::milliseconds(kNotifyMs), [this] {
+        return std::ranges::min(seen_) >= latest_change_;
+      });
   const auto ms = std::chrono::duration_cast<std::chrono::milliseconds>(
       Clock::now() - start);
   slowest_ms_ = std::max<std::int64_t>(slowest_ms_, ms.count());
-  for (std::size_t number = 0; number < known_.size(); ++number) {
-    knowledge_.push_back({servers_[number], change_, known_[number]});
+  for (std::size_t number = 0; number < seen_.size(); ++number) {
+    watch_checks_.push_back({servers_[number], latest_change_, seen_[number]});
   }
-  is_calm_ = false;
+  is_writer_paused_ = false;
   changed_.notify_all();
 }
 
@@ -77,66 +81,68 @@ void ChaosLocks::stop() {
 
 std::string ChaosLocks::broken_promises() const {
   const std::string nobody = ownerships_.empty() ? "nobody got a lock\n" : "";
-  return nobody + raft::broken_promises(ownerships_, knowledge_);
+  return nobody + raft::broken_promises(ownerships_, watch_checks_);
 }
 
 std::string ChaosLocks::summary() const {
   return std::to_string(ownerships_.size()) + " owners of locks; " +
-         std::to_string(change_) + " changes, of which clients heard " +
-         std::to_string(answers_) + " times, after a heal within " +
+         std::to_string(latest_change_) + " changes, of which clients heard " +
+         std::to_string(watch_responses_) + " times, after a heal within " +
          std::to_string(slowest_ms_) + " ms\n";
 }
 
-// Takes a lock, renews it for a while, sometimes too late, and gives it back or
-// forgets it.
+// An owner's thread. It takes a lock, renews it for a while, sometimes too
+// late, and then releases it or lets it expire.
 void ChaosLocks::own_locks(std::uint64_t number) {
   std::mt19937_64 random(seed_ * 3'000 + number);
   for (std::uint64_t turn = 1; pause(random() % 400); ++turn) {
-    ClientLine line(servers_[random() % servers_.size()], is_ending_);
-    Ownership mine{.lock = "lock-" + std::to_string(number % kLocks),
-                   .owner = "client " + std::to_string(number) + " turn " +
-                            std::to_string(turn)};
+    ClientConnection connection(servers_[random() % servers_.size()],
+                                is_ending_);
+    Ownership ownership{.lock = "lock-" + std::to_string(number % kLocks),
+                        .owner = "client " + std::to_string(number) + " turn " +
+                                 std::to_string(turn)};
     const std::uint64_t ttl_s = 1 + random() % 2;
     std::optional<std::string> expected;  // at first the key must be absent
     for (std::uint64_t writes = 1 + random() % 6; writes > 0; --writes) {
       JsonWriter body;
-      body.add("value", mine.owner).add_or_null("expected", expected);
+      body.add("value", ownership.owner).add_or_null("expected", expected);
       body.add("ttl_s", ttl_s);
-      const auto answer = line.ask_leader({.method = "POST",
-                                           .target = "/v1/kv/" + mine.lock,
-                                           .body = body.text()});
-      if (answer && answer->status == 409) {
-        mine.lost = Clock::now();
+      const auto response =
+          connection.ask_leader({.method = "POST",
+                                 .target = "/v1/kv/" + ownership.lock,
+                                 .body = body.text()});
+      if (response && response->status == 409) {
+        ownership.lost = Clock::now();
         break;
       }
-      if (answer && answer->status == 200) {
-        if (mine.index == 0) {
-          mine.from = Clock::now();
-          mine.index = index_in(*answer);
+      if (response && response->status == 200) {
+        if (ownership.index == 0) {
+          ownership.from = Clock::now();
+          ownership.index = index_in(*response);
         }
-        mine.until = line.sent() + std::chrono::seconds(ttl_s);
+        ownership.until = connection.sent() + std::chrono::seconds(ttl_s);
       } else {
-        line.go_to(servers_[random() % servers_.size()]);
+        connection.go_to(servers_[random() % servers_.size()]);
       }
-      // Also without an answer: the write may have been executed.
-      expected = mine.owner;
+      // Even without a response, the write may have been applied.
+      expected = ownership.owner;
       pause(random() % (600 * ttl_s));
     }
-    if (mine.index == 0) continue;
+    if (ownership.index == 0) continue;
     if (random() % 2 == 0) {
-      mine.until = std::min(mine.until, Clock::now());
-      line.ask_leader(
+      ownership.until = std::min(ownership.until, Clock::now());
+      connection.ask_leader(
           {.method = "DELETE",
-           .target = "/v1/kv/" + mine.lock,
-           .body = JsonWriter().add("expected", mine.owner).text()});
+           .target = "/v1/kv/" + ownership.lock,
+           .body = JsonWriter().add("expected", ownership.owner).text()});
     }
     const std::lock_guard lock(mutex_);
-    ownerships_.push_back(std::move(mine));
+    ownerships_.push_back(std::move(ownership));
   }
 }
 
-// Each change is a write that is done once, so their order is that of their
-// numbers.
+// The writer's thread. It puts 1, 2, 3 and so on into the key "change". Each
+// write is applied exactly once, so the values only grow.
 void ChaosLocks::make_changes() {
   History history;
   ChaosClient client({.servers = servers_, .session = "changes", .seed = seed_},
@@ -144,7 +150,7 @@ void ChaosLocks::make_changes() {
   std::mt19937_64 random(seed_);
   for (std::uint64_t number = 1; pause(random() % 100); ++number) {
     std::unique_lock lock(mutex_);
-    changed_.wait(lock, [this] { return !is_calm_; });
+    changed_.wait(lock, [this] { return !is_writer_paused_; });
     is_changing_ = true;
     lock.unlock();
     const Operation done = client.run({.kind = Operation::Kind::kPut,
@@ -152,36 +158,36 @@ void ChaosLocks::make_changes() {
                                        .value = std::to_string(number)});
     lock.lock();
     is_changing_ = false;
-    if (done.outcome == Operation::Outcome::kOk) change_ = number;
+    if (done.outcome == Operation::Outcome::kOk) latest_change_ = number;
     changed_.notify_all();
   }
 }
 
-// Waits at one server, whatever becomes of it: for a change of the key, or of
-// any key that begins like it.
+// A watcher's thread. It long-polls one server, even while that is down or
+// partitioned, sometimes for the key and sometimes for a prefix of it.
 void ChaosLocks::watch(std::size_t number) {
-  ClientLine line(servers_[number], is_ending_);
+  ClientConnection connection(servers_[number], is_ending_);
   std::uint64_t index = 0;
   while (!is_ending_) {
     const std::string target =
         index % 2 == 0 ? "/v1/kv/change?" : "/v1/kv?prefix=ch&";
-    const auto answer = line.ask(
+    const auto response = connection.ask(
         {.target = target + "wait_s=60&changed_after=" + std::to_string(index)},
         kWatchMs);
-    const std::uint64_t new_index = answer ? index_in(*answer) : 0;
+    const std::uint64_t new_index = response ? index_in(*response) : 0;
     if (new_index == 0) {
       pause(50);
       continue;
     }
     index = new_index;
-    const std::uint64_t known = change_in(answer->body);
+    const std::uint64_t seen = change_in(response->body);
     const std::lock_guard lock(mutex_);
-    ++answers_;
-    // What it knew, it may not forget.
-    if (known < known_[number]) {
-      knowledge_.push_back({servers_[number], known_[number], known});
+    ++watch_responses_;
+    // A watcher must never see an older change than before.
+    if (seen < seen_[number]) {
+      watch_checks_.push_back({servers_[number], seen_[number], seen});
     }
-    known_[number] = known;
+    seen_[number] = seen;
     changed_.notify_all();
   }
 }

@@ -1,8 +1,9 @@
-// Clients of a chaos run that own locks or wait for changes, and whether the
-// store keeps its promises to them. Each has a thread of its own, until they
-// are stopped.
+// The clients of a chaos run (chaos.h) that test locks and long polling.
+// *Owners* compete for locks. One writer keeps changing a key, and a *watcher*
+// at each server waits for its changes. Each client has a thread of its own
+// until stop(). lock_promises.h checks what they have seen.
 //
-// For one thread.
+// Call the functions from one thread.
 #pragma once
 
 #include <atomic>
@@ -19,20 +20,21 @@ namespace raft {
 
 class ChaosLocks {
  public:
-  // Starts the clients. One of them waits for changes at each server.
+  // Starts the clients.
   ChaosLocks(std::vector<std::string> servers, std::uint64_t seed);
 
-  // Stops.
   ~ChaosLocks() { stop(); }
 
-  // Makes no change until all who wait know the latest one, or have had the
-  // time to. REQUIRES: all servers run and reach each other.
+  // Pauses the writer until all watchers have seen its latest change, or for at
+  // most ten seconds, and records what each has seen. REQUIRES: all servers run
+  // and reach each other.
   void await_watchers();
 
-  // May be repeated.
+  // Stops the clients. May be called again.
   void stop();
 
-  // A line for each; and for a person, what was done. REQUIRES: stopped.
+  // Return one line for each violated guarantee, and a summary of the run.
+  // REQUIRES: stop() was called.
   std::string broken_promises() const;
   std::string summary() const;
 
@@ -40,21 +42,22 @@ class ChaosLocks {
   void own_locks(std::uint64_t number);
   void make_changes();
   void watch(std::size_t number);
-  bool pause(std::uint64_t ms);  // false at the end
+  bool pause(std::uint64_t ms);  // sleeps; false once the run is ending
 
   const std::vector<std::string> servers_;
   const std::uint64_t seed_;
   std::mutex mutex_;
   std::condition_variable changed_;
   std::atomic<bool> is_ending_ = false;
-  bool is_calm_ = false;  // no change may begin
+  bool is_writer_paused_ = false;  // the writer may begin no change
   bool is_changing_ = false;
-  std::uint64_t change_ = 0;  // the latest one that was acknowledged
-  std::vector<std::uint64_t> known_;  // to each client that waits
-  std::uint64_t answers_ = 0;  // to these clients
-  std::int64_t slowest_ms_ = 0;
+  // The number of the latest acknowledged change.
+  std::uint64_t latest_change_ = 0;
+  std::vector<std::uint64_t> seen_;  // the latest change, for each watcher
+  std::uint64_t watch_responses_ = 0;
+  std::int64_t slowest_ms_ = 0;  // the longest wait in await_watchers()
   std::vector<Ownership> ownerships_;
-  std::vector<Knowledge> knowledge_;
+  std::vector<WatchCheck> watch_checks_;
   std::vector<std::thread> threads_;
 };
 

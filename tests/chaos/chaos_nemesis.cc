@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "common/json.h"
-#include "tests/chaos/client_line.h"
+#include "tests/chaos/client_connection.h"
 #include "tests/support/wait_until.h"
 
 namespace raft {
@@ -154,7 +154,7 @@ void Nemesis::tell(NodeId id, const JsonWriter& faults) {
 std::optional<HttpResponse> Nemesis::ask(NodeId id,
                                          const HttpRequest& request) const {
   const std::atomic<bool> is_ending = false;
-  return ClientLine(cluster_.client_address(id), is_ending).ask(request);
+  return ClientConnection(cluster_.client_address(id), is_ending).ask(request);
 }
 
 bool Nemesis::is_listening(NodeId id) const {

@@ -19,35 +19,35 @@ std::string ms_between(TimePoint from, TimePoint to) {
 }  // namespace
 
 std::string broken_promises(std::vector<Ownership> ownerships,
-                            const std::vector<Knowledge>& knowledge) {
+                            const std::vector<WatchCheck>& watch_checks) {
   std::string text;
-  // An answer that came too late has given nothing.
+  // Ignore a lock that had expired when its response arrived.
   std::erase_if(ownerships,
                 [](const Ownership& it) { return it.until <= it.from; });
   std::ranges::sort(ownerships, [](const Ownership& a, const Ownership& b) {
     return std::tie(a.lock, a.from) < std::tie(b.lock, b.from);
   });
-  Ownership last;
+  Ownership previous;
   for (const Ownership& next : ownerships) {
     const std::string name = next.lock + ": " + name_of(next);
     if (next.lost < next.until) {
       text += name + " lost it " + ms_between(next.lost, next.until) +
               " too early\n";
     }
-    if (next.lock == last.lock && next.from < last.until) {
-      text += name + " had it " + ms_between(next.from, last.until) +
-              " before the end of " + name_of(last) + "\n";
+    if (next.lock == previous.lock && next.from < previous.until) {
+      text += name + " had it " + ms_between(next.from, previous.until) +
+              " before the end of " + name_of(previous) + "\n";
     }
-    if (next.lock == last.lock && next.index <= last.index) {
-      text += name + " has no greater index than " + name_of(last) + "\n";
+    if (next.lock == previous.lock && next.index <= previous.index) {
+      text += name + " has no greater index than " + name_of(previous) + "\n";
     }
-    last = next;
+    previous = next;
   }
-  for (const Knowledge& each : knowledge) {
-    if (each.known >= each.change) continue;
-    text += "who waits at " + each.server + " knew change " +
-            std::to_string(each.known) + " when it had to know " +
-            std::to_string(each.change) + "\n";
+  for (const WatchCheck& check : watch_checks) {
+    if (check.seen_change >= check.required_change) continue;
+    text += "who waits at " + check.server + " knew change " +
+            std::to_string(check.seen_change) + " when it had to know " +
+            std::to_string(check.required_change) + "\n";
   }
   return text;
 }

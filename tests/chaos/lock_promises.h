@@ -1,6 +1,5 @@
-// What clients have seen of locks and of changes that they waited for, and
-// which promises of the store that breaks (docs/api.md, "Long polling" and
-// "Leases and locks").
+// Checks the clients' observations of locks and long polling against the
+// store's guarantees (docs/api.md, "Long polling" and "Leases and locks").
 #pragma once
 
 #include <cstdint>
@@ -11,29 +10,29 @@
 
 namespace raft {
 
-// Somebody had a lock.
+// One period in which a client held a lock.
 struct Ownership {
   std::string lock = {};
-  std::string owner = {};  // a new name each time
-  std::uint64_t index = 0;  // of the answer that gave the lock
-  TimePoint from = {};  // when that answer came
-  // A ttl after the last successful write was sent, or when the owner began to
-  // give the lock back.
+  std::string owner = {};  // unique for each period
+  std::uint64_t index = 0;  // the fencing token
+  TimePoint from = {};  // when the response that granted the lock arrived
+  // The owner relies on the lock until then: one ttl after it sent its last
+  // successful write, or the moment when it began to release the lock.
   TimePoint until = {};
-  // When an answer said that it was not the owner's any more.
+  // When a response told the owner that it no longer had the lock.
   TimePoint lost = TimePoint::max();
 };
 
-// What a client that waits for changes knew when it had to know `change`. They
-// are numbered.
-struct Knowledge {
-  std::string server = {};  // where it waits
-  std::uint64_t change = 0;
-  std::uint64_t known = 0;
+// A watcher is a client that long-polls a key. The key's changes are numbered.
+// This records a moment when a watcher must have seen a certain change.
+struct WatchCheck {
+  std::string server = {};  // that the watcher polls
+  std::uint64_t required_change = 0;
+  std::uint64_t seen_change = 0;
 };
 
-// A line for each thing that must not be.
+// Returns one line for each violated guarantee, or "" if all have held.
 std::string broken_promises(std::vector<Ownership> ownerships,
-                            const std::vector<Knowledge>& knowledge);
+                            const std::vector<WatchCheck>& watch_checks);
 
 }  // namespace raft

@@ -1,4 +1,5 @@
-// Would a chaos run notice a broken promise?
+// Tests that a chaos run notices each violated guarantee of locks and long
+// polling.
 #include "tests/chaos/lock_promises.h"
 
 #include "tests/support/test.h"
@@ -35,12 +36,12 @@ TEST(two_owners_at_a_time_are_noticed) {
 }
 
 TEST(a_lock_that_goes_too_early_is_noticed) {
-  Ownership robbed = kAnna;
-  robbed.lost = at(2);
+  Ownership lost_early = kAnna;
+  lost_early.lost = at(2);
 
   CPPUNIT_ASSERT_EQUAL(
       std::string("l: anna (index 5) lost it 1000 ms too early\n"),
-      broken_promises({robbed}, {}));
+      broken_promises({lost_early}, {}));
 }
 
 TEST(an_index_that_does_not_grow_is_noticed) {

@@ -1,5 +1,5 @@
-// One client's connection to the server that it asks. A wait for the answer can
-// be ended from outside.
+// A client's HTTP connection to one server at a time. It does not retry.
+// Another thread can cancel the wait for a response, by setting `is_ending`.
 //
 // For one thread.
 #pragma once
@@ -15,22 +15,25 @@
 
 namespace raft {
 
-class ClientLine {
+class ClientConnection {
  public:
-  // Connects when there is something to ask, and waits until `is_ending`.
-  ClientLine(std::string server, const std::atomic<bool>& is_ending)
+  // Connects at the first request. Waits for responses only until `is_ending`
+  // is true.
+  ClientConnection(std::string server, const std::atomic<bool>& is_ending)
       : server_(std::move(server)), is_ending_(is_ending) {}
 
+  // Sends further requests to this server.
   void go_to(const std::string& server);
 
-  // Nothing if there is no answer in time. Then nobody knows what was done.
+  // Sends the request. Returns nothing if no response comes in time; the
+  // request may or may not have taken effect then.
   std::optional<HttpResponse> ask(const HttpRequest& request,
                                   std::int64_t timeout_ms = 1'000);
 
-  // Also asks the servers to which the answers lead.
+  // Like ask(), but follows redirects to the leader.
   std::optional<HttpResponse> ask_leader(const HttpRequest& request);
 
-  // Just before the latest request was sent.
+  // Returns the time just before the latest request was sent.
   TimePoint sent() const { return sent_; }
 
  private:

@@ -1,4 +1,4 @@
-#include "tests/chaos/client_line.h"
+#include "tests/chaos/client_connection.h"
 
 #include <poll.h>
 #include <utility>
@@ -7,22 +7,23 @@ namespace raft {
 namespace {
 
 constexpr std::int64_t kConnectMs = 1'000;
-constexpr int kServersMax = 3;
+constexpr int kServersMax = 3;  // that ask_leader() tries
 
 }  // namespace
 
-void ClientLine::go_to(const std::string& server) {
+void ClientConnection::go_to(const std::string& server) {
   server_ = server;
   connection_.reset();
 }
 
-std::optional<HttpResponse> ClientLine::ask(const HttpRequest& request,
-                                            std::int64_t timeout_ms) {
+std::optional<HttpResponse> ClientConnection::ask(const HttpRequest& request,
+                                                  std::int64_t timeout_ms) {
   if (!connection_ || !connection_->is_quiet()) {
     connection_.reset();
-    auto made = HttpConnection::connect(server_, deadline_in_ms(kConnectMs));
-    if (!made) return std::nullopt;
-    connection_ = std::move(*made);
+    auto connected =
+        HttpConnection::connect(server_, deadline_in_ms(kConnectMs));
+    if (!connected) return std::nullopt;
+    connection_ = std::move(*connected);
   }
   sent_ = Clock::now();
   const Deadline deadline = deadline_in_ms(timeout_ms);
@@ -34,7 +35,7 @@ std::optional<HttpResponse> ClientLine::ask(const HttpRequest& request,
   return std::nullopt;
 }
 
-bool ClientLine::has_input(Deadline deadline) const {
+bool ClientConnection::has_input(Deadline deadline) const {
   pollfd input = {connection_->descriptor(), POLLIN, 0};
   while (!is_ending_ && Clock::now() < deadline) {
     if (::poll(&input, 1, 100) > 0) return true;
@@ -42,7 +43,8 @@ bool ClientLine::has_input(Deadline deadline) const {
   return false;
 }
 
-std::optional<HttpResponse> ClientLine::ask_leader(const HttpRequest& request) {
+std::optional<HttpResponse> ClientConnection::ask_leader(
+    const HttpRequest& request) {
   for (int servers = 0; servers < kServersMax; ++servers) {
     auto answer = ask(request);
     const std::string leader = answer ? redirected_to(*answer) : "";
