@@ -1,5 +1,8 @@
-"""The course as somebody has it who got it by git, for tests: the source tree as it
-is now, committed or not, is a repository of its own, and has a Bazel of its own."""
+"""A test fixture: the course as a fresh git checkout.
+
+It copies the source tree, with uncommitted changes, into a new repository, and runs a separate
+Bazel server there.
+"""
 import os
 import pathlib
 import shutil
@@ -11,12 +14,12 @@ import unittest
 TREE = pathlib.Path(__file__).resolve().parent.parent
 
 
-Word = str | pathlib.Path
+Argument = str | pathlib.Path
 
 
-def run(*command: Word, cwd: Word, status: int = 0) -> str:
-    """The command's output; the test fails with all of it if it fails."""
-    # Without this user's configuration of git.
+def run(*command: Argument, cwd: Argument, status: int = 0) -> str:
+    """Returns the command's output. Fails the test unless it exits with `status`."""
+    # Ignore the user's and the system's git configuration.
     environment = {**os.environ, "GIT_CONFIG_GLOBAL": os.devnull,
                    "GIT_CONFIG_NOSYSTEM": "1"}
     done = subprocess.run(command, cwd=cwd, env=environment, text=True,
@@ -41,7 +44,7 @@ class CourseByGitTest(unittest.TestCase):
         cls.repository = cls.workspace = cls.scratch / "raft"
         cls.repository.mkdir()
         cls.git("init", "--quiet", "--initial-branch=main")
-        # An index of its own: the tree's repository, if any, is not touched.
+        # This uses the new repository's index, so the tree's own repository is not touched.
         cls.git(f"--work-tree={TREE}", "add", "--all")
         cls.git("commit", "--quiet", "--message=The tree as it is")
         cls.git("reset", "--quiet", "--hard")
@@ -49,7 +52,7 @@ class CourseByGitTest(unittest.TestCase):
 
     @classmethod
     def remove_scratch(cls) -> None:
-        """Of Bazel's files and directories some are read-only."""
+        """Makes everything writable first, because some of Bazel's directories are read-only."""
         run("chmod", "-R", "u+w", cls.scratch, cwd="/")
         shutil.rmtree(cls.scratch)
 
@@ -60,8 +63,8 @@ class CourseByGitTest(unittest.TestCase):
 
     @classmethod
     def bazel(cls, *arguments: str, status: int = 0) -> str:
-        # In a test, Bazel would put its files into TEST_TMPDIR itself. Left
-        # alone, as after a kill, it ends.
+        # With TEST_TMPDIR set, Bazel would put its files there. --max_idle_secs ends its server
+        # even if the test is killed.
         return run("env", "-u", "TEST_TMPDIR", "bazel",
                    f"--output_user_root={cls.scratch / 'bazel'}",
                    "--max_idle_secs=60", *arguments, cwd=cls.workspace,

@@ -1,9 +1,14 @@
 #!/usr/bin/env python3
-"""No mix of clients takes a node past the memory that docs/api.md states, or keeps a
-well-behaved client from being served. A seed draws the mix; SEED=N replays it.
+"""A stress test: greedy clients can't take a node past the memory bound of docs/api.md, or keep
+an honest client from being served.
 
-The output has the longest request of an honest client, which means something only on a
-quiet machine."""
+A greedy client pipelines requests, and may never read the responses, or never finish a request.
+The honest client renews a lock meanwhile. A seed chooses the mix of greedy clients; SEED=N
+replays it.
+
+The output shows the honest client's highest latency, which is meaningful only on an idle
+machine.
+"""
 import contextlib
 import json
 import multiprocessing
@@ -21,10 +26,12 @@ from http.client import HTTPConnection
 
 MIB = 1 << 20
 BOUND_BYTES = 768 * MIB  # for 1,000 connections
-IDLE_BYTES = 160 * MIB  # that may stay afterwards
-PURE_MIXES = 7
+IDLE_BYTES = 160 * MIB  # that a node may keep after the clients have left
+PURE_MIXES = 7  # With the seeds up to this one, all greedy clients are alike.
 LARGE = "x" * 1_000_000
-MEDIUM = '"' * 8000  # its conflict just fits into a connection's own bytes
+# A conflict response with this value just fits into the memory that each connection has for
+# itself.
+MEDIUM = '"' * 8000
 
 
 def line(op, **fields):
@@ -38,15 +45,20 @@ def http(method, target, headers="", **fields):
 
 
 class Lines:
+    """The JSON-lines protocol of the early stages. An instance is the honest client.
+
+    `requests` are for greedy clients, and `unfinished` is a request without its end.
+    """
+
     stages = ["stage0_kv", "stage3_log_repl"]
-    half = line("put", key="k", value=LARGE)[:-100]
+    unfinished = line("put", key="k", value=LARGE)[:-100]
     requests = [line("put", key="k", value=LARGE), line("get", key="large"),
                 line("cas", key="large", expected="no", value="v"), line("put", key="k", value="v"),
                 line("cas", key="medium", expected="no", value="v"), line("cas", key="k", expected="no", value="v")]
 
     def __init__(self, node):
         with socket.create_connection(node.address, 600) as connection:
-            self.file = connection.makefile("rwb")  # keeps it open
+            self.file = connection.makefile("rwb")  # keeps the connection open
 
     def ask(self, request):
         self.file.write(request)
@@ -64,8 +76,10 @@ class Lines:
 
 
 class Http:
+    """The HTTP API of the later stages, with the same members as Lines."""
+
     stages = ["stage4_cluster_client", "stage8_membership"]
-    half = http("PUT", "/v1/kv/k", value=LARGE)[:-100]
+    unfinished = http("PUT", "/v1/kv/k", value=LARGE)[:-100]
     session = "Raft-Client-Id: c\r\nRaft-Serial: 1\r\n"
     requests = [http("PUT", "/v1/kv/k", value=LARGE), http("GET", "/v1/kv/large"),
                 http("PUT", "/v1/kv/large", expected="no", value="v"), http("PUT", "/v1/kv/k", value="v"),
@@ -87,29 +101,31 @@ class Http:
         return self.ask(method, "/v1/kv/lock", expected=expected, value="me", **lease)
 
     def poll(self):
-        """The lock has changed since that entry, so the response is due at once."""
-        return self.ask("GET", "/v1/kv?prefix=lock" + "&changed_after=1" * self.has_leases)
+        """Reads the lock. It has changed since entry 1, so a long poll returns at once."""
+        long_poll = "&changed_after=1" if self.has_leases else ""
+        return self.ask("GET", "/v1/kv?prefix=lock" + long_poll)
 
     def close(self):
         self.connection.close()
 
 
 class Greedy:
-    """Sends its requests without waiting, and reads or does not."""
+    """A client that pipelines its requests, and reads the responses only if `reads` is true."""
 
     def __init__(self, address, requests, reads):
-        # Ethernet's segments, and a small window. Otherwise the kernel would take megabytes for
-        # each client, in place of the node.
+        # Use Ethernet's segment size and a small window. Otherwise the kernel would buffer
+        # megabytes for each client, which the node should have to hold.
         self.socket = socket.socket()
         self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_MAXSEG, 1400)
         self.socket.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 16384)
         self.socket.connect(address)
         self.socket.setblocking(False)
-        self.unsent = [memoryview(one) for one in requests]
+        self.unsent = [memoryview(request) for request in requests]
         self.reads = reads
 
     def events(self):
-        return selectors.EVENT_READ * self.reads | selectors.EVENT_WRITE * bool(self.unsent)
+        return ((selectors.EVENT_READ if self.reads else 0)
+                | (selectors.EVENT_WRITE if self.unsent else 0))
 
     def act(self, events):
         try:
@@ -127,7 +143,7 @@ class Greedy:
 
 
 def drive(clients):
-    """In a process of its own, so that Python's lock does not delay the honest client."""
+    """Runs the greedy clients, in another process so that the GIL does not delay the honest one."""
     with selectors.DefaultSelector() as selector:
         for client in clients:
             selector.register(client.socket, client.events(), client)
@@ -169,7 +185,10 @@ class Node:
         return None
 
     def memory(self, field):
-        """Without the log, which a stage before 7 keeps in memory as well as on disk."""
+        """Returns a field of /proc/PID/status, in bytes.
+
+        It subtracts the log's size for a stage before 7, which keeps its whole log in memory.
+        """
         status = pathlib.Path(f"/proc/{self.process.pid}/status").read_text()
         log = 0 if self.stage == "stage8_membership" else sum(
             file.stat().st_size for file in self.directory.glob("*/*.log"))
@@ -181,26 +200,38 @@ class Node:
 
 
 def mix_of(protocol, node, count, seed):
-    """In the first mixes all clients are alike, and fill one part of the budget. The others
-    are drawn."""
-    draw = random.Random(f"{seed} {node.stage} {count}")
+    """Yields `count` greedy clients.
+
+    With the first seeds, all clients are alike, and so exhaust one part of the node's memory
+    budget. Later seeds give random mixes.
+    """
+    rng = random.Random(f"{seed} {node.stage} {count}")
     if seed <= PURE_MIXES:
-        kinds, readers, halves, depth = [protocol.requests[seed - 2]], 0, seed == 1, 500
+        kinds = [protocol.requests[seed - 2]]
+        reader_share = 0
+        unfinished_share = 1 if seed == 1 else 0
+        pipeline_depth = 500
     else:
-        kinds = draw.sample(protocol.requests, draw.choice([2, 4]))
-        readers, halves, depth = draw.choice([0, 0.5, 1]), draw.choice([0, 0.3]), draw.choice([1, 40, 40])
+        kinds = rng.sample(protocol.requests, rng.choice([2, 4]))
+        reader_share = rng.choice([0, 0.5, 1])
+        unfinished_share = rng.choice([0, 0.3])
+        pipeline_depth = rng.choice([1, 40, 40])
     for _ in range(count):
-        if count > 1 and draw.random() < halves:
-            is_peer = node.stage == "stage8_membership" and draw.random() < 0.5
-            yield Greedy(node.peer if is_peer else node.address, [protocol.half], False)
+        if count > 1 and rng.random() < unfinished_share:
+            is_peer = node.stage == "stage8_membership" and rng.random() < 0.5
+            yield Greedy(node.peer if is_peer else node.address, [protocol.unfinished], False)
         else:
-            yield Greedy(node.address, draw.choices(kinds, k=2000 if count == 1 else depth), draw.random() < readers)
+            requests = rng.choices(kinds, k=2000 if count == 1 else pipeline_depth)
+            yield Greedy(node.address, requests, rng.random() < reader_share)
 
 
 class GreedyClientsTest(unittest.TestCase):
     def hold_the_lock(self, honest, seconds):
-        """Returns the seconds of the longest request. On a busy machine a write may be late, but
-        it never lacks memory, and never finds its lock gone."""
+        """Renews and reads the lock for `seconds`, and returns the highest latency in seconds.
+
+        On a busy machine a write may time out, but it must never be refused for lack of memory,
+        or find its lock gone.
+        """
         longest, end = 0, time.monotonic() + seconds
         while time.monotonic() < end:
             for request in lambda: honest.renew("me"), honest.poll:
@@ -214,7 +245,7 @@ class GreedyClientsTest(unittest.TestCase):
     def play(self, protocol, node, count, seed):
         node.client("put", "large", "--file=-", value=LARGE)
         node.client("put", "medium", MEDIUM)
-        if protocol is Http:  # Its conflict is the session's first result.
+        if protocol is Http:  # Make a large conflict response the session's stored result.
             with socket.create_connection(node.address) as first:
                 first.sendall(Http.requests[-2])
                 first.recv(1)
@@ -247,8 +278,11 @@ class GreedyClientsTest(unittest.TestCase):
             self.skipTest("SKIPPED: 1,000 clients need a limit of 5,000 open files")
         resource.setrlimit(resource.RLIMIT_NOFILE, (files, files))
 
-    def test_the_memory_of_small_clients_goes_back(self):
-        """They need no claim. Keys that are written meanwhile keep the heap's end in use."""
+    def test_the_memory_of_small_clients_is_released(self):
+        """Small requests reserve nothing in the memory budget, yet their memory must be freed.
+
+        The keys that are written meanwhile keep the top of the heap in use.
+        """
         with tempfile.TemporaryDirectory() as directory, \
                 contextlib.closing(Node("stage8_membership", pathlib.Path(directory))) as node:
             node.client("put", "first", "v")

@@ -20,7 +20,7 @@ from course_by_git import TREE, CourseByGitTest, run
 sys.path.insert(0, str(TREE))
 from learn import processes  # noqa: E402 (The path comes first.)
 from learn.practice.released import RELEASES  # noqa: E402
-from tests.playground.server import DEADLINE_SECONDS, Server, comes_true  # noqa: E402
+from tests.playground.server import DEADLINE_SECONDS, Server, wait_until  # noqa: E402
 
 STAGES = {7: "stage7_compaction", 8: "stage8_membership"}
 NODES = (1, 2, 3)
@@ -61,7 +61,7 @@ class MixedCluster(contextlib.ExitStack):
             shutil.rmtree(self.servers[node].data)
 
     def wait_for(self, what, condition):
-        if not comes_true(condition):
+        if not wait_until(condition):
             raise AssertionError(f"waited {DEADLINE_SECONDS} s for {what}" + "".join(
                 f"\n--- node {node}, {self.programs[node]}:\n{server.output()}"
                 for node, server in self.servers.items()))

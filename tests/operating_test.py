@@ -1,14 +1,13 @@
 #!/usr/bin/env python3
-"""docs/operating.md: its commands, on three machines and more.
+"""Runs the commands of docs/operating.md on four simulated machines.
 
 Runs the page's blocks marked sh, from the first to the last. The text before a
 block says where: "on each machine", "on any machine", "on machine 2"; if it names
 none, on each. A comment "# prints X" is what the command must print.
 
-A machine is a copy of this one, with the address that the page has, and a systemd
-that boots it in a container. Its reader is an ordinary user, with the real sudo, apt
-and curl. The machines are in a network of their own, which leads nowhere. All this
-needs root, and the package systemd-container.
+A machine is a container on an overlay of this system, with the page's address, booted by systemd.
+The commands run as an ordinary user, "reader", with the real sudo, apt and curl. The machines
+share an isolated network. All this needs root, and the package systemd-container.
 """
 import os
 import pathlib
@@ -29,17 +28,17 @@ BLOCK = re.compile(r"^```sh\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 PLACE = re.compile(r"\bon (each|any|machine) ?(?:machine|(\d))", re.IGNORECASE)
 PRINTS = re.compile(r"# prints (.*)")
 
-# What happens to the machines before a section, and not by its commands.
+# The machines that lose power, and that boot again, before the section with this title.
 DEAD = {"Replace a machine": [3], "Lose a majority": [2, 4]}
 BACK = {"Secure": [2, 4]}
 
-# This builds the package, which is there already.
-NOT_HERE = "packaging/build.sh"
+# The test skips this command of the page, because Bazel has built the package already.
+SKIPPED_COMMAND = "packaging/build.sh"
 
 NAMESPACES = ["unshare", "--mount", "--net", "--pid", "--fork", "--kill-child",
               "--mount-proc"]
 
-# No journal is linked to this machine's, and nobody here manages machines.
+# The containers neither link their journals to the host's, nor register with systemd-machined.
 NSPAWN = ["systemd-nspawn", "--quiet", "--boot", "--register=no", "--keep-unit",
           "--resolv-conf=off", "--timezone=off", "--link-journal=no",
           "--console=read-only"]
@@ -66,23 +65,23 @@ class Machine:
             path.mkdir()
         run("mount", "-t", "overlay", "overlay", self.root,
             "-o", f"lowerdir=/,upperdir={upper},workdir={work}")
-        for tens in "", "1", "2":  # see "Move"
+        for tens in "", "1", "2":  # the addresses before and after each move: see "Move"
             run("ip", "address", "replace", f"10.0.0.{tens}{number}/24", "dev", "lo")
         run("chroot", self.root, "useradd", "--create-home", "reader")
         (self.root / "etc/sudoers.d/reader").write_text(
             "reader ALL = NOPASSWD: ALL\n")
-        # None of the services that this machine happens to have.
+        # Start none of the host's services.
         shutil.rmtree(self.root / "etc/systemd/system")
         (self.root / "etc/systemd/system").mkdir()
         (self.root / "etc/machine-id").write_text("")
-        # What is installed is the newest that apt knows.
+        # Without package lists, apt takes the installed versions for the newest.
         shutil.rmtree(self.root / "var/lib/apt/lists")
-        # Else apt lists all manuals anew, for longer than the page takes.
+        # Otherwise apt reindexes all manual pages, which takes longer than the rest of the test.
         (self.root / "var/lib/man-db/auto-update").unlink(missing_ok=True)
-        # Where this machine is a container, it may let no package start a service.
+        # If the host is a container, its policy may forbid packages to start services.
         (self.root / "usr/sbin/policy-rc.d").unlink(missing_ok=True)
         self.boot()  # which empties /tmp
-        self.get(PACKAGE)
+        self.copy_package(PACKAGE)
 
     def boot(self):
         self.group.mkdir(exist_ok=True)
@@ -100,7 +99,7 @@ class Machine:
             time.sleep(0.1)
 
     def enter(self):
-        """The beginning of a command that runs on the machine."""
+        """Returns the prefix that makes a command run in the container. It ends with init's pid."""
         children = pathlib.Path(
             f"/proc/{self.nspawn.pid}/task/{self.nspawn.pid}/children")
         return ["nsenter", "--all", "--target", children.read_text().split()[0]]
@@ -111,9 +110,9 @@ class Machine:
                 [*self.enter(), "systemctl", "is-system-running"], check=False,
                 text=True, capture_output=True).stdout.strip()
         except (OSError, IndexError):
-            return ""  # it has not begun
+            return ""  # the container has not started yet
 
-    def get(self, package):
+    def copy_package(self, package):
         shutil.copy(package, self.root / "tmp/raft-kv.deb")
 
     def version(self):
@@ -121,7 +120,7 @@ class Machine:
                    "raft-kv")
 
     def run(self, commands):
-        """What they print; the test fails if one of them does."""
+        """Runs shell commands as the reader, and returns their output. Fails if one fails."""
         done = subprocess.run(
             [*self.enter(), "runuser", "-l", "reader", "-s", "/bin/bash", "-c",
              "set -euo pipefail\n" + self.exports + commands],
@@ -130,7 +129,7 @@ class Machine:
         if done.returncode != 0:
             raise AssertionError(f"{commands}has status {done.returncode}:\n"
                                  f"{done.stdout}{self.journal()}")
-        # A person stays in the same shell.
+        # Keep the exported variables, because a real reader stays in the same shell.
         self.exports += "".join(re.findall(r"^export .*\n", commands,
                                            re.MULTILINE))
         return done.stdout
@@ -163,7 +162,7 @@ class OperatingTest(unittest.TestCase):
                 os.rmdir(folder)
 
     def later_package(self):
-        """The same, but for its version."""
+        """Builds a copy of the package with a higher version, and returns its path."""
         tree, package = self.scratch / "tree", self.scratch / "later.deb"
         run("dpkg-deb", "-R", PACKAGE, tree)
         control = tree / "DEBIAN/control"
@@ -189,18 +188,18 @@ class OperatingTest(unittest.TestCase):
             if title == "Upgrade":
                 before, later = self.machines[1].version(), self.later_package()
                 for machine in self.machines.values():
-                    machine.get(later)
+                    machine.copy_package(later)
             if title == "Move":
                 self.move(1)
                 move = section
             if title == "Secure":
-                section, last = section.split("**6. ")
+                section, last_secure_step = section.split("**6. ")
             self.play(section)
             if title == "Upgrade":
                 self.assertEqual(f"{before}.later", self.machines[1].version())
 
-        # Once more, with TLS: by the steps that the page names, with the same
-        # authority.
+        # Repeat the section "Move" with TLS. Between its two halves, run the first two steps of
+        # "Secure" for the new addresses, with the same certificate authority.
         self.move(2)
         for former, new in (('"kv-10.0.0.1"', "ID"), ("10.0.0.1", "10.0.0.2"),
                             ("ID", '"kv-10.0.0.11-b"')):
@@ -209,9 +208,9 @@ class OperatingTest(unittest.TestCase):
         steps = re.sub(r"openssl req -x509.*\n", "", section.split("**3. ")[0])
         steps = steps.replace("10.0.0.3", "10.0.0.4").replace("10.0.0.", "10.0.0.2")
         self.play(stop + steps + start)
-        self.play(last)
+        self.play(last_secure_step)
 
-    def test_the_package_goes_and_comes_as_those_of_debian_do(self):
+    def test_removal_upgrade_and_purge_follow_debian_s_conventions(self):
         machine = self.machines[1] = Machine(self.scratch, 1)
         install = """sudo apt-get install -qy /tmp/raft-kv.deb
             sudo tee /etc/raft-kv/cluster.json <<'END'
@@ -235,13 +234,13 @@ END
             sudo apt-get install -qy /tmp/raft-kv.deb
             raft-client get k
             sudo systemctl stop raft-kv""")
-        machine.get(self.later_package())
+        machine.copy_package(self.later_package())
         machine.run("""sudo apt-get install -qy /tmp/raft-kv.deb
             ! systemctl is-active raft-kv || exit 1
             systemctl is-enabled raft-kv
             grep -qx '# mine' /etc/raft-kv/server.conf""")
 
-        # The right package starts what another one has left with status 78.
+        # Installing a package restarts a service that has failed with status 78.
         machine.run("""echo nonsense | sudo tee -a /etc/raft-kv/server.conf
             ! sudo systemctl start raft-kv || exit 1
             sudo sed -i /nonsense/d /etc/raft-kv/server.conf
@@ -253,7 +252,7 @@ END
             sudo test -e /var/lib/raft-kv/node-1""")
         self.assertIn("The data in /var/lib/raft-kv stays", purged)
 
-        # A new system, where somebody else has the number of the service's user.
+        # On a new system, another user may have the uid that the service's user had.
         machine.run("""number=$(id -u raft-kv)
             sudo userdel raft-kv
             sudo useradd --system --uid "$number" other
@@ -271,12 +270,12 @@ END
                 "chroot", root, f"/usr/bin/raft-{program}", "--version"))
 
     def move(self, tens):
-        """The machines' later addresses."""
+        """Gives machine N the address 10.0.0.1N or 10.0.0.2N, for `tens` 1 or 2."""
         for machine in self.machines.values():
             machine.address = f"10.0.0.{tens}{machine.number}"
 
     def play(self, section):
-        """Runs the blocks of a part of the page, where it says."""
+        """Runs the sh blocks in a part of the page, each on the machines that its text names."""
         # Machine 4 has taken the place of machine 3.
         if 3 not in self.present:
             section = section.replace("10.0.0.3", "10.0.0.4")
@@ -287,22 +286,26 @@ END
         for block in BLOCK.finditer(section):
             before, end = section[end:block.start()], block.end()
             commands = block[1]
-            if commands.startswith(NOT_HERE):
+            if commands.startswith(SKIPPED_COMMAND):
                 continue
             places = PLACE.findall(" ".join(before.split()))
             kind, number = places[-1] if places else ("each", "")
             if number and int(number) not in self.present:
                 self.present.append(int(number))
-            where = ([int(number)] if number else
-                     self.present if kind == "each" else self.present[-1:])
-            for one in where:
-                output = self.machines[one].run(commands)
-                print(f"--- machine {one}\n{commands}{output}")
+            if number:
+                targets = [int(number)]
+            elif kind == "each":
+                targets = self.present
+            else:
+                targets = self.present[-1:]
+            for target in targets:
+                output = self.machines[target].run(commands)
+                print(f"--- machine {target}\n{commands}{output}")
                 for expected in PRINTS.findall(commands):
                     self.assertIn(expected, output)
-            self.carry([self.machines[number] for number in self.present], commands)
+            self.copy_files([self.machines[number] for number in self.present], commands)
 
-    def carry(self, machines, commands):
+    def copy_files(self, machines, commands):
         """Copies the files that the page has the reader copy."""
         def copy(file, to):
             if file != to:
@@ -310,19 +313,19 @@ END
                 run("chown", "--reference", to.parent, to)
 
         if "subjectAltName" in commands:
-            # As Python does from 3.13 on.
+            # Verify the certificates as strictly as Python does from 3.13 on.
             machines[0].run("openssl verify -x509_strict -CAfile ca.pem 10.*.pem\n")
-        for one in machines:
+        for machine in machines:
             if "--output backup" in commands:
-                copy(machines[-1].home / "backup", one.home / "backup")
+                copy(machines[-1].home / "backup", machine.home / "backup")
             if "remove-member" in commands:
                 file = "etc/raft-kv/cluster.json"
-                copy(machines[-1].root / file, one.root / file)
+                copy(machines[-1].root / file, machine.root / file)
             if "subjectAltName" in commands:
-                copy(machines[0].home / "ca.pem", one.home / "ca.pem")
+                copy(machines[0].home / "ca.pem", machine.home / "ca.pem")
                 for kind in ("pem", "key"):
-                    copy(machines[0].home / f"{one.address}.{kind}",
-                         one.home / f"node.{kind}")
+                    copy(machines[0].home / f"{machine.address}.{kind}",
+                         machine.home / f"node.{kind}")
 
 
 if __name__ == "__main__":

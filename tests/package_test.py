@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""packaging/: a package's version, and what dpkg runs on the machine."""
+"""Tests packaging/: the package's version, and the maintainer scripts that dpkg runs."""
 import os
 import pathlib
 import re
@@ -23,7 +23,7 @@ class PackageTest(unittest.TestCase):
             command, cwd=self.home, check=True, text=True,
             env={**os.environ, **environment}, stdout=subprocess.PIPE).stdout
 
-    def program(self, name, text):
+    def write_script(self, name, text):
         file = self.home / name
         file.parent.mkdir(exist_ok=True)
         file.write_text(f"#!/bin/sh\n{text}\n")
@@ -32,8 +32,9 @@ class PackageTest(unittest.TestCase):
 
     def test_a_later_commit_has_a_greater_version(self):
         def stamped(**environment):
-            said = self.run_here("sh", "tools/commit.sh", **environment)
-            return re.findall(r" (\S+)$", said, re.MULTILINE)
+            """Returns the commit and the time that tools/commit.sh prints."""
+            output = self.run_here("sh", "tools/commit.sh", **environment)
+            return re.findall(r" (\S+)$", output, re.MULTILINE)
 
         def git(*words, **environment):
             return self.run_here("git", "-c", "user.name=test", "-c",
@@ -46,25 +47,25 @@ class PackageTest(unittest.TestCase):
         git("init", "--quiet")
         git("add", ".")
         git("commit", "--quiet", "-m", "One", GIT_COMMITTER_DATE="@1700000000 +0100")
-        one = [git("rev-parse", "HEAD"), "20231114.221320"]
-        self.assertEqual(one, stamped())
-        # As to root, in a user's checkout.
-        self.assertEqual(one, stamped(GIT_TEST_ASSUME_DIFFERENT_OWNER="1"))
+        first = [git("rev-parse", "HEAD"), "20231114.221320"]
+        self.assertEqual(first, stamped())
+        # This is how git sees a user's checkout when root builds the package.
+        self.assertEqual(first, stamped(GIT_TEST_ASSUME_DIFFERENT_OWNER="1"))
         (self.home / ".gitattributes").write_text("changed")
-        self.assertGreater(stamped()[1], one[1])
+        self.assertGreater(stamped()[1], first[1])
 
         # Without git, an archive knows its commit, too.
         git("archive", "--output=a.tar", "HEAD")
         shutil.rmtree(self.home / ".git")
         self.run_here("tar", "-xf", "a.tar")
-        self.assertEqual(one, stamped())
+        self.assertEqual(first, stamped())
 
     def test_another_content_has_another_version(self):
         for name in SCRIPTS:
             shutil.copy(TREE / "packaging" / name, self.home)
 
         def version(content, time):
-            self.program("program", content)
+            self.write_script("program", content)
             (self.home / "bazel-out").mkdir(exist_ok=True)
             (self.home / "bazel-out/stable-status.txt").write_text(
                 f"STABLE_PACKAGE_TIME {time}\n")
@@ -83,31 +84,31 @@ class PackageTest(unittest.TestCase):
 
     def test_a_masked_service_stops_neither_upgrade_nor_removal(self):
         for name in "chown", "deb-systemd-helper", "install", "systemd-sysusers":
-            self.program(f"bin/{name}", "")
-        self.program("bin/systemctl", 'echo "$1" >>said; exit 1')
-        # It asks the operator's policy, and then systemctl.
-        self.program("bin/deb-systemd-invoke", 'echo "asked: $1" >>said; exit 1')
+            self.write_script(f"bin/{name}", "")
+        self.write_script("bin/systemctl", 'echo "$1" >>calls; exit 1')
+        # The real program consults the operator's policy-rc.d, and then calls systemctl.
+        self.write_script("bin/deb-systemd-invoke", 'echo "asked: $1" >>calls; exit 1')
         for name, *words in (("postinst", "configure", "0.9.0"),
                              ("prerm", "remove"), ("postrm", "remove")):
             text = (TREE / "packaging" / name).read_text()
-            script = self.program(name, text.replace("/run/systemd/system", "bin"))
+            script = self.write_script(name, text.replace("/run/systemd/system", "bin"))
             self.run_here(script, *words,
                           PATH=f"{self.home}/bin:{os.environ['PATH']}")
         self.assertEqual(
             ["show", "is-failed", "daemon-reload", "asked: try-restart", "asked: stop",
              "daemon-reload"],
-            (self.home / "said").read_text().splitlines())
+            (self.home / "calls").read_text().splitlines())
 
     def test_data_that_has_outlived_its_system_gets_the_present_user(self):
         state, disk, settings = (self.home / name for name in ("state", "a disk", "etc"))
         for folder in state / "node-1", disk / "node-1", disk / "of others", settings:
             folder.mkdir(parents=True)
         for name in "deb-systemd-helper", "deb-systemd-invoke", "systemd-sysusers":
-            self.program(f"bin/{name}", "")
-        self.program("bin/systemctl", '[ "$1" != show ] || echo "$SERVICE_USER"')
-        # As on a disk that is read-only.
-        self.program("bin/chown", 'printf "%s\\n" "$@" >>said; exit 1')
-        script = self.program("postinst", (TREE / "packaging/postinst").read_text()
+            self.write_script(f"bin/{name}", "")
+        self.write_script("bin/systemctl", '[ "$1" != show ] || echo "$SERVICE_USER"')
+        # chown fails, as on a read-only disk.
+        self.write_script("bin/chown", 'printf "%s\\n" "$@" >>calls; exit 1')
+        script = self.write_script("postinst", (TREE / "packaging/postinst").read_text()
                               .replace("/var/lib/raft-kv", str(state))
                               .replace("/etc/raft-kv", str(settings)))
         for setting, user, folder in [
@@ -116,12 +117,12 @@ class PackageTest(unittest.TestCase):
             (settings / "server.conf").write_text(f"id = 1\n{setting}\n")
             self.run_here(script, "configure", SERVICE_USER=user,
                           PATH=f"{self.home}/bin:{os.environ['PATH']}")
-            said = self.home / "said"
+            calls = self.home / "calls"
             self.assertEqual(
                 ["-R", f"{user or 'raft-kv'}:", str(state), f"{folder}/node-1"],
-                said.read_text().splitlines()[:4])
-            self.assertNotIn("of others", said.read_text())
-            said.unlink()
+                calls.read_text().splitlines()[:4])
+            self.assertNotIn("of others", calls.read_text())
+            calls.unlink()
 
 
 if __name__ == "__main__":

@@ -10,11 +10,18 @@ PROGRAM = pathlib.Path(__file__).parent.parent / "examples/sql.py"
 
 
 def responses(*requests):
-    """Of a new process. A text alone is a command."""
-    pairs = [("apply", one) if isinstance(one, str) else one for one in requests]
+    """Sends the requests to a new process of sql.py, and returns the result of each.
+
+    A request is (kind, text), as in docs/own_machine.md. A plain string is a command to apply.
+    """
+    pairs = [("apply", request) if isinstance(request, str) else request for request in requests]
     lines = [json.dumps({"id": 1, "kind": kind, "text": text, "file": text}) for kind, text in pairs]
     done = subprocess.run([sys.executable, PROGRAM], input="\n".join(lines), capture_output=True, text=True, check=True)
     return [json.loads(line).get("result") for line in done.stdout.splitlines()[1:]]
+
+
+def are_errors(results):
+    return [result.startswith("error: ") for result in results]
 
 
 class SqlExampleTest(unittest.TestCase):
@@ -37,7 +44,7 @@ class SqlExampleTest(unittest.TestCase):
             "insert into t values (2); insert into t values ('a;b')", "begin", "/* */ BEGIN", "savepoint s",
             "delete from t; commit", "rollback", "select * from t")
         self.assertEqual(['[["a;b"]]'] * 2, [done, rows])
-        self.assertEqual([True] * 6, [one.startswith("error: ") for one in (failed, *controls)])
+        self.assertEqual([True] * 6, are_errors([failed, *controls]))
 
     def test_ordinary_sql_works(self):
         self.assertEqual(["[]", "[]", '[[2, "X"]]', "[]", '[["<a> b"]]'], responses(
@@ -56,9 +63,9 @@ class SqlExampleTest(unittest.TestCase):
 
     def test_a_query_changes_nothing(self):
         queries = ["delete from t", "begin", "pragma foreign_keys = on", "pragma query_only = off", 'load "drop table t"']
-        _, *refused, rows = responses("create table t as select 1", *(("query", one) for one in queries),
-                                      "select * from t")
-        self.assertEqual([True] * len(queries), [one.startswith("error: ") for one in refused])
+        _, *refused, rows = responses("create table t as select 1",
+                                      *(("query", query) for query in queries), "select * from t")
+        self.assertEqual([True] * len(queries), are_errors(refused))
         self.assertEqual("[[1]]", rows)
 
     def test_what_would_differ_between_nodes_is_refused(self):
@@ -74,10 +81,10 @@ class SqlExampleTest(unittest.TestCase):
                     "create virtual table w using fts5(a); insert into w(rowid) values (9223372036854775807)"]
         _, *refused, date = responses("create table t(a default current_timestamp)", *commands,
                                       "select date('2020-02-28', '+1 day')")
-        self.assertEqual([True] * len(commands), [one.startswith("error: ") for one in refused])
+        self.assertEqual([True] * len(commands), are_errors(refused))
         self.assertEqual('[["2020-02-29"]]', date)
 
-    def test_the_dump_of_the_version_with_plain_lines_is_taken(self):
+    def test_a_dump_of_the_earlier_line_protocol_is_loaded(self):
         dump = "load " + json.dumps("BEGIN TRANSACTION;\nCREATE TABLE t(a);\nINSERT INTO t VALUES(1);\nCOMMIT;")
         self.assertEqual(["loaded", "[[1]]"], responses(dump, "select * from t"))
 

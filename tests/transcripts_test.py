@@ -1,12 +1,12 @@
 #!/usr/bin/env python3
-"""Runs transcripts of a shell, and compares what their commands print.
+"""Replays shell transcripts, and compares what their commands print with what is recorded.
 
   python3 tests/transcripts_test.py [--write] FILE...
 
-A transcript is a text file. "$ " begins a command, "> " goes on with it, and the
-lines up to the next command or empty line are what it prints. Other lines
-explain. The commands of a file run in one bash, in an empty directory; $program
-is //tests/support:test_program. --write puts into the file what is printed.
+A transcript is a text file. "$ " begins a command, "> " continues it, and the lines up to the
+next command or empty line are its output. Other lines are comments. The commands of a file run in
+one bash, in an empty directory; $program is //tests/support:test_program. --write replaces the
+recorded output by the actual one.
 """
 import concurrent.futures
 import difflib
@@ -23,7 +23,7 @@ PROGRAM = pathlib.Path("tests/support/test_program").absolute()
 
 
 def replay(text):
-    """The transcript, with what its commands print this time."""
+    """Runs the transcript's commands, and returns the transcript with their actual output."""
     script, end = "exec 2>&1 </dev/null\n", 0
     for found in COMMAND.finditer(text):
         shown = text[end:found.start()] + found[1]

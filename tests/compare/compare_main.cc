@@ -1,8 +1,9 @@
-// Plays stories on two stages, and says in words what differs:
+// Plays failure scenarios ("stories", see story.h) on two stages, and prints
+// their steps and outcomes side by side:
 //
-//   bazel run //tests:compare -- 5 6                stories that end otherwise
-//   bazel run //tests:compare -- 5 6 leader-dies    one of them
-//   bazel run //tests:compare -- --table            the front page's table
+//   bazel run //tests:compare -- 5 6                all whose outcomes differ
+//   bazel run //tests:compare -- 5 6 leader-dies    one story
+//   bazel run //tests:compare -- --table            the table in README.md
 #include <algorithm>
 #include <cppunit/Exception.h>
 #include <cstdio>
@@ -21,14 +22,14 @@ namespace {
 
 using Outcome = Story::Outcome;
 
-// What came of a story on one stage.
-struct Performance {
+// The result of left_future a story on one stage.
+struct StoryRun {
   std::vector<std::string> steps = {};
   Outcome outcome = Outcome::kDoesNotApply;
-  std::string trace = {};  // a file, if the stage has written one
+  std::string trace = {};  // the trace's path; empty if the stage writes none
 };
 
-[[noreturn]] void refuse(const std::string& why) {
+[[noreturn]] void exit_with_usage(const std::string& why) {
   std::fprintf(stderr,
                "error: %s\nusage: compare STAGE STAGE [STORY]\n"
                "       compare --table\n"
@@ -47,17 +48,17 @@ std::string stage_named(const std::string& word) {
       return stage;
     }
   }
-  refuse("there is no stage \"" + word + "\"");
+  exit_with_usage("there is no stage \"" + word + "\"");
 }
 
 Outcome declared(const Story& story, const std::string& stage) {
   return story.declared.at(static_cast<std::size_t>(stage_number(stage)));
 }
 
-Performance play(const Story& story,
-                 const std::string& stage,
-                 const std::string& directory) {
-  Performance result{.trace = directory + "/" + stage + "-" + story.name};
+StoryRun play(const Story& story,
+              const std::string& stage,
+              const std::string& directory) {
+  StoryRun result{.trace = directory + "/" + stage + "-" + story.name};
   StoryCluster cluster(stage, result.trace, [&](const std::string& step) {
     result.steps.push_back(step);
   });
@@ -66,11 +67,12 @@ Performance play(const Story& story,
   return result;
 }
 
-void print(const std::string& who, const std::string& text) {
-  std::printf("  %-9s %s\n", who.c_str(), text.c_str());
+void print(const std::string& label, const std::string& text) {
+  std::printf("  %-9s %s\n", label.c_str(), text.c_str());
 }
 
-// The steps in their order. What both stages have done stands there once.
+// Prints two lists of steps as a diff: a step that both stages have appears
+// once.
 void print_steps(std::span<const std::string> left,
                  std::span<const std::string> right,
                  const std::string& left_name,
@@ -98,10 +100,10 @@ void compare(const Story& story,
              const std::string& directory) {
   std::printf("%s\n\n", story.event.c_str());
   std::fflush(stdout);
-  auto playing = std::async(std::launch::async,
-                            [&] { return play(story, left_stage, directory); });
-  const Performance right = play(story, right_stage, directory);
-  const Performance left = playing.get();
+  auto left_future = std::async(
+      std::launch::async, [&] { return play(story, left_stage, directory); });
+  const StoryRun right = play(story, right_stage, directory);
+  const StoryRun left = left_future.get();
 
   const std::string left_name =
       "stage " + std::to_string(stage_number(left_stage));
@@ -123,7 +125,8 @@ int run(const std::vector<std::string>& words) {
     std::printf("%s", table().c_str());
     return 0;
   }
-  if (words.size() < 2 || words.size() > 3) refuse("two stages are needed");
+  if (words.size() < 2 || words.size() > 3)
+    exit_with_usage("two stages are needed");
   const std::string left = stage_named(words[0]);
   const std::string right = stage_named(words[1]);
   std::vector<const Story*> wanted;
@@ -134,14 +137,15 @@ int run(const std::vector<std::string>& words) {
     if (is_wanted) wanted.push_back(&story);
   }
   if (wanted.empty() && words.size() == 3) {
-    refuse("there is no story \"" + words[2] + "\"");
+    exit_with_usage("there is no story \"" + words[2] + "\"");
   }
   if (wanted.empty()) std::printf("All stories end alike on these two.\n");
 
-  // The traces stay there for the reader.
+  // The directory is not removed, so that the user can view the traces.
   std::string directory =
       std::filesystem::temp_directory_path() / "raft-XXXXXX";
-  if (mkdtemp(directory.data()) == nullptr) refuse("no temporary directory");
+  if (mkdtemp(directory.data()) == nullptr)
+    exit_with_usage("no temporary directory");
   for (const Story* story : wanted) compare(*story, left, right, directory);
   return 0;
 }

@@ -1,5 +1,5 @@
-// Each story has its declared outcome on each stage: no worse, and no better.
-// One test for each: "leader-dies on stage6_election".
+// Checks that each failure scenario (story.h) has exactly its declared outcome
+// on each stage. Each pair is a test, such as "leader-dies on stage6_election".
 #include <cppunit/TestAssert.h>
 #include <cppunit/TestCase.h>
 #include <cppunit/TestSuite.h>
@@ -25,7 +25,7 @@ class StoryOnStage : public CppUnit::TestCase {
   const std::string stage_;
 };
 
-// `compare --table` prints it.
+// README.md has the table of outcomes, as `compare --table` prints it.
 TEST(the_front_page_has_the_table) {
   const std::string page = text_of_file("README.md");
   CPPUNIT_ASSERT_MESSAGE("the front page should have:\n" + table(),

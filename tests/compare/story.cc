@@ -22,10 +22,11 @@ constexpr NodeId kLeader = StoryCluster::kLeader;
 constexpr NodeId kFollower = StoryCluster::kFollower;
 constexpr NodeId kThird = StoryCluster::kThird;
 
-// A snapshot each MB.
+// Server options for a snapshot after each MB of log.
 const std::vector<std::string> kSmallLog = {"--snapshot-log-bytes", "1000000"};
 
-// Whatever has died starts again before the writes are counted.
+// Restarts the dead nodes, and then checks for lost writes. `is_served` says
+// whether clients were served during the failure.
 Outcome outcome_of(StoryCluster& cluster, bool is_served) {
   cluster.repair();
   if (!cluster.has_every_write()) return Outcome::kLosesData;
@@ -42,12 +43,12 @@ Outcome an_answer_is_lost(StoryCluster& cluster) {
       cluster.stage(), proxy.address(), {"put", "color", "red"});
   proxy.to_server().wait_until_held();
   proxy.to_client().drop();
-  proxy.to_server().hold();  // counts from here on
+  proxy.to_server().hold();  // now wait_until_held() waits for the retry
   proxy.to_server().release();
   proxy.to_client().wait_until_dropped();
-  cluster.tell("A client puts color = red. The answer gets lost.");
+  cluster.report("A client puts color = red. The answer gets lost.");
 
-  // What a client can't repeat, its user does.
+  // Without sessions, the client does not retry a write, so its user does.
   const bool user_repeats = !cluster.has("sessions");
   if (user_repeats) {
     first.wait();
@@ -55,7 +56,7 @@ Outcome an_answer_is_lost(StoryCluster& cluster) {
     proxy.to_server().wait_until_held();
   }
   cluster.put("color", "green");
-  cluster.tell("The first write is repeated.");
+  cluster.report("The first write is repeated.");
   if (user_repeats) {
     cluster.nodes().run_client(kLeader, {"put", "color", "red"});
   } else {
@@ -89,7 +90,7 @@ Outcome a_message_is_lost(StoryCluster& cluster) {
   const bool is_served = cluster.put("color", "red");
   proxy.to_server().wait_until_dropped();
   proxy.to_server().pass();
-  cluster.tell("The message about it to node 3 gets lost.");
+  cluster.report("The message about it to node 3 gets lost.");
   return outcome_of(cluster, is_served);
 }
 
@@ -104,16 +105,17 @@ Outcome a_follower_is_slow(StoryCluster& cluster) {
   if (!cluster.has("peers")) return Outcome::kDoesNotApply;
   cluster.start_with_proxy();
   cluster.put("color", "red");
-  cluster.wait_until_all_have("color", "red");  // the leader reaches them all
+  cluster.wait_until_all_have("color", "red");  // all links work now
   cluster.freeze(kThird);
-  // One may come before the leader has written to the frozen node at all.
+  // Try several writes, because one may be applied before the leader has sent
+  // anything to the frozen node.
   bool is_served = false;
   for (int write = 0; write < 5 && !is_served; ++write) {
     const std::string key = "key" + std::to_string(write) + ".";
     is_served = cluster.put(key, "v") &&
                 cluster.was_unanswered_when_applied(kThird, key);
   }
-  if (!is_served) cluster.tell("Each write has waited for node 3.");
+  if (!is_served) cluster.report("Each write has waited for node 3.");
   return outcome_of(cluster, is_served);
 }
 
@@ -124,7 +126,7 @@ Outcome the_leader_dies(StoryCluster& cluster) {
   return outcome_of(cluster, cluster.put("shape", "round"));
 }
 
-// Writes for a second, and returns how many bytes.
+// Writes for a second, and returns the number of bytes written.
 std::uintmax_t overwrite_four_keys(StoryCluster& cluster) {
   constexpr std::uintmax_t kValueBytes = 50'000;
   const ClientResult bench = cluster.nodes().run_client(
@@ -142,7 +144,8 @@ std::uintmax_t overwrite_four_keys(StoryCluster& cluster) {
   return kValueBytes * std::stoull(match[1]);
 }
 
-// A log that a snapshot replaces is deleted a moment later.
+// Waits up to five seconds for the directory to shrink below `bytes`, because a
+// log is deleted shortly after the snapshot that replaces it.
 bool is_soon_below(std::uintmax_t bytes, const std::string& directory) {
   const Deadline deadline = deadline_in_ms(5'000);
   Backoff pause(1, 64);
@@ -164,17 +167,17 @@ Outcome the_log_grows(StoryCluster& cluster) {
   while (written_bytes < kDiskBytes) {
     written_bytes += overwrite_four_keys(cluster);
   }
-  cluster.tell("Clients overwrite four keys, with more than 64 MB in all.");
+  cluster.report("Clients overwrite four keys, with more than 64 MB in all.");
 
   const bool is_served =
       is_soon_below(kDiskBytes, cluster.nodes().data_directory(kLeader));
-  cluster.tell(is_served ? "A disk of 64 MB has room for the log."
-                         : "A disk of 64 MB would be full.");
+  cluster.report(is_served ? "A disk of 64 MB has room for the log."
+                           : "A disk of 64 MB would be full.");
   return outcome_of(cluster, is_served);
 }
 
-// Clients write until the others have deleted what the node lacks, if they ever
-// delete anything.
+// While a node is down, clients write until the leader has compacted the
+// entries that the node lacks, if the stage has snapshots.
 Outcome a_node_is_far_behind(StoryCluster& cluster) {
   if (!cluster.has("peers")) return Outcome::kDoesNotApply;
   TestClusterOptions options{.nodes = 3};
@@ -185,16 +188,16 @@ Outcome a_node_is_far_behind(StoryCluster& cluster) {
   cluster.put("color", "red");
   cluster.kill(kThird);
   const bool is_served = cluster.put("shape", "round");
-  const std::uint64_t last = cluster.number("last_log_index");
+  const std::uint64_t last = cluster.status_number("last_log_index");
   do {
     overwrite_four_keys(cluster);
   } while (cluster.has("snapshots") &&
-           cluster.number("first_log_index") <= last);
-  cluster.tell("Clients overwrite four keys many times.");
+           cluster.status_number("first_log_index") <= last);
+  cluster.report("Clients overwrite four keys many times.");
   return outcome_of(cluster, is_served);
 }
 
-// One machine is gone for good, with its disk. Later another one fails.
+// One machine is lost permanently, with its disk. Later another one fails.
 Outcome a_machine_is_lost(StoryCluster& cluster) {
   cluster.start({.nodes = 3, .newcomers = cluster.has("members") ? 1U : 0U});
   cluster.put("color", "red");

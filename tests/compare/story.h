@@ -1,6 +1,7 @@
-// What each stage survives. A story is something that goes wrong, played on any
-// stage in the same steps. Its result on each stage is declared; compare_test
-// holds the stages to it, and the front page has the table.
+// A *story* is a failure scenario that can be played on any stage, with real
+// processes and in the same steps. Each story declares its outcome on each
+// stage. compare_test checks the declarations, and README.md shows them as the
+// table "What each stage survives".
 #pragma once
 
 #include <string>
@@ -14,33 +15,33 @@ struct Story {
   // From the best to the worst.
   enum class Outcome {
     kWorks,  // clients are served, and no acknowledged write is lost
-    kWaits,  // none is lost, but clients wait until somebody repairs something
+    kWaits,  // no write is lost, but clients wait for an operator's repair
     kLosesData,  // after all is repaired, a node lacks an acknowledged write
-    kDoesNotApply,  // the stage has nothing that this could happen to
+    kDoesNotApply,  // the stage lacks the part that would fail
   };
 
   std::string name = {};  // for the command line
   std::string event = {};  // what goes wrong: a row of the table
   Outcome (*play)(StoryCluster& cluster) = nullptr;
-  std::vector<Outcome> declared = {};  // by the number of the stage
+  std::vector<Outcome> declared = {};  // indexed by the stage's number
 };
 
 // "works", "waits", "**loses data**" or "–", as the table has it.
 std::string name_of(Story::Outcome outcome);
 
-// In the order of the stages that bring the cures.
+// Returns all stories, in the order of the table's rows.
 const std::vector<Story>& stories();
 
-// Plays a story on a stage, for a test. That fails if the end is not the
-// declared one, and then tells the steps.
+// Plays a story on a stage. If the outcome is not the declared one, the calling
+// test fails, and shows the steps.
 void expect_declared_outcome(const std::string& story,
                              const std::string& stage);
 
-// The declared outcomes as the front page has them, in Markdown.
+// Returns the declared outcomes as README.md's table, in Markdown.
 std::string table();
 
-// The stages whose programs are here, under Bazel's working directory, in their
-// order: "stage0_kv", ….
+// Returns the stages whose servers are in the working directory, in order:
+// "stage0_kv", ….
 std::vector<std::string> stages();
 
 }  // namespace raft

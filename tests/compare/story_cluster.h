@@ -1,17 +1,17 @@
-// The cluster of a stage, as a story plays it: it tells each step in words, and
-// remembers which writes were acknowledged.
+// A cluster of real processes, on which a story (story.h) is played. It reports
+// each step as a sentence, and remembers which writes were acknowledged.
 //
-//   StoryCluster cluster("stage3_log_repl", tell);
+//   StoryCluster cluster("stage3_log_repl", trace_path, report);
 //   cluster.start();
 //   cluster.put("color", "red");
 //   cluster.kill(StoryCluster::kFollower);
 //   cluster.repair();
 //   cluster.has_every_write();
 //
-// There are three nodes, and node 1 leads at first. In the stages before
-// replication there is one server, which takes the part of each of them.
+// There are three nodes, and node 1 leads at first. The stages before
+// replication have a single server, to which every node id refers.
 //
-// For the thread that has made the object.
+// Use it only on the thread that created it.
 #pragma once
 
 #include <cstdint>
@@ -32,7 +32,7 @@ namespace raft {
 
 class StoryCluster {
  public:
-  using Tell = std::function<void(const std::string& step)>;
+  using Report = std::function<void(const std::string& step)>;
 
   static constexpr NodeId kLeader = 1;
   static constexpr NodeId kFollower = 2;
@@ -41,49 +41,54 @@ class StoryCluster {
 
   // Starts nothing yet. From stage 2 on, the nodes write their traces to
   // `trace`.
-  StoryCluster(std::string stage, std::string trace, Tell tell);
+  StoryCluster(std::string stage, std::string trace, Report report);
 
-  bool has(const std::string& what) const { return stage_has(stage_, what); }
+  // Whether the stage has a feature, such as "peers": see tools/stages.bzl.
+  bool has(const std::string& feature) const {
+    return stage_has(stage_, feature);
+  }
 
   // Returns when all nodes serve, and node 1 leads.
   void start(TestClusterOptions options = {.nodes = 3});
-  // The same, with a proxy on the way from the leader to the third node.
+  // Like start(), with a proxy between the leader and the third node.
   Proxy& start_with_proxy();
 
-  // A client of this stage writes: from stage 4 on, it knows all servers.
+  // Writes with the stage's client, which from stage 4 on knows all servers.
   // Returns whether the write was acknowledged within ten seconds.
   bool put(const std::string& key, const std::string& value);
-  // A client reads. It asks server `first` before any other that it knows.
+  // Reads with the stage's client, which tries the server `first` before any
+  // other. Returns whether it got the acknowledged value.
   bool get_from(NodeId first, const std::string& key);
   void kill(NodeId id);
   void freeze(NodeId id);
-  // Kills it, and repair() leaves it dead.
+  // Kills the node permanently: repair() does not restart it.
   void lose(NodeId id);
 
-  // The newcomer takes the place of node `lost`. REQUIRES: has("members"),
-  // and start() was called with one newcomer.
+  // Adds node kNewcomer to the cluster, and removes node `lost`. REQUIRES:
+  // has("members"), and start() was called with one newcomer.
   void replace(NodeId lost);
 
-  // All nodes run again, and serve.
+  // Resumes the frozen nodes, and restarts the killed ones.
   void repair();
 
   // Whether each node that runs has every acknowledged write.
   // REQUIRES: repair() was called.
   bool has_every_write();
 
-  // A follower learns a moment after the client that a write is committed, and
-  // a client may read there.
+  // Waits until each running node has this value. A follower learns of a commit
+  // a moment later than the client.
   void wait_until_all_have(const std::string& key, const std::string& value);
 
-  // A number of the leader's status. REQUIRES: the leader has not died.
-  std::uint64_t number(const std::string& field) const;
+  // Returns a numeric field of the leader's status. REQUIRES: the leader has
+  // not died.
+  std::uint64_t status_number(const std::string& field) const;
 
   // True if the leader, node 1, applied the write of `key` while a message to
-  // `follower` was out, with neither a result nor given up.
+  // `follower` was in flight: neither answered nor dropped.
   bool was_unanswered_when_applied(NodeId follower,
                                    const std::string& key) const;
 
-  void tell(const std::string& step) const { tell_(step); }
+  void report(const std::string& step) const { report_(step); }
   const std::string& stage() const { return stage_; }
   TestCluster& nodes() { return *nodes_; }
 
@@ -92,12 +97,13 @@ class StoryCluster {
     return nodes_->node(has("peers") ? id : kLeader);
   }
   std::string name_of(NodeId id) const;
-  ClientResult ask(NodeId first, std::vector<std::string> words) const;
-  ClientResult ask_only(NodeId id, const std::string& key) const;
+  ClientResult run_client_from(NodeId first,
+                               std::vector<std::string> words) const;
+  ClientResult get_at(NodeId id, const std::string& key) const;
 
   const std::string stage_;
   const std::string trace_;
-  const Tell tell_;
+  const Report report_;
   std::optional<TestCluster> nodes_;
   std::optional<Proxy> proxy_;
   std::set<NodeId> frozen_;

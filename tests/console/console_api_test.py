@@ -1,6 +1,8 @@
 #!/usr/bin/env python3
-"""What the live console answers to its page, and to everybody else: the page can
-kill processes and run a program."""
+"""Tests the live console's HTTP API, and its access control.
+
+Access control matters, because the console's page can kill processes and run a program.
+"""
 import concurrent.futures
 import json
 import os
@@ -15,12 +17,12 @@ import urllib.request
 import console_process
 
 
-def is_committed(events):
+def has_applied_entry(events):
     return any(event["event"] == "apply" for event in events)
 
 
 class ConsoleTest(unittest.TestCase):
-    """With one cluster of the newest stage here."""
+    """A fixture: the tests of a class share one cluster of the latest stage available."""
 
     @classmethod
     def setUpClass(cls):
@@ -41,6 +43,7 @@ class ConsoleTest(unittest.TestCase):
 class AccessTest(ConsoleTest):
     def test_it_listens_on_this_machine_only(self):
         port = self.console.port
+        # In these files, state 0A is LISTEN, and 0100007F is 127.0.0.1.
         with open("/proc/net/tcp", encoding="ascii") as file:
             addresses = [line.split()[1] for line in file
                          if f":{port:04X} " in line and " 0A " in line]
@@ -79,7 +82,7 @@ class AccessTest(ConsoleTest):
                        f"http://127.0.0.1:{self.console.port + 1}"):
             self.assertEqual(
                 self.status("POST", "/api/nodes/1/kill", Origin=origin), 403)
-        for own in (host, "localhost", "127.0.0.1:1"):  # the end of a tunnel
+        for own in (host, "localhost", "127.0.0.1:1"):  # as seen through a tunnel
             for scheme in "http", "https":
                 self.assertEqual(self.status("GET", "/api/cluster", Host=own,
                                              Origin=f"{scheme}://{own}"), 200)
@@ -118,6 +121,7 @@ class AccessTest(ConsoleTest):
 
 
 def client(*words):
+    """Returns the API path that runs the stage's client with these arguments."""
     query = urllib.parse.urlencode([("word", word) for word in words])
     return f"/api/client?{query}"
 
@@ -127,13 +131,14 @@ class InstalledConsole(console_process.Console):
 
 
 class PackageTest(unittest.TestCase):
-    def test_the_console_finds_what_the_package_has_elsewhere(self):
+    def test_the_console_finds_its_files_where_the_package_installs_them(self):
         self.check("node_server", "launcher", "page.packed")
 
-    def test_a_server_that_is_copied_alone_has_all_in_it(self):
+    def test_a_server_that_is_copied_alone_contains_the_console(self):
         self.check("server")
 
     def check(self, server, *files):
+        """Installs the server and these files as the package does, and uses the console."""
         with tempfile.TemporaryDirectory() as usr:
             for file, installed in (
                     (f"{console_process.STAGES[-1]}/{server}", "bin/raft-server"),
@@ -164,7 +169,7 @@ class RequestTest(ConsoleTest):
             self.assertTrue(answer["error"])
 
     def test_an_argument_is_never_an_option_and_no_shell_reads_it(self):
-        self.console.wait_for("leader", is_committed)
+        self.console.wait_for("leader", has_applied_entry)
         for value in ("$(id); <b>", "--output", "'\"\\\n"):
             self.assertEqual(self.run_client("put", "--server", value)["status"],
                              0)
@@ -172,7 +177,7 @@ class RequestTest(ConsoleTest):
             self.assertEqual(got["value"], value)
 
     def test_a_long_value_is_shortened(self):
-        self.console.wait_for("leader", is_committed)
+        self.console.wait_for("leader", has_applied_entry)
         self.run_client("put", "long", "é" * 5000)
         got = json.loads(self.run_client("get", "long")["output"])
         self.assertRegex(got["value"], "^é+…$")
@@ -213,12 +218,12 @@ class RequestTest(ConsoleTest):
             self.assertTrue(answer["error"])
 
     def test_no_effect_comes_before_its_cause(self):
-        self.console.wait_for("leader", is_committed)
+        self.console.wait_for("leader", has_applied_entry)
         self.run_client("put", "a", "1")
         sent = set()
         received = 0
         for event in self.console.events():
-            # The send of a message like the one before is left out.
+            # The trace omits the send of a message that repeats the previous one.
             if event.get("type", "").startswith("append_entries"):
                 continue
             if event["event"] == "send":
@@ -230,11 +235,11 @@ class RequestTest(ConsoleTest):
 
 
 class ActionsTest(ConsoleTest):
-    """Each with a cluster of its own, for it breaks it."""
+    """Each test starts a new cluster, because it injects faults."""
 
     def setUp(self):
         self.ask("POST", "/api/cluster", {"nodes": 3})
-        self.console.wait_for("leader", is_committed)
+        self.console.wait_for("leader", has_applied_entry)
 
     def states_of(self, node):
         events = self.console.events()
@@ -273,15 +278,15 @@ class ActionsTest(ConsoleTest):
         self.act(1, "restart")
         cut = {"drop_to": [2], "drop_from": [2], "loss": 0, "delay_ms": 1}
 
-        def faults(_):
-            return self.run_curl(1) == cut
-        self.console.wait_for("faults", faults)
+        def is_cut(_):
+            return self.faults_of(1) == cut
+        self.console.wait_for("faults", is_cut)
         self.ask("PUT", "/api/links/2-1", {"cut": False})
-        self.assertEqual(self.run_curl(1), {
+        self.assertEqual(self.faults_of(1), {
             "drop_to": [], "drop_from": [], "loss": 0, "delay_ms": 1})
 
-    def run_curl(self, node):
-        """The faults that the node itself knows."""
+    def faults_of(self, node):
+        """Returns the injected faults as the node itself reports them."""
         with urllib.request.urlopen(
                 f"http://127.0.0.1:{self.console.base + node}/v1/faults",
                 timeout=10) as response:
@@ -296,7 +301,7 @@ class ActionsTest(ConsoleTest):
             first = next(concurrent.futures.as_completed(asked)).result()
             for node in (1, 2, 3):
                 self.act(node, "continue")
-            statuses = sorted(one.result()[0] for one in asked)
+            statuses = sorted(future.result()[0] for future in asked)
         self.assertEqual(first[0], 503)
         self.assertEqual(statuses, [200] * 8 + [503])
 
@@ -331,7 +336,7 @@ class LauncherTest(unittest.TestCase):
             put = console.ask("POST", client("put", "a", "1"))[2]
             self.assertEqual(put["status"], 0, put)
 
-    def test_at_a_terminal_enter_opens_the_page_and_ctrl_c_is_no_news(self):
+    def test_at_a_terminal_enter_opens_the_page_and_ctrl_c_ends_quietly(self):
         """The browser's command line, which others can read, has no token."""
         home = os.environ["TEST_TMPDIR"]
         os.mkfifo(f"{home}/opened")

@@ -1,4 +1,8 @@
-"""What the console's page must do with real processes, and with the web site's cluster."""
+"""Browser tests of the console's page, which apply to a real and to a simulated cluster.
+
+console_browser_test.py runs them on real processes, and book/live/page_test.py on the web site's
+simulation. A scene is a scripted demonstration: see learn/console/README.md.
+"""
 import os
 import pathlib
 import time
@@ -10,7 +14,7 @@ from headless import MARKUP, PHONE, WIDE, Keys, text_of
 SHARD = int(os.environ.get("TEST_SHARD_INDEX", 0))
 SHARDS = int(os.environ.get("TEST_TOTAL_SHARDS", 1))
 
-# False as long as none is seen.
+# Clicks a message in flight. Gives false as long as no message is visible.
 CLICK_A_MESSAGE = """\
 [...document.querySelectorAll(".msg:not(.waits) rect")].slice(0, 1).some((one) => {
   const {x, y} = one.getBoundingClientRect();
@@ -21,15 +25,17 @@ CLICK_A_MESSAGE = """\
 
 
 class ConsoleCases(headless.PageTest):
-    has: dict[str, bool]  # what the open stage has
+    has: dict[str, bool]  # the features of the open stage: see tools/stages.bzl
 
     def open(self, stage: str, size: tuple[int, int] = WIDE) -> None:
+        """Opens the page on a new cluster of the stage, and sets `has`."""
         raise NotImplementedError
 
-    # By the keyboard only: x kills the chosen node, which is the leader.
+    # Kills the leader and restarts it, by keyboard: x kills the selected node, which is the
+    # leader, w writes a key, and r restarts the node.
     def play_story(self) -> None:
         browser, headline = self.browser, text_of("headline")
-        leader = browser.value(headline)[5]
+        leader = browser.value(headline)[5]  # the N of "Node N leads"
         browser.press("x")
         if not self.has["elections"]:
             browser.wait_for(f"/is dead/.test({headline})")
@@ -41,7 +47,7 @@ class ConsoleCases(headless.PageTest):
         browser.wait_for(f"/^done/.test({text_of('answer')})")
         browser.press("r")
         browser.wait_for(f"{text_of('detail')} === 'All logs are equal.'")
-        # What a screen reader says follows every two seconds.
+        # The text for screen readers is updated every two seconds.
         browser.wait_for(f"/leads term/.test({text_of('heard')})")
 
     def test_the_leader_dies(self) -> None:
@@ -72,6 +78,7 @@ class ConsoleCases(headless.PageTest):
         self.check_saved_page()
 
     def saved_page(self) -> pathlib.Path:
+        """Clicks the button that saves the page, and returns the downloaded file."""
         self.browser.click("#save")
         end = time.monotonic() + 30
         while not self.browser.saved_pages() and time.monotonic() < end:
@@ -79,12 +86,12 @@ class ConsoleCases(headless.PageTest):
         [page] = self.browser.saved_pages()
         return page
 
-    # One file, with the same recording and without a server.
+    # The saved page is one file, which replays the same recording without a server.
     def check_saved_page(self) -> None:
         browser = self.browser
         browser.driver.get(self.saved_page().as_uri())
         browser.wait_for(f"/onerror/.test({text_of('story')})")
-        browser.click("#story li button")  # To what a client did, after the election.
+        browser.click("#story li button")  # jumps to a client's request
         browser.press("p")
         browser.wait_for(f"/leads/.test({text_of('headline')})")
         self.assertEqual(browser.value("document.images.length"), 0)
@@ -106,8 +113,8 @@ class ConsoleCases(headless.PageTest):
         browser.press("l")
         self.check_page()
 
-    # A node sends to all at the same moment. Which messages come first, and whether
-    # two are alike, is a matter of chance: the recording knows.
+    # A node sends to all peers at the same moment. The order of these messages is random, so the
+    # test takes the expected headings from the page's recording.
     def test_each_message_is_a_step(self) -> None:
         self.open(console_process.STAGES[-1])
         browser = self.browser
@@ -122,8 +129,7 @@ class ConsoleCases(headless.PageTest):
             browser.press(key)
         self.check_page()
 
-    # A click counts only if the same button is there from its press to its
-    # release, and so does the focus.
+    # Redrawing must not replace a button: that would lose the focus, and a click in progress.
     def test_a_button_stays_while_the_cluster_changes(self) -> None:
         self.open(console_process.STAGES[-1])
         browser, headline = self.browser, text_of("headline")
@@ -142,7 +148,7 @@ class ConsoleCases(headless.PageTest):
     def test_scenes(self) -> None:
         for stage in console_process.STAGES:
             self.open(stage)
-            self.browser.click("#pace input")  # In real time.
+            self.browser.click("#pace input")  # turns slow motion off
             self.browser.click("#scenes-button")
             titles = self.browser.wait_for(
                 "[...document.querySelectorAll('#scene li button')].map("

@@ -1,5 +1,4 @@
-"""A server's local cluster with its live console, for the tests beside this
-file."""
+"""A test fixture: a local cluster of real servers, with its live console."""
 from __future__ import annotations
 
 import http.client
@@ -16,6 +15,7 @@ from typing import Any, Callable
 sys.path.append(os.path.join(os.path.dirname(os.path.realpath(__file__)), "../.."))
 from learn.ports import Ports  # noqa: E402
 
+# The stages whose servers are in the test's working directory.
 STAGES = sorted(name for name in os.listdir(".")
                 if os.path.isfile(os.path.join(name, "server")))
 DEADLINE_S = 60
@@ -25,7 +25,7 @@ what_has = runpy.run_path(os.path.join(
 
 
 class Console:
-    """The launcher with --console; ends with the `with` block."""
+    """Runs a stage's server with --console. The cluster stops at the end of the `with` block."""
     server = "server"
 
     def __init__(self, stage: str, *options: str) -> None:
@@ -55,7 +55,7 @@ class Console:
         self.stop()
 
     def stop(self) -> int:
-        """Its exit status."""
+        """Stops the cluster as Ctrl-C does, and returns the server's exit status."""
         if self.process.poll() is None:
             self.process.send_signal(signal.SIGINT)
         status = self.process.wait(DEADLINE_S)
@@ -66,7 +66,10 @@ class Console:
 
     def ask(self, method: str, path: str, body: object = None,
             **headers: str | None) -> tuple[int, Any, Any]:
-        """Status, headers and document. A header of None is not sent."""
+        """Sends a request to the console. Returns its response's status, headers and body.
+
+        A JSON body is parsed. In `headers`, "_" stands for "-", and None omits a header.
+        """
         sent: dict[str, str | None] = {"Host": self.host,
                                        "X-Console-Token": self.token}
         for name, value in headers.items():
@@ -89,13 +92,13 @@ class Console:
             json.loads(data) if is_json else data
 
     def events(self) -> list[dict[str, Any]]:
-        """All events up to now."""
+        """Returns all events of the cluster's trace so far."""
         return [json.loads(line)
                 for line in self.ask("GET", "/api/trace")[2].splitlines()]
 
     def wait_for(self, what: str,
                  is_true: Callable[[list[dict[str, Any]]], object]) -> None:
-        """Until the events have it."""
+        """Waits until is_true(events) holds. `what` names the condition if the wait times out."""
         end = time.monotonic() + DEADLINE_S
         while time.monotonic() < end:
             if is_true(self.events()):

@@ -1,9 +1,9 @@
-// What the page says of messages and turning points, held against what the nodes have
-// done: in all scenes and in random histories of the stage $STAGE.
+// Checks the page's captions of messages and events against the nodes' real state, in all scenes
+// (learn/console/README.md) and in random histories. no_browser.mjs says how to run it.
 import assert from "node:assert/strict";
 import {readFileSync} from "node:fs";
 import test from "node:test";
-import {load, liveThrough, pass} from "./no_browser.mjs";
+import {load, runRandomHistory, pass} from "./no_browser.mjs";
 
 const {isCut, majorityOf, membersOf} = await load("questions.js");
 const {recording} = await load("recording.js");
@@ -13,23 +13,25 @@ const {number: stage, has} = cluster.info;
 
 const termAt = ({log}, index) => log.find((entry) => entry.index === index)?.term || 0;
 
-// Whether its log is newer than a candidate's. Of a log that is all in a snapshot, the
-// last term is not known.
+// Whether a node's log is more up-to-date than that of a RequestVote's candidate. If the whole
+// log is in a snapshot, its last term is unknown, and counts as the candidate's.
 function isNewer({log, last}, {last_log_term: term, last_log_index: index}) {
   const latest = log.length ? log[log.length - 1].term : term;
   return latest > term || latest === term && last > index;
 }
 
-// Who surely answers a leader: no message is lost or late.
+// respondersTo() returns the members that are certain to respond to a leader, because no fault
+// drops or delays their messages.
 const hasNoFault = ({process, faults}) =>
   process === "running" && !faults.loss && !faults.delay_ms;
-const answersOf = (leader, state) => membersOf(state).members.filter((id) =>
+const respondersTo = (leader, state) => membersOf(state).members.filter((id) =>
   id === leader.id || hasNoFault(leader) && hasNoFault(state.nodes[id]) &&
     !isCut(state, id, leader.id));
 
-// What must be so if a text is true. `node` has sent the message, `event`, to answer the
-// `request`; or it has turned. `n` is the number in brackets.
-const TRUTHS = /** @type {[RegExp, (all: any) => boolean][]} */ ([
+// Each caption's pattern, with the condition under which the caption is true. The first group
+// describes messages: `node` has sent `event`, perhaps in response to `request`. The second
+// describes a change of `node`. `n` is the number that the pattern captures.
+const CAPTION_CHECKS = /** @type {[RegExp, (all: any) => boolean][]} */ ([
   [/^entr(?:y|ies) (\d+)/, ({event, n}) => event.entries[0].index === n],
   [/^(\d+) is committed$/, ({node, n}) => node.commit >= n],
   [/^stored (\d+)$/, ({request, n}) =>
@@ -64,7 +66,7 @@ const TRUTHS = /** @type {[RegExp, (all: any) => boolean][]} */ ([
   [/leads term (\d+)$/, ({node, n}) => node.term === n],
   [/it has seen term (\d+)$/, ({node, n}) => node.term === n],
   [/it has lost its quorum$/, ({state, node}) =>
-    answersOf(node, state).length < majorityOf(membersOf(state).members)],
+    respondersTo(node, state).length < majorityOf(membersOf(state).members)],
   [/has all entries, up to (\d+)$/, ({state, n}) =>
     Object.values(state.nodes).every(({commit}) => commit <= n)],
   [/(?:snapshot|entries,) up to (?:entry )?(\d+)/, ({node, n}) => node.snapshot === n],
@@ -72,18 +74,18 @@ const TRUTHS = /** @type {[RegExp, (all: any) => boolean][]} */ ([
     event.new_members === node.newMembers && event.members === node.members],
 ]);
 
-function hold(text, all) {
-  const [pattern, isTrue] = TRUTHS.find(([one]) => one.test(text)) || [];
+function assertCaptionIsTrue(text, context) {
+  const [pattern, isTrue] = CAPTION_CHECKS.find(([regex]) => regex.test(text)) || [];
   assert.ok(pattern, `nobody knows whether "${text}" is true`);
-  const {event, request, node} = all, n = Number(pattern.exec(text)[1]);
-  assert.ok(isTrue({...all, n}), `"${text}" is not true: ` + JSON.stringify(
+  const {event, request, node} = context, n = Number(pattern.exec(text)[1]);
+  assert.ok(isTrue({...context, n}), `"${text}" is not true: ` + JSON.stringify(
     {event, request, node: {...node, asked: {}}}).slice(0, 2000));
 }
 
 const state = emptyState();
-let checked = 0;
+let checked = 0;  // the number of events that check() has seen
 
-// All that was said since the last call.
+// Checks all captions since the last call.
 function check() {
   const {moments, flights, notes} = recording;
   assert.ok(notes.length);
@@ -93,28 +95,29 @@ function check() {
     if (flights[0]?.start.event === event) {
       const node = before.nodes[event.node];
       const request = node.asked[event.type.replace("_result", "") + event.to];
-      hold(flights.shift().text, {event, t, node, request});
+      assertCaptionIsTrue(flights.shift().text, {event, t, node, request});
     }
     while (notes[0]?.at.event === event) {
       const {text, places} = notes.shift();
-      if (places) hold(text, {event, t, node: state.nodes[event.node], state});
+      if (places) assertCaptionIsTrue(text, {event, t, node: state.nodes[event.node], state});
     }
   }
   assert.equal(flights.length + notes.length, 0);
   checked = moments.length;
 }
 
+// Performs all steps of a scene.
 async function play(data) {
   const scene = {data, step: 0, began: 0, old: 0};
   for (const {do: lines = [], until = []} of data.steps) {
     // What "play" shows has happened already.
     if (lines[0] !== "play") scene.began = recording.moments[recording.moments.length - 1].t;
     let isOver = false;
-    const all = async () => {
+    const runStep = async () => {
       for (const line of lines) await act(line, /** @type {any} */ (scene));
       for (const words of [until].flat()) await waitFor(words, /** @type {any} */ (scene));
     };
-    const end = all().finally(() => { isOver = true; });
+    const end = runStep().finally(() => { isOver = true; });
     while (!isOver) await pass(20);
     await end;
   }
@@ -131,7 +134,7 @@ for (const scene of JSON.parse(readFileSync("scenes.json", "utf8"))) {
 
 for (let seed = 1; seed <= 10; seed++) {
   test(`what is said in random history ${seed} is true`, async () => {
-    await liveThrough(seed);
+    await runRandomHistory(seed);
     check();
   });
 }

@@ -1,4 +1,7 @@
-"""A headless browser and a web server, for the tests of all pages."""
+"""Fixtures for the tests of all web pages: a headless browser, and a static web server.
+
+If Selenium or Chromium's driver is missing, importing this module ends the test as skipped.
+"""
 import functools
 import http.server
 import os
@@ -13,8 +16,8 @@ from collections.abc import Callable
 from typing import Any
 
 DRIVER = "/usr/bin/chromedriver"
-WIDE, LAPTOP, PHONE = (1400, 900), (1366, 660), (390, 800)
-MARKUP = "<img src=x onerror=document.title='broken'>"
+WIDE, LAPTOP, PHONE = (1400, 900), (1366, 660), (390, 800)  # window sizes, in pixels
+MARKUP = "<img src=x onerror=document.title='broken'>"  # for tests of HTML escaping
 
 try:
     os.stat(DRIVER)
@@ -31,6 +34,7 @@ ActionChains, Keys = webdriver.ActionChains, webdriver.Keys
 
 
 def text_of(element: str) -> str:
+    """Returns a JavaScript expression for the text of the element with this id."""
     return f"document.getElementById('{element}').textContent"
 
 
@@ -40,7 +44,7 @@ class Files(http.server.SimpleHTTPRequestHandler):
 
 
 def serve(directory: str | pathlib.Path, add_cleanup: Callable[..., None]) -> str:
-    """The address of a web server that has these files."""
+    """Starts a web server for the directory's files, and returns its URL."""
     server = http.server.ThreadingHTTPServer(
         ("127.0.0.1", 0), functools.partial(Files, directory=str(directory)))
     threading.Thread(target=server.serve_forever, daemon=True).start()
@@ -63,7 +67,7 @@ def chromium(profile: pathlib.Path) -> Any:
 
 
 def firefox(profile: pathlib.Path) -> Any:
-    """Debian's firefox-esr, with conda-forge's geckodriver in $PATH."""
+    """Starts Debian's firefox-esr. This needs conda-forge's geckodriver in $PATH."""
     # Without its toolbars, the window is as large as the page, and may be as narrow as a phone.
     (profile / "chrome").mkdir()
     (profile / "chrome/userChrome.css").write_text(
@@ -81,7 +85,7 @@ def firefox(profile: pathlib.Path) -> Any:
 
 
 def webkit(_: pathlib.Path) -> Any:
-    """Debian's webkit2gtk-driver, for tests of write/. It needs a screen, as of xvfb-run."""
+    """Starts Debian's WebKit (webkit2gtk-driver). It needs a display, such as xvfb-run's."""
     options: Any = webdriver.WebKitGTKOptions()
     options.binary_location = next(map(str, pathlib.Path("/usr/lib").glob(
         "*/webkit2gtk-4.1/MiniBrowser")))
@@ -100,7 +104,7 @@ class Browser:
         self._logged = 0
 
     def errors(self) -> list[str]:
-        """What the pages have logged since the last call. Firefox logs only exceptions."""
+        """Returns the browser's log since the last call. Firefox logs only exceptions."""
         if self.is_chromium:
             return [entry["message"] for entry in self.driver.get_log("browser")]
         log = pathlib.Path(self.profile.name, "log").read_text("utf-8", "replace")
@@ -108,7 +112,7 @@ class Browser:
         return re.findall("^JavaScript error: http.*", new, re.MULTILINE)
 
     def begin_anew(self, size: tuple[int, int]) -> None:
-        """An empty page, and nothing that the ones before have left."""
+        """Replaces all tabs by an empty tab of this size, and discards the log and saved pages."""
         old = self.driver.window_handles
         self.driver.switch_to.new_window("tab")
         page = self.driver.current_window_handle
@@ -129,6 +133,7 @@ class Browser:
              "mobile": size == PHONE})
 
     def saved_pages(self) -> list[pathlib.Path]:
+        """Returns the pages that the console has saved as downloads."""
         return list(pathlib.Path(self.profile.name).glob("raft-*.html"))
 
     def close(self) -> None:
@@ -136,11 +141,14 @@ class Browser:
         self.profile.cleanup()
 
     def value(self, script: str) -> Any:
+        """Returns the value of a JavaScript expression in the page."""
         return self.driver.execute_script(f"return {script}")
 
     def wait_for(self, script: str, seconds: float = 60) -> Any:
-        """The script's first true value. A script that throws has none yet: the element
-        that it reads, or the whole page, may still be loading."""
+        """Evaluates a JavaScript expression until it is truthy, and returns that value.
+
+        An exception counts as false, because the element or the page may still be loading.
+        """
         end = time.monotonic() + seconds
         while True:
             try:
@@ -163,7 +171,7 @@ class Browser:
               {type: "module", textContent: `${code}; dispatchEvent(new Event("ran"))`}))""", code)
 
     def off_screen(self, selector: str) -> list[str]:
-        """The texts of those elements that are not wholly in the window, or are covered."""
+        """Returns the text of each matching element that is covered, or not wholly in view."""
         found: list[str] = self.driver.execute_script("""
             const all = [...document.querySelectorAll(arguments[0])];
             return !all.length ? ["no element"] : all.filter((one) => {
@@ -181,39 +189,45 @@ class Browser:
         self.value(f"document.querySelectorAll('{selector}')[{number}].click()")
 
     def ask(self, command: str) -> str:
-        """The answer to a command of the client, as the page shows it."""
+        """Types a command into the console's client, and returns the response that it shows."""
         self.driver.execute_script(
             "document.getElementById('line').value = arguments[0];"
             "document.getElementById('client').requestSubmit();", command)
-        # The page has emptied its field for the answer by now.
+        # The page has cleared the previous response by now.
         return self.wait_for(f"!/^no response yet/.test({text_of('answer')}) && "
                              + text_of("answer"))
 
 
 class PageTest(unittest.TestCase):
+    """A base class for tests that share one browser."""
+
     browser: Browser
 
-    # To start a browser takes longer than most of the tests.
+    # Starting a browser takes longer than most tests.
     @classmethod
     def setUpClass(cls) -> None:
         cls.browser = Browser()
         cls.addClassCleanup(cls.browser.close)
 
     def check_page(self) -> None:
+        """Fails if the page is wider than the window, or has logged an error."""
         width = self.browser.value(
             "document.documentElement.scrollWidth - innerWidth")
         self.assertLessEqual(width, 0, "the page is wider than the screen")
         # A command that the client doesn't have is refused, which is no error.
-        self.assertEqual([one for one in self.browser.errors()
-                          if "400 (Bad Request)" not in one], [])
+        self.assertEqual([error for error in self.browser.errors()
+                          if "400 (Bad Request)" not in error], [])
 
-    # Always with the right answer. A saved page has one scene.
     def play_scene(self, number: int | None = None) -> str:
-        """Returns what it says at last."""
+        """Plays one of the console's scenes, and answers each of its questions correctly.
+
+        `number` is the scene's position in the list; None is for a saved page, which has only one
+        scene. Returns the text of the last step.
+        """
         browser = self.browser
         scene = "document.getElementById('scene').dataset"
         if number is not None:
-            # The scene before has led on to another one.
+            # The previous scene has opened another one, so go back to the list.
             if browser.value(f"{scene}.phase") != "choose":
                 browser.click("#scenes-button")
                 browser.click("#scenes-button")
@@ -226,11 +240,11 @@ class PageTest(unittest.TestCase):
                           int(browser.value(f"{scene}.right")))
             phase = browser.wait_for(
                 f"/told|failed|choose/.test({scene}.phase) && {scene}.phase", 90)
-            said = browser.value(text_of("scene"))
-            self.assertEqual(phase, "told", said)
-            self.assertNotRegex(said, "No\\. |undefined|\\?\\?")
+            text = browser.value(text_of("scene"))
+            self.assertEqual(phase, "told", text)
+            self.assertNotRegex(text, "No\\. |undefined|\\?\\?")
             steps = browser.value(
                 "document.querySelectorAll('#scene .dots i').length")
             browser.click("#scene div button")
             step += 1
-        return said
+        return text

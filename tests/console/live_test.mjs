@@ -1,4 +1,4 @@
-// The cluster of the web site's page, without a page: the stage $STAGE.
+// Tests the web site's simulated cluster through its API. no_browser.mjs says how to run it.
 import assert from "node:assert/strict";
 import test from "node:test";
 import {load, pass} from "./no_browser.mjs";
@@ -9,20 +9,20 @@ const {can} = await call("GET", "cluster");
 
 const events = [];
 
-// Lets the cluster run until its events have it.
-async function waitFor(isSo) {
+// Runs the cluster until an event matches, and returns that event.
+async function waitFor(matches) {
   for (let i = 0; i < 3000; i++) {
     events.push(...await pass(20));
-    const found = events.find(isSo);
+    const found = events.find(matches);
     if (found) return found;
   }
-  throw new Error(`waited in vain for ${isSo}`);
+  throw new Error(`waited in vain for ${matches}`);
 }
 
 async function client(...words) {
   const query = new URLSearchParams(words.map((word) => ["word", word]));
   let result;
-  call("POST", `client?${query}`).then((one) => { result = one; });
+  call("POST", `client?${query}`).then((response) => { result = response; });
   await waitFor(() => result);
   return result.output;
 }
@@ -58,20 +58,20 @@ test("a paused node reads later what was sent to it", async () => {
   events.length = 0;
   const {node: leader} = await leaderAfter(0), slow = leader % 5 + 1;
   const others = [1, 2, 3, 4, 5].filter((id) => id !== slow);
-  const hasLate = ({entries}) =>
+  const carriesLatePut = ({entries}) =>
     entries?.some(({command}) => command.includes("late"));
   await client("put", "early", "1");
   await waitFor(({event, node}) => event === "apply" && node === slow);
   events.push(...await pass(5));  // Between two ticks, no heartbeat is on its way.
   call("POST", "client?word=put&word=late&word=1");
   await act(slow, "pause");  // The leader has just sent it.
-  await waitFor((event) => event.to === slow && hasLate(event));
+  await waitFor((event) => event.to === slow && carriesLatePut(event));
   await act(slow, "faults", {drop_to: others, drop_from: others});
 
   await act(slow, "continue");
 
   await waitFor((event) => event.event === "receive" && event.node === slow &&
-    hasLate(event));
+    carriesLatePut(event));
 });
 
 test("a put takes as long as in the cluster, however seldom the page asks", async () => {

@@ -1,5 +1,6 @@
-// What the web site's page runs in threads: the replicas of a visitor's program, and the
-// cluster with a learner's function. A context of Node.js stands in for each thread.
+// Tests the code that the web site's page runs in Web Workers: the replicas of a visitor's
+// program, and the cluster with a learner's function. A vm context of Node.js stands in for each
+// worker. The working directory must be the site's live/.
 import assert from "node:assert/strict";
 import test from "node:test";
 import vm from "node:vm";
@@ -7,7 +8,7 @@ import vm from "node:vm";
 const {execute, forget, forgetAll, setProgram} = await import(`${process.cwd()}/copies.js`);
 const {ask} = await import(`${process.cwd()}/thread.js`);
 
-// Only a data: address can be loaded.
+// A fake Worker. It runs a script from a data: URL, and fails to load any other.
 Object.assign(globalThis, {location: {search: "", hash: ""}, Worker: class {
   constructor(url) { this.url = url; }
 
@@ -31,6 +32,7 @@ Object.assign(globalThis, {location: {search: "", hash: ""}, Worker: class {
 
 const COUNTER = "let count = 0;\nfunction answer(line) { return ++count; }";
 
+// Applies the command at `index` to the program's replica on node `id`.
 const apply = (id, index, line = "inc") => new Promise((done) => execute(id, index, line, done));
 
 function begin(program) {
@@ -61,7 +63,7 @@ for (const [mistake, text] of Object.entries({
 }
 
 test("the first replica decides whether a command counts", async () => {
-  // Each node has another clock.
+  // The program depends on the clock, so its replicas may disagree.
   begin(`let count = 0;
     function answer(line) {
       ++count;

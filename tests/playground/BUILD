@@ -1,4 +1,4 @@
-# The playground's simulation against real servers, see README.md.
+# Compares the playground's simulated cluster with real servers: see README.md.
 load("//tools:python.bzl", "python_test")
 load("//tools:stages.bzl", "needs_stage")
 load("//tools:tree.bzl", "package_files")

@@ -1,1 +1,1 @@
-"""The playground against real servers: see README.md."""
+"""Compares the playground's simulated cluster with real servers: see README.md."""

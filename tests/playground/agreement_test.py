@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
-"""A few scripts give the same tables and answers on the simulation and on real servers, and the
-comparison notices each kind of difference."""
+"""A few scripts of playground commands give the same results in the simulation and on real
+servers, and the comparison notices each kind of difference. See README.md.
+"""
 import concurrent.futures
 import copy
 import unittest
@@ -12,7 +13,8 @@ from tests.playground.comparison import Comparison, Difference, compare, simulat
 from tests.playground.real_cluster import RealCluster
 from tests.playground.scripts import random_script
 
-# README.md says why a node restarts before it is nominated, and after it has lost.
+# Each script's name, with its stage and its commands (docs/playground.md). README.md says why a
+# node restarts before it is nominated, and after it has lost.
 SCRIPTS = {
     "a follower catches up": (3, """cluster 3; put x a; kill 3; put x b; delete y; put y c at 2;
         restart 3; get x at 3; wipe 2; restart 1"""),
@@ -47,7 +49,7 @@ class AgreementTest(unittest.TestCase):
                     ("snapshot", "snapshot_index", 1), ("log", "log", [entry]),
                     ("commit", "commit_index", 1), ("store", "store", {"x": "a"}),
                     ("members", "members", [1, 2]), ("members", "new_members", [1])]
-        with RealCluster(8, slowness=1) as real:
+        with RealCluster(8, timeout_factor=1) as real:
             comparison = Comparison(real)
             comparison.play(step)
 
@@ -60,7 +62,7 @@ class AgreementTest(unittest.TestCase):
     def test_a_wrong_answer_fails_the_script(self):
         start, read = simulate(3, "cluster 1; get x")
         read.answers[0]["text"] = "a"
-        with RealCluster(3, slowness=1) as real:
+        with RealCluster(3, timeout_factor=1) as real:
             comparison = Comparison(real)
             comparison.play(start)
 

@@ -1,4 +1,9 @@
-"""Runs a script on real servers, and compares them with the simulation after each command."""
+"""Runs a script on real servers, and compares them with the simulation after each command.
+
+A script is a list of playground commands (docs/playground.md). A table has one row of state for
+each node. A nominee is a real node that `nominate` has started with a short election timeout.
+README.md explains the method.
+"""
 import collections
 import os
 import pathlib
@@ -6,12 +11,14 @@ from collections.abc import Callable
 
 from learn.playground.engine import Engine
 from tests.playground.real_cluster import RealCluster
-from tests.playground.server import comes_true
+from tests.playground.server import wait_until
 from tests.playground.simulation import Step, program_of, text_of
 
-_SLOWNESSES = (1, 2, 4, 8)
-_EXCHANGES = 2  # The first brings a follower's news to its leader, and the second to the others.
-_MISSED_HEARTBEATS = 12  # Stage 3's leader gives a follower up after ten.
+_TIMEOUT_FACTORS = (1, 2, 4, 8)  # for the first attempt, and for each retry
+# Rounds of heartbeats to wait for: one takes a follower's state to the leader, and the next takes
+# the result to the other followers.
+_HEARTBEAT_ROUNDS = 2
+_MISSED_HEARTBEATS = 12  # Stage 3's leader considers a follower dead after ten.
 
 
 class Difference(AssertionError):
@@ -19,7 +26,7 @@ class Difference(AssertionError):
 
 
 class TooSlow(Difference):
-    """A real timer has run out between two commands, so this run shows nothing."""
+    """A real timer has expired between two commands, so this run is inconclusive."""
 
 
 def engine_of(stage: int) -> Engine:
@@ -27,6 +34,7 @@ def engine_of(stage: int) -> Engine:
 
 
 def simulate(stage: int, script: str) -> list[Step]:
+    """Runs the script in the simulation, and returns the state after each command."""
     with engine_of(stage) as engine:
         reports = engine.run(script)
     if mistake := reports[-1]["mistake"]:
@@ -37,31 +45,35 @@ def simulate(stage: int, script: str) -> list[Step]:
 def compare(stage: int, script: str) -> None:
     """Raises a Difference, or returns if the servers agree after each command."""
     steps = simulate(stage, script)
-    for slowness in _SLOWNESSES:
+    for timeout_factor in _TIMEOUT_FACTORS:
         try:
-            with RealCluster(stage, slowness) as real:
+            with RealCluster(stage, timeout_factor) as real:
                 comparison = Comparison(real)
                 for step in steps:
                     comparison.play(step)
             return
         except TooSlow as reason:
-            if slowness == _SLOWNESSES[-1]:
+            if timeout_factor == _TIMEOUT_FACTORS[-1]:
                 raise
             print(f"Stage {stage}, again with longer timeouts: {reason}", flush=True)
 
 
 class Comparison:
+    """Plays the simulation's steps on a real cluster, and raises a Difference if they disagree."""
+
     def __init__(self, real: RealCluster) -> None:
         self._real = real
         self._commands: list[str] = []
-        self._leader = 0  # of the latest term, when the tables last agreed
-        self._answers: list[str] = []  # of the simulation, for each client of the real servers
-        self._uninformed: set[int] = set()  # restarted, and have heard no leader since
-        self._late_votes: set[tuple[int, int]] = set()  # voter and term; a restart ends a trace
+        self._leader = 0  # the leader of the latest term, after the previous command
+        self._answers: list[str] = []  # the simulation's answer to each of the real clients
+        # Nodes that have restarted, and have not heard from a leader since.
+        self._uninformed: set[int] = set()
+        # Each (voter, term) that _was_too_late() has found. A restart clears a node's trace.
+        self._late_votes: set[tuple[int, int]] = set()
 
     def play(self, step: Step) -> None:
         self._commands.append(step.command)
-        # An election takes as long as the short timeout, which the earlier nominees have, too.
+        # Pause the earlier nominees during an election, or their short timeouts would expire too.
         paused = set(self._real.nominees) if step.verb == "nominate" else set()
         for node in paused:
             self._real.servers[node].set_paused(True)
@@ -76,7 +88,7 @@ class Comparison:
         self._wait(self.difference_in_answers)
 
     def difference_in_table(self, step: Step, nodes: set[int]) -> str:
-        """The first one, or nothing."""
+        """Describes the first difference in these nodes' rows, or returns ""."""
         for node in sorted(nodes):
             real, simulated = self._real.row(node), step.row(node)
             # README.md explains these two exceptions.
@@ -102,13 +114,14 @@ class Comparison:
     def _was_too_late(self, voter: int, term: int) -> bool:
         """Whether the voter has heard the term's leader before the request for its vote."""
         received = self._real.servers[voter].traced("receive", term=term)
-        requests = [one["type"] for one in received
-                    if one["type"] in ("request_vote", "append_entries")]
+        requests = [event["type"] for event in received
+                    if event["type"] in ("request_vote", "append_entries")]
         if requests[:1] == ["append_entries"]:
             self._late_votes.add((voter, term))
         return (voter, term) in self._late_votes
 
     def _expect(self, step: Step) -> None:
+        """Records the step's answers, and which nodes have not heard from a leader."""
         for answer in step.answers:
             if answer["is_late"]:
                 asked = [(client.command, text)
@@ -123,8 +136,11 @@ class Comparison:
     # Waiting.
 
     def _settle(self, step: Step, nodes: set[int]) -> None:
-        """Equal tables are not enough: if the simulation shows no change, they are equal before
-        the servers have done anything. So each request must also get its result."""
+        """Waits until the real cluster is at rest, and its table equals the simulation's.
+
+        Equal tables are not enough: if the simulation shows no change, they are equal before the
+        servers have done anything. So each request must also get its result.
+        """
         self._wait(lambda: self.difference_in_table(step, nodes))
         leaders = sorted(nodes.intersection(step.leaders()))
         before = {leader: self._heartbeats(step, leader) for leader in leaders}
@@ -135,21 +151,25 @@ class Comparison:
         self._wait(lambda: self.difference_in_table(step, nodes))
 
     def _wait(self, complaint: Callable[[], str]) -> None:
+        """Waits until complaint() returns "". Raises a Difference with its last text otherwise."""
         last, script = "", "; ".join(self._commands)
 
         def is_over() -> bool:
             nonlocal last
             latest = complaint()
-            if timer := self._unasked_timeout():
+            if timer := self._unexpected_timeout():
                 raise TooSlow(f"{timer} ({last or 'no difference so far'}), after: {script}")
             last = latest
             return not last
 
-        if not comes_true(is_over):
+        if not wait_until(is_over):
             raise Difference(f"{last}, after: {script}")
 
     def _heartbeats(self, step: Step, leader: int) -> collections.Counter[int]:
-        """For each follower, how many have ended as they do when the cluster is at rest."""
+        """Counts, for each follower, the heartbeats that have ended as in a cluster at rest.
+
+        Such a heartbeat is dropped if the follower is unreachable, and answered otherwise.
+        """
         server, ended = self._real.servers[leader], collections.Counter[int]()
         for result in server.traced("receive", type="append_entries_result"):
             follower = result["from"]
@@ -161,8 +181,9 @@ class Comparison:
         return ended
 
     def _missing_heartbeat(self, step: Step, leader: int, before: collections.Counter[int]) -> str:
+        """Describes a heartbeat that the leader has yet to complete, or returns ""."""
         followers = step.reached(leader)
-        needed = dict.fromkeys(followers, _EXCHANGES)
+        needed = dict.fromkeys(followers, _HEARTBEAT_ROUNDS)
         if self._real.stage < 6 and not step.has_majority(leader) and step.verb != "kill":
             # In the simulation a second has passed, so the leader refuses the next write.
             needed |= dict.fromkeys(step.nodes.keys() - followers - {leader}, _MISSED_HEARTBEATS)
@@ -177,6 +198,7 @@ class Comparison:
         return ""
 
     def _missing_vote(self, step: Step) -> str:
+        """Describes a response that the nominee still waits for, or returns ""."""
         nominee = int(step.command.split()[1])
         if nominee in step.leaders():
             return ""
@@ -190,16 +212,18 @@ class Comparison:
 
     # Timers.
 
-    def _unasked_timeout(self) -> str:
+    def _unexpected_timeout(self) -> str:
+        """Describes a real timer that has expired unlike in the simulation, or returns ""."""
         for client, simulated in zip(self._real.clients, self._answers):
-            if client.is_refused_for_silence() and simulated != "failed":
+            if client.is_refused_without_quorum() and simulated != "failed":
                 return f'a node has heard no majority in time for "{client.command}"'
         for node in self._real.nominees:
             server = self._real.servers[node]
             if len(server.traced("vote", **{"for": node})) > 1:
                 return f"node {node} has timed out twice"
             for won in server.traced("role", role="leader"):
-                later = [one for one in server.traced("role") if one["clock"] > won["clock"]]
-                if any(one["role"] != "follower" or one["term"] == won["term"] for one in later):
+                later = [event for event in server.traced("role") if event["clock"] > won["clock"]]
+                if any(event["role"] != "follower" or event["term"] == won["term"]
+                       for event in later):
                     return f"the timer of node {node} has run out after its election"
         return ""

@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
-"""Random scripts give the same tables and answers on the simulation and on real servers.
+"""Differential testing: random scripts of playground commands must give the same results in
+the simulation and on real servers. See README.md.
 
     random_test.py                    100 scripts for each stage
-    random_test.py STAGE FIRST LAST   those with these seeds
+    random_test.py STAGE FIRST LAST   the scripts with the seeds FIRST to LAST
 """
 import concurrent.futures
 import sys
@@ -12,7 +13,7 @@ from tests.playground.comparison import Difference, compare
 from tests.playground.scripts import random_script
 from tests.playground.simulation import STAGES
 
-_AT_ONCE = 8  # A script mostly waits.
+_AT_ONCE = 8  # scripts that run in parallel; each mostly waits
 
 
 def agrees(stage: int, seed: int) -> bool:
@@ -33,5 +34,8 @@ def all_agree(stage: int, first: int = 1, last: int = 100) -> bool:
 
 if __name__ == "__main__":
     processes.exit_on_signals()
-    runs = [list(map(int, sys.argv[1:]))] if sys.argv[1:] else [[stage] for stage in STAGES]
-    sys.exit(not all([all_agree(*run) for run in runs]))
+    if sys.argv[1:]:
+        agreements = [all_agree(*map(int, sys.argv[1:]))]
+    else:
+        agreements = [all_agree(stage) for stage in STAGES]
+    sys.exit(0 if all(agreements) else 1)

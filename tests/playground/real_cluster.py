@@ -1,4 +1,7 @@
-"""Carries out the playground's commands on real servers. It never waits for their effects."""
+"""Carries out the playground's commands (docs/playground.md) on real servers.
+
+It never waits for their effects; comparison.py does. README.md explains the two timeouts.
+"""
 import concurrent.futures
 import contextlib
 import dataclasses
@@ -15,21 +18,24 @@ NODES_MAX = 6
 
 _LONG_TIMEOUT_MS = 60_000  # the longest that a server accepts
 _SHORT_TIMEOUT_MS = 1500
-_HEARTBEAT_MS = 100  # of stage 3, whose leader is patient for ten heartbeats
+_HEARTBEAT_MS = 100  # for stage 3, whose leader waits ten heartbeats for a follower
 _CLIENTS_MAX = 64
-_RESULTS = {"not_found": "no such key", "conflict": "conflict"}  # of requests that were executed
+# Errors that are the result of an executed request, in the playground's words.
+_RESULTS = {"not_found": "no such key", "conflict": "conflict"}
 
 
 @dataclasses.dataclass(frozen=True)
 class Client:
+    """A client's command, and its response, which may be pending."""
+
     command: str
     response: concurrent.futures.Future[Json]
 
-    def is_refused_for_silence(self) -> bool:
+    def is_refused_without_quorum(self) -> bool:
         return self.response.done() and self.response.result().get("error") == "unavailable"
 
     def answer(self) -> str:
-        """As simulation.text_of() puts it."""
+        """Returns the outcome so far, in the words of simulation.text_of()."""
         if not self.response.done():
             return "waiting"
         response = self.response.result()
@@ -43,12 +49,12 @@ class Client:
 
 
 class RealCluster(contextlib.ExitStack):
-    """Runs within `with`. `slowness` multiplies the timeouts that a command may run into."""
+    """Use it in a `with` block. `timeout_factor` multiplies the short timeouts."""
 
-    def __init__(self, stage: int, slowness: int) -> None:
+    def __init__(self, stage: int, timeout_factor: int) -> None:
         super().__init__()
         self.stage = stage
-        self._slowness = slowness
+        self._timeout_factor = timeout_factor
         self._directory = pathlib.Path(self.enter_context(tempfile.TemporaryDirectory()))
         self._threads = self.enter_context(concurrent.futures.ThreadPoolExecutor(_CLIENTS_MAX))
         self.servers = {node: Server(stage, node, self._directory)
@@ -56,18 +62,18 @@ class RealCluster(contextlib.ExitStack):
         for server in self.servers.values():
             self.callback(server.close)
         self.clients: list[Client] = []
-        self.nominees: set[int] = set()  # that still have the short timeout
-        self._founders = 0
+        self.nominees: set[int] = set()  # the nominated nodes that still have the short timeout
+        self._founders = 0  # the cluster's initial size
         self._cuts: set[frozenset[int]] = set()
         self._keys: set[str] = set()
 
     def do(self, command: str, leader: int) -> None:
-        """`leader` gets a request that names no node."""
+        """Carries out one command. A request that names no node goes to `leader`."""
         words = command.split()
         nodes = [int(word) for word in words if word.isdigit()]
         match words:
             case ["cluster", _]:
-                self._found(nodes[0])
+                self._create_cluster(nodes[0])
             case ["kill", *_]:
                 self._kill(nodes)
             case ["restart", *_]:
@@ -95,7 +101,7 @@ class RealCluster(contextlib.ExitStack):
                 raise ValueError(f"real servers have no such command: {command}")
 
     def row(self, node: int) -> Row:
-        """As Step.row() has it. Before stage 6, a server has neither a term nor a vote to show."""
+        """Returns a node's state like Step.row(). Before stage 6, it has no term and no vote."""
         server = self.servers[node]
         disk = read_disk(server.data)
         row: Row = {"role": "ended" if server.has_ended() else "down"}
@@ -117,11 +123,11 @@ class RealCluster(contextlib.ExitStack):
 
     # Processes.
 
-    def _found(self, size: int) -> None:
+    def _create_cluster(self, size: int) -> None:
         self._founders = size
         nodes = list(range(1, size + 1))
         (self._directory / "cluster.json").write_text(json.dumps(
-            {"cluster_id": "playground", "nodes": [self.servers[one].member for one in nodes]}))
+            {"cluster_id": "playground", "nodes": [self.servers[id].member for id in nodes]}))
         self._restart(nodes)
 
     def _kill(self, nodes: list[int]) -> None:
@@ -135,15 +141,16 @@ class RealCluster(contextlib.ExitStack):
             self._start(node)
 
     def _start(self, node: int) -> None:
-        """A new process has no faults at first, but the other end of each cut link has them."""
+        """Starts a node. Its cut links stay cut meanwhile, because their other ends drop too."""
         server = self.servers[node]
         command = [str(program_of(self.stage, "node_server")), "--request-timeout-ms", "3600000",
                    "--cluster", str(self._directory / "cluster.json")]
         if self.stage < 6:
-            command += ["--heartbeat-ms", str(_HEARTBEAT_MS * self._slowness)]
+            command += ["--heartbeat-ms", str(_HEARTBEAT_MS * self._timeout_factor)]
         else:
             is_nominee = node in self.nominees
-            timeout_ms = _SHORT_TIMEOUT_MS * self._slowness if is_nominee else _LONG_TIMEOUT_MS
+            short_timeout_ms = _SHORT_TIMEOUT_MS * self._timeout_factor
+            timeout_ms = short_timeout_ms if is_nominee else _LONG_TIMEOUT_MS
             command += ["--enable-faults", "--election-timeout-ms", f"{timeout_ms}:{timeout_ms}"]
         if node > self._founders:
             command += ["--join", "--client-address", server.member["client"],
@@ -155,8 +162,8 @@ class RealCluster(contextlib.ExitStack):
     # Links.
 
     def _links_of(self, nodes: list[int]) -> set[frozenset[int]]:
-        """All links, all those of one node, or the one between two nodes."""
-        links = {frozenset((one, other)) for one in self.servers for other in range(1, one)}
+        """Returns all links for no node, a node's links for one, and the link between two."""
+        links = {frozenset((node, peer)) for node in self.servers for peer in range(1, node)}
         return {link for link in links if link >= set(nodes)}
 
     def _set_cuts(self, cuts: set[frozenset[int]]) -> None:
@@ -174,6 +181,7 @@ class RealCluster(contextlib.ExitStack):
     def _use_store(self, command: str, words: list[str], server: Server) -> None:
         verb, key, *values = words
         self._keys.add(key)
+        # The commands are "put KEY VALUE" and "cas KEY EXPECTED VALUE".
         fields = dict(zip(["value", "expected"], reversed(values)))
         self.clients.append(Client(command, self._threads.submit(server.ask, verb, key, **fields)))
 

@@ -1,7 +1,8 @@
-"""Random scripts whose result on real servers depends on no race.
+"""Generates random scripts of playground commands whose result depends on no race.
 
-Each command is tried in the simulation, and taken back if README.md says that real servers may
-differ after it. The real servers have no say in that.
+Each command is tried in the simulation, and undone if real servers may differ after it: README.md
+lists these cases. No real server runs here. A nominee is a node that `nominate` has started with
+a short election timeout.
 """
 import random
 
@@ -11,8 +12,8 @@ from tests.playground.real_cluster import NODES_MAX
 from tests.playground.simulation import Step
 
 _COMMANDS_MIN = 16
-_COMMANDS_WITHOUT_MAJORITY_MAX = 5  # of a leader that has the short timeout
-_VALUES = {"get": 0, "delete": 0, "put": 1, "cas": 2}  # how many follow the key
+_COMMANDS_WITHOUT_MAJORITY_MAX = 5  # before a nominee that leads is restarted
+_VALUES = {"get": 0, "delete": 0, "put": 1, "cas": 2}  # how many values follow the key
 
 # How often each command is drawn, in each stage. Stage 3 has no way to cut a real link.
 _WEIGHTS = {
@@ -26,40 +27,41 @@ _WEIGHTS = {
 
 def random_script(stage: int, seed: int) -> str:
     with engine_of(stage) as engine:
-        return _Writer(stage, random.Random(seed), engine).script()
+        return _ScriptGenerator(stage, random.Random(seed), engine).script()
 
 
-class _Writer:
-    def __init__(self, stage: int, dice: random.Random, engine: Engine) -> None:
+class _ScriptGenerator:
+    def __init__(self, stage: int, rng: random.Random, engine: Engine) -> None:
         self._stage = stage
-        self._dice = dice
+        self._rng = rng
         self._engine = engine
-        self._steps = [Step.of(engine.run(f"cluster {dice.choice([3, 3, 4, 5])}")[0])]
+        self._steps = [Step.of(engine.run(f"cluster {rng.choice([3, 3, 4, 5])}")[0])]
 
     def script(self) -> str:
         if self._stage >= 6:
-            self._try([f"nominate {self._dice.choice(self._steps[0].running())}"])
+            self._try([f"nominate {self._rng.choice(self._steps[0].running())}"])
         if self._stage >= 8:
             # With this entry, each real node saves that it has heard of all members.
             self._try(["put x a"])
         verbs, weights = zip(*_WEIGHTS[self._stage].items())
         while len(self._steps) < _COMMANDS_MIN:
-            if self._try(self._draw(self._dice.choices(verbs, weights)[0])):
+            if self._try(self._draw(self._rng.choices(verbs, weights)[0])):
                 # A restart gives a real node the long timeout back.
                 for node in filter(self._will_time_out, sorted(self._nominees())):
                     self._steps.append(Step.of(self._engine.run(f"restart {node}")[0]))
         return "; ".join(step.command for step in self._steps)
 
     def _draw(self, verb: str) -> list[str]:
-        """The commands to try; none if there is no such command now."""
-        dice, now = self._dice, self._steps[-1]
-        node, other = dice.sample(sorted(now.nodes), 2)
+        """Returns random commands for this verb, or [] if the verb makes no sense now."""
+        rng, now = self._rng, self._steps[-1]
+        node, other = rng.sample(sorted(now.nodes), 2)
         if verb in _VALUES:
-            values = "".join(f" {dice.choice('abc')}" for _ in range(_VALUES[verb]))
-            is_addressed = dice.random() < 0.3 or not now.leaders()
+            values = "".join(f" {rng.choice('abc')}" for _ in range(_VALUES[verb]))
+            is_addressed = rng.random() < 0.3 or not now.leaders()
             if is_addressed and node not in now.running():
                 return []
-            return [f"{verb} {dice.choice('xy')}{values}" + f" at {node}" * is_addressed]
+            address = f" at {node}" if is_addressed else ""
+            return [f"{verb} {rng.choice('xy')}{values}{address}"]
         if verb == "nominate":
             return self._election(node)
         if verb in ("add", "remove") and not now.leaders():
@@ -68,24 +70,27 @@ class _Writer:
                                           for leader in now.leaders() if now.has_majority(leader)):
             return []  # A real server would refuse.
         if verb == "add":
-            new = range(len(now.nodes) + 1, NODES_MAX + 1)[:dice.choice([1, 2])]
+            new = range(len(now.nodes) + 1, NODES_MAX + 1)[:rng.choice([1, 2])]
             return [f"add {' '.join(map(str, new))}"] if new else []
         if verb == "heal":
-            return [dice.choice(["heal", "heal", f"heal {node}"])] if now.cuts else []
-        if verb in ("kill", "cut") and now.leaders() and dice.random() < 0.4:
-            node = dice.choice(now.leaders())
-        has_two = verb not in ("wipe", "snapshot") and other != node and dice.random() < 0.3
-        return [f"{verb} {node}" + f" {other}" * has_two]
+            return [rng.choice(["heal", "heal", f"heal {node}"])] if now.cuts else []
+        if verb in ("kill", "cut") and now.leaders() and rng.random() < 0.4:
+            node = rng.choice(now.leaders())
+        has_two = verb not in ("wipe", "snapshot") and other != node and rng.random() < 0.3
+        return [f"{verb} {node} {other}" if has_two else f"{verb} {node}"]
 
     def _election(self, node: int) -> list[str]:
+        """Returns the commands that nominate the node, or [] if it hears a leader."""
         now = self._steps[-1]
         if node in now.led() or now.linked(node) & set(now.leaders()):
             return []  # Its real timer would never run out.
-        # In stage 8, a real voter stays loyal to its last leader for the long timeout.
-        loyal = now.linked(node) - now.led() if self._stage >= 8 else set()
-        return [f"restart {' '.join(map(str, sorted({node} | loyal)))}", f"nominate {node}"]
+        # In stage 8, a real voter refuses votes for the long timeout after it has heard a leader,
+        # unless it restarts.
+        refusing = now.linked(node) - now.led() if self._stage >= 8 else set()
+        return [f"restart {' '.join(map(str, sorted({node} | refusing)))}", f"nominate {node}"]
 
     def _try(self, commands: list[str]) -> bool:
+        """Appends the commands to the script, unless one is invalid or servers may differ."""
         count = len(self._steps)
         for command in commands:
             report = self._engine.run(command)[0]
@@ -103,12 +108,14 @@ class _Writer:
         return self._not_restarted_since("nominate") & set(self._steps[-1].running())
 
     def _will_time_out(self, nominee: int) -> bool:
+        """Whether the nominee's short timeout would soon expire on a real server."""
         if nominee not in self._steps[-1].leaders():
             return True
         latest = self._steps[-_COMMANDS_WITHOUT_MAJORITY_MAX:]
         return not any(step.has_majority(nominee) for step in latest if nominee in step.nodes)
 
     def _not_restarted_since(self, verb: str) -> set[int]:
+        """The nodes that a command with this verb has named since their last restart."""
         nodes: set[int] = set()
         for step in self._steps:
             named = {int(word) for word in step.command.split() if word.isdigit()}
@@ -119,6 +126,7 @@ class _Writer:
         return nodes
 
     def _may_differ(self, before: Step, after: Step) -> bool:
+        """Whether real servers may differ from the simulation after this step."""
         if _is_a_race_of_terms(before, after) or _waits_for_a_timer(before, after):
             return True
         if self._stage < 8:
@@ -130,7 +138,7 @@ class _Writer:
 
 
 def _is_a_race_of_terms(before: Step, after: Step) -> bool:
-    """A node meets a later term, but another node may follow it or vote for it first."""
+    """Whether a node will learn of a later term, while another may follow or vote for it first."""
     if after.verb == "nominate":
         node = int(after.command.split()[1])
         is_pre_vote = bool(before.nodes[node]["members"])
@@ -142,15 +150,18 @@ def _is_a_race_of_terms(before: Step, after: Step) -> bool:
 
 
 def _waits_for_a_timer(before: Step, after: Step) -> bool:
-    """A read, or a change that has not reached the log, is given up after some time."""
+    """Whether a read, or a change that is not in the log, waits until a real timer ends it."""
     is_waiting = any(answer["outcome"] == "waiting" for answer in after.answers)
     return is_waiting and all(before.last_index(leader) == after.last_index(leader)
                               for leader in before.leaders())
 
 
 def _is_a_race_of_successors(before: Step, after: Step) -> bool:
-    """A removed leader hands over to the member that is first to have its log. So there is no
-    race only if it needs all running members to commit."""
+    """Whether more than one member could succeed a removed leader.
+
+    The leader hands over to the first member that has its whole log. So there is no race only if
+    it needs all running members to commit.
+    """
     if after.verb == "nominate":
         nominee = int(after.command.split()[1])
         return after.term(nominee) > before.term(nominee) + 1
@@ -162,7 +173,7 @@ def _is_a_race_of_successors(before: Step, after: Step) -> bool:
 
 
 def _calls_a_removed_node(before: Step, after: Step) -> bool:
-    """A leader waits for a removed node that is silent, but only for its own election timeout."""
+    """Whether a leader still calls a removed node. A real one does so only until its timeout."""
     for leader in after.leaders():
         if leader not in after.members(leader):
             return True
@@ -174,7 +185,7 @@ def _calls_a_removed_node(before: Step, after: Step) -> bool:
 
 
 def _nominates_an_outsider(step: Step) -> bool:
-    """A removed node stands for election unless its saved commit index says that it has left."""
+    """Whether a removed node is nominated. What a real one does depends on its saved state."""
     if step.verb != "nominate":
         return False
     nominee = step.nodes[int(step.command.split()[1])]
@@ -182,6 +193,6 @@ def _nominates_an_outsider(step: Step) -> bool:
 
 
 def _installs_a_snapshot(before: Step, after: Step) -> bool:
-    old = {one: node["snapshot_index"] for one, node in before.nodes.items()}
+    old = {node_id: node["snapshot_index"] for node_id, node in before.nodes.items()}
     return after.verb != "snapshot" and any(
-        node["snapshot_index"] != old.get(one, 0) for one, node in after.nodes.items())
+        node["snapshot_index"] != old.get(node_id, 0) for node_id, node in after.nodes.items())

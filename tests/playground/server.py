@@ -19,7 +19,8 @@ DEADLINE_SECONDS = 30
 _PAUSE_SECONDS_MIN, _PAUSE_SECONDS_MAX = 0.02, 0.15
 
 
-def comes_true(condition: Callable[[], object]) -> bool:
+def wait_until(condition: Callable[[], object]) -> bool:
+    """Polls the condition until it is true. Returns False if the deadline passes first."""
     deadline = time.monotonic() + DEADLINE_SECONDS
     pause = _PAUSE_SECONDS_MIN
     while not condition():
@@ -31,7 +32,10 @@ def comes_true(condition: Callable[[], object]) -> bool:
 
 
 def _reserve_port() -> socket.socket:
-    """As tests/support/reserved_port.h: a server may listen there, and nobody else gets it."""
+    """Reserves a port on which only a server with SO_REUSEADDR can listen.
+
+    tests/support/reserved_port.h explains the method.
+    """
     reserved = socket.socket()
     reserved.bind(("127.0.0.1", 0))
     reserved.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
@@ -39,12 +43,12 @@ def _reserve_port() -> socket.socket:
 
 
 class Server:
-    """It does not run before start(). A response is empty if the connection fails."""
+    """A server process, which runs after start(). A request returns {} if its connection fails."""
 
     def __init__(self, stage: int, node: int, directory: pathlib.Path) -> None:
         self._stage = stage
         self._ports = [_reserve_port(), _reserve_port()]
-        self._client_port, peer_port = (one.getsockname()[1] for one in self._ports)
+        self._client_port, peer_port = (port.getsockname()[1] for port in self._ports)
         self.member: Json = {"id": node, "client": f"127.0.0.1:{self._client_port}",
                              "peer": f"127.0.0.1:{peer_port}"}
         self.data = directory / f"node-{node}"
@@ -52,7 +56,7 @@ class Server:
         self._trace = directory / f"trace-{node}"
         self._process: subprocess.Popen[bytes] | None = None
         self._events: dict[str, list[Json]] = collections.defaultdict(list)
-        self._trace_bytes = 0  # that are in _events
+        self._trace_bytes = 0  # how much of the trace is parsed into _events
 
     def close(self) -> None:
         self.kill()
@@ -60,7 +64,7 @@ class Server:
             reserved.close()
 
     def start(self, command: list[str]) -> None:
-        """Returns when it serves, or has ended by itself."""
+        """Starts the server. Returns when it serves requests, or has exited."""
         self.kill()
         self._trace.write_bytes(b"")
         self._events.clear()
@@ -70,7 +74,7 @@ class Server:
                 [*command, "--id", str(self.member["id"]), "--data-dir", str(self.data.parent),
                  "--trace", str(self._trace)],
                 stdin=subprocess.DEVNULL, stdout=output, stderr=output)
-        if not comes_true(lambda: self.has_ended() or self.status()):
+        if not wait_until(lambda: self.has_ended() or self.status()):
             raise TimeoutError(f"a server does not start: {self.output()}")
 
     def kill(self) -> None:
@@ -86,34 +90,34 @@ class Server:
         return self._process is not None and self._process.poll() is None
 
     def has_ended(self) -> bool:
-        """By itself, and not by kill()."""
+        """Whether the process has exited by itself, and not by kill()."""
         return self._process is not None and not self.is_running()
 
     def output(self) -> str:
-        """What it has printed since its last start."""
+        """Returns what the process has printed since its last start."""
         return self._output.read_text()
 
     def traced(self, event: str, **fields: object) -> list[Json]:
-        """The events with these fields since its last start: see common/trace/trace.h."""
+        """Returns the matching events since the server's last start: see common/trace/trace.h."""
         with open(self._trace, "rb") as file:
             file.seek(self._trace_bytes)
             while (line := file.readline()).endswith(b"\n"):
                 self._trace_bytes += len(line)
                 written = json.loads(line)
                 self._events[written["event"]].append(written)
-        return [one for one in self._events[event] if fields.items() <= one.items()]
+        return [found for found in self._events[event] if fields.items() <= found.items()]
 
     def status(self) -> Json:
         return self._line({"op": "status"}) if self._stage < 4 else self.http("GET", "/v1/status")
 
     def ask(self, verb: str, key: str, **fields: str) -> Json:
-        """`verb` is get, put, delete or cas."""
+        """Sends a get, put, delete or cas, and returns the response."""
         if self._stage < 4:
             return self._line({"op": verb, "key": key, **fields})
         return self.http("PUT" if verb == "cas" else verb.upper(), f"/v1/kv/{key}", fields)
 
     def stored_value(self, key: str) -> str | None:
-        """From its own store, without a word to another node."""
+        """Returns the value in the server's own store, by a stale read."""
         query = "" if self._stage < 4 else "?consistency=stale"
         return self.ask("get", key + query).get("value")
 
@@ -126,6 +130,7 @@ class Server:
         return {}
 
     def _line(self, request: Json) -> Json:
+        """Sends a request in the JSON-lines protocol of the stages before 4."""
         with contextlib.suppress(OSError), \
                 socket.create_connection(("127.0.0.1", self._client_port)) as connection, \
                 connection.makefile("rb") as lines:

@@ -1,4 +1,7 @@
-"""What the playground's engine says after a command, in the form in which it is compared."""
+"""The simulated cluster's state after a command, in the form in which it is compared.
+
+The playground's engine (learn/playground/README.md) returns a report for each command.
+"""
 import dataclasses
 import pathlib
 from typing import Any
@@ -19,6 +22,8 @@ def program_of(stage: int, name: str) -> pathlib.Path:
 
 @dataclasses.dataclass(frozen=True)
 class Step:
+    """One command, the state of all nodes and links after it, and the answers to clients."""
+
     command: str
     nodes: dict[int, Node]
     cuts: set[tuple[int, int]]
@@ -35,10 +40,10 @@ class Step:
         return self.command.split()[0]
 
     def running(self) -> list[int]:
-        return [one for one, node in self.nodes.items() if node["is_running"]]
+        return [node_id for node_id, node in self.nodes.items() if node["is_running"]]
 
     def leaders(self) -> list[int]:
-        return [one for one, node in self.nodes.items() if node["role"] == "leader"]
+        return [node_id for node_id, node in self.nodes.items() if node["role"] == "leader"]
 
     def term(self, node: int) -> int:
         return self.nodes[node]["term"]
@@ -47,29 +52,29 @@ class Step:
         return self.nodes[node]["snapshot_index"] + len(self.nodes[node]["log"])
 
     def members(self, node: int) -> set[int]:
-        """As far as this node knows. Before stage 8, all nodes are members."""
+        """The members in this node's configuration. Before stage 8, all nodes are members."""
         return {*self.nodes[node]["members"], *self.nodes[node]["new_members"]} or {*self.nodes}
 
     def linked(self, node: int) -> set[int]:
-        """The other running nodes to which it has a link."""
-        return {one for one in self.running() if one != node and (node, one) not in self.cuts}
+        """The other running nodes whose link from this node is not cut."""
+        return {peer for peer in self.running() if peer != node and (node, peer) not in self.cuts}
 
     def reached(self, node: int) -> set[int]:
-        """Those that get its requests."""
+        """The linked nodes that are members, and so get this node's requests."""
         return self.linked(node) & self.members(node)
 
     def has_majority(self, node: int) -> bool:
-        """With itself. During a change, of both sets of members."""
+        """Whether the node and those it reaches are a majority; in a change, of both sets."""
         present = self.reached(node) | {node}
         sets = [self.nodes[node]["members"] or [*self.nodes], self.nodes[node]["new_members"]]
         return all(2 * len(present.intersection(ids)) > len(ids) for ids in sets if ids)
 
     def led(self) -> set[int]:
-        """The leaders, and the nodes that hear one."""
-        return {one for leader in self.leaders() for one in [leader, *self.reached(leader)]}
+        """The leaders, and the nodes that a leader reaches."""
+        return {node for leader in self.leaders() for node in [leader, *self.reached(leader)]}
 
-    def row(self, one: int) -> Row:
-        node = self.nodes[one]
+    def row(self, node_id: int) -> Row:
+        node = self.nodes[node_id]
         return {"role": _ROLES.get(node["role"], node["role"]),
                 "term": node["term"],
                 "vote": node["vote"],
@@ -81,7 +86,7 @@ class Step:
 
 
 def text_of(answer: Answer) -> str:
-    """The reasons for an error are the playground's own words, so they are left out."""
+    """Returns an answer's result or outcome. An error's wording is the playground's own."""
     return answer["text"] if answer["outcome"] == "done" else answer["outcome"]
 
 
