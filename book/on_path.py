@@ -21,7 +21,8 @@ TESTS_OF_STAGES = _TREE % ("", "../stage*/TESTS")  # The menu folds them into on
 # Pages that the README's tables leave out, by their group.
 _UNLISTED = {"Networks": ["common/net/README"], "Testing": ["tests/*", "tests/playground/README"],
              "Reference": ["stage*/EXTRAS", "book/scenes", "learn/levels/README", "learn/practice/exercises/README",
-                           "common/README", "examples/*/*"]}
+                           "common/README", "learn/README", "library/README", "tools/README",
+                           "examples/*/*"]}
 
 
 def with_steps(name: str, page: str) -> str:
