@@ -13,14 +13,14 @@ constexpr char kPolicy[] =
     "default-src 'none'; script-src 'self'; style-src 'self'; connect-src "
     "'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
-// Takes as long for any wrong text of the same length, so that nobody can guess
-// a token byte by byte.
+// Compares in constant time, so that response times don't reveal the token byte
+// by byte.
 bool is_same_secret(const std::string& one, const std::string& other) {
   return one.size() == other.size() &&
          CRYPTO_memcmp(one.data(), other.data(), one.size()) == 0;
 }
 
-// With any port: a tunnel to the console may begin at another one.
+// Accepts any port, because a tunnel to the console may use another local port.
 bool is_this_machine(std::string_view host) {
   const std::size_t colon = std::min(host.find(':'), host.size());
   const std::string_view name = host.substr(0, colon);

@@ -1,12 +1,13 @@
-// Who may use the console: its page can kill processes and run a program, and
-// any page that is open in the same browser can send requests to this machine.
+// Access control for the console. Its page can kill processes and run a
+// program, and any page in the same browser can send requests to this machine.
 //
-// - The server listens on 127.0.0.1, and takes only requests for that name. So
-//   another site can't reach it under a name of its own (DNS rebinding).
-// - A request of another origin is refused, and no header allows one to read a
-//   response.
-// - Each request but those for the page itself has the token that the launcher
-//   has printed in the address.
+// - The server listens on 127.0.0.1, and accepts only that address or localhost
+//   in the Host header. So another site can't reach it under a name of its own
+//   (DNS rebinding).
+// - Cross-origin requests are rejected, and no CORS header allows another
+//   origin to read a response.
+// - Every request, except for the page's own files, must carry the token from
+//   the address that the launcher has printed.
 //
 // Pure; any thread may call.
 #pragma once
@@ -24,12 +25,12 @@ class ConsoleAccess {
   // REQUIRES: `token` is not empty.
   explicit ConsoleAccess(std::string token);
 
-  // Why `request` is refused; nothing if it is not. The page's own files need
-  // no token: a browser asks for them before it knows one.
+  // Returns why `request` is rejected, or nothing if it is allowed. The page's
+  // own files need no token: a browser loads them before a script can send it.
   std::optional<ApiError> refusal_of(const HttpRequest& request,
                                      bool needs_token) const;
 
-  // What a browser must know of each response.
+  // Returns the headers of every response: its type, and the security policies.
   static HttpHeaders headers(const std::string& content_type);
 
  private:

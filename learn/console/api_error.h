@@ -1,4 +1,4 @@
-// Why a request of the page is not done, for the learner.
+// The errors of the console's HTTP API. The page shows them to the learner.
 #pragma once
 
 #include <string>
@@ -16,6 +16,7 @@ struct ApiError {
 template <typename T>
 using ApiResult = tl::expected<T, ApiError>;
 
+// Returns a failed ApiResult.
 inline tl::unexpected<ApiError> refusal(int status, std::string message) {
   return tl::make_unexpected(ApiError{status, std::move(message)});
 }

@@ -10,7 +10,7 @@
 namespace raft {
 namespace {
 
-// Whoever reads from a terminal in the background is stopped.
+// A background process that reads from its terminal is stopped by SIGTTIN.
 bool is_in_foreground() {
   return isatty(STDIN_FILENO) == 1 && tcgetpgrp(STDIN_FILENO) == getpgrp();
 }
@@ -23,25 +23,27 @@ bool has_desktop() {
 
 }  // namespace
 
-BrowserOffer::BrowserOffer() : is_open_(has_desktop() && is_in_foreground()) {}
+BrowserOffer::BrowserOffer()
+    : is_active_(has_desktop() && is_in_foreground()) {}
 
 std::string BrowserOffer::text() const {
-  return is_open_ ? " (Enter opens it)" : "";
+  return is_active_ ? " (Enter opens it)" : "";
 }
 
 void BrowserOffer::run_iteration(const std::string& address) {
-  if (!is_open_ || !is_in_foreground()) return;
+  if (!is_active_ || !is_in_foreground()) return;
   pollfd input{.fd = STDIN_FILENO, .events = POLLIN, .revents = 0};
   if (poll(&input, 1, 0) <= 0) return;
   char text[256];
   if (read(STDIN_FILENO, text, sizeof text) <= 0) {
-    is_open_ = false;
+    is_active_ = false;
     return;
   }
-  // In a session of its own, so that Ctrl-C here doesn't end the browser. Each
-  // user of the machine can read its command line, so that has only a file
-  // which leads to the address. Ubuntu's browsers see no hidden files, and no
-  // /tmp.
+  // The browser gets its own session, so that Ctrl-C here doesn't end it. Every
+  // user of the machine can read its command line, and the address contains the
+  // token, so the command line only names a file that redirects there. The file
+  // is in the home directory, because Ubuntu's sandboxed browsers can read
+  // neither hidden files nor /tmp.
   ChildProcess browser({.command = {"/usr/bin/setsid", "-f", "sh", "-c", R"(
       exec >/dev/null 2>&1
       page=$(mktemp ~/raft-console-XXXXXX.html)

@@ -1,5 +1,5 @@
-// Offers the learner to open the page in the browser of this desktop. Belongs
-// to one thread.
+// Lets the learner press Enter in the terminal to open the console's page in
+// the desktop's browser. Use it from one thread only.
 #pragma once
 
 #include <string>
@@ -8,18 +8,18 @@ namespace raft {
 
 class BrowserOffer {
  public:
-  // There is an offer if the program runs on a desktop, in the foreground of a
-  // terminal.
+  // The offer is active only if the program runs on a desktop, in the
+  // foreground of a terminal.
   BrowserOffer();
 
-  // For the line before the address: " (Enter opens it)", or nothing.
+  // Returns the text to print: " (Enter opens it)", or "" if it is not active.
   std::string text() const;
 
   // Opens `address` if the learner has pressed Enter since the last call.
   void run_iteration(const std::string& address);
 
  private:
-  bool is_open_ = false;
+  bool is_active_ = false;
 };
 
 }  // namespace raft

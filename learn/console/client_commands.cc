@@ -20,14 +20,16 @@ namespace {
 
 constexpr std::size_t kRunningMax = 8;
 
-// Not what reads or writes a file, runs a program, or never ends.
+// The page may not run a command that uses a file, runs a program, or never
+// ends.
 bool is_for_page(const ClientOptions& options) {
   const std::string& name = options.command.front();
   return name != "set-members" && name != "lock" && name != "watch" &&
          options.value_file.empty() && options.output_file.empty();
 }
 
-// Without sessions, the client asks the leader only.
+// Returns the value of --server. In a stage without sessions, the client takes
+// only one address: the first, which is the leader's.
 std::string servers_of(const std::vector<NodeAddress>& servers,
                        const std::string& stage) {
   std::string list;
@@ -39,7 +41,7 @@ std::string servers_of(const std::vector<NodeAddress>& servers,
   return list;
 }
 
-// "add-member 6" is enough: the addresses are those of the node that runs.
+// Completes "add-member 6" with the client and peer addresses of node 6.
 void add_addresses(std::vector<std::string>& words,
                    const std::vector<NodeAddress>& servers) {
   if (words.size() != 2 || words.front() != "add-member") return;
@@ -50,10 +52,10 @@ void add_addresses(std::vector<std::string>& words,
   }
 }
 
-// One to ten seconds.
+// Returns the duration in "bench [SECONDS]", or "" unless it is 1 to 10.
 std::string bench_seconds(const std::vector<std::string>& words) {
-  constexpr char kUsual[] = "3";
-  if (words.size() == 1) return kUsual;
+  constexpr char kDefault[] = "3";
+  if (words.size() == 1) return kDefault;
   if (words.size() > 2) return "";
   const std::string& text = words[1];
   const bool is_number =
@@ -64,7 +66,8 @@ std::string bench_seconds(const std::vector<std::string>& words) {
 ClientCommands::Finished run_client(const std::vector<std::string>& command,
                                     const std::atomic<bool>& is_stopping) {
   constexpr std::size_t kOutputBytesMax = 4 << 20;
-  constexpr std::int64_t kLookMs = 100;
+  constexpr std::int64_t kPollMs = 100;
+  constexpr int kOutcomeUnknown = 4;  // an exit status of the client
   const TimePoint begin = Clock::now();
   ChildProcess client(
       {.command = command, .captures_stdout = true, .captures_stderr = true});
@@ -76,14 +79,14 @@ ClientCommands::Finished run_client(const std::vector<std::string>& command,
       client.send_signal(SIGKILL);
     }
     // Returns early when there is output, or when the client has ended.
-    while (client.read_output(output, deadline_in_ms(kLookMs)) &&
+    while (client.read_output(output, deadline_in_ms(kPollMs)) &&
            output.size() <= kOutputBytesMax && !is_stopping) {
     }
     while (client.read_error(error, Clock::now())) {
     }
     status = client.wait(deadline_in_ms(1));
   }
-  // What it wrote between the last look and its end.
+  // Reads the output that the client wrote just before it ended.
   while (client.read_output(output, Clock::now())) {
   }
   while (client.read_error(error, Clock::now())) {
@@ -94,7 +97,7 @@ ClientCommands::Finished run_client(const std::vector<std::string>& command,
   if (text.ends_with('\n')) text.pop_back();
   return {.output = text.starts_with('{') ? json_excerpt(text)
                                           : text.substr(0, kExcerptBytesMax),
-          .status = status->signal == 0 ? status->code : 4,
+          .status = status->signal == 0 ? status->code : kOutcomeUnknown,
           .ms = static_cast<std::uint64_t>(passed.count())};
 }
 
@@ -130,7 +133,7 @@ ApiResult<std::vector<std::string>> ClientCommands::command_line(
                    "this works in a terminal only: it uses a file, runs a "
                    "program, or never ends");
   }
-  // A change of members takes as long as a newcomer needs for the log.
+  // A membership change lasts until the new member has caught up with the log.
   const bool is_change = name.ends_with("-member");
   line.insert(line.end(), {"--timeout-ms", is_change ? "60000" : "10000"});
   if (!command->json) line.push_back("--json");

@@ -1,5 +1,5 @@
-// Runs the stage's own client for the page: a fixed list of commands, without a
-// shell, and for a limited time.
+// Runs the stage's client program for the console's page: only a fixed list of
+// commands, without a shell, and with a time limit.
 //
 // Each command runs in a thread of its own, so that the learner can kill a node
 // while a client waits.
@@ -21,20 +21,20 @@ namespace raft {
 class ClientCommands {
  public:
   struct Finished {
-    std::string output = {};  // shortened; what it said on stderr, if nothing
+    std::string output = {};  // its stdout, or else its stderr; shortened
     int status = 0;  // the client's exit status
-    std::uint64_t ms = 0;
+    std::uint64_t ms = 0;  // how long it ran
   };
   using OnFinished = std::function<void(Finished)>;
 
-  // `client` is the path of the stage's program.
+  // `client` is the path of the stage's client program.
   ClientCommands(std::string client, std::string stage);
 
-  // Kills those that run.
+  // Kills the clients that are still running.
   ~ClientCommands();
 
-  // How to run the client's command `words`. Fails if it is invalid, or if it
-  // uses a file, runs a program, or never ends.
+  // Returns the command line that runs the client command `words`. Fails if the
+  // command is invalid, uses a file, runs a program, or never ends.
   ApiResult<std::vector<std::string>> command_line(
       const std::vector<std::string>& words,
       const std::vector<NodeAddress>& servers) const;

@@ -1,3 +1,4 @@
+// Tests the command lines that the console builds for the stage's client.
 #include "learn/console/client_commands.h"
 
 #include <algorithm>
@@ -28,6 +29,7 @@ struct Fixture : Test {
   ClientCommands commands_{"client", kStage};
 };
 
+// Returns the parsed options as text, so that tests can compare them.
 std::string meaning_of(const ClientOptions& options) {
   std::string text = options.expect_absent ? "absent" : "";
   for (const bool flag : {options.table, options.stale, options.prefix}) {
@@ -38,18 +40,21 @@ std::string meaning_of(const ClientOptions& options) {
   return text;
 }
 
-// Each of these returns nothing for a command that is refused.
+// Returns "error: ", the meaning_of() `words` as arguments of the client
+// program, and a newline. Returns "" if the client rejects them.
 std::string on_command_line(Words words) {
   words.insert(words.begin(), {"client", "--server=h:1"});
   std::vector<char*> arguments;
   for (std::string& word : words) arguments.push_back(word.data());
-  // The process ends with status 2 then, and not by fatal().
+  // The child process reports the meaning through fatal(). After a usage error
+  // it exits with status 2 instead, and so has no such message.
   return death_message([&] {
     const int count = static_cast<int>(arguments.size());
     fatal(meaning_of(parse_client_options(kStage, count, arguments.data())));
   });
 }
 
+// Like on_command_line(), but types the words at the client's prompt.
 std::string at_the_prompt(const Words& words) {
   std::string line;
   for (const std::string& word : words) line += quoted(word) + " ";
@@ -69,7 +74,8 @@ Words random_command(std::uint64_t seed) {
       "--table --expect-absent --stale --verbose --server=h:2");
   const Words all(std::istream_iterator<std::string>(list), {});
   std::mt19937_64 random(seed);
-  Words words = {all[random() % 5]};
+  constexpr std::size_t kCommandNames = 5;  // they are the first words in `all`
+  Words words = {all[random() % kCommandNames]};
   for (std::uint64_t more = random() % 6; more > 0; --more) {
     words.push_back(all[random() % all.size()]);
   }

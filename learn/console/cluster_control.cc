@@ -13,16 +13,16 @@
 #include "common/program/signals.h"
 #include "common/shell_words.h"
 #include "common/trace/trace.h"
-#include "learn/console/dictation.h"
 #include "learn/console/node_faults.h"
+#include "learn/console/preset_log.h"
 
 namespace raft {
 namespace {
 
 constexpr std::uint64_t kNodesMaxOnPage = 9;
 
-// Ctrl-C at the terminal reaches the nodes, too, and they may end before the
-// launcher has taken its own signal.
+// Returns whether a stop signal waits for the launcher. Ctrl-C also reaches the
+// nodes, which may end before the launcher handles it. That is not a crash.
 bool is_stop_pending() {
   sigset_t pending;
   CHECK(sigpending(&pending) == 0);
@@ -38,14 +38,14 @@ NodeAddress built_in_address(std::uint64_t base_port, NodeId id) {
   return built_in_cluster(id, base_port).nodes.back();
 }
 
-// For what the first stage that has `what` brings.
-tl::unexpected<ApiError> not_yet(const std::string& can,
-                                 const std::string& what) {
-  const std::string stage = std::to_string(first_with().at(what));
-  return refusal(409, can + " from stage " + stage + " on");
+// Returns the error that `ability` needs the first stage that has `feature`.
+tl::unexpected<ApiError> needs_later_stage(const std::string& ability,
+                                           const std::string& feature) {
+  const std::string stage = std::to_string(first_with().at(feature));
+  return refusal(409, ability + " from stage " + stage + " on");
 }
 
-// Fails if another process listens there.
+// Fails if another process listens on the node's client or peer address.
 ApiResult<void> check_free(const NodeAddress& address) {
   for (const std::string& one : {address.client, address.peer}) {
     const auto socket = listen_on(one);
@@ -54,6 +54,7 @@ ApiResult<void> check_free(const NodeAddress& address) {
   return {};
 }
 
+// Parses "MIN:MAX" into two numbers. Returns none if there is no colon.
 std::vector<std::uint64_t> range_of(const std::string& timeout) {
   const std::size_t colon = timeout.find(':');
   if (colon == std::string::npos) return {};
@@ -149,7 +150,8 @@ ApiResult<std::string> ClusterControl::signal(NodeId id,
   (*node)->state = state;
   const std::string command =
       "kill " + name + " " + std::to_string(process.process.pid());
-  say_process(**node, JsonWriter().add("by", "you").add("command", command));
+  record_process_event(**node,
+                       JsonWriter().add("by", "you").add("command", command));
   return command;
 }
 
@@ -165,7 +167,7 @@ ApiResult<std::string> ClusterControl::restart(
 }
 
 ApiResult<std::string> ClusterControl::join(NodeId id) {
-  if (!has("members")) return not_yet("nodes can join", "members");
+  if (!has("members")) return needs_later_stage("nodes can join", "members");
   if (!options_.base_port || !options_.is_temporary) {
     return refusal(409,
                    "this cluster has persistent data or fixed addresses, so "
@@ -191,14 +193,14 @@ ApiResult<std::string> ClusterControl::join(NodeId id) {
 // REQUIRES: the data is temporary.
 void ClusterControl::remove_data(NodeId id) const {
   if (options_.data_dir.empty()) return;
-  std::error_code ignored;  // then the node says what is wrong
+  std::error_code ignored;  // if it fails, the node reports the problem
   std::filesystem::remove_all(options_.data_dir + "/node-" + std::to_string(id),
                               ignored);
 }
 
 ApiResult<std::string> ClusterControl::set_faults(NodeId id,
                                                   const JsonObject& change) {
-  if (!has("http")) return not_yet("links can be cut", "http");
+  if (!has("http")) return needs_later_stage("links can be cut", "http");
   const auto node = find(id);
   if (!node) return tl::make_unexpected(node.error());
   auto faults = changed_faults((*node)->faults, change);
@@ -210,7 +212,7 @@ ApiResult<std::string> ClusterControl::set_faults(NodeId id,
 ApiResult<std::string> ClusterControl::set_link(NodeId one,
                                                 NodeId other,
                                                 bool is_cut) {
-  if (!has("http")) return not_yet("links can be cut", "http");
+  if (!has("http")) return needs_later_stage("links can be cut", "http");
   if (one == other) return refusal(400, "a link needs two different nodes");
   const auto here = find(one);
   if (!here) return tl::make_unexpected(here.error());
@@ -224,8 +226,8 @@ ApiResult<std::string> ClusterControl::set_link(NodeId one,
 void ClusterControl::change_faults(Node& node, std::string faults) {
   if (node.faults == faults) return;
   node.faults = std::move(faults);
-  node.has_old_faults = true;
-  node.next_call = {};
+  node.has_undelivered_faults = true;
+  node.next_delivery = {};
   events_.add("faults",
               wall_clock_us(),
               JsonWriter()
@@ -241,21 +243,25 @@ NodeRequest ClusterControl::faults_request(const Node& node) {
           .json = node.faults};
 }
 
-// A node that is paused or that starts gets them when it can.
+// Sends the node its faults if it lacks them. If the node is paused or still
+// starting, a later call tries again.
 void ClusterControl::deliver_faults(Node& node) {
   constexpr std::int64_t kPauseMs = 200;
-  if (!node.has_old_faults || node.state != State::kRunning) return;
-  if (Clock::now() < node.next_call) return;
-  node.has_old_faults = !call_node(faults_request(node));
-  node.next_call = deadline_in_ms(kPauseMs);
+  if (!node.has_undelivered_faults || node.state != State::kRunning) return;
+  if (Clock::now() < node.next_delivery) return;
+  node.has_undelivered_faults = !call_node(faults_request(node));
+  node.next_delivery = deadline_in_ms(kPauseMs);
 }
 
-ApiResult<std::string> ClusterControl::dictate(NodeId id,
-                                               const JsonObject& history) {
-  if (!has("elections")) return not_yet("a log can be dictated", "elections");
+ApiResult<std::string> ClusterControl::preset_log(NodeId id,
+                                                  const JsonObject& history) {
+  if (!has("elections")) {
+    return needs_later_stage("a log can be dictated", "elections");
+  }
   const auto node = find(id);
   if (!node) return tl::make_unexpected(node.error());
-  const auto requests = dictation((*node)->address, history, has("members"));
+  const auto requests =
+      preset_log_requests((*node)->address, history, has("members"));
   if (!requests) return refusal(400, requests.error().message);
   for (const NodeRequest& request : *requests) {
     const auto done = call_node(request);
@@ -273,7 +279,8 @@ void ClusterControl::run_iteration() {
     if (death->status != ExitStatus{}) has_seen_crash_ = true;
     say_on_stderr(death->node->name() + " " + describe(death->status) +
                   "; restart it on the page");
-    say_process(node, JsonWriter().add("how", describe(death->status)));
+    record_process_event(node,
+                         JsonWriter().add("how", describe(death->status)));
   }
   for (auto& [id, node] : known_) deliver_faults(node);
 }
@@ -399,18 +406,20 @@ void ClusterControl::start(Node& node,
   events_.forget(node.address.id);
   nodes_.start(node.address, command, kTracePipeVariable);
   node.state = State::kRunning;
-  node.has_old_faults = has_faults;
-  node.next_call = {};
-  say_process(node,
-              JsonWriter()
-                  .add("is_new", true)
-                  .add_numbers("election_timeout_ms",
-                               range_of(election_timeout_ms.empty()
-                                            ? options_.election_timeout_ms
-                                            : election_timeout_ms)));
+  node.has_undelivered_faults = has_faults;
+  node.next_delivery = {};
+  record_process_event(
+      node,
+      JsonWriter()
+          .add("is_new", true)
+          .add_numbers("election_timeout_ms",
+                       range_of(election_timeout_ms.empty()
+                                    ? options_.election_timeout_ms
+                                    : election_timeout_ms)));
 }
 
-void ClusterControl::say_process(const Node& node, const JsonWriter& more) {
+void ClusterControl::record_process_event(const Node& node,
+                                          const JsonWriter& more) {
   const auto pid =
       static_cast<std::uint64_t>(nodes_.find(node.address.id)->process.pid());
   events_.add("process",

@@ -1,9 +1,9 @@
-// What a learner does to the nodes: kills, pauses, restarts and cuts them off.
-// Each act is an event of the recording, and each function returns a command
-// that a learner could type for the same.
+// Performs the learner's actions on the nodes of a local cluster: kills,
+// pauses, restarts and partitions them. Each action is recorded as an event,
+// and returns the shell command with which a learner could do the same.
 //
-// Belongs to the main thread, as LocalNodes does. Nothing here waits for a node
-// to start: is_ready() says when it serves clients.
+// Use it only on the main thread, like LocalNodes. Nothing here waits for a
+// node to start: is_ready() says when it serves clients.
 #pragma once
 
 #include <cstdint>
@@ -22,7 +22,7 @@
 
 namespace raft {
 
-// What a scene wants of its cluster; what is empty or 0 is as usual.
+// The options for a new cluster. "" or 0 selects the launcher's own setting.
 struct NewCluster {
   std::uint64_t nodes = 5;
   std::string election_timeout_ms = {};  // MIN:MAX
@@ -38,7 +38,7 @@ class ClusterControl {
   // Starts all nodes for the first time.
   void launch();
 
-  // A new and empty cluster takes the place of this one.
+  // Replaces this cluster with a new, empty one.
   ApiResult<std::string> renew(const NewCluster& wanted);
 
   ApiResult<std::string> kill(NodeId id);
@@ -49,32 +49,33 @@ class ClusterControl {
   // Starts a node that is no member yet, with an empty disk.
   ApiResult<std::string> join(NodeId id);
 
-  // Changes some faults of a node. They outlive its process, as a cut cable
-  // does.
+  // Changes the injected faults of a node that `change` names. Faults survive a
+  // restart of the node, as a cut cable does.
   ApiResult<std::string> set_faults(NodeId id, const JsonObject& change);
   // Cuts a link at both of its ends, or heals it.
   ApiResult<std::string> set_link(NodeId one, NodeId other, bool is_cut);
 
-  // Gives a node a log, and then a vote, by the messages that bring them:
-  // {"terms":[1,1,2],"leader":1,"commit":1,"vote":5,"term":7}, where the
-  // fields after "leader" may be missing.
-  ApiResult<std::string> dictate(NodeId id, const JsonObject& history);
+  // Gives a node a log, and then a vote, by sending it Raft's own RPCs.
+  // `history` is {"terms":[1,1,2],"leader":1,"commit":1,"vote":5,"term":7}: the
+  // terms of the entries and their sender, and optionally the commit index, and
+  // the candidate and term of the vote.
+  ApiResult<std::string> preset_log(NodeId id, const JsonObject& history);
 
-  // To be called often: notes which nodes have ended, and tells nodes of the
-  // faults that they don't know yet.
+  // Records which nodes have ended, and sends nodes the faults that they have
+  // not received yet. Call it often.
   void run_iteration();
 
   // Whether the node accepts clients, or has ended.
   bool is_ready(NodeId id);
 
-  // Whether a node has ended by itself, and not in order.
+  // Whether a node has ended by itself, with a failure status or by a signal.
   bool has_seen_crash() const { return has_seen_crash_; }
 
-  // What the page has to know of the cluster.
+  // Returns the JSON of GET /api/cluster: the stage, its features, the nodes.
   JsonWriter description() const;
 
-  // For the client: the addresses of all nodes by id, the leader's first if it
-  // is fixed.
+  // Returns the addresses of all nodes, ordered by id. In a stage with a fixed
+  // leader, the leader comes first.
   std::vector<NodeAddress> addresses() const;
 
  private:
@@ -83,15 +84,15 @@ class ClusterControl {
   struct Node {
     NodeAddress address = {};
     State state = State::kRunning;
-    bool joins = false;
-    std::string faults = {};
-    bool has_old_faults = false;  // than `faults`
-    TimePoint next_call = {};  // to tell it
+    bool joins = false;  // it is started with --join
+    std::string faults = {};  // the JSON document for PUT /v1/faults
+    bool has_undelivered_faults = false;  // the process lacks `faults`
+    TimePoint next_delivery = {};  // the earliest time to send them again
   };
 
-  // Whether the cluster's stage does.
-  bool has(const std::string& what) const {
-    return stage_has(options_.stage, what);
+  // Whether the cluster's stage has a feature, such as "elections".
+  bool has(const std::string& feature) const {
+    return stage_has(options_.stage, feature);
   }
   static std::string name_of(State state);
   static bool is_alive(const Node& node);
@@ -107,14 +108,14 @@ class ClusterControl {
   void change_faults(Node& node, std::string faults);
   static NodeRequest faults_request(const Node& node);
   void deliver_faults(Node& node);
-  void say_process(const Node& node, const JsonWriter& more);
+  void record_process_event(const Node& node, const JsonWriter& more);
 
   const ConsoleOptions options_;
   LocalNodes& nodes_;
   TraceMerger& events_;
   std::uint64_t size_;
   std::uint64_t snapshot_log_bytes_;
-  std::map<NodeId, Node> known_;
+  std::map<NodeId, Node> known_;  // all nodes, running or not
   bool has_seen_crash_ = false;
 };
 

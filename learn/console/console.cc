@@ -20,14 +20,15 @@ std::string type_of(std::string_view path) {
   return "text/javascript";
 }
 
-// The client program lies beside the server, which is the nodes' command. In
-// the package, both have longer names.
+// Returns the path of the client program, which is in the server's directory.
+// In the installed package, both names begin with "raft-".
 std::string client_beside(const std::filesystem::path& server) {
   const bool is_installed = server.filename() == "raft-server";
   return server.parent_path() / (is_installed ? "raft-client" : "client");
 }
 
-// A port on 127.0.0.1: `wanted` if it is free, else one that the kernel picks.
+// Returns an address on 127.0.0.1: with port `wanted` if that is free, and
+// otherwise with port 0, for which the kernel picks a free port.
 std::string address_to_serve(const std::optional<std::uint64_t>& wanted) {
   const std::string host = "127.0.0.1:";
   if (wanted && *wanted != 0 && listen_on(host + std::to_string(*wanted))) {
@@ -48,7 +49,7 @@ Console::Console(ConsoleOptions options, LocalNodes& nodes)
       }) {}
 
 Console::~Console() {
-  // Nobody posts a task for what is gone by then.
+  // The server stops first, so that it posts no task to a closed queue.
   server_.reset();
   tasks_.close();
 }
@@ -70,7 +71,7 @@ std::string Console::serve() {
                         .connections_max = kConnectionsMax,
                         .stop_timeout_ms = 100});
   const std::string port = std::to_string(server_->port());
-  // GitHub passes this port of a codespace on, from an address of its own.
+  // In a codespace, GitHub forwards the port from an address of its own.
   const char* name = std::getenv("CODESPACE_NAME");
   return (name ? "https://" + (name + ("-" + port)) + ".app.github.dev/#"
                : "http://127.0.0.1:" + port + "/#") +
@@ -83,13 +84,14 @@ void Console::run_iteration() {
     const auto tasks = tasks_.pop_all(end);
     for (const auto& task : *tasks) task();
   }
-  // What is older than this is in the pipes, see TraceMerger.
+  // Every event before `begin_us` is already in its pipe: see
+  // TraceMerger::take_before().
   constexpr std::uint64_t kMarginUs = 1000;
   const std::uint64_t begin_us = wall_clock_us() - kMarginUs;
   for (auto& [id, node] : nodes_.all()) {
-    text_.clear();
-    node.process.read_pipe(text_);
-    events_.read(id, text_);
+    pipe_buffer_.clear();
+    node.process.read_pipe(pipe_buffer_);
+    events_.read(id, pipe_buffer_);
   }
   control_.run_iteration();
   recording_.add(events_.take_before(begin_us));

@@ -1,14 +1,15 @@
-// The live console: a page that shows a local cluster of real processes, and
-// breaks it. The launcher serves it (--console).
+// The live console: a web page that shows a local cluster of real processes,
+// and lets the learner inject faults. The launcher, the process that starts the
+// nodes, serves it (--console). README.md has the design.
 //
-//   recording, trace_merger   what has happened
-//   cluster_control           what the learner does to the nodes
-//   client_commands           what clients ask
-//   access, console_api       who may use it, and how
-//   page/, scenes/            what the browser gets
+//   recording, trace_merger   the events of the cluster
+//   cluster_control           the learner's actions on the nodes
+//   client_commands           runs the client program
+//   access, console_api       access control, and the HTTP API
+//   page/, scenes/            the files for the browser
 //
-// The main thread does all the work, an iteration at a time. The HTTP server's
-// thread only hands requests on.
+// The main thread does all the work, one iteration at a time. The HTTP server's
+// thread only queues requests for it.
 #pragma once
 
 #include <cstdint>
@@ -32,7 +33,7 @@ namespace raft {
 
 class Console {
  public:
-  // How long an iteration waits for requests, and how old news can be.
+  // How long an iteration waits for requests, which also delays new events.
   static constexpr int kIterationMs = 40;
 
   Console(ConsoleOptions options, LocalNodes& nodes);
@@ -43,26 +44,26 @@ class Console {
   // Starts all nodes.
   void launch() { control_.launch(); }
 
-  // Begins to serve the page on the base port, which no node uses; on another
-  // port if there is none, or if it is in use. Returns the address for the
-  // browser, which has the token in it: whoever knows it can do all of this.
+  // Starts serving the page on the base port, which no node uses, or on any
+  // free port if there is no base port or it is in use. Returns the address for
+  // the browser. It contains the token, so it gives full control of the nodes.
   std::string serve();
 
-  // Handles requests for kIterationMs, and then takes in what the nodes have
-  // told. To be called again and again.
+  // Handles requests for kIterationMs, and then reads the nodes' new events.
+  // Call it in a loop.
   void run_iteration();
 
-  // Whether a node has ended by itself, and not in order.
+  // Whether a node has ended by itself, with a failure status or by a signal.
   bool has_seen_crash() const { return control_.has_seen_crash(); }
 
  private:
-  // For one request at a time.
+  // Queues the request for the main thread, which checks access and responds.
   void handle(HttpRequest request, const HttpServerOptions::Respond& respond);
 
   LocalNodes& nodes_;
   const std::optional<std::uint64_t> base_port_;
   Inbox<std::function<void()>> tasks_;  // for the main thread
-  std::string text_;  // of one pipe; keeps its memory
+  std::string pipe_buffer_;  // reused for each read from a pipe
   TraceMerger events_;
   Recording recording_;
   ClientCommands clients_;

@@ -17,8 +17,8 @@ namespace {
 constexpr char kJson[] = "application/json";
 constexpr std::int64_t kStartTimeoutMs = 10'000;
 
-// Nobody stands for election.
-constexpr char kNever[] = "50000:60000";
+// The election timeout for "never", in ms: so long that no election starts.
+constexpr char kNoElectionTimeout[] = "50000:60000";
 
 ApiResult<std::uint64_t> read_number(const std::string& text) {
   if (const auto number = number_in(text)) return *number;
@@ -29,12 +29,12 @@ tl::unexpected<ApiError> no_such_request() {
   return refusal(404, "there is no such request");
 }
 
-// MIN:MAX in `body`; empty if there is none.
+// Returns the election timeout in `body` as MIN:MAX, or "" if it has none.
 ApiResult<std::string> election_timeout_in(const JsonObject& body) {
   if (!body.has("election_timeout_ms")) return "";
   const auto text = body.string("election_timeout_ms");
   if (!text) return refusal(400, text.error().message);
-  if (*text == "never") return kNever;
+  if (*text == "never") return kNoElectionTimeout;
   if (range_in(*text, 60'000)) return *text;
   return refusal(400, "election_timeout_ms must be MIN:MAX or never");
 }
@@ -47,7 +47,7 @@ ApiResult<void> respond_with(const ApiResult<std::string>& command,
   return {};
 }
 
-// An array of strings.
+// Returns the words as a JSON array of strings.
 std::string json_list(const std::vector<std::string>& words) {
   std::string list;
   for (const std::string& word : words) {
@@ -57,6 +57,7 @@ std::string json_list(const std::vector<std::string>& words) {
   return "[" + list + "]";
 }
 
+// Returns all files of scenes/ as one JSON array.
 std::string scenes() {
   std::string list;
   for (const auto& [name, text] : page_files()) {
@@ -147,26 +148,28 @@ ApiResult<void> ConsoleApi::get(const HttpRequest& request,
   return {};
 }
 
-// With much news at once, with a little after a moment: many small responses
-// cost the browser more than one that comes a bit later.
+// Responds to a long poll if it is time to, and returns whether it did: at once
+// if many events wait, after a short delay if few do, and after a timeout if
+// none do. The delay batches events, because many small responses are slow.
 bool ConsoleApi::answer_poll(const Poll& poll) {
-  constexpr std::uint64_t kMuch = 1000;
-  constexpr auto kMoment = std::chrono::milliseconds(50);
-  constexpr auto kLongest = std::chrono::seconds(20);
+  constexpr std::uint64_t kManyEvents = 1000;
+  constexpr auto kDelay = std::chrono::milliseconds(50);
+  constexpr auto kTimeout = std::chrono::seconds(20);
   const auto waited = Clock::now() - poll.since;
-  const bool has_news = recording_.end() != poll.after;
-  const bool has_much = has_news && (poll.after > recording_.end() ||
-                                     recording_.end() - poll.after > kMuch);
-  if (!has_much && waited < (has_news ? kMoment : kLongest)) return false;
-  const Recording::News news = recording_.after(poll.after);
+  const bool has_events = recording_.end() != poll.after;
+  const bool has_many =
+      has_events && (poll.after > recording_.end() ||
+                     recording_.end() - poll.after > kManyEvents);
+  if (!has_many && waited < (has_events ? kDelay : kTimeout)) return false;
+  const Recording::Batch batch = recording_.after(poll.after);
   poll.respond(
       console_response(200,
                        JsonWriter()
-                           .add("next", news.next)
-                           .add("has_more", news.next < recording_.end())
-                           .add("lost", news.lost)
+                           .add("next", batch.next)
+                           .add("has_more", batch.next < recording_.end())
+                           .add("lost", batch.lost)
                            .add("now_us", wall_clock_us())
-                           .add_json("events", "[" + news.events + "]")
+                           .add_json("events", "[" + batch.events + "]")
                            .text(),
                        kJson));
   return true;
@@ -185,9 +188,9 @@ ApiResult<void> ConsoleApi::renew(const JsonObject& body,
   if (fields.error()) return refusal(400, fields.error()->message);
   const auto command = control_.renew(wanted);
   if (!command) return tl::make_unexpected(command.error());
-  Start start{.deadline = deadline_in_ms(kStartTimeoutMs),
-              .command = *command,
-              .respond = respond};
+  PendingStart start{.deadline = deadline_in_ms(kStartTimeoutMs),
+                     .command = *command,
+                     .respond = respond};
   for (NodeId id = 1; id <= wanted.nodes; ++id) start.nodes.push_back(id);
   starts_.push_back(std::move(start));
   return {};
@@ -204,7 +207,7 @@ ApiResult<void> ConsoleApi::run_client(const HttpRequest& request,
   const auto command = clients_.command_line(words, control_.addresses());
   if (!command) return tl::make_unexpected(command.error());
   JsonWriter event;
-  event.add("id", ++commands_).add_json("arguments", json_list(words));
+  event.add("id", ++commands_started_).add_json("arguments", json_list(words));
   const auto on_finished = [this, post = post_, event, respond](
                                const ClientCommands::Finished& finished) {
     post([this, event, respond, finished] {
@@ -235,8 +238,9 @@ ApiResult<void> ConsoleApi::act_on_node(const HttpRequest& request,
     if (what == "faults") {
       return respond_with(control_.set_faults(*id, body), respond);
     }
-    if (what == "log")
-      return respond_with(control_.dictate(*id, body), respond);
+    if (what == "log") {
+      return respond_with(control_.preset_log(*id, body), respond);
+    }
     return no_such_request();
   }
   if (request.method != "POST") return no_such_request();
@@ -272,7 +276,7 @@ ApiResult<void> ConsoleApi::set_link(const std::string& ends,
 
 void ConsoleApi::run_iteration() {
   std::erase_if(polls_, [this](const Poll& poll) { return answer_poll(poll); });
-  std::erase_if(starts_, [this](Start& start) {
+  std::erase_if(starts_, [this](PendingStart& start) {
     std::erase_if(start.nodes,
                   [this](NodeId id) { return control_.is_ready(id); });
     if (!start.nodes.empty() && Clock::now() < start.deadline) return false;

@@ -1,20 +1,20 @@
-// The requests of the page, one function for each. They run on the main thread,
-// so nothing here needs a lock.
+// The HTTP API that the console's page uses. Its handlers run on the main
+// thread, so nothing here needs a lock.
 //
-//   GET  cluster              what the page has to know
+//   GET  cluster              the stage, its features, and the nodes
 //   POST cluster              {"nodes":7,"election_timeout_ms":"never",
 //                             "snapshot_log_bytes":600}: a new cluster; any of
 //                             these may be missing
-//   GET  events?after=N       waits for news
+//   GET  events?after=N       long polling for the events from number N on
 //   GET  trace                the recording as lines, for //tools:timeline
-//   GET  scenes
-//   POST nodes/3/WHAT         kill, pause, continue, restart or join
+//   GET  scenes               the scripted demonstrations in scenes/
+//   POST nodes/3/ACTION       kill, pause, continue, restart or join
 //   PUT  nodes/3/faults       fields of /v1/faults
-//   PUT  nodes/3/log          see ClusterControl::dictate
+//   PUT  nodes/3/log          see ClusterControl::preset_log
 //   PUT  links/2-4            {"cut":true}
 //   POST client?word=put&word=n&word=3
 //
-// All stand under /api/. A response is JSON; an error is {"error":"…"}.
+// All paths begin with /api/. A response is JSON; an error is {"error":"…"}.
 #pragma once
 
 #include <cstdint>
@@ -34,7 +34,7 @@ namespace raft {
 class ConsoleApi {
  public:
   using Respond = HttpServerOptions::Respond;
-  // Lets a function run on the main thread; may be called from any.
+  // Queues a function for the main thread. Any thread may call it.
   using Post = std::function<void(std::function<void()>)>;
 
   ConsoleApi(ClusterControl& control,
@@ -43,20 +43,22 @@ class ConsoleApi {
              Recording& recording,
              Post post);
 
-  // Answers at once, or in a later iteration.
+  // Responds at once, or in a later iteration.
   void handle(const HttpRequest& request, const Respond& respond);
 
-  // Answers those who wait for news, or for nodes that start.
+  // Responds to the waiting requests whose events or nodes are ready.
   void run_iteration();
 
  private:
+  // A request for events that waits for its response.
   struct Poll {
-    std::uint64_t after = 0;
-    TimePoint since = {};
+    std::uint64_t after = 0;  // the number of the first event that it wants
+    TimePoint since = {};  // when it arrived
     Respond respond = {};
   };
-  struct Start {
-    std::vector<NodeId> nodes = {};  // that do not serve clients yet
+  // A request that has started nodes, and waits until they serve clients.
+  struct PendingStart {
+    std::vector<NodeId> nodes = {};  // the nodes that are not ready yet
     Deadline deadline = {};
     std::string command = {};
     Respond respond = {};
@@ -83,11 +85,11 @@ class ConsoleApi {
   Recording& recording_;
   const Post post_;
   std::vector<Poll> polls_;
-  std::vector<Start> starts_;
-  std::uint64_t commands_ = 0;  // of clients
+  std::vector<PendingStart> starts_;
+  std::uint64_t commands_started_ = 0;  // gives each client command an id
 };
 
-// A response of the console with what a browser must know of it.
+// Returns a response with the headers of ConsoleAccess::headers().
 HttpResponse console_response(int status,
                               std::string body,
                               const std::string& content_type);

@@ -1,4 +1,4 @@
-// What the console has to know of the cluster that it shows. Plain values.
+// The options of the console: its cluster, and how to start each node.
 #pragma once
 
 #include <cstdint>
@@ -13,13 +13,13 @@ namespace raft {
 struct ConsoleOptions {
   std::string stage = {};  // "stage6_election"
   Cluster cluster = {};
-  // A node's command line is `command`, what it needs of the options below, and
-  // --id N. `first_options` are for its first start only.
+  // A node's command line is `command`, the options below that its stage takes,
+  // and --id N. `first_options` are added only at its first start.
   std::vector<std::string> command = {};
   std::vector<std::string> first_options = {};
-  bool has_joined = false;  // each node goes on with --join and its addresses
-  // Nothing if the addresses are not the built-in ones. Then there is no node
-  // beside those of `cluster`.
+  bool has_joined = false;  // each node also gets --join and its addresses
+  // Empty unless the nodes have the built-in addresses, which derive from this
+  // port. Without it, the page can't start nodes that are not in `cluster`.
   std::optional<std::uint64_t> base_port = {};
   std::string election_timeout_ms = {};  // MIN:MAX
   std::uint64_t snapshot_log_bytes = 0;

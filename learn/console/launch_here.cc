@@ -1,5 +1,6 @@
-// A server that needs no file beside it, as when it is copied into a container:
-// this takes the place of launch() in common/server/launch.cc.
+// Overrides the weak launch() of common/server/launch.cc, so that the server
+// itself contains the launcher and the console's page. It then needs no other
+// file, and still works when it is copied into a container.
 #include <cstdlib>
 
 #include "common/server/launch.h"
@@ -9,6 +10,7 @@
 namespace raft {
 
 void launch(const ServerOptions& options, int argc, char** argv) {
+  // The first call of page_files() sets the files that all later calls return.
   page_files(
 #include "learn/console/page_text.inc"
   );

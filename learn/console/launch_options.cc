@@ -12,7 +12,8 @@
 namespace raft {
 namespace {
 
-// The console starts nodes again, also in clusters of another size.
+// Removes from the nodes' command the options that the console sets itself,
+// because it restarts nodes, and starts clusters of other sizes.
 ConsoleOptions console_options(const ServerOptions& options,
                                const LocalCluster& local) {
   ConsoleOptions console{.stage = options.stage,
@@ -28,7 +29,7 @@ ConsoleOptions console_options(const ServerOptions& options,
                                                      "snapshot-log-bytes"}),
                          .has_joined = options.join,
                          .base_port = base_port_of(options.cluster)};
-  // The page shows what happens, and the terminal its address.
+  // The nodes log only errors, so that the page's address stays in sight.
   if (!options.log_level) {
     console.command.insert(console.command.end(), {"--log-level", "error"});
   }

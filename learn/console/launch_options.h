@@ -1,5 +1,5 @@
-// How the launcher knows the cluster that it starts: by the arguments of the
-// server that has become it, see common/server/launch.h.
+// Derives the options of the launcher, which starts a local cluster, from the
+// arguments of the server that has executed it: see common/server/launch.h.
 #pragma once
 
 #include "common/server/server_options.h"
@@ -7,11 +7,11 @@
 
 namespace raft {
 
-// The server's options. Removes from the arguments what launch() has put before
-// the server's own.
+// Returns the server's options. launch() passes a JSON object with the stage as
+// the first argument; this function removes it from `argc` and `argv`.
 ServerOptions launched_options(int& argc, char**& argv);
 
-// The cluster that `options` name: the program argv[0], once for each node.
+// Describes the cluster of `options`, in which each node runs argv[0].
 LocalCluster local_cluster(const ServerOptions& options, int argc, char** argv);
 
 }  // namespace raft

@@ -1,4 +1,5 @@
-// The launcher, which a server becomes: see common/server/launch.h.
+// The launcher, which starts the nodes of a local cluster. A server without
+// --id executes it: see common/server/launch.h.
 #include "common/server/set_up_any_stage.h"
 #include "common/server/stop_signal.h"
 #include "learn/console/launch_options.h"
@@ -8,6 +9,7 @@ int main(int argc, char** argv) {
   raft::prepare_stop_signal();
   auto options = raft::launched_options(argc, argv);
   raft::set_up_any_stage(options);
-  if (options.console) raft::page_files();  // or no node starts
+  // Loads the page now, so that a missing file is fatal before any node starts.
+  if (options.console) raft::page_files();
   return run_local_cluster(raft::local_cluster(options, argc, argv));
 }

@@ -1,5 +1,5 @@
-// Nodes that are started, watched and ended together;
-// //tests/support:test_program is both the launcher and the nodes.
+// Tests how the launcher starts, watches and stops the nodes of a local
+// cluster. //tests/support:test_program is both the launcher and the nodes.
 #include "learn/console/local_cluster.h"
 
 #include <csignal>
@@ -24,8 +24,9 @@ namespace raft::local_cluster_test {
 
 using namespace std::string_literals;
 
-// Three nodes that behave as `how` says, see test_program.cc, and their
-// launcher.
+// A launcher with three nodes, which behave as `how` says: see test_program.cc.
+// `taken` replaces node 1's client address. With `has_data`, the nodes get a
+// temporary directory.
 class Launched {
  public:
   explicit Launched(const std::string& how,
@@ -47,7 +48,8 @@ class Launched {
   // Returns once the launcher has said that the nodes answer.
   void await_ready() { launcher_.wait_for_output("talk to them\n"); }
 
-  // By the launcher's table. REQUIRES: await_ready()
+  // Reads the node's pid from the table that the launcher prints.
+  // REQUIRES: await_ready() has returned.
   pid_t pid(std::size_t id) const {
     std::istringstream lines(launcher_.output());
     std::string line;
@@ -93,7 +95,7 @@ class Launched {
   Program launcher_;
 };
 
-// Returns when the process, another one's child, runs no more.
+// Waits until a process ends. It is not our child, so waitpid() can't be used.
 void await_end_of(pid_t pid) {
   constexpr long kPidfdOpen = 434;  // glibc 2.28's headers have no name for it
   const int process = static_cast<int>(syscall(kPidfdOpen, pid, 0));
@@ -104,7 +106,7 @@ void await_end_of(pid_t pid) {
   CPPUNIT_ASSERT_EQUAL(1, ready);
 }
 
-int times_in(const std::string& part, const std::string& text) {
+int count_in(const std::string& part, const std::string& text) {
   int times = 0;
   for (std::size_t at = 0; (at = text.find(part, at)) != std::string::npos;
        ++at) {
@@ -113,7 +115,7 @@ int times_in(const std::string& part, const std::string& text) {
   return times;
 }
 
-// It may come at any moment.
+// A stop signal may arrive at any moment, also during startup.
 TEST(a_signal_before_the_nodes_are_ready_ends_them_too) {
   Launched cluster("serve");
   cluster.process().wait_for_output("pid");
@@ -124,7 +126,7 @@ TEST(a_signal_before_the_nodes_are_ready_ends_them_too) {
                        describe(cluster.process().finish().status));
 }
 
-// Lines are never mixed, and the last one counts without its newline.
+// Lines of different nodes never mix, and a last line needs no newline.
 TEST(each_line_of_output_has_its_node_in_front) {
   Launched cluster("shout");
   cluster.await_ready();
@@ -133,9 +135,9 @@ TEST(each_line_of_output_has_its_node_in_front) {
   const std::string log = cluster.process().finish().error;
 
   for (const std::string id : {"1", "2", "3"}) {
-    CPPUNIT_ASSERT_EQUAL(1, times_in("\n" + id + " | half a line\n", log));
+    CPPUNIT_ASSERT_EQUAL(1, count_in("\n" + id + " | half a line\n", log));
   }
-  CPPUNIT_ASSERT_EQUAL(600, times_in(" Information this is a line", log));
+  CPPUNIT_ASSERT_EQUAL(600, count_in(" Information this is a line", log));
   std::istringstream lines(log);
   for (std::string line; std::getline(lines, line);) {
     CPPUNIT_ASSERT_MESSAGE(line, line.substr(1, 3) == " | ");
@@ -148,7 +150,7 @@ TEST(each_line_of_output_has_its_node_in_front) {
   }
 }
 
-// How it ended, and how many are left.
+// The report says how the node ended, and how many nodes are left.
 TEST(a_dead_node_is_reported_and_the_others_go_on) {
   Launched cluster("serve");
   cluster.await_ready();
@@ -158,7 +160,7 @@ TEST(a_dead_node_is_reported_and_the_others_go_on) {
   cluster.process().wait_for_error("nodes are still up\n");
   CPPUNIT_ASSERT_EQUAL(
       1,
-      times_in("node 3 (pid " + std::to_string(cluster.pid(3)) +
+      count_in("node 3 (pid " + std::to_string(cluster.pid(3)) +
                    ") was killed by signal 9 (Killed); it is not restarted, "
                    "2 of 3 nodes are still up\n",
                cluster.process().error()));
@@ -171,8 +173,7 @@ TEST(a_dead_node_is_reported_and_the_others_go_on) {
                        describe(cluster.process().finish().status));
 }
 
-// Once a death was missed when the launcher was busy with another one, and
-// it waited for ever.
+// A launcher that misses one death while it handles another waits forever.
 TEST(nodes_that_die_at_once_are_all_noticed) {
   for (int i = 0; i < 8; ++i) {
     Launched cluster("exit");
@@ -183,14 +184,14 @@ TEST(nodes_that_die_at_once_are_all_noticed) {
     CPPUNIT_ASSERT_EQUAL_MESSAGE(
         finished.error,
         3,
-        times_in(" exited with status 7; it is not restarted", finished.error));
-    CPPUNIT_ASSERT_EQUAL(0, times_in("talk to them", finished.output));
+        count_in(" exited with status 7; it is not restarted", finished.error));
+    CPPUNIT_ASSERT_EQUAL(0, count_in("talk to them", finished.output));
     CPPUNIT_ASSERT(
         finished.error.ends_with("\nno node is left: the cluster has ended\n"));
   }
 }
 
-// Nor does its own way to die matter.
+// The nodes end even if the launcher is killed and can't stop them.
 TEST(no_node_survives_its_launcher) {
   Launched cluster("serve");
   cluster.await_ready();
@@ -200,7 +201,8 @@ TEST(no_node_survives_its_launcher) {
   for (std::size_t id = 1; id <= 3; ++id) await_end_of(cluster.pid(id));
 }
 
-// Status 0, no process is left, and no data: it is 16 MiB a node.
+// The launcher exits with status 0, and leaves no process and no data, which
+// would take 16 MiB for each node.
 TEST(each_signal_ends_all_nodes_with_their_temporary_directory) {
   for (const int signal : {SIGTERM, SIGINT, SIGHUP}) {
     Launched cluster("serve", "", true);
@@ -219,7 +221,7 @@ TEST(each_signal_ends_all_nodes_with_their_temporary_directory) {
   }
 }
 
-// It may show the cause.
+// The data may show the cause of the crash.
 TEST(after_a_crash_the_temporary_directory_is_kept_and_named) {
   Launched cluster("serve", "", true);
   cluster.await_ready();
@@ -237,7 +239,7 @@ TEST(after_a_crash_the_temporary_directory_is_kept_and_named) {
                       "; remove it when you don't need it\n"));
 }
 
-// One line, one cause.
+// The launcher prints one error, instead of one from each node.
 TEST(an_address_in_use_starts_no_node) {
   LineServer other({.address = "127.0.0.1:0"});
   const std::string taken = "127.0.0.1:" + std::to_string(other.port());
@@ -271,8 +273,9 @@ TEST(a_name_that_does_not_resolve_starts_no_node) {
               "the file of --cluster or with --listen\n"));
 }
 
-// `bazel clean` deletes the program of a cluster that runs, and then a node is
-// restarted. Here it is this program, and there is no such test.
+// `bazel clean` may delete the program of a running cluster before a node is
+// restarted. The launcher then runs its own executable. Here that is this test
+// program, whose argument selects no test.
 TEST(a_node_starts_though_its_program_was_deleted) {
   LocalNodes nodes({});
   auto& node = nodes.start({.id = 1}, {"/no/such/program", "no such test"});

@@ -52,7 +52,7 @@ LocalNodes::Node& LocalNodes::start(const NodeAddress& address,
     if (old->output.joinable()) old->output.join();
     nodes_.erase(address.id);
   }
-  // After `bazel clean` the kernel still has the program, as long as we run.
+  // After `bazel clean`, the program is gone, but /proc/self/exe still works.
   if (access(command.front().c_str(), X_OK) != 0) {
     command.front() = "/proc/self/exe";
   }
@@ -103,7 +103,7 @@ bool LocalNodes::stop() {
   for (auto& [id, node] : nodes_) {
     node.process.close_pipe();
     node.process.send_signal(SIGINT);
-    node.process.send_signal(SIGCONT);  // for one that is paused
+    node.process.send_signal(SIGCONT);  // a paused node must wake up
   }
   const Deadline deadline = deadline_in_ms(kStopTimeoutMs);
   bool in_order = true;
@@ -116,7 +116,8 @@ bool LocalNodes::stop() {
       status = node.process.wait(Deadline::max());
     }
     node.is_running = false;
-    // A node that does not wait for these signals yet is ended by them.
+    // A stop signal kills a node that has not yet set up its signal handling.
+    // That is not a crash.
     const sigset_t early = stop_signals();
     const bool was_early = sigismember(&early, status->signal) == 1;
     if (*status != ExitStatus{} && !was_early) {

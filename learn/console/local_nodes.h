@@ -1,8 +1,8 @@
 // The processes of a local cluster, one for each node: starts, watches and ends
 // them. Copies their log output to stderr, with the node's id before each line.
 //
-// Belongs to the main thread, for a node ends with the thread that started it
-// (stop_signal.h).
+// Use it only on the main thread, because a node ends with the thread that
+// started it (stop_signal.h).
 #pragma once
 
 #include <map>
@@ -24,7 +24,7 @@ class LocalNodes {
     Node(NodeAddress where, const ChildProcess::Spec& spec)
         : address(std::move(where)), process(spec) {}
 
-    // "node 3 (pid 4711)"
+    // Returns a name such as "node 3 (pid 4711)".
     std::string name() const;
 
     const NodeAddress address;
@@ -34,45 +34,45 @@ class LocalNodes {
   };
 
   struct Death {
-    const Node* node = nullptr;  // valid until it is started again
+    const Node* node = nullptr;  // valid until the node is started again
     ExitStatus status = {};
   };
 
-  // Each node gets `environment` in addition to ours.
+  // Each node gets `environment` in addition to this process's.
   explicit LocalNodes(std::map<std::string, std::string> environment)
       : environment_(std::move(environment)) {}
 
-  // Kills those that still run.
+  // Kills the nodes that are still running.
   ~LocalNodes();
 
-  // Starts the node at `address` by `command`, perhaps not for the first time.
-  // With `pipe_variable` it gets a pipe, see ChildProcess::Spec.
-  // REQUIRES: it does not run.
+  // Starts or restarts the node at `address` by running `command`. With
+  // `pipe_variable`, the node also gets a pipe: see ChildProcess::Spec.
+  // REQUIRES: the node is not running.
   Node& start(const NodeAddress& address,
               std::vector<std::string> command,
               const std::string& pipe_variable = {});
 
-  // By ascending id, those that have ended too.
+  // Returns all nodes by id, including those that have ended.
   const std::map<NodeId, Node>& all() const { return nodes_; }
   std::map<NodeId, Node>& all() { return nodes_; }
 
-  // Null for a node that was never started.
+  // Returns null for a node that was never started.
   Node* find(NodeId id);
 
+  // Returns how many nodes are running.
   std::int64_t running() const;
 
-  // A node that has ended by itself; each is returned once.
+  // Returns a node that has ended by itself, if any. Each is returned once.
   std::optional<Death> take_death();
 
-  // Ends a node at once, and waits for it. That is no death.
+  // Kills a node, and waits for it. take_death() will not report it.
   void kill(Node& node);
 
   // Kills all nodes, and forgets them.
   void clear();
 
-  // Lets all nodes end in order, and waits for them and their last log output.
-  // Says what went wrong, and returns false, if one has crashed or did not end
-  // in time.
+  // Stops all nodes gracefully, and waits for them and their last log output.
+  // If a node crashes or does not stop in time, prints that and returns false.
   bool stop();
 
  private:

@@ -1,5 +1,5 @@
-// The faults that the learner wants at one node: the document of /v1/faults
-// (common/cluster/faults.h), changed field by field. Pure.
+// Edits the faults that are injected at one node. They are the JSON document of
+// /v1/faults (common/cluster/faults.h), as a string. Pure.
 #pragma once
 
 #include <string>
@@ -10,15 +10,15 @@
 
 namespace raft {
 
-// The document of a node without faults.
+// Returns the document of a node without faults.
 std::string no_faults();
 
-// `faults` with those fields of `change` that it has. Fails when one of them is
-// invalid.
+// Returns `faults` with the fields that `change` has replaced by their values
+// in `change`. Fails if a value is invalid.
 Result<std::string> changed_faults(const std::string& faults,
                                    const JsonObject& change);
 
-// `faults` with or without the cut of the link to `peer`, in both directions.
+// Returns `faults` with the link to `peer` cut or healed, in both directions.
 std::string faults_with_link(const std::string& faults,
                              NodeId peer,
                              bool is_cut);

@@ -1,4 +1,4 @@
-// Faults that change field by field.
+// Tests the edits to a node's document of injected faults.
 #include "learn/console/node_faults.h"
 
 #include "tests/support/test.h"

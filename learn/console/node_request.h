@@ -16,11 +16,11 @@ struct NodeRequest {
   std::int64_t timeout_ms = 500;  // the nodes are on this machine
 };
 
-// Sends it and waits for the response. Fails when the node does not answer in
-// time with status 200; then the error has what it says.
+// Sends the request, and waits for the response. Fails unless the node responds
+// in time with status 200; the error then includes the body of the response.
 Result<void> call_node(const NodeRequest& request);
 
-// What a learner would type for the same.
+// Returns the curl command that sends the same request.
 std::string curl_command(const NodeRequest& request);
 
 }  // namespace raft

@@ -3,7 +3,8 @@
 
 Usage: pack_page.py FILE... >page.packed
 
-A file's name there begins with the "/" after "page", or with "scenes/".
+The output has two netstrings for each file: its name, and its contents. The name of
+.../page/main.js is "/main.js", and that of .../scenes/x.json is "scenes/x.json".
 """
 import pathlib
 import re

@@ -1,6 +1,5 @@
-// The files of the page and the scenes, by their names: "/console.html",
-// "scenes/leader-dies.json". They are in one file beside the launcher, which
-// pack_page.py writes, unless the first call brings its text along.
+// The files of the console's page and its scenes, by name: "/console.html",
+// "scenes/01-leader-dies.json". pack_page.py packs them all into page.packed.
 #pragma once
 
 #include <map>
@@ -9,7 +8,9 @@
 
 namespace raft {
 
-// Ends the process with one clear line if that file can't be read.
+// Returns the files. Only the first call loads them: from `packed`, or if that
+// is empty, from page.packed in this program's directory. It ends the process
+// with an error message if they can't be read.
 const std::map<std::string, std::string>& page_files(
     std::string_view packed = {});
 

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Has TypeScript's compiler read the page's JavaScript: it finds names that don't
-# exist or are never used, and values of another type than JSDoc says. The
-# arguments are modules that are read with all that they import.
+# Type-checks JavaScript with the TypeScript compiler, which finds undefined and
+# unused names, and values that contradict their JSDoc types. The arguments are
+# modules, which are checked together with everything that they import.
 set -euo pipefail
 
 if ! command -v tsc >/dev/null; then

@@ -1,5 +1,5 @@
-// What the page makes of events, without a browser: its notes, who leads when,
-// and how much it keeps.
+// Tests, without a browser, what the console's page derives from events: its notes, the
+// leader of each term, the labels of messages, and its limits on memory.
 import assert from "node:assert/strict";
 import {readFileSync} from "node:fs";
 import test from "node:test";
@@ -11,12 +11,12 @@ import {clockText, label} from "./page/words.js";
 
 let time_us = 0;
 
-// Events that come 10 ms after each other.
+// Records the events, 10 ms apart.
 function happen(...events) {
   for (const event of events) add({time_us: time_us += 10000, ...event}, 0);
 }
 
-// The first election of a new cluster: node 1 leads term 1.
+// Starts a new cluster, and elects node 1 in term 1.
 function begin(size = 5) {
   cluster.info = {can: {elect: true}, has: {log: true, rpcs: true}, heartbeat_ms: 50};
   happen({event: "cluster", size});
@@ -24,6 +24,7 @@ function begin(size = 5) {
   happen(...elected(1, 1));
 }
 
+// These functions build events. `stand` builds those of a node that becomes a candidate.
 const start = (node) => ({event: "process", node, state: "running", pid: 7,
   is_new: true, election_timeout_ms: [300, 600]});
 const kill = (node) => ({event: "process", node, state: "killed", by: "you"});
@@ -42,7 +43,7 @@ const leadership = () => {
   return {term, leader};
 };
 
-test("the strip goes on with the leader when a dead one comes back", () => {
+test("the timeline keeps the current leader when a dead leader restarts", () => {
   begin();
   happen(kill(1));
   assert.deepEqual(leadership(), {term: 1, leader: undefined});
@@ -67,7 +68,7 @@ test("a node that is cut off stands for election in one note", () => {
   assert.deepEqual(leadership(), {term: 1, leader: 1});
 });
 
-test("a split vote is told once", () => {
+test("a split vote gets one note", () => {
   begin();
   happen(kill(1));
   const {length} = recording.notes;
@@ -92,7 +93,7 @@ test("two nodes that nobody hears split no votes", () => {
   assert.equal(notesSince(length).filter((text) => /split/.test(text)).length, 0);
 });
 
-test("a node that comes back is told to have all entries", () => {
+test("a restarted node gets a note when it has caught up", () => {
   begin();
   const commit = (node, index) => ({event: "commit", node, index});
   happen(commit(1, 1), commit(2, 1), kill(2), commit(1, 3), start(2));

@@ -7,7 +7,7 @@ if ! command -v node >/dev/null; then
   exit 0
 fi
 
-# Without this file, Node.js takes the page's modules for older JavaScript.
+# Without package.json, Node.js would load the page's ES modules as CommonJS.
 copy=$TEST_TMPDIR/page_test
 mkdir -p "$copy"
 cp -RL "$(dirname "$1")"/{page,page_test.mjs} "$copy"

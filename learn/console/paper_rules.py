@@ -1,11 +1,15 @@
 #!/usr/bin/env python3
-"""Writes the rules of docs/paper.md as JSON, for the page that shows them.
+"""Writes the rules of docs/paper.md as JSON, for the pages that show them.
 
 Usage: paper_rules.py docs/paper.md [STAGE_DIRECTORY...] >rules.json
 
-A rule has its place in the paper as its name: what it demands, the exercise in
-which one writes it, and its code by stage. That is a file, and the text of one
-line. For the given stages, there is the code around this line, too.
+Each row of the tables in docs/paper.md links a rule of the Raft paper to a line of code. The
+output maps the row's first cell, such as "Leaders 3", to an object with these fields:
+
+  rule      the text of the rule
+  exercise  the exercise in which a learner implements it, or ""
+  code      by stage number: {"file", "find"}, a file and the text of one line in it, or for the
+            stages on the command line, the result of code_around()
 """
 import json
 import pathlib
@@ -13,14 +17,19 @@ import re
 import sys
 from typing import Any
 
+# A link to a line of code. Its groups are the label, the file, and the text of the line.
 LINK = re.compile(r'\[([^]]+)\]\(\.\./([\w./-]+)#L\d+ "([^"]+)"\)')
 
-# A comment, then what is computed for it, and the statement that does it.
+# The code of one rule: a comment, any constants, and the next statement up to its ";" or "{".
 RULE = re.compile(r"(\s*//.*\n)*(\s*const [^;]*;)*[^;{]*[;{]")
 
 
 def code_around(text: str, file: pathlib.Path, stage: pathlib.Path) -> Any:
-    """The function with the only line of `stage` that has `text`, or None."""
+    """Returns the function around the only line of `stage` that contains `text`, or else None.
+
+    The result has the "file", the function's lines as "text", the number of its "first" line,
+    and as "marked" the numbers of the first and the last line of the rule.
+    """
     root = stage.parent
     if file.parts[0] == "operations":
         stage = root / "operations" / stage.name
@@ -31,7 +40,7 @@ def code_around(text: str, file: pathlib.Path, stage: pathlib.Path) -> Any:
     if len(found) != 1:
         return None
     [(path, lines, number)] = found
-    first = last = number  # Functions have no empty lines.
+    first = last = number  # Empty lines separate functions, and none is inside one.
     while lines[first - 1].strip():
         first -= 1
     while lines[last + 1].strip():
@@ -42,6 +51,11 @@ def code_around(text: str, file: pathlib.Path, stage: pathlib.Path) -> Any:
             "text": lines[first:last + 1]}
 
 
+def stage_digit(directory: str) -> str:
+    """Returns "6" for "stage6_election"."""
+    return directory[len("stage")]
+
+
 def main(paper: str, *stages: str) -> None:
     rules = {}
     for line in pathlib.Path(paper).read_text(encoding="utf-8").split("\n"):
@@ -49,15 +63,17 @@ def main(paper: str, *stages: str) -> None:
         link = LINK.search(line)
         if not line.startswith("|") or not link or ".md" in link[2]:
             continue
-        is_rule = len(cells) == 6  # Others say where the course departs.
+        # The table of rules has six columns. The others list departures from the paper.
+        is_rule = len(cells) == 6
         words = cells[1:2] if is_rule else cells
         file = pathlib.Path(link[2])
         linked_stage = link[2].removeprefix("operations/").partition("/")[0]
-        code = {linked_stage[5]: {"file": link[2], "find": link[3]}}
+        code = {stage_digit(linked_stage): {"file": link[2], "find": link[3]}}
         for stage in map(pathlib.Path, stages):
             if stage.name >= linked_stage:
                 around = code_around(link[3], file, stage)
-                code.update({stage.name[5]: around} if around else {})
+                if around:
+                    code[stage_digit(stage.name)] = around
         rules[cells[0]] = {"rule": LINK.sub(r"\1", " ".join(words)),
                            "exercise": cells[5] if is_rule else "", "code": code}
     json.dump(rules, sys.stdout, ensure_ascii=False, separators=(",", ":"))

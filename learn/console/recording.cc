@@ -6,7 +6,7 @@
 namespace raft {
 namespace {
 
-// What an event takes beside its text.
+// The memory that an event takes in addition to its text.
 constexpr std::size_t kOverheadBytes = sizeof(std::string) + 16;
 
 }  // namespace
@@ -23,19 +23,19 @@ void Recording::add(std::vector<std::string> events) {
   }
 }
 
-Recording::News Recording::after(std::uint64_t number) const {
+Recording::Batch Recording::after(std::uint64_t number) const {
   const std::uint64_t start =
       number > end() ? first_ : std::max(number, first_);
-  News news{.next = start, .lost = start > number ? start - number : 0};
-  for (; news.next < end(); ++news.next) {
-    const std::string& event = events_[news.next - first_];
-    if (!news.events.empty()) {
-      if (news.events.size() + event.size() > kNewsBytesMax) break;
-      news.events += ',';
+  Batch batch{.next = start, .lost = start > number ? start - number : 0};
+  for (; batch.next < end(); ++batch.next) {
+    const std::string& event = events_[batch.next - first_];
+    if (!batch.events.empty()) {
+      if (batch.events.size() + event.size() > kBatchBytesMax) break;
+      batch.events += ',';
     }
-    news.events += event;
+    batch.events += event;
   }
-  return news;
+  return batch;
 }
 
 std::string Recording::lines() const {

@@ -1,5 +1,5 @@
-// What has happened in a cluster, as JSON objects. Their number is their place;
-// the oldest ones are forgotten. Belongs to one thread.
+// The events of a cluster, as JSON objects, numbered from 0. The oldest events
+// are dropped to bound the memory. Use it from one thread only.
 #pragma once
 
 #include <cstddef>
@@ -12,14 +12,14 @@ namespace raft {
 
 class Recording {
  public:
-  // The memory that events may take, and the size of one answer to after().
+  // The limits for the memory of all events, and for one result of after().
   static constexpr std::size_t kBytesMax = std::size_t{64} << 20;
-  static constexpr std::size_t kNewsBytesMax = std::size_t{1} << 20;
+  static constexpr std::size_t kBatchBytesMax = std::size_t{1} << 20;
 
-  struct News {
-    std::string events = {};  // of a JSON array, without its brackets
-    std::uint64_t next = 0;  // to go on with
-    std::uint64_t lost = 0;  // forgotten before they were asked for
+  struct Batch {
+    std::string events = {};  // separated by commas
+    std::uint64_t next = 0;  // the argument for the next call of after()
+    std::uint64_t lost = 0;  // how many requested events were already dropped
   };
 
   explicit Recording(std::size_t bytes_max = kBytesMax)
@@ -27,15 +27,15 @@ class Recording {
 
   void add(std::vector<std::string> events);
 
-  // The events from `number` on, as many as one answer holds. From the first
-  // one that is left for a number that has not been given yet: it is another
-  // recording's.
-  News after(std::uint64_t number) const;
+  // Returns the events from `number` on, up to kBatchBytesMax. A number beyond
+  // end() comes from an earlier launcher's recording, so the result then begins
+  // with the oldest event that is left.
+  Batch after(std::uint64_t number) const;
 
-  // The number that the next event gets.
+  // Returns the number that the next event will get.
   std::uint64_t end() const { return first_ + events_.size(); }
 
-  // All events, one a line.
+  // Returns all events, one on each line.
   std::string lines() const;
 
  private:

@@ -1,4 +1,4 @@
-// The newest events, within a fixed memory.
+// Tests that a Recording keeps the newest events within a memory limit.
 #include "learn/console/recording.h"
 
 #include "tests/support/test.h"
@@ -21,10 +21,10 @@ TEST(events_are_told_once_and_in_order) {
   CPPUNIT_ASSERT_EQUAL("{1}\n{2}\n{3}\n"s, recording.lines());
 }
 
-// But it has one event at least.
-TEST(an_answer_is_limited) {
+// A batch still has at least one event, however large that is.
+TEST(a_batch_has_a_size_limit) {
   Recording recording;
-  const std::string large(Recording::kNewsBytesMax, 'x');
+  const std::string large(Recording::kBatchBytesMax, 'x');
   recording.add({large, "{2}", large});
 
   CPPUNIT_ASSERT_EQUAL(std::uint64_t{1}, recording.after(0).next);
@@ -32,7 +32,7 @@ TEST(an_answer_is_limited) {
   CPPUNIT_ASSERT_EQUAL(std::uint64_t{3}, recording.after(2).next);
 }
 
-// Whoever asks for them hears how many.
+// A reader that asks for dropped events learns how many it has missed.
 TEST(the_oldest_events_are_forgotten) {
   constexpr std::size_t kBytes = 100'000;
   Recording recording(kBytes);
@@ -47,16 +47,16 @@ TEST(the_oldest_events_are_forgotten) {
   CPPUNIT_ASSERT(recording.lines().ends_with("\n9998\n9999\n"));
 }
 
-// A page outlives its launcher, and asks the next one.
-TEST(the_number_of_another_recording_begins_anew) {
+// A page may outlive its launcher, and then polls the next launcher.
+TEST(a_number_from_another_recording_starts_over) {
   Recording recording;
   recording.add({"{1}"});
 
-  const Recording::News news = recording.after(500);
+  const Recording::Batch batch = recording.after(500);
 
-  CPPUNIT_ASSERT_EQUAL("{1}"s, news.events);
-  CPPUNIT_ASSERT_EQUAL(std::uint64_t{1}, news.next);
-  CPPUNIT_ASSERT_EQUAL(std::uint64_t{0}, news.lost);
+  CPPUNIT_ASSERT_EQUAL("{1}"s, batch.events);
+  CPPUNIT_ASSERT_EQUAL(std::uint64_t{1}, batch.next);
+  CPPUNIT_ASSERT_EQUAL(std::uint64_t{0}, batch.lost);
 }
 
 }  // namespace raft::recording_test

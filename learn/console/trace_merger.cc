@@ -8,11 +8,11 @@
 namespace raft {
 namespace {
 
-// The fields that Trace writes first, and those that tell a message's peer and
-// type, are within so many bytes. No text of a client is.
+// An event's first kHeadBytes contain the fields that Trace writes first, and a
+// message's peer and type. They contain no text that a client has chosen.
 constexpr std::size_t kHeadBytes = 200;
 
-// The number after `name` in `head`; 0 if there is none.
+// Returns the number after `name` in `head`, or 0 if there is none.
 std::uint64_t number_after(std::string_view head, std::string_view name) {
   const std::size_t at = head.find(name);
   std::uint64_t number = 0;
@@ -25,7 +25,7 @@ std::uint64_t number_after(std::string_view head, std::string_view name) {
 }  // namespace
 
 void TraceMerger::read(NodeId node, std::string_view text) {
-  std::string& rest = rests_[node];
+  std::string& rest = partial_lines_[node];
   std::size_t end = 0;
   while ((end = text.find('\n')) != std::string_view::npos) {
     rest += text.substr(0, end);
@@ -48,7 +48,7 @@ void TraceMerger::read_line(NodeId node, std::string_view line) {
         head.substr(type).starts_with("\"type\":\"append_entries_result");
     std::string what(head.substr(0, head.find(',')));
     if (is_result) what += '=';
-    std::string& last = last_[{node, peer, std::move(what)}];
+    std::string& last = last_messages_[{node, peer, std::move(what)}];
     if (last == line.substr(type)) {
       if (!is_result && head.starts_with("{\"event\":\"receive\"")) {
         add("again", time_us, JsonWriter().add("node", node).add("from", from));
@@ -72,8 +72,8 @@ void TraceMerger::add(const char* event,
 }
 
 void TraceMerger::forget(NodeId node) {
-  rests_.erase(node);
-  std::erase_if(last_, [&](const auto& item) {
+  partial_lines_.erase(node);
+  std::erase_if(last_messages_, [&](const auto& item) {
     return std::get<0>(item.first) == node || std::get<1>(item.first) == node;
   });
 }

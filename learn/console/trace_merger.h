@@ -1,8 +1,9 @@
-// Turns what the nodes write to their trace pipes into events for a recording.
+// Merges the lines that the nodes write to their trace pipes into one list of
+// events, ordered by time, for a Recording.
 //
-// It leaves out what a picture has no use for: an AppendEntries request that
-// says the same as the one before it on that link, and its result. Of such a
-// heartbeat only the arrival at the follower is passed on, for its timer, as
+// It drops an AppendEntries request or result that equals the previous one on
+// its link. The page needs only the arrival of such a repeated heartbeat, to
+// draw the follower's election timer, so that arrival is shortened to
 //
 //   {"event":"again","node":3,"time_us":…,"from":1}
 //
@@ -26,18 +27,20 @@ namespace raft {
 
 class TraceMerger {
  public:
-  // What `node` has written since the last call; may end within a line.
+  // Takes the text that `node` has written since the last call. It may end in
+  // the middle of a line.
   void read(NodeId node, std::string_view text);
 
-  // An event of the launcher itself.
+  // Adds an event of the launcher itself.
   void add(const char* event, std::uint64_t time_us, const JsonWriter& fields);
 
-  // The node starts anew: half a line and what it said before don't count.
+  // Discards the node's partial line, and the last messages on its links. Call
+  // it when the node restarts.
   void forget(NodeId node);
 
-  // Removes the events before `time_us`, in the order of time. With the time at
-  // which the pipes began to be read, no effect comes before its cause: by then
-  // each older event was in its pipe.
+  // Removes and returns the events before `time_us`, ordered by time. Pass a
+  // time before the pipes were read. Every older event was in its pipe by then,
+  // so no effect is returned before its cause.
   std::vector<std::string> take_before(std::uint64_t time_us);
 
  private:
@@ -45,13 +48,15 @@ class TraceMerger {
     std::uint64_t time_us = 0;
     std::string text = {};
   };
-  // The node, its peer, and what it did with which type of message.
+  // A node, its peer, and a text for the kind of event (such as send or
+  // receive) and the kind of message (request or result).
   using Link = std::tuple<NodeId, NodeId, std::string>;
 
   void read_line(NodeId node, std::string_view line);
 
-  std::map<NodeId, std::string> rests_;  // the beginning of a line
-  std::map<Link, std::string> last_;
+  std::map<NodeId, std::string> partial_lines_;  // each node's unfinished line
+  std::map<Link, std::string>
+      last_messages_;  // the latest AppendEntries or result
   std::vector<Event> events_;
 };
 

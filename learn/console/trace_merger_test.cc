@@ -1,4 +1,4 @@
-// The traces of several nodes as one, without what says nothing new.
+// Tests that TraceMerger orders events, and drops repeated heartbeats.
 #include "learn/console/trace_merger.h"
 
 #include "tests/support/test.h"
@@ -11,7 +11,7 @@ using Events = std::vector<std::string>;
 
 constexpr std::uint64_t kEnd = 1'000'000;
 
-// A line as Trace writes it.
+// Returns a line in the format that Trace writes.
 std::string line(const std::string& event,
                  std::uint64_t time_us,
                  const std::string& fields) {
@@ -28,8 +28,8 @@ std::string heartbeat(std::uint64_t time_us, int commit = 1) {
                   std::to_string(commit));
 }
 
-// From whichever pipe, and the launcher's own among them. Younger events
-// wait: an older one may still be in a pipe.
+// The order covers all pipes and the launcher's own events. Newer events are
+// held back, because an older one may still be in a pipe.
 TEST(events_come_in_the_order_of_time) {
   TraceMerger merger;
   const std::string third = line("role", 30, "\"term\":1");
@@ -56,8 +56,8 @@ TEST(half_a_line_waits_for_the_rest) {
   CPPUNIT_ASSERT(Events({two, two}) == merger.take_before(kEnd));
 }
 
-// It still tells when it came, for the follower's timer.
-TEST(a_heartbeat_that_says_nothing_new_is_short) {
+// The short event keeps the time of arrival, for the follower's timer.
+TEST(a_repeated_heartbeat_is_shortened) {
   TraceMerger merger;
 
   merger.read(1, heartbeat(10) + "\n" + heartbeat(11) + "\n");
@@ -71,8 +71,8 @@ TEST(a_heartbeat_that_says_nothing_new_is_short) {
       merger.take_before(kEnd));
 }
 
-// On each link apart.
-TEST(its_result_and_its_send_are_left_out) {
+// Each link is compared only with its own previous message.
+TEST(repeated_sends_of_requests_and_results_are_dropped) {
   TraceMerger merger;
   const std::string result =
       "\"to\":2,\"type\":\"append_entries_result\",\"success\":true";
@@ -94,8 +94,8 @@ TEST(its_result_and_its_send_are_left_out) {
                  merger.take_before(kEnd));
 }
 
-// The page has forgotten what it said before, as the node has.
-TEST(a_node_that_starts_anew_says_all_again) {
+// After a restart, neither the node nor the page knows the earlier heartbeat.
+TEST(the_first_heartbeat_after_a_restart_is_kept_in_full) {
   TraceMerger merger;
   merger.read(1, heartbeat(10) + "\n" + "{\"event\":\"ro");
   merger.take_before(kEnd);
@@ -106,8 +106,8 @@ TEST(a_node_that_starts_anew_says_all_again) {
   CPPUNIT_ASSERT(Events({heartbeat(11)}) == merger.take_before(kEnd));
 }
 
-// As when a node was killed in the middle of a line.
-TEST(what_is_no_event_is_ignored) {
+// A node that is killed in the middle of a line leaves such text.
+TEST(a_line_that_is_not_an_event_is_ignored) {
   TraceMerger merger;
 
   merger.read(1, "\n{}\nnonsense\n{\"event\":\"role\",\"node\":1,\"time\n");

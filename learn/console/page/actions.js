@@ -1,4 +1,4 @@
-// What the learner does: to the chosen node, its links, and as a client.
+// The learner's actions: on the selected node and its links, as a client, and on the playback.
 import {call} from "./api.js";
 import {followLive, look, view} from "./clock.js";
 import {$} from "./dom.js";
@@ -10,10 +10,10 @@ import {explainLatest, explainMessage} from "./rules.js";
 import {idsOf} from "./state.js";
 import {answerOf} from "./words.js";
 
-let chosen = 0;  // 0: none yet.
-let puts = 0;
+let chosen = 0;  // The id of the selected node, or 0.
+let puts = 0;  // Counts the clicks on "Put", to give each a new value.
 
-/** The chosen node; until the learner chooses one, the leader. */
+/** Returns the id of the selected node. Until the learner selects one, that is the leader. */
 export function picked() {
   const state = recording.last;
   if (state.nodes[chosen]) return chosen;
@@ -26,7 +26,7 @@ export function pick(id) {
   if (recording.last.nodes[id]) chosen = id;
 }
 
-/** Acts on a node, and keeps it chosen, also when another one leads then. */
+/** Acts on the selected node, and keeps it selected even if the leader changes. */
 const act = (what) => {
   const id = chosen = picked();
   return run(() => call("POST", `nodes/${id}/${what}`));
@@ -42,6 +42,7 @@ export function cutOff(id) {
   return setFaults(id, {drop_to: others, drop_from: others});
 }
 
+// Returns the peers whose messages this node drops, in either direction.
 const droppedBy = (id) => {
   const {faults} = recording.last.nodes[id];
   return [...faults.drop_to || [], ...faults.drop_from || []];
@@ -52,14 +53,14 @@ async function heal(ids) {
   const state = recording.last, all = idsOf(state);
   const cut = ids.flatMap((id) => all.filter((other) => isCut(state, id, other))
     .map((other) => `${id}-${other}`));
-  const rest = (end) => droppedBy(end).filter((id) => !ids.includes(id));
+  const stillDropped = (end) => droppedBy(end).filter((id) => !ids.includes(id));
   const ends = all.filter((end) => !ids.includes(end) &&
     droppedBy(end).some((id) => ids.includes(id)));
   await Promise.all(ends.map((end) =>
-    setFaults(end, {drop_to: rest(end), drop_from: rest(end)})));
+    setFaults(end, {drop_to: stillDropped(end), drop_from: stillDropped(end)})));
   const results = await Promise.all(ids.map((id) =>
     setFaults(id, {drop_to: [], drop_from: []})));
-  // One end may have been cut when the page had no news of it yet.
+  // Also heals each link at both ends, in case the page has not seen the latest cut yet.
   await Promise.all(cut.map((link) =>
     call("PUT", `links/${link}`, {cut: false})));
   return results[0];
@@ -68,63 +69,63 @@ async function heal(ids) {
 /** Heals all links, also those that the page does not know to be cut yet. */
 export const healAll = () => heal(idsOf(recording.last));
 
-let question = null;  // What the client waits for: {began, isLoad}.
-let status = 0;  // Of its last command.
+let pending = null;  // The client command that is running: {began, isLoad}.
+let status = 0;  // The exit status of the last client command.
 
-/** Whether a client has no answer yet. */
-export const isAsking = () => question !== null;
+/** Whether a client command is still waiting for its response. */
+export const isAsking = () => pending !== null;
 
-/** Whether the last command was not done; "no" is an answer, too. */
+/** Whether the last command failed. Status 1, "not found" or "cas mismatch", is no failure. */
 export const hasFailed = () => status > 1;
 
-/** Says how long the client waits. */
+/** Shows how long the client has been waiting. */
 export function drawAnswer(now) {
-  if (!question || now - question.began < 300) return;
+  if (!pending || now - pending.began < 300) return;
   $("answer").className = "open";
-  $("answer").setAttribute("aria-live", "off");  // Nobody can hear all of it.
-  const seconds = ((now - question.began) / 1000).toFixed(1);
-  $("answer").textContent = question.isLoad ? `64 clients write, ${seconds} s`
+  $("answer").setAttribute("aria-live", "off");  // It changes too fast for a screen reader.
+  const seconds = ((now - pending.began) / 1000).toFixed(1);
+  $("answer").textContent = pending.isLoad ? `64 clients write, ${seconds} s`
     : `no response yet, ${seconds} s`;
 }
 
-// Words as at the client's prompt: quotes keep spaces.
+// Splits a line into words as the client's prompt does: quotes keep spaces.
 const wordsOf = (line) => (line.match(/"[^"]*"|'[^']*'|[^\s"']+/g) || [])
   .map((word) => word.replace(/^(["'])(.*)\1$/s, "$2"));
 
-// Runs a command of the stage's own client.
+// Runs a command of the stage's client, and shows its result.
 /** @type {(line: string) => Promise<void>} */
 export async function client(line) {
   const words = wordsOf(line);
   if (!words.length) return;
   status = 0;
-  const mine = question =
+  const mine = pending =
     {began: performance.now(), isLoad: words[0] === "bench"};
   $("line").value = line;
   $("answer").textContent = "";
   if (view.isLive) followLive();
   const show = ({text, kind}) => {
-    if (question !== mine) return;
-    question = null;
+    if (pending !== mine) return;
+    pending = null;
     $("answer").setAttribute("aria-live", "polite");
     $("answer").textContent = text;
     $("answer").className = kind;
   };
   try {
     const result = await runClient(words);
-    if (question === mine) status = result.status;
+    if (pending === mine) status = result.status;
     show(answerOf({arguments: words, ...result}));
   } catch (error) {
     show({text: error.message, kind: "bad"});
   }
 }
 
-/** The client's own answer to a command. */
+/** Runs a client command, and resolves to its {output, status, ms}. */
 export function runClient(words) {
   const query = new URLSearchParams(words.map((word) => ["word", word]));
   return call("POST", `client?${query}`);
 }
 
-// A node that is no member: the lowest free number.
+// Starts a node with the lowest unused id, and adds it to the members.
 function join() {
   const ids = idsOf(recording.last);
   const id = [1, 2, 3, 4, 5, 6, 7, 8, 9].find((one) => !ids.includes(one));
@@ -139,10 +140,11 @@ function join() {
   });
 }
 
-// To the message before or after, also if both begin at the same moment.
-function move(by) {
-  const {flights} = recording, mine = flights.indexOf(chosenFlight());
-  const from = mine < 0 ? lastFlight() + Number(by < 0) : mine;  // A heartbeat is not there.
+// Jumps to the previous (-1) or next (1) message, even if it was sent at the same moment.
+function jumpToMessage(by) {
+  const {flights} = recording, selected = flights.indexOf(chosenFlight());
+  // A selected heartbeat is not in `flights`, so it counts as no selection.
+  const from = selected < 0 ? lastFlight() + Number(by < 0) : selected;
   const flight = flights[Math.max(0, from + by)], isExplained = !$("rule").hidden;
   if (!flight) return;
   look(flight.start.d + 0.5);
@@ -150,15 +152,15 @@ function move(by) {
   if (isExplained) explainMessage(flight);
 }
 
-// To the turning point before or after.
-function turn(by) {
+// Jumps to the previous (-1) or next (1) turning point: a note with a flag, see notes.js.
+function jumpToTurningPoint(by) {
   const turns = recording.notes.filter((note) => note.flag);
   const note = by > 0 ? turns.find((one) => one.at.d > view.at + 1)
     : turns.reverse().find((one) => one.at.d < view.at - 700);
   if (note) look(note.at.d); else if (by > 0 && !view.isSaved) followLive();
 }
 
-/** By the names in data-act; see keys.js. */
+/** The actions, by the data-act attribute of their buttons. keys.js binds keys to them. */
 export const acts = {
   kill: () => act("kill"),
   restart: () => act("restart"),
@@ -179,11 +181,11 @@ export const acts = {
     view.holds = view.isLive || !view.holds;
     view.isLive = false;
   },
-  back: () => move(-1),
-  on: () => move(1),
-  before: () => turn(-1),
-  next: () => turn(1),
-  // The message to which the learner has moved, or else the latest turning point.
+  back: () => jumpToMessage(-1),
+  on: () => jumpToMessage(1),
+  before: () => jumpToTurningPoint(-1),
+  next: () => jumpToTurningPoint(1),
+  // Explains the selected message, or else the latest note that has a rule.
   why() {
     const flight = chosenFlight();
     if (flight) explainMessage(flight); else explainLatest();

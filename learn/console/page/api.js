@@ -1,15 +1,15 @@
-// Requests to the launcher. Where the cluster lives in the page itself, as on the
-// course's web site, book/live/live_cluster.js takes this file's place.
+// Sends requests to the launcher, the process that runs the nodes. On the course's web site,
+// the cluster runs in the page itself, and book/live/live_cluster.js replaces this file.
 
-/** What the nodes are. @type {string} */
+/** The page's word for the nodes, as in "5 processes". @type {string} */
 export const KIND = "processes";
-/** What may help if they don't answer. */
+/** The advice that the page shows if the cluster doesn't respond. */
 export const ADVICE = "Is ./play still running?";
 /** Whether the nodes run a learner's function. @type {boolean} */
 export const isLearners = false;
 
-// The part of the address after "#", which browsers send to nobody. It is
-// removed there, and kept for this tab. Where a browser keeps nothing, it stays there.
+// Returns the access token: the part of the address after "#", which browsers never send.
+// Moves it from the address bar into sessionStorage, if that is available.
 function takeToken() {
   if (location.protocol === "file:") return "";
   const sent = location.hash.slice(1);
@@ -18,14 +18,14 @@ function takeToken() {
     sessionStorage.setItem("token", sent);
     history.replaceState(null, "", location.pathname);
   } catch {
-    // Its owner has forbidden it.
+    // The browser blocks storage, so the token stays in the address.
   }
   return sent;
 }
 
 const token = takeToken();
 
-// Sends a request; fails with the launcher's own words.
+// Sends a request, and resolves to its JSON response. Throws the launcher's error message.
 /** @type {(method: string, path: string, body?: any) => Promise<any>} */
 export async function call(method, path, body) {
   const response = await fetch(`/api/${path}`, {method,

@@ -1,4 +1,4 @@
-// The card of the chosen node: what it is, and what can be done to it.
+// Draws the panel of the selected node: its role, and the controls that act on it.
 import {picked, pick, setFaults} from "./actions.js";
 import {KIND, call} from "./api.js";
 import {view} from "./clock.js";
@@ -8,10 +8,10 @@ import {isCut, isCutOff, roleOf} from "./questions.js";
 import {recording} from "./recording.js";
 import {cluster, idsOf} from "./state.js";
 
-let drawn = "";
+let drawn = "";  // Identifies the last drawing, so that an equal one is skipped.
 
-// The words are of the moment in the picture. The buttons act on the cluster as
-// it is.
+// The texts describe the moment that the picture shows, but the buttons always act on
+// the present cluster.
 export function drawCard() {
   const state = recording.last, node = state.nodes[picked()];
   if (!node) return;
@@ -40,14 +40,14 @@ const nameOf = (node) => `Node ${node.id}, ${roleOf(node)}, term ${node.term}`;
 
 const buttons = new Map();
 
-// The button of a node in one of the two rows; always the same one.
+// Returns a node's button in the row "choice" or "cables". Each is created only once.
 function buttonOf(id, row, onClick) {
   const key = `${row} ${id}`;
   if (!buttons.has(key)) buttons.set(key, button(id, onClick));
   return buttons.get(key);
 }
 
-// For a learner without a mouse, or who does not see the picture.
+// Draws the buttons that select a node, for keyboards and screen readers.
 function drawChoice(nodes, chosen) {
   arrange($("choice"), nodes.map((node) => {
     const element = buttonOf(node.id, "choice", () => pick(node.id));
@@ -71,7 +71,7 @@ function drawActs(node, isOff) {
   set("cut", cluster.info.can.faults, isOff ? "Heal" : "Cut off");
 }
 
-const cablesName = tag("span", "Cut from");
+const cablesName = tag("span", "Cut from");  // Labels the row of buttons that cut links.
 
 // Cuts the link from the chosen node to another one, or heals it.
 function changeLink(other) {

@@ -1,30 +1,31 @@
-// The moment that the picture shows, and the state of the cluster then. Live,
-// it follows the cluster; while it holds, or looks back, the cluster goes on.
+// The playback clock: the moment that the picture (the animation) shows, and the cluster's
+// state at that moment. The cluster keeps running while the picture is paused or rewound.
+// recording.js explains the two kinds of time: real time `t`, and display time `d`.
 import {isBusy} from "./questions.js";
-import {KEPT_STEP, add, countPast, keptBefore, realTimeAfter, recording,
+import {CHECKPOINT_STEP, add, countPast, checkpointBefore, realTimeAfter, recording,
   setPace, shownMs} from "./recording.js";
 import {change, emptyState} from "./state.js";
 
-const PASSED_MS_MAX = 250;  // From one frame to the next.
-const DELAY_MS = 200;  // The launcher needs so long to pass events on.
+const PASSED_MS_MAX = 250;  // One frame counts as at most this long.
+const DELAY_MS = 200;  // The time that events may need to reach the page.
 
 export const view = {
   state: emptyState(),
-  at: 0,  // In the time of the picture.
-  isLive: true,
-  holds: false,
-  // The page is being opened, and takes in what was before.
+  at: 0,  // The display time that is shown.
+  isLive: true,  // The picture follows the newest events.
+  holds: false,  // The picture is paused.
+  // The page has just opened, and is still loading earlier events.
   catchesUp: true,
   isSaved: false,  // A saved recording: there is no cluster.
-  // The cluster's time in ms, when the page heard it, and how fast it goes.
+  // At the last poll: the cluster's time in ms, performance.now(), and the cluster's speed.
   heard: {now: 0, at: 0, speed: 1},
 };
 
-let shown = 0;  // Moments that view.state has seen.
-let first = null;  // recording.moments[0] then.
+let shown = 0;  // How many moments have been applied to view.state.
+let first = null;  // recording.moments[0] at the last go(). It changes when moments are dropped.
 let onEvent = /** @type {(event: any) => void} */ (() => {});
 
-/** Calls `listener` for each event that the picture passes, but for a jump. */
+/** Calls `listener` for each event that the picture plays, but not for those that it skips. */
 export const listenToEvents = (listener) => { onEvent = listener; };
 
 /** The real time, in ms since the first event. */
@@ -33,7 +34,7 @@ export const realNow = () => view.isSaved
   : view.heard.now - recording.origin +
     (performance.now() - view.heard.at - DELAY_MS) * view.heard.speed;
 
-/** The latest moment that the picture can show. */
+/** Returns the latest display time that the picture can show. */
 export function end() {
   const {moments} = recording;
   const last = moments[moments.length - 1];
@@ -42,21 +43,21 @@ export function end() {
     : last.d + shownMs(last.t, Math.max(last.t, realNow()), last.lost);
 }
 
-/** Takes in an event of the cluster. */
+/** Adds an event of the cluster to the recording. */
 export function learn(event) {
   const {moments} = recording;
   const last = moments[moments.length - 1];
   add(event, view.isLive && !view.catchesUp ? (last?.d || 0) - view.at : 0);
 }
 
-/** Shows the moment `to`. */
+/** Shows the display time `to`. */
 export function go(to) {
   const {moments} = recording;
   view.at = to;
   const target = countPast(moments, (moment) => moment.d <= to);
   const isForgotten = first !== null && first !== moments[0];
-  if (isForgotten || target < shown || target > shown + 3 * KEPT_STEP) {
-    const kept = keptBefore(target);
+  if (isForgotten || target < shown || target > shown + 3 * CHECKPOINT_STEP) {
+    const kept = checkpointBefore(target);
     view.state = kept.state;
     shown = kept.number;
   }
@@ -81,13 +82,13 @@ export function realAt() {
 /** How many events have happened after the moment in the picture. */
 export const eventsLater = () => recording.moments.length - shown;
 
-/** Moves on by the time that has passed, in ms. */
+/** Advances the picture by one frame, which took `passedMs`. */
 export function advance(passedMs) {
   const latest = end(), behind = latest - view.at;
   const passed = Math.min(passedMs, PASSED_MS_MAX);
   let to = view.at;
   if (view.isLive) {
-    // Behind by much, the picture hurries, and at last leaves something out.
+    // A picture that lags by over 2.5 s speeds up. Beyond `longest`, it skips ahead.
     const longest = isBusy(recording.last, realNow()) ? 1000 : 15000;
     to = behind > longest ? latest - 300
       : Math.min(latest,
@@ -100,8 +101,8 @@ export function advance(passedMs) {
 }
 
 /**
- * Looks at a recorded moment, and holds there unless it is to go on. What has
- * been forgotten begins with the first moment that is left.
+ * Leaves the live view for the display time `moment`, or the nearest one that is still
+ * recorded. Pauses there if `holds`.
  */
 export function look(moment, holds = true) {
   view.isLive = false;
@@ -109,7 +110,7 @@ export function look(moment, holds = true) {
   go(Math.max(recording.moments[0]?.d || 0, Math.min(moment, end())));
 }
 
-/** Back to what happens now. */
+/** Returns to the live view. */
 export function followLive() {
   view.isLive = true;
   view.holds = false;

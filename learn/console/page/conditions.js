@@ -1,17 +1,17 @@
-// What a scene can wait for, by its words: between two acts until the cluster
-// has it, and at the end of a step until the picture shows it.
+// The conditions that a scene (see ../README.md) can wait for, by name. "wait" checks one
+// against the newest state, and "until" against the state that the picture shows.
 import {hasFailed, isAsking} from "./actions.js";
 import {differing, leadersOf, membersOf} from "./questions.js";
 import {cluster, idsOf} from "./state.js";
 
 /**
- * What a condition is about: a state, its members that run, the notes since the
- * step has begun, and who led before.
+ * The argument of a condition: a state, its running members and its leaders, the notes since
+ * the step began, and as `old` the node that the scene last selected as "leader".
  * @typedef {{state: import("./state.js").State, running: number[],
  *   leaders: import("./state.js").Node[], notes: any[], old?: number}} Look
  */
 
-// A new leader has committed its first entry.
+// Whether the leader has committed its whole log. A fixed leader is always settled.
 const isSettled = (leader) =>
   !cluster.info.can.elect || leader.last > 0 && leader.commit === leader.last;
 
@@ -52,10 +52,11 @@ const CONDITIONS = {
 };
 
 /**
- * @param {string} words
+ * Returns whether a condition holds.
+ * @param {string} words  A key of CONDITIONS, or "node ID has INDEX".
  * @param {{state: import("./state.js").State, notes: any[]}} what
  * @param {number} since  When the step began, in ms of the recording.
- * @param {number} [old]
+ * @param {number} [old]  See Look.
  */
 export function holds(words, {state, notes}, since, old) {
   const [, id, last] = /^node (\d) has (\d+)$/.exec(words) || [];

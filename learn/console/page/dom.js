@@ -1,13 +1,13 @@
-// Elements of the page. Text never becomes markup: what clients have stored
-// gets in by textContent only.
+// Helpers that build the DOM. They set text only through textContent, so that data
+// from clients never becomes markup.
 
 const SVG = "http://www.w3.org/2000/svg";
 
-// The element of the page with this id.
+// Returns the element with this id.
 /** @type {(id: string) => any} */
 export const $ = (id) => document.getElementById(id);
 
-// A new element of HTML.
+// Creates an HTML element, and appends it to `parent` if there is one.
 /** @type {(name: string, text?: string | number, className?: string,
  *    parent?: Element) => any} */
 export function tag(name, text = "", className = "", parent = undefined) {
@@ -19,7 +19,7 @@ export function tag(name, text = "", className = "", parent = undefined) {
 }
 
 /**
- * A new element of SVG.
+ * Creates an SVG element, and appends it to `parent` if there is one.
  * @param {string} name
  * @param {Object<string, string | number>} attributes
  * @param {Element} [parent]
@@ -36,8 +36,8 @@ export function draw(name, attributes, parent, text) {
   return element;
 }
 
-// Puts these elements into `box`, in this order. One that is there already is
-// left alone: it keeps the focus, and a click that has begun on it counts.
+// Makes these elements the children of `box`, in this order. An element that is already in
+// its place is not moved, so it keeps the focus and any click in progress.
 /** @type {(box: Element, elements: Element[]) => void} */
 export function arrange(box, elements) {
   const wanted = new Set(elements);
@@ -48,21 +48,21 @@ export function arrange(box, elements) {
   });
 }
 
-let resting = [];
+let slowListeners = [];
 
 /**
- * Calls `listener` in a frame, of which there are five a second for all that rest.
- * Each frame takes the browser more time than what is drawn in it.
+ * A throttled requestAnimationFrame() for an idle page. All callers share about five frames
+ * a second, because a frame costs the browser more than the drawing in it.
  * @param {(now: number) => void} listener
  */
 export function rest(listener) {
-  if (resting.push(listener) > 1) return;
+  if (slowListeners.push(listener) > 1) return;  // A frame is already scheduled.
   setTimeout(globalThis.requestAnimationFrame || setTimeout, 165, (now) => {
-    for (const one of resting.splice(0)) one(now);
+    for (const waiting of slowListeners.splice(0)) waiting(now);
   });
 }
 
-// A new button.
+// Creates a button.
 /** @type {(text: string | number, onClick: (event: MouseEvent) => void,
  *    className?: string) => any} */
 export function button(text, onClick, className = "") {

@@ -1,5 +1,5 @@
-// The sentence above the picture, and one that explains it. With them, nobody
-// needs to see the picture.
+// Describes the cluster's state in words: the headline above the picture, and each
+// node's status line. Screen readers get these instead of the picture.
 import {cluster, idsOf} from "./state.js";
 import {differing, isBusy, isCut, isCutOff, leadersOf, majorityOf, membersOf}
   from "./questions.js";
@@ -8,6 +8,7 @@ import {list, nodes} from "./words.js";
 /** @typedef {import("./state.js").State} State */
 /** @typedef {import("./state.js").Node} Node */
 
+// Returns two sentences: the headline, and its explanation. `t` is the real time in ms.
 /** @type {(state: State, t: number) => string[]} */
 export function headline(state, t) {
   if (!idsOf(state).length) return ["The nodes are starting.", ""];
@@ -83,6 +84,7 @@ function withoutLeader(state) {
       "Pre-vote: before a node starts a new term, it asks whether a " +
       "majority would vote for it."];
   }
+  // A scene's election timeout "never" is 50 to 60 seconds.
   if (running.every((node) => node.timeout[0] >= 50000)) {
     return ["There is no leader.", "In this scene, no node starts an election yet."];
   }
@@ -90,7 +92,7 @@ function withoutLeader(state) {
     "The first node to reach its election timeout becomes a candidate."];
 }
 
-// How far the newest entries are.
+// Returns a sentence on how far the newest entries have been replicated.
 function progress(state, leader, t) {
   if (isBusy(state, t)) {
     return "Too many messages to draw. The thick lines carry them.";
@@ -131,8 +133,8 @@ function progress(state, leader, t) {
 const unequal = (odd, first) => `${nodes(odd)} ` +
   `${odd.length > 1 ? "differ" : "differs"} from node ${first}.`;
 
-// Without a log, a write is on the nodes that have applied it. The leader is
-// the last one.
+// Like progress(), for a stage without a log. There a write is on the nodes that have
+// applied it, and the leader applies it last.
 function copies(state, members) {
   const newest = Math.max(...members.map((id) => state.nodes[id]?.last || 0));
   const having = members.filter((id) => state.nodes[id]?.last === newest);
@@ -146,7 +148,7 @@ function copies(state, members) {
       : "The replicas are empty. Put something.";
 }
 
-// Who does not hear the leader, and why; in a sentence, and how many.
+// Returns a sentence on the members that the leader can't reach, and their count.
 function missingNodes(state, leader, members) {
   const groups = {"down": [], "paused": [], "cut off": [], "cut from the leader": []};
   for (const id of members.filter((one) => state.nodes[one])) {
@@ -164,9 +166,9 @@ function missingNodes(state, leader, members) {
     count: parts.reduce((sum, [, ids]) => sum + ids.length, 0)};
 }
 
-// The line under a node's role.
+// Returns the status line under a node's role.
 /** @type {(state: State, node: Node, t: number) => string} */
-export function aside(state, node, t) {
+export function statusLineOf(state, node, t) {
   const {info} = cluster;
   if (node.process !== "running") {
     const seconds = (t - node.changed) / 1000;
@@ -201,7 +203,7 @@ export function aside(state, node, t) {
   }
   const leader = state.nodes[node.vote];
   if (!leader || leader === node) return "";
-  // A majority was enough.
+  // A vote is late if the leader had won without it.
   const isLate = leader.role === "leader" && leader.ledTerm === node.term &&
     !leader.votes.includes(node.id);
   return `voted for ${node.vote}${isLate ? " (late)" : ""}`;

@@ -1,4 +1,4 @@
-// Keys and buttons. Each key does what a button does.
+// Binds keys and buttons to the actions of actions.js.
 import {acts, client, pick} from "./actions.js";
 import {view} from "./clock.js";
 import {$, button, tag} from "./dom.js";
@@ -12,7 +12,7 @@ const KEYS = {
   Home: "first", End: "live",
 };
 
-// What a saved recording can't do.
+// These actions need a running cluster, so a saved recording ignores their keys.
 const FOR_A_CLUSTER = /^(kill|pause|cut|restart|put|get|load|live)$/;
 
 const HELP = {
@@ -43,7 +43,7 @@ function showKeys() {
 
 // Whether the element that has the focus needs the key itself.
 function isTaken(key, focused) {
-  if (focused.matches("select, textarea")) return true;  // Letters choose there, too.
+  if (focused.matches("select, textarea")) return true;  // Letters select options there.
   if (focused.matches("input:not([type=radio])")) {
     return focused.type !== "range" || /^(Arrow|Home|End|Page)/.test(key);
   }
@@ -52,7 +52,8 @@ function isTaken(key, focused) {
     focused.matches("input") && key.startsWith("Arrow");
 }
 
-// With another alphabet, or where a digit needs Shift, the key's place says what is meant.
+// Returns the key's name. For a digit, which may need Shift, and for a non-ASCII letter, the
+// physical key counts.
 const keyOf = ({key, code}) => key.length > 1 || key === "?" ? key
   : /^Digit/.test(code) || key > "~" ? code.replace(/^(Key|Digit)/, "").toLowerCase()
   : key.toLowerCase();
@@ -63,7 +64,8 @@ function onKey(event) {
   if (event.ctrlKey || event.metaKey || event.altKey || $("keys").open) return;
   if (isTaken(key, target)) return;
   if (document.body.classList.contains("small")) {
-    // In a chapter, keys belong to its reader. Browsers pass on all but this one.
+    // The page is in a chapter's iframe, so keys should scroll the chapter. Browsers pass
+    // on all scrolling keys except the space bar.
     const pages = event.shiftKey ? -0.9 : 0.9;
     if (key === " ") parent.scrollBy(0, pages * parent.innerHeight);
     return;

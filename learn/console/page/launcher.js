@@ -1,4 +1,4 @@
-// What the page does to the cluster, and the cluster's news.
+// The page's link to the launcher, which runs the nodes: polls for events, and runs actions.
 import {ADVICE, call} from "./api.js";
 import {followLive, go, end, learn, realNow, view} from "./clock.js";
 import {$} from "./dom.js";
@@ -6,7 +6,7 @@ import {isBusy} from "./questions.js";
 import {recording} from "./recording.js";
 
 /**
- * Why the page has no news of the cluster, in two sentences; null if it has.
+ * Two sentences on why the page gets no events from the cluster, or null if it gets them.
  * @type {string[] | null}
  */
 export let trouble = null;
@@ -17,12 +17,12 @@ export const troubleOf = (error) => error.status === 401
     "Open the address that ./play has printed: it changes at each start."]
   : ["The cluster doesn't respond.", error.advice || ADVICE];
 
-/** Shows the command that a learner could have typed for the same. */
+/** Shows the shell command that is equivalent to an action, from the action's result. */
 export function showCommand(result) {
   if (result?.command) $("command").textContent = `$ ${result.command}`;
 }
 
-/** Does something to the cluster, shows its command, and what follows. */
+/** Runs an action, shows its shell command or error, and on success goes to the live view. */
 export async function run(act) {
   try {
     showCommand(await act());
@@ -35,7 +35,7 @@ export async function run(act) {
 /** @param {number} ms */
 export const sleep = (ms) => new Promise((done) => setTimeout(done, ms));
 
-/** Takes in what happens, for ever. */
+/** Polls for events, and records them. Returns only if the token is rejected. */
 export async function watch() {
   let after = 0;
   for (;;) {
@@ -50,7 +50,7 @@ export async function watch() {
         go(Math.max(0, end() - 100));
       }
       trouble = null;
-      // The cluster needs the processor, too.
+      // Under load, polling less often leaves more CPU time to the nodes.
       if (isBusy(recording.last, realNow())) await sleep(200);
     } catch (error) {
       trouble = troubleOf(error);

@@ -1,27 +1,28 @@
-// Where things are in the picture. Nodes stand on an ellipse, and one that
-// joins later gets a gap: the others keep their places.
+// Computes the positions in the picture of the cluster. Nodes stand on an ellipse. A node
+// that joins later takes the widest gap, so the others keep their places.
 
+// `isHigh` marks a node in the upper part of the ellipse, except at its very top.
 /** @typedef {{x: number, y: number, isHigh?: boolean}} Point */
 
 export const layout = {
   width: 0, height: 0,
-  isSmall: false,  // A phone's.
-  isTight: false,  // Words must be short.
+  isSmall: false,  // The picture is as narrow as a phone.
+  isTight: false,  // Labels must be short.
   isPlain: false,  // For a newcomer, a node shows only its role.
-  radius: 40,  // Of a node.
-  spots: /** @type {Object<number, Point>} */ ({}),
+  radius: 40,  // The radius of a node.
+  spots: /** @type {Object<number, Point>} */ ({}),  // The center of each node, by id.
 };
 
 let angles = /** @type {Map<number, number>} */ (new Map());
-let laidFor = "";
-let laidFounders = "";
+let laidFor = "";  // The arguments of the last layout.
+let laidFounders = "";  // The ids of the initial members in the last layout.
 
 const TURN = 2 * Math.PI;
-// The size of a usual message.
+// Returns the size of a typical message's label.
 const pill = () => ({width: layout.isTight ? 56 : 100, height: 24});
 
-// Finds a place for each node. False if nothing has changed. With `size` nodes
-// the cluster began.
+// Places the nodes in `box`, and returns whether the layout has changed. `size` is the
+// number of nodes with which the cluster began.
 /** @type {(ids: number[], size: number, box: Element) => boolean} */
 export function lay(ids, size, box) {
   const {clientWidth: width, clientHeight: height} = box;
@@ -31,6 +32,7 @@ export function lay(ids, size, box) {
   const isSmall = width < 600, isFull = ids.length > 6;
   const radius = isSmall ? (isFull ? 20 : 25)
     : Math.min(40, height / (isFull ? 11 : 9));
+  // `wide` and `high` are the ellipse's horizontal and vertical radius.
   const wide = isSmall ? width / 2 - 49 : Math.min(width / 2 - 195, 340);
   const high = height / 2 - radius - (isSmall ? 24 : 22);
   // Words beside a node need more room than words below it.
@@ -47,7 +49,7 @@ export function lay(ids, size, box) {
 }
 
 function findAngles(ids, size, wide, high) {
-  // A file of --cluster may give them other numbers.
+  // The built-in ids are 1 to 9. A --cluster file may have others.
   const isBuiltIn = ids.every((id) => id <= 9);
   const founders = isBuiltIn
     ? Array.from({length: size}, (_, i) => i + 1) : ids;
@@ -55,7 +57,7 @@ function findAngles(ids, size, wide, high) {
     (id) => founders.includes(id) || ids.includes(id));
   if (!isOld) {
     laidFounders = `${founders}`;
-    // None stands at the bottom, where its words would cross its links.
+    // No node stands at the bottom, where its labels would cross its links.
     const shift = founders.length % 2 ? 0 : 0.5;
     angles = new Map(founders.map((id, i) =>
       [id, ((i + shift) / founders.length - 0.25) * TURN]));
@@ -65,7 +67,7 @@ function findAngles(ids, size, wide, high) {
   }
 }
 
-// The middle of the widest gap between two neighbours on the ellipse.
+// Returns the angle in the middle of the widest gap between two neighbours.
 function widestGap(wide, high) {
   const taken = [...angles.values()].map((one) => (one + TURN) % TURN)
     .sort((a, b) => a - b);
@@ -79,14 +81,14 @@ function widestGap(wide, high) {
   return best.middle;
 }
 
-// On which side of a node its words stand.
+// Returns the SVG text-anchor of a node's labels, which puts them on its outer side.
 /** @type {(spot: Point) => string} */
 export const wordsSide = (spot) => layout.isSmall ? "middle"
   : spot.x < layout.width / 2 - 5 ? "end" : "start";
 
 /**
- * How far above a node's middle its first line of words stands. In a small picture, other
- * nodes are near: so it is above the nodes at the sides, and below the others.
+ * Returns how far above a node's center its first label stands. A small picture is crowded,
+ * so labels are above the `isHigh` nodes, and below the others.
  */
 export const wordsTop = (spot) => layout.isSmall ? spot.isHigh ? layout.radius + 15 : -layout.radius - 23
   : Math.abs(spot.x - layout.width / 2) < 5 ? 26 : layout.isTight ? 4 : 12;
@@ -104,8 +106,8 @@ function coversWords(x, y, spot) {
     y + height / 2 > top && y - height / 2 < bottom;
 }
 
-// The way of a message, from the first point where it can be read to the last.
-// It runs right of the link, so that two directions don't collide.
+// Returns a message's path, trimmed so that it covers no label of its two nodes. `at` maps 0..1
+// to a point on it. It runs to the right of the link, so that the two directions don't collide.
 /** @type {(from: number, to: number) =>
  *    {length: number, at: (part: number) => Point}} */
 export function wayOf(from, to) {

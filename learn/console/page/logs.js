@@ -1,4 +1,4 @@
-// The logs as a table, one row for each node.
+// Draws the nodes' logs as a table, with one row for each node.
 import {$, tag} from "./dom.js";
 import {layout} from "./layout.js";
 import {isBusy, leadersOf, roleOf} from "./questions.js";
@@ -14,7 +14,7 @@ const MARKS = {leader: "◉", follower: "○", paused: "‖", killed: "×",
 
 const COLUMNS_MIN = 4;
 
-let drawn = "";
+let drawn = "";  // Identifies the last drawing, so that an equal one is skipped.
 
 /** @type {(state: State, t: number, picked: number) => void} */
 export function drawLogs(state, t, picked) {
@@ -26,13 +26,14 @@ export function drawLogs(state, t, picked) {
   // A few entries have more room each.
   const room = Math.min(roomMax, Math.max(shown.length, COLUMNS_MIN));
   $("logs").className = layout.isSmall && room > COLUMNS_MIN ? "tight" : "";
-  const hurries = isBusy(state, t);
+  // Under load, one summary cell replaces a node's entries.
+  const isSummarized = isBusy(state, t);
   const leader = leadersOf(state)[0];
   const rows = nodes.map((node) => ({
     id: node.id, mark: markOf(node), isDown: node.process !== "running",
     isLeader: node === leader,
     first: node.first, last: node.last, numbers: numbersOf(node, numbers),
-    cells: hurries
+    cells: isSummarized
       ? [{term: node.term, isCommitted: true, isSum: true,
         text: `up to entry ${node.last.toLocaleString("en")}`}]
       : cellsOf(node, leader, shown),
@@ -40,14 +41,14 @@ export function drawLogs(state, t, picked) {
   const key = JSON.stringify([rows, shown, room, picked]);
   if (key === drawn) return;
   drawn = key;
-  const columns = hurries ? 1 : room;
+  const columns = isSummarized ? 1 : room;
   $("logs").tHead.replaceChildren(
-    headRow(hurries ? [] : shown, columns, numbers));
+    headRow(isSummarized ? [] : shown, columns, numbers));
   $("logs").tBodies[0].replaceChildren(...rows.map((row) =>
     bodyRow(row, columns, shown[0], picked === row.id)));
 }
 
-// How many entries fit beside the other columns.
+// Returns how many entries fit beside this many columns of numbers.
 function roomFor(numbers) {
   const {isSmall} = layout;
   const others = isSmall ? 40 : 60 + 66 * numbers;
@@ -61,8 +62,8 @@ const numbersOf = (node, names) => names.map((name) =>
   ({committed: node.commit, applied: node.applied,
     snapshot: node.snapshot || "–"})[name]);
 
-// As many as there is room for. What the copies of a program have answered would fill the
-// table, and the picture shows it.
+// Returns up to `room` indexes, ending at `high`. It skips the ANSWERS entries (see words.js),
+// which would fill the table, and which the picture already shows.
 function lastEntries(nodes, high, room) {
   const shown = [];
   const isAnswers = (index) => nodes.some(({log}) =>
@@ -73,7 +74,7 @@ function lastEntries(nodes, high, room) {
   return shown;
 }
 
-// For each index an entry, "snapshot", "unknown", or nothing.
+// Returns a cell for each index in `shown`: an entry, "snapshot", "unknown", or "".
 function cellsOf(node, leader, shown) {
   const cells = [];
   for (const index of shown) {
@@ -81,7 +82,7 @@ function cellsOf(node, leader, shown) {
     const theirs = leader?.log.find((one) => one.index === index);
     if (index < node.first) cells.push("snapshot");
     else if (entry) {
-      // Only messages tell the commands.
+      // The page learns an entry's command only when a message carries it.
       const isUnsent = entry.command === undefined && index > node.commit &&
         node.role === "leader";
       cells.push({term: entry.term,
@@ -126,7 +127,7 @@ function bodyRow({id, mark, isDown, isLeader, first, last, numbers, cells}, colu
     tag("span", isWide ? `snapshot up to ${first - 1}` : "…", "", bar);
   }
   for (const cell of cells.slice(hidden)) row.append(entryCell(cell, id, isLeader));
-  // A log that ends before the first column.
+  // If the log ends before the first column, that column shows its last index.
   if (last < low && last > 0 && !hidden && cells.length > 1) {
     row.children[1].textContent = `… ${last}`;
   }

@@ -1,12 +1,12 @@
-// The page of the live console. Events of the cluster come in (launcher.js),
-// are kept (recording.js), and are shown when it is their turn (clock.js).
+// The entry point of the live console's page. The cluster's events are polled (launcher.js),
+// recorded (recording.js), and played back (clock.js) in the picture, an SVG animation.
 import {drawAnswer, pick, picked} from "./actions.js";
 import {call} from "./api.js";
 import {drawCard, listenToFaults} from "./card.js";
 import {advance, changePace, eventsLater, learn, listenToEvents, realAt,
   realNow, view} from "./clock.js";
 import {$, rest} from "./dom.js";
-import {aside, headline} from "./headline.js";
+import {headline, statusLineOf} from "./headline.js";
 import {listenToLearner} from "./keys.js";
 import {trouble, troubleOf, watch} from "./launcher.js";
 import {layout} from "./layout.js";
@@ -27,16 +27,16 @@ import {clockText} from "./words.js";
 const drawn = {frame: 0, words: 0, strip: 0, speech: 0};
 
 function frame(now) {
-  // The cluster needs the processor, too: 60 frames a second are for messages, for
-  // the timers after a leader is lost, and for the first picture.
-  const isMissed = realAt() - recording.last.leaderLost < 1500;
-  if (flying || isMissed || view.catchesUp) requestAnimationFrame(frame);
+  // To leave CPU time to the nodes, the page runs at the full frame rate only while messages
+  // fly, while election timers fill after a leader is lost, and while it loads.
+  const isLeaderLost = realAt() - recording.last.leaderLost < 1500;
+  if (flying || isLeaderLost || view.catchesUp) requestAnimationFrame(frame);
   else rest(frame);
   if (view.catchesUp) return;
   advance(now - drawn.frame);
   drawn.frame = now;
   const t = realAt();
-  // First the words, which take room from the picture.
+  // The texts are drawn first, because their height decides the size of the picture.
   if (now - drawn.words > (isBusy(recording.last, realNow()) ? 400 : 100)) {
     drawn.words = now;
     drawWords(now, t);
@@ -46,7 +46,7 @@ function frame(now) {
   drawMessages(t);
 }
 
-// What needs no 60 frames a second.
+// Draws everything but the picture. These parts need only a few updates a second.
 function drawWords(now, t) {
   drawWhy();
   drawLogs(view.state, t, picked());
@@ -69,7 +69,7 @@ function drawWords(now, t) {
   $("ago").hidden = !isPast;
   drawHold(!view.isLive && view.holds);
   drawAnswer(now);
-  if ($("rule").hidden) checkScene(now);  // Who reads has time.
+  if ($("rule").hidden) checkScene(now);  // A scene waits while an explanation is open.
   speak(now, isPast ? `Earlier: ${first}` : first, t);
 }
 
@@ -77,7 +77,7 @@ function write(id, text) {
   if ($(id).textContent !== text) $(id).textContent = text;
 }
 
-// What the button does next.
+// Labels the pause button with the action of its next click.
 function drawHold(holds) {
   write("hold", holds ? "▶" : "❚❚");
   const name = holds ? "Play from here"
@@ -88,8 +88,7 @@ function drawHold(holds) {
 
 let spoken = "", heardUntil = 0;
 
-// For a screen reader: what has happened, and how it stands. Not more often
-// than it can be heard.
+// Announces new notes and the headline to screen readers, at most every two seconds.
 function speak(now, sentence, t) {
   if (now - drawn.speech < 2000) return;
   drawn.speech = now;
@@ -105,11 +104,11 @@ function speak(now, sentence, t) {
   $("picture").setAttribute("aria-label", idsOf(state).map((id) => {
     const node = state.nodes[id];
     return `${[`Node ${id}: ${roleOf(node)}`, `term ${node.term}`,
-      aside(state, node, t)].filter(Boolean).join(", ")}.`;
+      statusLineOf(state, node, t)].filter(Boolean).join(", ")}.`;
   }).join(" "));
 }
 
-// A page that was saved has its recording in it.
+// Shows the recording that is embedded in a saved page: see save.js.
 function showSaved(saved) {
   cluster.info = saved.info;
   Object.assign(view, {isSaved: true, isLive: false, holds: false});

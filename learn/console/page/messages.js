@@ -1,4 +1,4 @@
-// Messages that fly from node to node. A heartbeat is a dot.
+// Draws the messages that fly between nodes: a heartbeat as a dot, and others with a label.
 import {view} from "./clock.js";
 import {$, draw} from "./dom.js";
 import {layout, wayOf} from "./layout.js";
@@ -12,34 +12,34 @@ import {shortened} from "./words.js";
 const SHOWN_MAX = 40;
 const BEAT_MS = 1000;
 
-// Without motion, a message stands in the middle of its way.
+// With reduced motion, a message stands still in the middle of its path.
 const isStill = matchMedia("(prefers-reduced-motion: reduce)");
 
-let pool = [];  // Elements, which are used again.
-let ways = {};  // By link.
-let beats = new Map();
+let pool = [];  // The SVG elements of messages, which are reused.
+let ways = {};  // The path of each link, by "FROM-TO".
+let beats = new Map();  // The heartbeat dot of each link, by "FROM-TO".
 
 /** How many messages are in the picture. */
 export let flying = 0;
 
-/** Forgets all elements: the picture was laid out anew. */
+/** Forgets all elements. Call it after the picture's layout has changed. */
 export function clearMessages() {
   pool = [];
   ways = {};
   beats = new Map();
 }
 
-// A message to which the learner has moved, or that is explained, and the moment.
+// The selected message, and the display time at which it was selected.
 let chosen = {at: -1, flight: /** @type {Flight | undefined} */ (undefined)};
 
-/** Marks a message as long as the picture holds at this moment. */
+/** Selects a message, for as long as the picture stays at this moment. */
 export const choose = (flight) => { chosen = {at: view.at, flight}; };
 
 export const chosenFlight = () => chosen.at === view.at ? chosen.flight : undefined;
 
 /**
- * Calls `listener` for a message that is clicked, or nearly: it flies, and a finger
- * is wide.
+ * Calls `listener` for a click on a message or near it, because a moving message is hard
+ * to hit, above all with a finger.
  * @param {(flight: Flight) => void} listener
  */
 export function listenToMessages(listener) {
@@ -61,14 +61,14 @@ export function listenToMessages(listener) {
 
 const way = (from, to) => ways[`${from}-${to}`] ||= wayOf(from, to);
 
-/** The number of the flight that has begun last. */
+/** Returns the index in recording.flights of the last message that was sent by now. */
 export const lastFlight = () =>
   countPast(recording.flights, (flight) => flight.start.d <= view.at) - 1;
 
-// From the latest one on; before them the chosen one, so that none covers it.
+// Yields the selected message, so that it gets its place first, and then the newest ones.
 function* flightsToDraw() {
   const {flights} = recording, mine = chosenFlight(), from = lastFlight();
-  if (mine?.text) yield mine;  // A heartbeat has none, and is a dot.
+  if (mine?.text) yield mine;  // A heartbeat has no text: drawBeats() draws it.
   for (let i = from; i >= 0 && i > from - 300; i--) {
     if (view.at - flights[i].start.d > 15000) return;
     if (flights[i] !== mine) yield flights[i];
@@ -83,7 +83,7 @@ export function drawMessages(t) {
     if (used === SHOWN_MAX) break;
     const part = partOf(flight);
     if (part === undefined) continue;
-    // A node that is cut off asks again and again: the last time is enough.
+    // A node that is cut off keeps retrying, so each link shows only its latest lost message.
     if (flight.isLost) {
       const link = `${flight.from}-${flight.to}`;
       if (lost.has(link)) continue;
@@ -100,7 +100,7 @@ export function drawMessages(t) {
   }
 }
 
-// How far a message is; undefined if it is not to be seen.
+// Returns the fraction of its path that a message has flown, or undefined if it is not visible.
 function partOf(flight) {
   const {from, to, start, end, isLost, isHidden} = flight;
   if (isHidden || !layout.spots[from] || !layout.spots[to]) return undefined;
@@ -148,9 +148,9 @@ function drawMessage(message, flight, part, taken) {
   message.trail.setAttribute("y2", (begin.y - spot.y).toFixed(1));
 }
 
-// Messages that meet in front of a node wait there one behind the other, so
-// that none covers another one. Nothing if there is no room on the whole way:
-// then a message waits unseen, as those do that leave a node together.
+// Returns a position for a message, and adds it to `taken`. A message that would cover another
+// one queues behind it on its path. If the path is full, the result is undefined, and the
+// message stays hidden.
 function freeSpot(path, part, width, taken) {
   const collides = ({x, y}) => taken.some((one) =>
     Math.abs(one.x - x) < (one.width + width) / 2 && Math.abs(one.y - y) < 23);
@@ -163,7 +163,7 @@ function freeSpot(path, part, width, taken) {
   return spot;
 }
 
-/** Lets a heartbeat fly, at most one on each link. */
+/** Starts a dot if the event is an AppendEntries that arrives. A link has at most one dot. */
 export function beat(event) {
   const {from, node: to} = event;
   const isBeat = event.event === "again" ||

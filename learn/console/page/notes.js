@@ -1,5 +1,5 @@
-// What happened, for the list and the strip of time: a sentence for each event
-// that is worth one, and a flag of two words for a turning point.
+// Turns notable events into notes: sentences for the list "What happened". A turning point,
+// such as an election, also has a `flag`: a short label for the timeline of strip.js.
 import {canElect, isCutOff, leadersOf} from "./questions.js";
 import {idsOf} from "./state.js";
 import {answerOf, list} from "./words.js";
@@ -7,12 +7,12 @@ import {answerOf, list} from "./words.js";
 /**
  * @typedef {{text: string, flag?: string, kind?: string, also?: string,
  *   places?: string}} Note
- *   `also` is another name of a turning point, for scenes; `places` says where the
- *   paper has the rule behind it, see rules.js.
+ *   `also` is a second flag, which only scenes look for. `places` is the key of the
+ *   paper's rule behind the event: see rules.js.
  * @typedef {import("./state.js").State} State
  */
 
-// The notes on one event; most events have none. `before` and `after` are the
+// Returns the notes on an event; most events have none. `before` and `after` are the
 // states around it.
 /** @type {(event: any, before: State, after: State) => Note[]} */
 export function notesOn(event, before, after) {
@@ -22,18 +22,18 @@ export function notesOn(event, before, after) {
   return [make({event, was, node, before, after})].flat().filter(Boolean);
 }
 
-// Who stood for election in `term`, and could be heard.
+// Returns the ids of the candidates of `term` that are not cut off.
 const heardCandidates = (state, term) => state.candidates
   .filter((one) => one.term === term && !isCutOff(state, one.id))
   .map((one) => one.id).sort((a, b) => a - b);
 
-// Whether the term before `term` had no leader for that reason. The first
-// candidate of `term` tells.
+// Whether the term before `term` ended in a split vote. It is true only until `term` has
+// a candidate, so the split vote is noted once.
 const hasSplitVote = (state, term) => heardCandidates(state, term - 1).length > 1 &&
   !heardCandidates(state, term).length && canElect(state) &&
   Object.values(state.nodes).every(({ledTerm}) => ledTerm !== term - 1);
 
-// One function for each event that can have a note.
+// A function for each kind of event. `was` and `node` are its node before and after it.
 const notes = {
   cluster: ({event}) =>
     ({text: `A new cluster of ${event.size}`, flag: "start"}),
@@ -62,7 +62,7 @@ const notes = {
       !old.drop_to?.includes(one));
     const healed = (old.drop_to || []).filter((one) =>
       !now.drop_to?.includes(one));
-    // A cut link is told by both of its ends, and noted once.
+    // Both ends of a link report its cut, but it gets only one note.
     const isNews = (ids) => ids.some((one) =>
       !after.nodes[one]?.faults.drop_to?.includes(id));
     const others = idsOf(after).length - 1;
@@ -86,7 +86,7 @@ const notes = {
   role({event, was, node, before}) {
     const {node: id, term, role} = event;
     if (role === "candidate") {
-      // One that nobody hears stands for ever, which is one note.
+      // A candidate that is cut off starts elections forever, but gets only one note.
       const isFirst = was?.role !== "candidate";
       return [hasSplitVote(before, term) && {text: `Term ${term - 1} has no ` +
         `leader yet: ${list(heardCandidates(before, term - 1))} split the votes`,
@@ -103,7 +103,7 @@ const notes = {
         (old ? `; ${old.id} still believes that it leads` : ""),
       flag: `${id} leads`, kind: "lead", places: "Candidates 2", also: old ? "two leaders" : ""};
     }
-    // Its term has changed before its role.
+    // The "term" event precedes this one, so `ledTerm` has the term in which the node led.
     const isOld = term > was?.ledTerm;
     const why = isOld ? `it has seen term ${term}` : "it has lost its quorum";
     return was?.role === "leader" &&

@@ -1,14 +1,14 @@
-// The picture of the cluster: nodes, their links, and the time that each has
-// been without a leader.
+// Draws the picture of the cluster in SVG: the nodes, their links, and around each node
+// a ring that shows its election timer.
 import {$, draw} from "./dom.js";
-import {aside} from "./headline.js";
+import {statusLineOf} from "./headline.js";
 import {lay, layout, wordsSide, wordsTop} from "./layout.js";
 import {isCut, isNodeBusy, roleOf} from "./questions.js";
 import {cluster, idsOf} from "./state.js";
 
 /** @typedef {import("./state.js").State} State */
 
-// The layers, from below: words stand above the messages that pass them.
+// The SVG groups, by name. build() lists them from bottom to top.
 export const layers = /** @type {Object<string, Element>} */ ({});
 
 const MARGIN = 4;  // In pixels.
@@ -19,7 +19,7 @@ let onPick = /** @type {(id: number) => void} */ (() => {});
 /** Calls `listener` when the learner clicks on a node. */
 export const listenToPicks = (listener) => { onPick = listener; };
 
-// Draws the nodes and links. True if all was laid out anew.
+// Draws the nodes and links. Returns true if it has rebuilt them for a new layout.
 /** @type {(state: State, t: number, picked: number) => boolean} */
 export function drawPicture(state, t, picked) {
   const ids = idsOf(state);
@@ -54,7 +54,7 @@ function link(a, b) {
   return {a, b, line, kind: ""};
 }
 
-// Part of a circle, clockwise from the top: `from` and `to` are parts of a turn
+// Returns an SVG path for an arc. `from` and `to` are fractions of a turn, clockwise from the top.
 function arc({x, y}, radius, from, to) {
   const point = (part) => {
     const angle = (Math.min(part, 0.998) - 0.25) * 2 * Math.PI;
@@ -65,6 +65,7 @@ function arc({x, y}, radius, from, to) {
     point(to);
 }
 
+// Creates the SVG elements of a node.
 function disc(id) {
   const spot = layout.spots[id], {isSmall, radius} = layout, {x, y} = spot;
   const g = draw("g", {class: "node"}, layers.nodes);
@@ -91,11 +92,11 @@ function disc(id) {
   return {g, words, window, timer, face, lines, spot, left, ring, key: "", path: ""};
 }
 
-// What its copy of somebody's own program has answered last.
+// Returns the node's last result, if its state machine is a user's own program.
 const saidBy = ({answer}) => answer && (answer.error || `“${answer.value}”`);
 
-// Shortens a line of a node's words until it is inside the picture. On a phone it has half
-// of the width, and moves inwards if it must.
+// Shortens a node's label until it fits into the picture. On a phone, a label gets half
+// of the width, and is moved inwards if necessary.
 function fit(line, {spot, left}) {
   const {width, isSmall} = layout, letters = [...line.textContent].slice(0, 40);
   const room = (isSmall ? width / 2 : wordsSide(spot) === "end" ? left : width - left) - 2 * MARGIN;
@@ -109,23 +110,28 @@ function fit(line, {spot, left}) {
 
 const isDown = (node) => !node || !/running|paused/.test(node.process);
 
+// Returns the lines of text beside a node. `said` is the result of saidBy(), if any.
+function labelsOf(state, node, t, said) {
+  const role = roleOf(node), roleAndTerm = `${role} · t${node.term}`;
+  if (layout.isPlain) return [role, "", ""];
+  if (said && !layout.isSmall) return [roleAndTerm, said, node.answer.state];
+  if (said) return discs[node.id].spot.isHigh ? [said, ""] : [roleAndTerm, said, ""];
+  const hasTerms = cluster.info.has.log;
+  const note = layout.isSmall ? "" : statusLineOf(state, node, t);
+  if (!layout.isTight) return [role, hasTerms ? `term ${node.term}` : "", note];
+  return [hasTerms && role !== "pre-candidate" ? roleAndTerm : role, note, ""];
+}
+
 function drawNode(state, node, t, isPicked) {
   const one = discs[node.id];
   if (!one) return;
   const isRunning = node.process === "running";
   const hasTimer =
     cluster.info.can.elect && isRunning && node.role !== "leader";
-  const role = roleOf(node);
   const kind = isDown(node) ? "killed" : isRunning
     ? node.role.replace("pre-", "") : "paused";
-  const hasTerms = cluster.info.has.log;
-  const note = layout.isSmall ? "" : aside(state, node, t);
   const said = isRunning && saidBy(node);
-  const lines = layout.isPlain ? [role, "", ""] : said ? [...one.spot.isHigh && layout.isSmall ? [] : [`${role} · t${node.term}`],
-    said, layout.isSmall ? "" : node.answer.state] : layout.isTight
-    ? [hasTerms && role !== "pre-candidate" ? `${role} · t${node.term}` : role,
-      note, ""]
-    : [role, hasTerms ? `term ${node.term}` : "", note];
+  const lines = labelsOf(state, node, t, said);
   const [low, high] = node.timeout;
   const key = [kind, hasTimer, node.term, isPicked, low, ...lines].join();
   if (key !== one.key) {
@@ -145,7 +151,8 @@ function drawNode(state, node, t, isPicked) {
   if (hasTimer) drawTimer(one, t - node.heard, low, high);
 }
 
-// Between two heartbeats the ring stays empty: only silence fills it.
+// Fills the ring by `silence`, the ms since the election timer was reset. `low` and `high`
+// bound the election timeout. The ring stays empty while heartbeats arrive in time.
 function drawTimer(one, silence, low, high) {
   const part = silence < 1.6 * cluster.info.heartbeat_ms ? 0
     : Math.min(1, silence / high);

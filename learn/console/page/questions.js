@@ -1,21 +1,21 @@
-// What can be asked of a state: who leads, who is cut off, who has a vote.
+// Queries on a State of state.js: its leaders, its members, and its cut links.
 import {cluster, idsOf} from "./state.js";
 
 /** @typedef {import("./state.js").State} State */
 /** @typedef {import("./state.js").Node} Node */
 
-/** What a node does; without a process that runs, what has become of it. */
+/** Returns a running node's role, or else "paused", "killed" or "ended". */
 export const roleOf = (node) =>
   node.process === "running" ? node.role : node.process;
 
-// The newest leader first.
+// Returns the running leaders, the one with the highest term first.
 /** @type {(state: State) => Node[]} */
 export const leadersOf = (state) => Object.values(state.nodes)
   .filter((node) => node.role === "leader" && node.process === "running")
   .sort((a, b) => b.term - a.term);
 
-// Who leads which term. Without a leader it is the newest term that several
-// nodes can know.
+// Returns the newest leader and its term. Without a leader, returns the highest term
+// among the nodes that are not cut off.
 /** @type {(state: State) => {term: number, leader?: number}} */
 export function leadershipOf(state) {
   const [leader] = leadersOf(state);
@@ -25,7 +25,7 @@ export function leadershipOf(state) {
   return {term: Math.max(0, ...known)};
 }
 
-// Whether a node has left events out shortly before `t`.
+// Whether a node was so loaded shortly before `t` that it skipped events of its trace.
 /** @type {(node: Node | undefined, t: number) => boolean} */
 export const isNodeBusy = (node, t) =>
   Boolean(node?.busy && t - node.busy.t < 700);
@@ -49,7 +49,7 @@ export function isCut(state, a, b) {
 export const isCutOff = (state, id) => idsOf(state).length > 1 &&
   idsOf(state).every((other) => other === id || isCut(state, id, other));
 
-// Who votes. While the members change, `newMembers` decide, too.
+// Returns the voting members. `newMembers` is empty except during joint consensus (§6).
 /** @type {(state: State) => {members: number[], newMembers: number[]}} */
 export function membersOf(state) {
   const node = leadersOf(state)[0] ||
@@ -72,8 +72,8 @@ export function canElect(state) {
     !isCutOff(state, id)).length >= majorityOf(members);
 }
 
-// Those of `ids` that hold another entry somewhere than the first of them that
-// runs. Without a log, there is only what was applied.
+// Returns the running nodes among `ids` whose recent entries conflict with those of the first
+// running one. In a stage without a log, a missing write is also a conflict.
 /** @type {(state: State, ids: number[]) => number[]} */
 export function differing(state, ids) {
   const running = ids.filter((id) => state.nodes[id]?.process === "running");

@@ -1,7 +1,7 @@
-// All events, with two times for each: t, when it happened, and d, when the
-// picture shows it, both in ms since the first event.
+// Records all events, with two times for each, both in ms since the first event: the real
+// time `t`, and the display time `d`, at which the picture (the animation) shows it.
 //
-// A message takes half a millisecond, and an election five. So d follows t,
+// A message takes half a millisecond, and an election five: too fast to see. So d follows t,
 // with two exceptions:
 //
 // - A message flies for a while, and nothing that it has caused is shown before
@@ -15,7 +15,8 @@ import {label} from "./words.js";
 
 /**
  * @typedef {{event: any, t: number, d: number, lost: number, flight?: Flight}}
- *   Moment  `lost`: when a leader was lost that nobody has replaced.
+ *   Moment  An event with its times. `lost` is the real time at which the leader was
+ *   lost, or LONG_AGO once it has been replaced.
  *
  * @typedef {{
  *   from: number, to: number, text: string, kind: string, isHidden: boolean,
@@ -24,11 +25,11 @@ import {label} from "./words.js";
  */
 
 export const FLIGHT_MS = 650;
-const SLOW_FOR_MS = 450;  // After a leader is lost.
-const SLOWNESS = {0: 1, 1: 7, 3: 20};  // Then, by pace.
+const SLOW_FOR_MS = 450;  // The picture is slowed for this real time after a leader is lost.
+const SLOWNESS = {0: 1, 1: 7, 3: 20};  // The factor by which it is slowed, by pace.
 const EVENTS_MAX = 120000;
-const STEP = 200;  // Events from one kept state to the next.
-const OPEN_MAX = 3000;
+const STEP = 200;  // The number of events between two checkpoints.
+const IN_FLIGHT_MAX = 3000;  // Limits the size of `inFlight`.
 const NOTES_MAX = 2000;
 const LONG_AGO = -1e9;
 
@@ -37,17 +38,16 @@ export const recording = {
   flights: /** @type {Flight[]} */ ([]),
   notes: /** @type {(import("./notes.js").Note & {at: Moment})[]} */ ([]),
   terms: /** @type {{at: Moment, term: number, leader?: number}[]} */ ([]),
-  last: emptyState(),  // After all events.
+  last: emptyState(),  // The state after all events.
   origin: 0,  // The time of the first event, in ms.
   pace: 1,  // How slowly messages fly: 0, 1 or 3.
 };
 
-// The state before each STEPth moment, and the messages without an end.
-let kept = [];
-const open = new Map();
+let checkpoints = [];  // The state before every STEPth moment, which makes seeking fast.
+const inFlight = new Map();  // The messages that were sent, but not yet received or dropped.
 
-// Takes in the next event. `behindMs` says how far the picture is behind: the
-// more, the shorter the flights.
+// Records the next event. `behindMs` is the picture's lag: the larger it is, the faster
+// messages fly.
 /** @type {(event: any, behindMs: number) => void} */
 export function add(event, behindMs) {
   const {moments} = recording;
@@ -56,7 +56,7 @@ export function add(event, behindMs) {
   const previous = moments[moments.length - 1];
   const t = Math.max(event.time_us / 1000 - recording.origin, previous?.t || 0);
   const moment = /** @type {Moment} */ ({event, t, d: 0, lost: LONG_AGO});
-  if (moments.length % STEP === 0) kept.push(copyOf(recording.last));
+  if (moments.length % STEP === 0) checkpoints.push(copyOf(recording.last));
   const before = copyOf(recording.last);
   findFlight(moment, before);
   change(recording.last, event, t);
@@ -67,6 +67,7 @@ export function add(event, behindMs) {
   if (moments.length > EVENTS_MAX) forget();
 }
 
+// Updates and returns the time at which the leader was lost: see Moment.
 function leaderLostAt({event, t}, before) {
   const was = before.nodes[event.node], state = recording.last;
   const isLost = was?.role === "leader" && was.process === "running" &&
@@ -78,8 +79,8 @@ function leaderLostAt({event, t}, before) {
   return state.leaderLost;
 }
 
-// Finds the message of an event. Without RPCs, a receive does not name its
-// send: then the oldest one with the same contents is it.
+// Starts a Flight for a send, and ends it at its receive or drop. In a stage without RPCs, a
+// receive does not name its send, so it matches the oldest send with the same contents.
 function findFlight(moment, before) {
   const {event} = moment;
   if (!event.type || !/^(send|receive|drop)$/.test(event.event)) return;
@@ -94,12 +95,12 @@ function findFlight(moment, before) {
       ...label(event, before, moment.t)};
     if (!flight.text) return;
     recording.flights.push(flight);
-    open.set(key, [...open.get(key) || [], flight]);
-    if (open.size > OPEN_MAX) open.delete(open.keys().next().value);
+    inFlight.set(key, [...inFlight.get(key) || [], flight]);
+    if (inFlight.size > IN_FLIGHT_MAX) inFlight.delete(inFlight.keys().next().value);
     return;
   }
-  const flight = open.get(key)?.shift();
-  if (open.get(key)?.length === 0) open.delete(key);
+  const flight = inFlight.get(key)?.shift();
+  if (inFlight.get(key)?.length === 0) inFlight.delete(key);
   if (flight) {
     moment.flight = flight;
     flight.end = moment;
@@ -110,12 +111,14 @@ function findFlight(moment, before) {
   }
 }
 
+// Returns the fields of a message that its send and its receive share, as JSON.
 function contentsOf(event) {
   const {event: _, node: __, time_us: ___, clock: ____, from, to, ...rest} =
     event;
   return JSON.stringify(rest);
 }
 
+// Sets the moment's display time. `ease`, at most 1, scales the time of a flight.
 function place(moment, previous, ease) {
   moment.d = previous
     ? previous.d + shownMs(previous.t, moment.t, previous.lost) : 0;
@@ -126,15 +129,14 @@ function place(moment, previous, ease) {
 }
 
 /**
- * How long the picture takes from one real time to another, after a leader was
- * lost at `lost`.
+ * Returns the display time that passes between two real times, if a leader was lost at `lost`.
  */
 export function shownMs(from, to, lost) {
   const slow = Math.min(to, lost + SLOW_FOR_MS) - Math.max(from, lost);
   return to - from + Math.max(0, slow) * (SLOWNESS[recording.pace] - 1);
 }
 
-// The inverse: the real time, `passed` ms of the picture after a moment.
+// The inverse of shownMs(): returns the real time at `passed` ms of display time after a moment.
 /** @type {(moment: Moment, passed: number) => number} */
 export function realTimeAfter(moment, passed) {
   const slow = Math.max(0, moment.lost + SLOW_FOR_MS - moment.t);
@@ -150,6 +152,7 @@ export function setPace(pace) {
     place(moment, recording.moments[i - 1], 1));
 }
 
+// Records the event's notes, and any change of the term or the leader.
 function note(moment, before) {
   const {notes, terms, last} = recording;
   for (const one of notesOn(moment.event, before, last)) {
@@ -165,19 +168,19 @@ function note(moment, before) {
   }
 }
 
-// The oldest third.
+// Drops the oldest third of the moments.
 function forget() {
   const cut = Math.floor(EVENTS_MAX / 3 / STEP) * STEP;
   const end = recording.moments[cut].d;
   recording.moments = recording.moments.slice(cut);
-  kept = kept.slice(cut / STEP);
+  checkpoints = checkpoints.slice(cut / STEP);
   recording.flights = recording.flights.filter((one) => one.start.d >= end);
   // A list of what happened may go further back than the picture.
   recording.notes = recording.notes.slice(-NOTES_MAX);
   recording.terms = recording.terms.slice(-NOTES_MAX);
 }
 
-// How many items of a sorted list are past.
+// Returns how many items at the start of a sorted list satisfy `isPast`, by binary search.
 /** @type {<T>(items: T[], isPast: (item: T) => boolean) => number} */
 export function countPast(items, isPast) {
   let low = 0, high = items.length;
@@ -189,13 +192,13 @@ export function countPast(items, isPast) {
 }
 
 /**
- * The last state that was kept before the moment with this number, and the
- * number of its own moment.
+ * Returns a copy of the last checkpoint up to the moment with this index, and the index of
+ * the checkpoint's own moment.
  */
-export function keptBefore(number) {
-  const place = Math.min(kept.length - 1, Math.floor(number / STEP));
+export function checkpointBefore(number) {
+  const place = Math.min(checkpoints.length - 1, Math.floor(number / STEP));
   return place < 0 ? {state: emptyState(), number: 0}
-    : {state: copyOf(kept[place]), number: place * STEP};
+    : {state: copyOf(checkpoints[place]), number: place * STEP};
 }
 
-export const KEPT_STEP = STEP;
+export const CHECKPOINT_STEP = STEP;

@@ -1,6 +1,6 @@
-// From the picture to the code: the rule of the paper behind a message, an entry
-// or a turning point, and the lines that follow it. rules.json has them all; it is
-// made of docs/paper.md.
+// Explains a message, a log entry or a note by showing the paper's rule behind it, and the code
+// that implements the rule. ../paper_rules.py makes rules.json from docs/paper.md. A "place"
+// is the key of a rule: the first cell of its row there, such as "Leaders 3".
 import {view} from "./clock.js";
 import {$, button, tag} from "./dom.js";
 import {recording} from "./recording.js";
@@ -8,7 +8,7 @@ import {cluster} from "./state.js";
 
 /** @typedef {import("./recording.js").Flight} Flight */
 
-// By the type of a message.
+// For each type of message, a function of its event and its label that returns its places.
 const PLACES = {
   append_entries: ({entries}, text) => entries?.length ? "Leaders 3"
     : text ? "AppendEntries 5" : ["§5.2, heartbeats", "§5.3, retries"],
@@ -27,27 +27,27 @@ const PLACES = {
     "A stopped leader is replaced after an election timeout (§5.2).",
 };
 
-/** The places in the paper that a message follows. */
+/** Returns the places of the rules that a message follows. */
 export const placesOf = ({start: {event}, text}) =>
   PLACES[event.type]?.(event, text) || [];
 
-/** The places behind an entry in the log of a node. The first counts that a stage has. */
+/** Returns the places of the rules behind a log entry. explain() uses the first with code. */
 export const placesOfEntry = (isLeader, {isCommitted, differs}) =>
   differs ? "AppendEntries 3" : isLeader || !isCommitted
     ? ["Leaders 4", "§5.3, earlier entries"] : "AppendEntries 5";
 
-// What listens to an explanation that begins or ends, and knows which code runs in place
-// of the course's.
+// Hooks for the web site: `onExplain` is called when an explanation opens or closes, and
+// `codeThatRuns` may replace the course's code with the code that the nodes really run.
 let onExplain = /** @type {(isOpen: boolean) => void} */ (() => {});
 let codeThatRuns = (code) => code;
 export const listenToExplanations = (listener, instead = codeThatRuns) => {
   [onExplain, codeThatRuns] = [listener, instead];
 };
 
-let isExplaining = false, explained = 0;  // The moment in the picture.
-let before = {isLive: true, holds: false};  // The explanation.
+let isExplaining = false, explained = 0;  // `explained` is the display time of the explanation.
+let before = {isLive: true, holds: false};  // The view to restore when it closes.
 
-/** All rules, by place, with the code that runs. A saved page has them in it. */
+/** Loads all rules, by place, and caches them. A saved page already contains them. */
 export async function rules() {
   if (cluster.info.rules) return cluster.info.rules;
   const all = await (await fetch("rules.json")).json();
@@ -58,8 +58,8 @@ export async function rules() {
 }
 
 /**
- * Says which rule is behind what happened, and holds the picture meanwhile.
- * @param {string} what
+ * Shows the first rule of `places` for which the stage has code, and pauses the picture.
+ * @param {string} what  The heading.
  * @param {string | string[]} places
  */
 export async function explain(what, places) {
@@ -73,7 +73,7 @@ export async function explain(what, places) {
   const known = await rules().catch(() => ({})), {number} = cluster.info;
   const place = [places].flat().find((one) => codeOf(known[one], number));
   if (!place) stopExplaining();
-  if (!isExplaining) return;  // The learner has gone on.
+  if (!isExplaining) return;  // It was closed while the rules loaded.
   const {rule, exercise} = known[place], code = codeOf(known[place], number);
   const heading = tag("h2", what);
   const exit = button("✕", stopExplaining);
@@ -93,14 +93,14 @@ export const explainMessage = (flight) => explain(
   `Node ${flight.from} to node ${flight.to}: ${flight.text || "a heartbeat"}`,
   placesOf(flight));
 
-// The code of a stage, or of the latest one before it that has the rule.
+// Returns the rule's code in stage `number`, or in the latest earlier stage that has it.
 function codeOf(rule, number) {
   const stages = Object.keys(rule?.code || {}).filter((one) => +one <= number);
   return rule?.code[stages[stages.length - 1]];
 }
 
-// Where to read on. The web site has a page for each rule, exercise and file. A learner with
-// real processes has the files.
+// Returns references to the paper, the exercise and the code. On the web site they are links.
+// In a checkout, where the code has `find`, they are text and a grep command.
 function sourcesOf(place, exercise, {file, find, marked, whose}) {
   const box = tag("small");
   const link = (text, href) => box.append(find || view.isSaved ? text
@@ -127,7 +127,7 @@ function linesOf({first, marked, text = []}) {
   return box;
 }
 
-/** Closes the explanation, and the picture goes on. */
+/** Closes the explanation, and restores the playback. */
 export function stopExplaining() {
   if (!isExplaining) return;
   $("rule").hidden = true;
@@ -138,13 +138,13 @@ export function stopExplaining() {
 const latest = () => recording.notes.filter((note) =>
   note.places && note.at.d <= view.at).pop();
 
-/** Explains the latest turning point in the picture that follows a rule. */
+/** Explains the latest note that the picture has reached and that has a rule. */
 export function explainLatest() {
   const note = latest();
   if (note) explain(note.text, note.places);
 }
 
-/** Offers an explanation if there is one, and closes that of another moment. */
+/** Shows "Why?" if there is a note to explain. Closes an explanation once the picture moves. */
 export function drawWhy() {
   $("why").hidden = !latest();
   if (!isExplaining || !view.isLive && view.at === explained) return;

@@ -1,5 +1,5 @@
-// Saves one file that shows the recording, without a cluster and without a
-// server. It has the data of the cluster in it.
+// Downloads one HTML file that replays the recording without a cluster or a server.
+// The file contains the cluster's keys and values.
 import {$} from "./dom.js";
 import {recording} from "./recording.js";
 import {rules} from "./rules.js";
@@ -8,7 +8,7 @@ import {cluster} from "./state.js";
 
 const textOf = async (path) => (await fetch(path)).text();
 
-// The texts of all modules that "main.js" needs, by name.
+// Returns the source of main.js and of all modules that it imports, by name.
 async function modules() {
   const texts = /** @type {Object<string, string>} */ ({});
   const wanted = ["main.js"];
@@ -23,8 +23,7 @@ async function modules() {
   return texts;
 }
 
-// A page in a file can't load other files, so it names its modules in an import
-// map, as data.
+// A page opened from a file can't load modules, so an import map embeds them as data: URLs.
 async function importMap() {
   const imports = {};
   for (const [name, text] of Object.entries(await modules())) {
@@ -37,8 +36,8 @@ async function importMap() {
 const script = (type, text, id = "") =>
   `<script type="${type}"${id && ` id="${id}"`}>${text}</` + "script>";
 
-// Each step gets its events. What came before a new cluster is left out, and so
-// are steps that were done again.
+// Returns the scene's finished steps, each with its events. `unseen` counts the events from
+// before the step began. Events of an earlier cluster, or of a failed attempt, are left out.
 function withEvents(scene) {
   let from = 0;
   return {...scene, steps: scene.steps.filter((step) => step.ended).map((step) => {
@@ -55,9 +54,9 @@ async function save() {
   const html = await textOf(location.pathname);
   const css = await textOf("look.css") + await textOf("console.css");
   const imports = await importMap();
-  // "<" could end the script, whatever a client has stored.
   const scene = playedScene();
   await rules();
+  // "<" is escaped, because a client's data could otherwise end the script element.
   const data = JSON.stringify({info: cluster.info,
     scene: scene && withEvents(scene),
     events: scene ? [] : recording.moments.map((moment) => moment.event)})

@@ -1,4 +1,4 @@
-// What a scene does to the cluster, line by line, and how it waits.
+// Performs the actions in the "do" list of a scene's step. ../README.md describes them.
 import {client, cutOff, healAll, runClient, setFaults} from "./actions.js";
 import {call, isLearners} from "./api.js";
 import {learn, look, realNow, view} from "./clock.js";
@@ -11,12 +11,13 @@ import {cluster, idsOf} from "./state.js";
 
 /** @typedef {import("./scenes.js").Scene} Scene */
 
-/** How long a step may take, how often it is tried, and what is said then. */
-export const PATIENCE = isLearners
+/** A step's time limit, its number of attempts, and the message after the last one fails. */
+export const STEP_LIMITS = isLearners
   ? {seconds: 15, tries: 1, say: (_, awaited) => `With this function, the scene waits in vain for: ${awaited}.`}
   : {seconds: 30, tries: 4, say: (why) => `This machine is too busy for the scene: ${why}.`};
 
-// The node that a word means now.
+// Returns the id of the node that a word names. "leader" also sets scene.old, and
+// "follower" sets scene.other.
 function nodeOf(word, scene) {
   const state = recording.last;
   if (word === "leader") {
@@ -32,21 +33,21 @@ function nodeOf(word, scene) {
   return Number(word);
 }
 
-/** Whether the picture shows what a condition says. */
+/** Whether a condition of conditions.js holds at the moment that the picture shows. */
 export const isShown = (words, scene) => holds(words, {state: view.state,
   notes: recording.notes.filter((note) => note.at.d <= view.at)},
 scene.began, scene.old);
 
-// Until the cluster is so, or the learner has left the scene.
+// Waits until isSo() is true, or the learner has left the scene. Throws after the time limit.
 async function waitUntil(isSo, scene) {
-  const end = performance.now() + PATIENCE.seconds * 1000;
+  const end = performance.now() + STEP_LIMITS.seconds * 1000;
   while (!scene.isOver && !isSo()) {
     if (performance.now() > end) throw new Error("the cluster is too slow");
     await sleep(50);
   }
 }
 
-/** Until the cluster has what a condition says, before the picture shows it. */
+/** Waits until a condition holds for the newest state, which may be ahead of the picture. */
 export const waitFor = (words, scene) => waitUntil(() => holds(words,
   {state: recording.last, notes: recording.notes}, scene.began, scene.old),
 scene);
@@ -57,12 +58,12 @@ async function renew([nodes, timeout, bytes], scene) {
     {nodes: Number(nodes), election_timeout_ms: timeout,
       snapshot_log_bytes: bytes && Number(bytes)});
   cluster.info = info;
-  $("line").value = $("answer").textContent = "";  // Of the cluster before.
+  $("line").value = $("answer").textContent = "";  // They were the old cluster's.
   await waitUntil(() => recording.last.began !== began, scene);
   return {command};
 }
 
-// What a node does after an act.
+// The state of a node's process after each action.
 const STATES = {kill: "killed", pause: "paused", continue: "running",
   restart: "running", join: "running"};
 
@@ -75,9 +76,9 @@ async function actOnNode(what, [node, timeout], scene) {
   return result;
 }
 
-// By the first word of a line of "do"; the others are its arguments. An act is
-// over when the recording has it, if a condition can ask for it: else the
-// condition might hold for what was before.
+// The actions, by the first word of a line; the other words are arguments. An action that a
+// condition can observe waits until its event is recorded. Otherwise the condition could
+// hold for the state before the action.
 const ACTS = {
   cluster: renew,
   wait: (words, scene) => waitFor(words.join(" "), scene),
@@ -85,8 +86,8 @@ const ACTS = {
     const end = realNow() + Number(ms);
     return waitUntil(() => realNow() >= end, scene);
   },
-  // A saved page has the events of the step. While the learner read, nothing was
-  // to be seen.
+  // In a saved page, plays the step's recorded events. It skips the `unseen` ones, which
+  // happened while the learner was reading the question.
   play(_, {data, step}) {
     const {events = [], unseen} = data.steps[step], {length} = recording.moments;
     events.forEach(learn);
@@ -98,7 +99,7 @@ const ACTS = {
       setFaults(id, {delay_ms: Number(ms)})));
     return results[0];
   },
-  // Nobody waits for the answer: a step can say that it does.
+  // Does not wait for the response. A step can do so with the condition "an answer".
   client(words, scene) {
     client(words.map((word) => scene[word] ?? word).join(" "));
   },
@@ -110,7 +111,7 @@ const ACTS = {
   },
 };
 
-// So many small writes, one after the other.
+// Performs `count` small writes, one after the other.
 async function fillLog(count) {
   for (let i = 1; i <= count; i++) {
     const {status, output} = await runClient(["put", `k${i % 5}`, `${i}`]);
@@ -118,7 +119,7 @@ async function fillLog(count) {
   }
 }
 
-// Does what a line of a scene's "do" says.
+// Performs one line of a step's "do".
 /** @type {(line: any, scene: Scene) => Promise<any>} */
 export async function act(line, scene) {
   if (typeof line === "object") {

@@ -1,19 +1,19 @@
-// Plays scenes: a scene asks, the learner guesses, and real processes answer.
-// README.md of the console says how a scene is written.
+// Plays scenes: scripted demonstrations in which the learner predicts what will happen,
+// and the cluster then shows it. ../README.md describes their format.
 import {call} from "./api.js";
 import {end, followLive, learn, look, realAt, view} from "./clock.js";
 import {$, button, tag} from "./dom.js";
 import {showCommand} from "./launcher.js";
 import {leadersOf} from "./questions.js";
 import {recording} from "./recording.js";
-import {PATIENCE, act, isShown, waitFor} from "./scene_acts.js";
+import {STEP_LIMITS, act, isShown, waitFor} from "./scene_acts.js";
 import {cluster} from "./state.js";
 
 /**
- * A scene that is being played. `old` is the leader that it spoke of last, and
- * `other` a follower. `began` and `reached` are times of the recording, in ms:
- * those of the step's first and last act. `waitedMs` counts only while the page
- * is seen.
+ * A scene that is being played. `data` is its JSON. `old` and `other` are the nodes that it
+ * last selected as "leader" and "follower". `began` and `reached` are the real times of the
+ * step's first and last action. `waitedMs` grows only while the page is visible, and `looked`
+ * is the time of its last update.
  * @typedef {{data: any, step: number, phase: string, old?: number,
  *   other?: number, guess?: number, began: number, reached: number,
  *   waitedMs: number, looked: number, tries: number, isOver: boolean}} Scene
@@ -21,13 +21,14 @@ import {cluster} from "./state.js";
 
 let scene = /** @type {Scene | null} */ (null);
 
-// The latest scene as it came at last, for a page that is saved.
+// The latest scene, with the successful attempt of each step, for save.js.
 let kept = {title: "", steps: []};
 
 // How long the client's latest command took in the cluster.
 const latestMs = () => recording.notes.map(({at}) => at.event.ms)
   .filter((ms) => ms !== undefined).pop();
 
+// Replaces {leader}, {old}, {other} and {ms} in a scene's text.
 const fill = (text, state = view.state, {old, other} = scene) =>
   text.replace(/\{(\w+)\}/g, (_, word) => String(
     {leader: leadersOf(state)[0]?.id, old, other, ms: latestMs()}[word] ?? "?"));
@@ -38,7 +39,7 @@ function begin(data, phase = "") {
     tries: 0, isOver: false};
 }
 
-// The browser remembers the scenes that were played to their end, if it may.
+// localStorage remembers the scenes that were played to their end, unless it is blocked.
 function isPlayed({title}) {
   try {
     return localStorage.getItem(`scene ${title}`) !== null;
@@ -57,13 +58,15 @@ function start(data) {
 /** Where "Next" leads after a scene. `following` is the next one that was not played, if any. */
 export const afterScene = {go: (following) => following ? start(following) : choose()};
 
-function leadOn({title}) {
+// Marks a finished scene as played, and goes on to the next one.
+function endScene({title}) {
   try {
     localStorage.setItem(`scene ${title}`, "played");
   } catch { /* The list just has no mark. */ }
   afterScene.go(offered.slice(offered.findIndex((one) => one.title === title) + 1).find((one) => !isPlayed(one)));
 }
 
+// Shows the list of this stage's scenes.
 async function choose() {
   const {number, can} = cluster.info;
   const items = tag("ol");
@@ -89,7 +92,7 @@ async function choose() {
     items);
 }
 
-/** The scene that is being played, if one is. */
+/** Returns the title of the scene that is being played, or "". */
 export const titleOfScene = () => scene?.data?.title || "";
 
 export const leaveScene = () => scene && close();
@@ -102,13 +105,13 @@ function close() {
   $("scenes-button").focus();
 }
 
-// Shows a text and what can be chosen. The focus goes there, unless the learner
-// has it in another place.
+// Shows a text and buttons in the scene's panel. The first button gets the focus, unless
+// the learner is using another control.
 function show(text, ...more) {
   const {data, step, phase} = scene;
   const box = $("scene"), heading = tag("h2"), exit = button("✕", close);
   const focused = document.activeElement;
-  // In a chapter, its reader may have gone on.
+  // A page embedded in a chapter ("small") must not take the focus from the chapter.
   const takesFocus = box.contains(focused) || focused === $("scenes-button") ||
     focused === document.body && !document.body.classList.contains("small");
   tag("span", data ? `${data.title}, ${step + 1} of ${data.steps.length}`
@@ -141,7 +144,7 @@ function show(text, ...more) {
 function nextStep() {
   const step = scene.data.steps[++scene.step];
   if (!step) {
-    if (view.isSaved) location.reload(); else leadOn(scene.data);
+    if (view.isSaved) location.reload(); else endScene(scene.data);
     return;
   }
   scene.phase = "ask";
@@ -160,10 +163,11 @@ const conditionsOf = (step) => [step.until || []].flat();
 
 const now = () => recording.moments[recording.moments.length - 1]?.t || 0;
 
+// Performs the actions of step `number` of the scene `mine`, and keeps the step for save.js.
 async function perform(number, mine) {
   const step = mine.data.steps[number], text = JSON.stringify(step);
   const said = JSON.parse(fill(text, recording.last, mine));
-  // What "play" shows has happened already.
+  // "play" only resumes the picture: its events are already recorded.
   mine.began = step.do?.[0] === "play" ? realAt() : now() + 0.001;
   for (const line of step.do || []) {
     showCommand(await act(line, mine));
@@ -175,20 +179,21 @@ async function perform(number, mine) {
     began: isNew ? recording.last.began - 0.001 : mine.began};
 }
 
+// Completes the kept step with its final text, and the real time at which it ended.
 function finish(number, mine, state, ended) {
   const step = kept.steps[number];
   Object.assign(step, {then: fill(step.then, state, mine), ended});
 }
 
-/** The latest scene, as far as it was played; null if scenes are closed. */
+/** Returns the finished steps of the latest scene, or null if the panel is closed. */
 export const playedScene = () => scene && kept.steps[0]?.ended ? kept : null;
 
 async function play() {
   const mine = scene, step = scene.data.steps[scene.step];
-  // Until here, "Save" has the scene before, whose "Next" has led to this one.
+  // Until the first step plays, "Save" still saves the previous scene.
   if (!scene.step) kept = {...scene.data, steps: []};
   if (!step.do) {
-    tell();
+    showResult();
     return;
   }
   mine.phase = "starts";
@@ -197,30 +202,30 @@ async function play() {
   if (step.do[0] === "play") view.holds = false; else followLive();
   try {
     await perform(mine.step, mine);
-    runs(mine);
+    startWaiting(mine);
   } catch (error) {
     await playAgain(mine, error);
   }
 }
 
-const runs = (mine) => Object.assign(mine,
+const startWaiting = (mine) => Object.assign(mine,
   {phase: "runs", waitedMs: 0, looked: performance.now()});
 
-// A machine that is busy may elect a leader that nobody has asked for, or lets
-// a client wait too long. Then the scene is set up once more, from its last new
-// cluster on.
+// Replays the scene from its last "cluster" action, because on a busy machine a spurious
+// election or a timeout can spoil a step. `isWanted` means that the learner asked for it.
 async function playAgain(mine, error, isWanted = false) {
   if (mine.isOver) return;
   const {steps} = mine.data;
   let first = mine.step;
   while (first > 0 && !/^cluster/.test(steps[first].do?.[0])) first--;
   mine.phase = "starts";
-  if (!isWanted && ++mine.tries === PATIENCE.tries) {
+  if (!isWanted && ++mine.tries === STEP_LIMITS.tries) {
     mine.phase = "failed";
     mine.tries = 0;
     const again = button("Try again", () => playAgain(mine, error, true), "go");
-    show(failureOfNode() || PATIENCE.say(error.message, conditionsOf(steps[mine.step]).join(", ")),
-      ...PATIENCE.tries > 1 ? [again] : [], button("Continue", nextStep));
+    const awaited = conditionsOf(steps[mine.step]).join(", ");
+    show(failureOfNode() || STEP_LIMITS.say(error.message, awaited),
+      ...STEP_LIMITS.tries > 1 ? [again] : [], button("Continue", nextStep));
     return;
   }
   show(isWanted ? "Watch the picture." : "Something unplanned happened, as it can with real " +
@@ -233,20 +238,20 @@ async function playAgain(mine, error, isWanted = false) {
       finish(first, mine, recording.last, now());
     }
     await perform(first, mine);
-    runs(mine);
+    startWaiting(mine);
   } catch (another) {
     await playAgain(mine, another);
   }
 }
 
-// The picture may be some frames after the turning point that it waited for.
+// Pauses at the latest turning point, which the picture may have passed by a few frames.
 function holdAtTurn() {
   const turn = recording.notes.filter((note) =>
     note.flag && note.at.d <= view.at).pop();
   look(turn.at.d + 0.5);
 }
 
-/** Goes on when the picture shows what the step waits for. */
+/** Ends the step once the picture shows its conditions, or retries it if it has failed. */
 export function checkScene(now) {
   if (scene?.phase !== "runs") return;
   const step = scene.data.steps[scene.step];
@@ -258,22 +263,23 @@ export function checkScene(now) {
     if (step.hold) holdAtTurn();
     else if (view.isSaved) view.holds = true;
     else if (!view.isLive) followLive();
-    tell();
+    showResult();
   } else if (isTrue(step.unless || "a failed command")) {
     playAgain(scene, new Error("something unplanned happened"));
-  } else if (scene.waitedMs > (step.within_s || PATIENCE.seconds) * 1000) {
+  } else if (scene.waitedMs > (step.within_s || STEP_LIMITS.seconds) * 1000) {
     playAgain(scene, new Error("it takes too long"));
   }
 }
 
-// Of a node that nobody has killed here: a CHECK may have ended its program.
+// Returns a sentence if a node has ended by itself during the step, as after a failed CHECK.
 function failureOfNode() {
   const dead = Object.values(recording.last.nodes).find(({process, changed}) =>
     process === "ended" && changed > scene.began);
   return dead && `Node ${dead.id} has stopped itself: it ${dead.how}`;
 }
 
-function tell() {
+// Shows the step's result, and whether the learner's prediction was right.
+function showResult() {
   const {data, guess} = scene, step = data.steps[scene.step];
   scene.phase = "told";
   if (step.do) finish(scene.step, scene, view.state, realAt());
@@ -281,7 +287,7 @@ function tell() {
     nextStep();
     return;
   }
-  // What the scene itself says of a broken rule says more.
+  // The step's own text for a failure ("or") is more specific than that of failureOfNode().
   const failure = step.or && isShown(step.or[0], scene) ? step.or[1] : failureOfNode();
   const judgement = step.right === undefined || guess === undefined || failure ? ""
     : guess === step.right ? "Right. " : "No. ";
@@ -290,7 +296,7 @@ function tell() {
     : view.isSaved ? "Replay" : "Next", nextStep, "go"));
 }
 
-/** Plays a scene that was saved. Its nodes are there from the beginning. */
+/** Plays a saved scene. The events that start its nodes are applied first. */
 export function replay(data) {
   data.steps[0].events.splice(0, cluster.info.size + 1).forEach(learn);
   look(end());

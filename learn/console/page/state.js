@@ -1,4 +1,4 @@
-// The state of the cluster after some events, as far as its nodes have told.
+// Reconstructs the cluster's state from its events, one event at a time.
 // The events are those of common/trace/trace.h, and a few of the launcher's own:
 //
 //   cluster   size: a new, empty cluster begins
@@ -7,12 +7,12 @@
 //   faults    node, faults: the document of /v1/faults
 //   client    id, arguments; then again with output, status, ms
 //   again     node, from: a heartbeat like the one before
-//   busy      node, skipped: so many events were left out
-//   moment    state: all that a picture needs, in place of what was before
+//   busy      node, skipped: the number of events that a loaded node left out
+//   moment    state: replaces the whole state, for a link to a moment on the web site
 
 /**
- * An entry of a log: index, term and command; without the command if nobody has
- * told it yet. `members` says how it changes them.
+ * A log entry. `command` is missing until an event reveals it. For a configuration entry,
+ * `members` describes the change.
  * @typedef {{index: number, term: number, command?: string, members?: string}} Entry
  *
  * @typedef {{
@@ -33,17 +33,24 @@
  * }} State
  */
 
-// `heard` is when its election timer began anew, `ledAt` when a leader spoke: that of
-// `leader`, its last valid request. `asked` has the last request of each type and peer.
-// `isBehind`: it has come back, and does not have all that is committed yet.
+// The less obvious fields of a Node. Times are in ms since the first event.
+//
+//   changed      when `process` last changed
+//   ledTerm      the last term in which it led
+//   first, last  the range of indexes in its log
+//   incoming     the entries of its last valid AppendEntries
+//   leader       the last valid request from a leader, which arrived at `ledAt`
+//   heard        when its election timer was last reset
+//   asked        the last request of each type from each peer
+//   isBehind     it is back after a fault, and still lacks committed entries
 
-// What the launcher says of the cluster; /api/cluster.
+// `info` is the response of /api/cluster: the stage, its features, and the nodes.
 export const cluster = {
   info: /** @type {any} */ ({can: {}, has: {}, nodes: []}),
 };
 
-const ENTRIES_MAX = 60;  // Of each log.
-const CANDIDATES_MAX = 20;  // A node that is cut off stands for ever.
+const ENTRIES_MAX = 60;  // The page keeps only this many entries of each log.
+const CANDIDATES_MAX = 20;  // A node that is cut off starts elections forever.
 const LONG_AGO = -1e9;
 
 /** @returns {State} */
@@ -73,7 +80,7 @@ const lacksCommitted = (state, node) =>
 const entriesOf = (event) => (event.entries || []).map(
   ({index, term, command}) => ({index, term, command}));
 
-// Puts entries in place of all from the first of them on.
+// Truncates the log at the first index of `entries`, and appends them.
 const overwrite = (log, entries) => log
   .filter((entry) => entry.index < entries[0].index)
   .concat(entries).slice(-ENTRIES_MAX);
@@ -85,12 +92,12 @@ function accept(log, entries) {
   return at < 0 ? log : overwrite(log, entries.slice(at));
 }
 
-// Fills in the commands that were not known of entries in the log.
+// Fills in the log's unknown commands from `entries`.
 const complete = (log, entries) => log.map((old) =>
   old.command !== undefined ? old : {...old, ...entries.find((entry) =>
     entry.index === old.index && entry.term === old.term)});
 
-// A busy node leaves events out: its next message tells how far its log goes.
+// Extends the log to index `last` with placeholders, because a busy node skips events.
 function extend(node, last, term, leaderCommit) {
   const log = [...node.log];
   for (let index = Math.max(node.last + 1, last - ENTRIES_MAX); index <= last;
@@ -101,8 +108,8 @@ function extend(node, last, term, leaderCommit) {
   if (node.busy) node.applied = Math.max(node.applied, node.commit);
 }
 
-// One function for each event. They change `node`, which is a copy; its log and
-// its other lists are replaced, never changed, for other states share them.
+// A function for each kind of event. Each changes `node`, which is a shallow copy. So it
+// must replace the log and the other arrays, not modify them: other states share them.
 const changes = {
   process(node, event, t, state) {
     node.isBehind = event.state === "running" && (event.is_new
@@ -172,7 +179,7 @@ const changes = {
     if (!/_result$/.test(event.type)) {
       node.asked = {...node.asked, [event.type + event.from]: event};
     }
-    // A leader of an older term is none (§5.1).
+    // A request from an older term is ignored (§5.1).
     const isValid = !(event.term < node.term);
     if (isValid && /^(append_entries|install_snapshot)$/.test(event.type)) {
       node.heard = node.ledAt = t;
@@ -183,7 +190,7 @@ const changes = {
       node.leaderCommit = event.leader_commit;
       if (!cluster.info.can.elect && event.term) node.term = event.term;
     }
-    // A late result of a pre-vote has the term before.
+    // The term check excludes a late result of a pre-vote, which has the previous term.
     if (event.type === "request_vote_result" && event.vote_granted &&
         event.term === node.term && /candidate/.test(node.role) &&
         !node.votes.includes(event.from)) {
@@ -214,7 +221,7 @@ const changes = {
         Math.min(node.leaderCommit, event.match_index));
     }
   },
-  // What a leader could not send tells its entries, too.
+  // A message that a leader could not send still reveals the commands of its entries.
   drop(node, event) {
     if (event.to && event.entries) {
       node.log = complete(node.log, entriesOf(event));
@@ -251,7 +258,7 @@ const changes = {
     node.commit = Math.max(node.commit, index);
     node.last = Math.max(node.last, index);
   },
-  // What its copy of somebody's own program has said.
+  // Stores the node's result, if its state machine is a user's own program.
   answer(node, event) {
     node.answer = event;
   },
@@ -272,6 +279,7 @@ const changes = {
       entry.index === event.index ? {...entry, members} : entry);
   },
   busy(node, event, t) {
+    // A node reports every 50 ms. The rate is in events a second, rounded to hundreds.
     node.busy = {t, rate: Math.round(event.skipped * 20 / 100) * 100};
     node.heard = t;
   },

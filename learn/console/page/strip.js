@@ -1,5 +1,5 @@
-// The strip of time with its terms and turning points, and the list of what
-// happened. Both lead back to a moment.
+// Draws the timeline (the "strip") with its terms and turning points, and the list "What
+// happened" (the "story"). A click on either one jumps to that moment.
 import {end, followLive, look, realNow, view} from "./clock.js";
 import {$, arrange, button, draw, tag} from "./dom.js";
 import {countPast, recording} from "./recording.js";
@@ -8,13 +8,13 @@ import {clockText} from "./words.js";
 const LISTED_MAX = 60;
 const SHOWN_MS_MIN = 20000;
 
-let from = 0, to = 1;  // The real times at its ends.
+let from = 0, to = 1;  // The real times at the ends of the timeline.
 
 /** @param {number} t */
 export function drawStrip(t) {
   const box = $("time").firstElementChild;
   const width = box.clientWidth, height = box.clientHeight;
-  if (!width) return;  // Nobody sees it.
+  if (!width) return;  // The timeline is hidden.
   const now = Math.max(realNow(), 1);
   to = Math.max(now, SHOWN_MS_MIN);
   from = recording.moments[0]?.t || 0;
@@ -53,8 +53,8 @@ function drawTerms(box, {top, high}, x, now, isHigh) {
   });
 }
 
-// A mark for each turning point, with its words where there is room: first
-// those that say who leads, then the others, the latest first.
+// Draws a mark for each turning point, and its label if there is room. Elections get room
+// first, and then the other notes, the latest first.
 function drawFlags(box, {top, high, width}, x) {
   const flags = recording.notes.filter((note) => note.flag && x(note.at.t) >= 0)
     .reverse();
@@ -74,7 +74,7 @@ function drawFlags(box, {top, high, width}, x) {
   }
 }
 
-let listed = "";
+let listed = "";  // Identifies the last drawing of the list, so that an equal one is skipped.
 const items = new WeakMap();  // The item of each note in the list.
 
 /** @param {number} t */
@@ -96,7 +96,7 @@ export function drawStory(t) {
   if (!view.isLive) scrollTo(list.querySelector("li:not(.later)"));
 }
 
-// So that the latest of what has happened by then can be seen.
+// Scrolls the list so that this item is visible.
 function scrollTo(item) {
   const box = $("story");
   const top = item ? item.offsetTop - box.offsetTop : 0;
@@ -115,7 +115,7 @@ function itemOf(note) {
   return item;
 }
 
-// To the event before a place on the strip.
+// Jumps to the last event before the pointer's position on the timeline.
 function seek(event) {
   const box = $("time").getBoundingClientRect();
   const t = from + (event.clientX - box.left) / box.width * (to - from);
@@ -127,7 +127,7 @@ function seek(event) {
 
 export function listenToStrip() {
   const slider = $("time");
-  let held = false;  // Before the learner has touched it.
+  let held = false;  // Whether the picture was paused before the drag.
   slider.addEventListener("pointerdown", (event) => {
     slider.setPointerCapture(event.pointerId);
     held = !view.isLive && view.holds;

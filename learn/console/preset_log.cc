@@ -1,4 +1,4 @@
-#include "learn/console/dictation.h"
+#include "learn/console/preset_log.h"
 
 #include <cstdint>
 #include <string>
@@ -8,7 +8,7 @@ namespace {
 
 constexpr char kService[] = "/raft.v1.RaftService/";
 
-// The fields that each request has.
+// Returns the fields that both RPCs have.
 JsonWriter request_of(NodeId from, NodeId to, std::uint64_t term) {
   return JsonWriter()
       .add("clusterId", kBuiltInClusterId)
@@ -19,9 +19,9 @@ JsonWriter request_of(NodeId from, NodeId to, std::uint64_t term) {
 
 }  // namespace
 
-Result<std::vector<NodeRequest>> dictation(const NodeAddress& node,
-                                           const JsonObject& history,
-                                           bool is_transfer) {
+Result<std::vector<NodeRequest>> preset_log_requests(const NodeAddress& node,
+                                                     const JsonObject& history,
+                                                     bool is_transfer) {
   constexpr std::size_t kEntriesMax = 50;
   constexpr std::int64_t kTimeoutMs = 5000;  // a busy disk syncs the entries
   JsonFields fields(history);
