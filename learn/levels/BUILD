@@ -1,4 +1,5 @@
-# ./play levels, see README.md. No target here compiles the C++: cores.py does, for browsers.
+# The tests of the levels, the browser puzzles of `./play levels`: see README.md. No target here
+# compiles the C++, because cores.py compiles it to WebAssembly.
 load("@rules_shell//shell:sh_test.bzl", "sh_test")
 load("//tools:python.bzl", "python_test")
 load("//tools:stages.bzl", "needs_stage")
@@ -24,7 +25,16 @@ sh_test(
     name = "levels_test",
     size = "large",
     srcs = ["tests/levels_test.sh"],
-    args = ["lost-message", "election", "two-votes", "amnesia", "empty-leader", "repair", "figure-8", "raft"],
+    args = [
+        "lost-message",
+        "election",
+        "two-votes",
+        "amnesia",
+        "empty-leader",
+        "repair",
+        "figure-8",
+        "raft",
+    ],
     tags = ["browser", "external", "learn/levels", "local", "manual", "slow"],
 )
 

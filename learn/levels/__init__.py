@@ -1,1 +1,4 @@
-"""./play levels: see README.md. serve.py is the command."""
+"""The levels: browser puzzles in which the player is a cluster's network. See README.md.
+
+`./play levels` runs serve.py.
+"""

@@ -1,5 +1,6 @@
-// Messages and servers as JSON, for the page. It reads private members of the
-// core, so it is compiled with -fno-access-control.
+// Describes messages and servers as JSON, for the page of the levels (see
+// README.md). It reads private members of RaftNode, so it must be compiled with
+// -fno-access-control.
 #pragma once
 
 #include <cstdint>
@@ -19,7 +20,7 @@ namespace raft {
 // The only key that the clients use.
 inline constexpr char kKey[] = "x";
 
-// A value is a digit, and perhaps padding.
+// Returns the digit that is stored under kKey, without its padding.
 inline std::optional<std::string> value_in(const KvStore& store) {
   const std::optional<std::string> value = store.get(kKey);
   return value ? value->substr(0, 1) : value;
@@ -32,7 +33,8 @@ inline void add_members(const MemberSets& sets, JsonWriter& json) {
 }
 #endif
 
-// The structs differ from stage to stage, so each field is added if it exists.
+// Adds the field `name` of the struct `any` to `json`, if the struct has it.
+// The structs differ between message types, and between stages.
 #define FIELD(name) \
   if constexpr (requires { any.name; }) json.add(#name, any.name)
 
@@ -49,6 +51,7 @@ inline JsonWriter json_of_entry(const auto& any) {
   return json;
 }
 
+// Describes a message of any type.
 inline JsonWriter json_of(const auto& any) {
   JsonWriter json;
   FIELD(term);
@@ -78,8 +81,8 @@ inline JsonWriter json_of(const auto& any) {
 #undef FIELD
 
 #if RAFT_HAS_ELECTIONS
-// The rest of what messages change in a node. The search takes two nodes for
-// the same only if this is the same, too: see page/servers.js.
+// Returns the state that messages change and that the page does not show. The
+// search merges two states only if this is also equal: see page/servers.js.
 inline std::vector<std::uint64_t> hidden_state_of(const RaftNode& node) {
   std::vector<std::uint64_t> all = {node.read_round_, node.pending_read_index_};
   if (node.role() != Role::kFollower && node.role() != Role::kLeader) {
@@ -124,7 +127,7 @@ inline const char* name_of_role(const RaftNode& node) {
   return node.role() == Role::kFollower ? "follower" : "pre-candidate";
 }
 
-// The log of a server that is down is the one on its disk.
+// Describes a SimServer. If it is down, the log is the one on its disk.
 inline JsonWriter state_as_json(const auto& server) {
   JsonWriter json;
   json.add("id", server.id());

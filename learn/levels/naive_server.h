@@ -1,5 +1,6 @@
-// Stage 2 has no Replica, and so no simulator. This is its RaftNode and its
-// KvStore in the shape of a SimServer, as far as servers.cc needs that.
+// Wraps stage 2's RaftNode and KvStore in the part of the simulator's SimServer
+// interface that servers.cc uses. Stage 2 has no Replica, so the real SimServer
+// (tests/sim/sim_server.h) can't run it.
 #pragma once
 
 #include <map>
@@ -12,7 +13,7 @@
 
 namespace raft {
 
-using Letter = Envelope;
+using Letter = Envelope;  // the simulator's name for a message on the wire
 
 struct ClientRequest {
   unsigned client = 0;
@@ -39,45 +40,49 @@ class SimServer {
     for (NodeId one = 1; one <= size; ++one) options_.members.push_back(one);
   }
 
-  void start() { life_ = std::make_unique<Life>(Life{RaftNode(options_)}); }
-  void crash() { life_.reset(); }
+  void start() {
+    process_ = std::make_unique<Process>(Process{RaftNode(options_)});
+  }
+  void crash() { process_.reset(); }
   void tick() {}  // it has no timer
   void push(const Letter& letter) {
-    if (life_) life_->node.receive(letter);
+    if (process_) process_->node.receive(letter);
   }
   void push(const ClientRequest& request) {
-    const auto index = life_->node.propose(request.command);
-    if (index) life_->waiting[*index] = request;
+    const auto index = process_->node.propose(request.command);
+    if (index) process_->waiting[*index] = request;
   }
 
   Done iterate() {
-    const Output output = life_->node.take_output();
+    const Output output = process_->node.take_output();
     Done done{.messages = output.messages};
     for (const Entry& entry : output.committed) {
-      life_->store.apply(*decode(entry.command));
-      const auto write = life_->waiting.extract(entry.index);
+      process_->store.apply(*decode(entry.command));
+      const auto write = process_->waiting.extract(entry.index);
       if (write) done.answers.push_back({write.mapped()});
     }
     return done;
   }
 
   NodeId id() const { return options_.id; }
-  bool is_running() const { return life_ != nullptr; }
-  const RaftNode& node() const { return life_->node; }
-  const KvStore& kv_store() const { return life_->store; }
+  bool is_running() const { return process_ != nullptr; }
+  const RaftNode& node() const { return process_->node; }
+  const KvStore& kv_store() const { return process_->store; }
 
  private:
-  struct Life {
+  // The state that a crash destroys.
+  struct Process {
     RaftNode node;
     KvStore store = {};
     std::map<Index, ClientRequest> waiting = {};
   };
 
   RaftOptions options_;
-  std::unique_ptr<Life> life_;
+  std::unique_ptr<Process> process_;
 };
 
-// As in learn/web/driver.h. There is no disk, so one iteration does it all.
+// Replaces run_until_idle() of learn/web/driver.h. There is no disk, so one
+// iteration does all the work.
 inline void run_until_idle(SimServer& server, bool, const auto& take) {
   if (server.is_running()) take(server.iterate());
 }

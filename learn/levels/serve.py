@@ -1,7 +1,8 @@
-"""Builds the levels, and serves them. `./play levels` runs it.
+"""Builds the levels (see README.md), and serves their page. `./play levels` runs it.
 
-The page is there at once. A request for a core waits until that is built, and the cores are
-built in the order of the levels. $LEVELS_CACHE keeps them until a source changes.
+The page is available at once, while its WebAssembly files, the cores, are built in the order of
+the levels. A request for a core waits until it is built. The directory $LEVELS_CACHE caches the
+compiled code.
 
 If $LEVELS_WON names a file, the page reports the levels that are won, and their numbers are
 appended there, one on each line. ./practice reads them.
@@ -29,17 +30,17 @@ _WON = os.environ.get("LEVELS_WON")
 
 
 def is_in_container() -> bool:
-    """That of tools/setup.sh, whose run_in_container explains $RAFT_PORT_N."""
+    """Whether this runs in tools/setup.sh's container. See run_in_container for $RAFT_PORT_N."""
     return " exec " in os.environ.get("RAFT_BAZEL", "")
 
 
 def default_port() -> int:
-    """The container of an earlier release publishes only the console's port."""
+    """Returns 6999, or the console's port in an older container that publishes no other."""
     return 7000 if is_in_container() and "RAFT_PORT_6999" not in os.environ else 6999
 
 
 def address_of(port: int) -> str:
-    """Where the learner's browser finds what listens on this port."""
+    """Returns the URL at which the learner's browser reaches this port."""
     if codespace := os.environ.get("CODESPACE_NAME"):
         return f"https://{codespace}-{port}.app.github.dev/"
     return f"http://127.0.0.1:{os.environ.get(f'RAFT_PORT_{port}') or port}/"
@@ -54,7 +55,7 @@ class Handler(http.server.SimpleHTTPRequestHandler):
         super().do_GET()
 
     def do_PUT(self) -> None:
-        """Unlike a POST, a browser does not send it for another site's page."""
+        """Records wins. It is a PUT, because a browser would let another site send a POST."""
         if not _WON or not re.fullmatch("/won/[0-9,]*", self.path):
             return self.send_error(http.HTTPStatus.NOT_FOUND)
         with open(_WON, "a", encoding="ascii") as file:

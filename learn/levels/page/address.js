@@ -1,4 +1,5 @@
-// A game in a link, and the player's progress in the browser. Later releases read both.
+// Encodes a game as a link, and saves the player's progress in localStorage. Later releases must
+// still read both formats.
 //
 // A link ends with "#amnesia", or with a game: "#amnesia/t1.t3.d12-3k9f". Each move is the
 // letter of its verb and the rest of its text. The last four characters are a checksum. If a
@@ -13,20 +14,22 @@ function checksumOf(text) {
   return sum.toString(36).padStart(4, "0");
 }
 
+/** Returns the link's fragment for a level and the texts of its moves. */
 export function addressOf({id, edition = 1}, moves) {
   const words = moves.map((move) => move.replace(/^\w+/, (verb) => LETTERS[verb]).replaceAll(" ", ""));
   const game = `${id}/${edition > 1 ? `v${edition}.` : ""}${words.join(".")}`.toLowerCase();
   return moves.length ? `#${game}-${checksumOf(game)}` : `#${id}`;
 }
 
+// Decodes "d12" as "deliver 1 2". Returns undefined for an invalid word.
 function moveOf(word) {
   const [, letter, ...rest] = word.match(/^([a-z])(\d?)([\dab]?)(\d*)$/) ?? [];
   return VERBS[letter] && [VERBS[letter], ...rest.filter(Boolean).map((part) => part.toUpperCase())].join(" ");
 }
 
 /**
- * The level's id, its edition and the moves in a link; `moves` is null if they are damaged. It forgives what
- * a chat or a mail does to a link: percent signs, capitals, and punctuation at its end.
+ * Returns the `id`, `edition` and `moves` in a link; `moves` is null if they are damaged. It
+ * tolerates what chat and mail programs do: percent-encoding, capitals, and trailing punctuation.
  */
 export function gameIn(address) {
   const text = address.replace(/%([\da-f]{2})/gi, (_, code) => String.fromCharCode(parseInt(code, 16)))
@@ -39,23 +42,23 @@ export function gameIn(address) {
 }
 
 const KEY = "raft-levels";
-let progress = {};  // as it was last read or written, in case the browser keeps nothing
+let progress = {};  // a copy in memory, in case localStorage is blocked
 
 function allProgress() {
   try {
     const stored = JSON.parse(localStorage.getItem(KEY));
     if (stored?.constructor === Object) progress = {...progress, ...stored};
-  } catch { /* It is blocked, or damaged. */ }
+  } catch { /* The storage is blocked, or its JSON is damaged. */ }
   return progress;
 }
 
-/** The player's fewest moves that have won a level (0: none have), and the last game of its edition. */
+/** Returns the fewest moves of a win (`best`, or 0), and this edition's last game (`moves`). */
 export function progressOf({id, edition}) {
   const {best, moves, edition: played} = allProgress()[id] ?? {};
   return {best: Number.isInteger(best) && best > 0 ? best : 0, moves: Array.isArray(moves) && played === edition ? moves : []};
 }
 
-/** The moves of the player's last win in this edition. They stay when the player starts over. */
+/** Returns the moves of the last win in this edition. Starting over does not erase them. */
 export function lastWinOf({id, edition}) {
   try {
     const {moves, edition: played} = JSON.parse(localStorage.getItem(`win ${id}`));
@@ -65,13 +68,13 @@ export function lastWinOf({id, edition}) {
   }
 }
 
-/** In how many moves a friend has won this level, if the address has a challenge of learn/web/share.js; else 0. */
+/** Returns the number of moves in a friend's challenge, "?beat=LEVEL:MOVES", or 0 without one. */
 export function challengeIn(search, {id}) {
   const [, named, moves] = new URLSearchParams(search).get("beat")?.match(/^([\w-]+):(\d{1,3})$/) ?? [];
   return named === id ? Number(moves) : 0;
 }
 
-/** Keeps a game of the player's own. False if the browser can't. */
+/** Saves the player's game. Returns false if the browser's storage is blocked. */
 export function keep(level, moves, isWon) {
   const old = progressOf(level).best, best = isWon ? Math.min(old || Infinity, moves.length) : old;
   progress[level.id] = {best, moves, edition: level.edition};

@@ -1,34 +1,40 @@
-// Plays on after a win, until a client suffers. It tries a few ways in which a real cluster
-// could go on, and takes the one with the worst end.
+// Shows the damage that a win causes, by playing on until a client is harmed. It tries a few
+// scenarios that a real cluster could go through, and picks the one with the worst outcome.
 import {outcomesOf, winText} from "./effects.js";
 import {leaderOf, listed, playText} from "./game.js";
 import {GOALS, holds} from "./goals.js";
 import {nodesText} from "./words.js";
 
-// A step is a sentence, and the moves that it stands for.
+// A scenario is a list of steps. A step is [a sentence, its moves as text]. `side` lists the
+// nodes that the leader can reach.
 
-const talk = (leader, side) => Array(2).fill(`beat ${leader} ${side.join(" ")}`).join(", ");
+const twoHeartbeats = (leader, side) =>
+  Array(2).fill(`beat ${leader} ${side.join(" ")}`).join(", ");
 
 const split = (leader, side) => [
-  `From now on, only ${nodesText([leader, ...side].sort())} reach each other.`, `clear, ${talk(leader, side)}`];
+  `From now on, only ${nodesText([leader, ...side].sort())} reach each other.`,
+  `clear, ${twoHeartbeats(leader, side)}`];
 
-const read = (id, leader, side) => [`Client C reads at node ${id}.`, `read ${id}, ${talk(leader, side)}`];
+const read = (id, leader, side) =>
+  [`Client C reads at node ${id}.`, `read ${id}, ${twoHeartbeats(leader, side)}`];
 
-// Two leaders of one term use the same followers in turn. Those remember only in memory who leads.
-function* betweenRivals({nodes, won: {ids}}) {
+// Yields scenarios in which two leaders of one term use the same followers in turn. The
+// followers restart in between, which makes them forget who leads.
+function* twoLeaderScenarios({nodes, won: {ids}}) {
   const side = nodes.map(({id}) => id).filter((id) => !ids.includes(id));
   if (ids.some((id) => nodes[id - 1].role !== "leader")) return;
   const restart = [`The power fails for a moment at ${nodesText(side)}. A node that restarts forgets who leads.`,
     side.map((id) => `restart ${id}`).join(", ")];
   for (const [first, second] of [ids, [...ids].reverse()]) {
-    const write = [`Client A writes x = 1 at node ${first}.`, `write ${first}, ${talk(first, side)}`];
+    const write = [`Client A writes x = 1 at node ${first}.`,
+      `write ${first}, ${twoHeartbeats(first, side)}`];
     yield [split(first, side), write, restart, split(second, side), read(second, second, side)];
   }
   yield [["From now on, all messages arrive. This code stops rather than serve two leaders.", [...ids, ...ids].map((id) => `beat ${id}`).join(", ")]];
 }
 
-// The new leader serves a read, perhaps after one of its followers has.
-function* atTheLeader(s) {
+// Yields scenarios in which the new leader serves a read, perhaps after a follower has.
+function* newLeaderScenarios(s) {
   const {id} = leaderOf(s), others = s.nodes.map((node) => node.id).filter((other) => other !== id);
   for (const side of [...others.map((other) => [other]), others]) {
     yield [split(id, side)];
@@ -40,7 +46,8 @@ function* atTheLeader(s) {
 const erasuresOf = (before, s) => s.nodes.filter((node, i) => holds(before.nodes[i], "1") && !holds(node, "1"))
   .map(({id}) => `Node ${id} deletes x = 1 from its log.`);
 
-function follow(start, steps) {
+// Plays a scenario. Returns its steps with their sentences (`told`), and the last state (`end`).
+function playScenario(start, steps) {
   let s = start;
   const told = steps.map(([sentence, moves]) => {
     const before = s;
@@ -50,7 +57,7 @@ function follow(start, steps) {
   return {told, end: s};
 }
 
-// The worst comes first. Each returns a sentence if a state shows it.
+// The kinds of harm, worst first. Each function returns a sentence if the state shows its harm.
 const HARMS = [
   (s) => GOALS.stale(s) && winText({...GOALS.stale(s), goal: "stale"}),
   ({past: {applied, calls}}) => applied[1] && calls.some(({reads, status, x}) => reads && status === "done" && !x) &&
@@ -61,13 +68,14 @@ const HARMS = [
 ];
 
 /**
- * The steps that were `told`, the state at their `end`, and a sentence about the `harm`. Null if
- * the win itself is the harm, or if none was found.
+ * Returns the worst scenario as {told, end, harm}: see playScenario(); `harm` is a sentence.
+ * Returns null if the win itself is the harm, or if no scenario does any.
  */
 export function damageAfter(s) {
   const {goal} = s.won;
   if (!["leaders", "lost", "undone", "differ"].includes(goal) || !leaderOf(s)) return null;
-  const tried = [...goal === "leaders" ? betweenRivals(s) : atTheLeader(s)].map((steps) => follow(s, steps));
+  const scenarios = goal === "leaders" ? twoLeaderScenarios(s) : newLeaderScenarios(s);
+  const tried = [...scenarios].map((steps) => playScenario(s, steps));
   for (const harmOf of HARMS) {
     const worst = tried.find(({end}) => harmOf(end));
     if (worst) return {...worst, harm: harmOf(worst.end)};

@@ -1,5 +1,5 @@
-// A space-time diagram of a run: a line for each node, and time goes down. An arrow leads from
-// the move that sent a message to the move that delivered it.
+// Draws a space-time diagram of a game: a line for each node, and time goes down. An arrow
+// leads from the move that sent a message to the move that delivered it.
 import {draw} from "./dom.js";
 import {termClass} from "./logs.js";
 import {callText, messageText} from "./words.js";
@@ -22,6 +22,7 @@ export function drawDiagram(box, run, now) {
   const note = (id, step, text, below = 0) => draw("text",
     {x: Math.max(45, Math.min(WIDTH - 45, xOf(id))), y: yOf(step) - 8 + 13 * below}, notes, text);
 
+  // Draws a message sent at step `born`. An undefined node stands for the clients' column.
   function arrow(from, born, to, step, isLost = false) {
     const [x1, y1, y2] = [xOf(from), yOf(born), yOf(step)],
       x2 = isLost ? x1 + Math.sign(xOf(to) - x1) * 0.55 * WIDTH / columns : xOf(to);

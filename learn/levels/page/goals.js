@@ -1,10 +1,11 @@
-// When a level is won. A goal looks at a state, and returns the facts that meet it, or nothing.
+// Decides when a level is won. A goal is a function of a state of game.js. It returns the facts
+// that meet the goal, or a falsy value. WINS in effects.js has a sentence for each goal.
 import {savedIn} from "./past.js";
 
 export const isSameEntry = (a, b) => a?.term === b?.term && a?.x === b?.x;
 export const holds = (node, x) => node.log.some((entry) => entry.x === x);
 
-// A leader that lacks one of the values, although its term is not before the value's commit.
+// Finds a leader that lacks one of the values, although its term is not before the value's commit.
 function lacking(s, values) {
   for (const x of values) {
     const leader = s.nodes.find((node) => node.role === "leader" && node.term >= s.past.applied[x].term &&
@@ -49,20 +50,21 @@ export const GOALS = {
 
 export const mayLead = ({role}) => role !== "follower" && role !== "down";
 
-// A node keeps its log while it campaigns or leads. So without a timeout, one of these lacks a write.
+// Whether a leader could still lack a write. A node keeps its log while it campaigns or leads, so
+// once no timeout is left, a present leader or candidate must lack one.
 const hasLeaderWithout = ({left, nodes, past}) => left.timeout > 0 || nodes.some((node) => mayLead(node) &&
   (left.write > 0 || past.calls.some(({x}) => !holds(node, x))));
 
-// What a goal needs in every state on the way to it. The search skips the states without that.
+// By goal, a condition that holds in every state on the way to it. The search prunes other states.
 const NEEDS = {
-  // Two nodes that have won one term or may win it: as candidates, or after a timeout.
+  // Two nodes must have won the same term, or still be able to: as candidates, or after a timeout.
   leaders({left, nodes, past}) {
     const rivals = (term, id) => nodes.some((other) => other.id !== id &&
       (other.term < term ? left.timeout > 0 : other.term === term && other.role === "candidate"));
     return left.timeout > 1 || past.leaders.some((ids, term) => ids && rivals(term, ids[0])) ||
       nodes.some(({id, role, term}) => role === "candidate" && rivals(term, id));
   },
-  // A read at a node whose value was known to be overwritten when the read began.
+  // A read must be left, or wait at a node whose value was known to be outdated when it began.
   stale: ({left, nodes, past}) => left.read > 0 ||
     past.calls.some(({reads, status, outdated, at}) => reads && status === "waits" && outdated.includes(nodes[at - 1].x)),
   lost: hasLeaderWithout,
@@ -71,7 +73,7 @@ const NEEDS = {
 
 export const isHopeless = (s) => s.level.goals.every((goal) => NEEDS[goal] && !NEEDS[goal](s));
 
-/** The first of the level's goals that is met, with its facts; null if none is. */
+/** Returns the facts of the first goal of the level that is met, and its name; or else null. */
 export function winOf(s) {
   for (const goal of s.level.goals) {
     const facts = GOALS[goal](s);

@@ -1,11 +1,11 @@
-// The logs as a table: a row for each node, and a column for each position.
+// Draws the nodes' logs as a table: a row for each node, and a column for each index.
 import {tag} from "./dom.js";
 import {isSameEntry} from "./goals.js";
 import {entryText} from "./words.js";
 
 const COLUMNS_MIN = 4;
 
-/** The color of a term. Levels before the elections show none, not even on a later stage. */
+/** Returns the CSS class that colors a term. Levels before stage 6 use one color for all. */
 export const termClass = (level, term) => `t${level.stage >= 6 && term ? term % 6 : 0}`;
 
 function drawEntry({level, before}, {id, commit, durable, is_writing}, entry, cell) {
@@ -22,7 +22,7 @@ function drawEntry({level, before}, {id, commit, durable, is_writing}, entry, ce
 
 /** The last argument is what evidenceOf() of verdict.js returns. */
 export function drawLogs(box, s, {ids, index = 0, lost = ""}) {
-  const lacks = ({id}) => Boolean(lost) && ids.includes(id);  // A mark follows its last entry.
+  const lacks = ({id}) => Boolean(lost) && ids.includes(id);  // It gets a "lost" cell at its end.
   const columns = Math.max(COLUMNS_MIN, ...s.nodes.map((node) => node.log.length + +lacks(node)));
   const table = tag("table", "", "", box), head = tag("tr", "", "", table);
   table.style.setProperty("--columns", columns);
@@ -43,7 +43,7 @@ export function drawLogs(box, s, {ids, index = 0, lost = ""}) {
       if (ids.includes(id) || hasCommitted) cell.classList.add("evidence");
     }
   }
-  // The legend has no word that the stories so far have not explained.
+  // The legend uses only words that the levels up to this stage have explained.
   const {stage} = s.level, terms = stage >= 6 ? "t1: term 1. no-op: no write. " : "";
   tag("p", `${terms}Underlined: ${stage < 5 ? "applied to x" : "known to be committed"}.`, "", box);
 }

@@ -1,15 +1,16 @@
-// Shows a move on a board that has drawn the state after it: messages fly into their nodes, what
-// has changed there pops, and the responses fly out.
+// Animates a move on a board that has already drawn the state after it: messages fly into their
+// nodes, changed values pop up, and the responses fly out.
 //
-// Only pictures fly. Each button is in its place at once, so no move waits for the one before.
+// Only inert copies, the "ghosts", fly. Each real button is in its place at once, so the player
+// never waits for an animation.
 import {tag} from "./dom.js";
 import {play, receiverOf} from "./game.js";
 import {isSameEntry} from "./goals.js";
 import {middleOf} from "./traffic.js";
 import {buttonText, entryText, messageText, moodOf} from "./words.js";
 
-const HOP_MS = 340;  // for one message
-const HOPS_MAX = 4;  // A longer exchange is played faster.
+const HOP_MS = 340;  // The flight time of one message.
+const HOPS_MAX = 4;  // A longer chain of messages is played faster.
 const isStill = matchMedia("(prefers-reduced-motion: reduce)");
 
 function fly(ring, {text, mood = ""}, {x, y}, frames, timing) {
@@ -32,7 +33,7 @@ const fadeIn = (element, delay) =>
 
 const wordsOf = (message) => ({text: messageText(message), mood: moodOf(message)});
 
-// The messages that the move has sent and also delivered. To find them, it is played again.
+// Returns the messages that the move has both sent and delivered, by playing it again.
 function passedIn({before, move, flight}) {
   const sent = [];
   function step(node, ...input) {
@@ -44,7 +45,7 @@ function passedIn({before, move, flight}) {
   return sent.filter((message) => !flight.some((packet) => packet.message === message));
 }
 
-// All that has arrived during the move. A trip's `hop` counts the trips that led to it.
+// Returns a trip for each message that arrived during the move. `hop` counts the trips before it.
 function tripsOf(s) {
   const {before, move: {verb, id, packet}} = s, hops = {};
   const call = s.past.calls.find((one, i) => one !== before.past.calls[i]);
@@ -64,7 +65,7 @@ function tripsOf(s) {
   });
 }
 
-// Returns when each node or client has got its last message.
+// Animates the trips. Returns when each node or client gets its last message, in ms.
 function showTrips({s, ring, traffic}) {
   const trips = tripsOf(s), {verb, id, packet} = s.move, arrivals = {};
   const duration = HOP_MS * Math.min(1, HOPS_MAX / Math.max(1, ...trips.map(({hop}) => hop + 1)));
@@ -84,7 +85,7 @@ function showTrips({s, ring, traffic}) {
   return arrivals;
 }
 
-// The messages that the board has not shown before come out of `endOf` each.
+// Flies each message that is new on the board to its place, from the node `endOf(message)`.
 function showNew({ring, traffic}, endOf, arrivals) {
   for (const [packet, element] of traffic.messages) {
     if (traffic.earlier.has(packet)) continue;

@@ -1,4 +1,5 @@
-// Why a tap does nothing, and why a game can't be won any more, in sentences about the board.
+// Explains why a tap does nothing, and why a game can't be won any more (a dead end). The
+// functions get `s`, a state of game.js.
 import {stepOf, whyNoVote} from "./effects.js";
 import {leaderOf, pathTo, play, unanswered} from "./game.js";
 import {holds, isHopeless, mayLead} from "./goals.js";
@@ -12,7 +13,7 @@ const lastTerm = ({log}) => log.at(-1)?.term ?? 0;
 const isSaved = (s, x) => savedIn(s.past).includes(x);
 const hasKind = (messages, kind) => messages.some((message) => message.kind === kind);
 
-/** Why a move is not possible. A tap on a card has no `id`, and one on a node alone no `verb`. */
+/** Says why a move is not possible. A tap on a card has no `id`, and one on a node no `verb`. */
 export function refusalOf(s, {verb, id = ["timeout", "snapshot"].includes(verb) ? 1 : 0}) {
   const node = s.nodes[id - 1];
   if (s.won) return "This game is won. Undo takes your last move back.";
@@ -40,10 +41,10 @@ export function refusalOf(s, {verb, id = ["timeout", "snapshot"].includes(verb) 
     id ? `node ${id} is a ${node.role}` : "nobody leads"}.`;
 }
 
-// Each function below gives a sentence if the board shows one reason that rules out every win.
-// The tests compare that with the search.
+// Each reason below returns a sentence if the state rules out every win, and otherwise a falsy
+// value. ../tests/sentences_test.mjs compares the reasons with the exhaustive search.
 
-// The responses that a candidate's waiting requests would get.
+// Returns the step (see effects.js) that each of a candidate's waiting requests would cause.
 const responsesTo = (s, {id}) => s.flight
   .filter(({message: {kind, from}}) => kind === "ask" && from === id)
   .map((packet) => stepOf(play(s, {verb: "deliver", packet})));
@@ -52,7 +53,8 @@ const getsNoVote = (s, node) => isCandidate(node) && !node.members &&
   ![...waiting(s), ...responsesTo(s, node).flatMap(({sent}) => sent)]
     .some(({to, vote_granted}) => to === node.id && vote_granted);
 
-// Each level with timeouts needs an election. A restart or a snapshot could change a voter's mind.
+// The reason that the election which the goal needs can't succeed. It does not apply while a
+// timeout is left, or while a restart or a snapshot could change a voter's answer.
 function noElection(s) {
   const {timeout, restart, snapshot} = s.left;
   if (timeout || restart || snapshot || hasKind(waiting(s), "snapshot")) return false;
@@ -86,6 +88,7 @@ const outvoted = ({nodes: [first, ...others]}) => !mayLead(first) &&
   others.every((node) => !holds(node, "1") && lastTerm(node) > lastTerm(first)) &&
   "Only node 1 has x = 1, and it gets no vote: both other logs end in a later term.";
 
+// The reasons for each goal of goals.js. The first that applies is shown.
 const REASONS = {
   behind: [
     ({nodes}) => nodes.slice(1).every(({x}) => x) &&
@@ -189,13 +192,13 @@ const REASONS = {
       "The only snapshot ends before x = 2, which was not committed when the leader took it."],
 };
 
-/** A reason on the board why no moves win from `s`; nothing if it shows none. */
+/** Returns a sentence on why no moves win from `s`, or a falsy value if no reason applies. */
 export const reasonOf = (s) =>
   REASONS[s.level.goals[0]].reduce((found, reason) => found || reason(s), false);
 
 /**
- * Why no moves win from `s`, if the search says that they last did after `back` moves. Without
- * a reason on the board, it names the move after those, and what every win needs.
+ * Explains the dead end `s`, whose last winnable position was after `back` moves. If no reason
+ * applies, it names the fatal move, and what every win needs.
  */
 export function deadEndOf(s, back) {
   const {before, move} = pathTo(s)[back + 1];

@@ -1,21 +1,21 @@
-// Plays the moves of a win on the correct code, too.
+// Replays the moves of a win on the correct code, to compare the two runs.
 import {begin, listed, moveIn, pathTo, play, playText, textsTo} from "./game.js";
 import {serversOf} from "./servers.js";
 
-/** What the board shows of a node. Two stages differ in all but their values, so only those count. */
+/** Returns a node's visible state as JSON. Across two stages (`fixed_in`), only x counts. */
 export function factsOf({fixed_in}, {role, term, vote, votes, log, commit, x}) {
   const entries = log?.map((entry) => [entry.term, entry.x, entry.next?.length]);
   return JSON.stringify(fixed_in ? [x] : [role, term, vote, votes, entries, commit, x]);
 }
 
-/** All that the board shows of a state. */
+/** Returns everything that the board shows of a state, as JSON. */
 export const pictureOf = (s) => JSON.stringify([
   s.nodes.map((node) => factsOf(s.level, node)), s.past.calls.map(({status, x}) => [status, x]),
   s.level.fixed_in ? [] : s.flight.map(({message: {kind, to, vote_granted, success}}) => [kind, to, vote_granted, success])]);
 
 /**
- * The states of both runs, from the start on. A move that is not possible on the correct code
- * leaves its state as it is. `first` is the step at which they first differ.
+ * Returns the states of the `wrong` and the `right` run, and the `first` step at which they differ.
+ * A move that is not possible on the correct code leaves the state unchanged.
  */
 export function replay(won, correctCore) {
   const {level} = won, wrong = pathTo(won), right = [begin({...level, isFixed: true}, serversOf(level, correctCore))];

@@ -1,4 +1,5 @@
-// What follows a win: the damage, the rule, the replay on the correct code, and the ways on.
+// Draws the page after a win: the damage, the lesson, the replay on the correct code, and the
+// "leads": links to the paper, the chapter and the exercises.
 import {asTest} from "./as_test.js";
 import {Board} from "./board.js";
 import {damageAfter} from "./damage.js";
@@ -41,12 +42,12 @@ function drawReplay({level, count}, runs) {
   };
   $("wrong").dataset.name = $("wrong-name").textContent = level.mutant ? "With the bug" : `Stage ${level.stage}`;
   $("right").dataset.name = $("right-name").textContent = level.mutant ? "The correct code" : `Stage ${level.fixed_in}`;
-  // If the runs differ from the start, it opens where a client first notices that.
+  // If the runs differ from the start, the replay opens where a client first notices that.
   const heard = ({past}) => `${past.calls.map(({status}) => status)}`;
   show(Math.max(0, first || wrong.findIndex((s, step) => heard(s) !== heard(right[step]))));
 }
 
-// A link where the site has the page, and otherwise what to open or type in a checkout.
+// Adds a lead: a link if it has `href`, and otherwise the name of a file or a command.
 function drawLead(words, {name, href}) {
   const item = tag("li", `${words} `, "", $("leads"));
   if (href) tag("a", name, "", item).href = href;

@@ -1,23 +1,23 @@
-// Tries all moves. So the page knows a dead end, and the next move of a win. The tests prove the
-// levels with it.
+// An exhaustive search over the moves of game.js. The page uses it for hints, and to detect dead
+// ends, from which no moves win. The tests use it to prove each level's claims.
 import {begin, movesFrom, play, playAll, textsTo} from "./game.js";
 import {isHopeless} from "./goals.js";
 import {serversOf} from "./servers.js";
 
-/** A level's first state, for the searches below. */
+/** Returns a level's first state, with servers that merge equal states: see servers.js. */
 export function beginSearch(level, core) {
   const start = begin(level, serversOf(level, core));
   start.servers.merge();
   return start;
 }
 
-// To lose a message is like never delivering it, unless a client retries or the cluster runs.
+// Losing a message equals never delivering it, unless a client can retry or the cluster can run.
 const isLossUseful = (level) => "retry" in level.moves || "run" in level.moves;
 export const usefulMoves = (s) => movesFrom(s).filter((move) => isLossUseful(s.level) || move.verb !== "drop");
 
 const pastKeys = new Map(), keyOfPast = new WeakMap();
 
-// All of a position but its messages. Where losing them is useful, they are part of it.
+// Returns a key that identifies a position. It includes the messages only if isLossUseful().
 function keyOf({level, nodes, left, past, flight}) {
   if (!keyOfPast.has(past)) {
     const text = JSON.stringify(past, (name, value) => (name === "at" || name === "id" ? 0 : value));
@@ -29,14 +29,14 @@ function keyOf({level, nodes, left, past, flight}) {
     nodes.map(({key}) => key).join();
 }
 
-// A response of an earlier term changes nothing, and nor does a “no” of the present one. That
-// stays so, because terms only grow. A bug counts old votes, so a “yes” is never taken for void.
-function isVoid({nodes}, {kind, to, term, vote_granted}) {
+// Whether a message can never change anything: a result of an earlier term, or a “no” of the
+// present or an earlier term. Terms only grow. An old “yes” counts, because a level's bug uses it.
+function isIrrelevant({nodes}, {kind, to, term, vote_granted}) {
   if (kind === "vote") return !vote_granted && term <= nodes[to - 1].term;
   return kind === "result" && term < nodes[to - 1].term;
 }
 
-// Both lists are sorted.
+// Whether `few` is a sub-multiset of `many`. Both are sorted.
 function isPartOf(few, many) {
   let found = 0;
   for (let i = 0; i < many.length && many[i] <= few[found]; ++i) if (many[i] === few[found]) ++found;
@@ -44,8 +44,8 @@ function isPartOf(few, many) {
 }
 
 /**
- * The state after a shortest win, by breadth-first search; null if there is none. It skips a
- * position that only lacks some messages of an earlier one.
+ * Returns the state after a shortest win, by breadth-first search, or null if there is none. It
+ * skips a position that equals an earlier one except that it lacks some messages.
  */
 export function shortestWin(start) {
   const flights = new Map();
@@ -56,8 +56,9 @@ export function shortestWin(start) {
         const s = play(before, move);
         if (s.won) return s;
         if (isHopeless(s)) continue;
-        const key = keyOf(s), flight = s.flight.filter(({message}) => !isVoid(s, message)).map(({message}) => message.key)
-          .sort((a, b) => a - b);
+        const key = keyOf(s);
+        const flight = s.flight.filter(({message}) => !isIrrelevant(s, message))
+          .map(({message}) => message.key).sort((a, b) => a - b);
         if (!flights.has(key)) flights.set(key, []);
         if (flights.get(key).some((earlier) => isPartOf(flight, earlier))) continue;
         flights.get(key).push(flight);
@@ -70,8 +71,8 @@ export function shortestWin(start) {
 }
 
 /**
- * For the moves so far, the text of the `next` move of a shortest win. In a dead end there is
- * none: then `back` is how many of the moves can stay. It remembers its answers.
+ * Returns a memoized function of the moves so far. Its result is {next}, the text of the next move
+ * of a shortest win, or in a dead end {back}, the number of moves before the fatal one.
  */
 export function adviserOf(level, core) {
   const start = beginSearch(level, core), known = new Map();

@@ -1,11 +1,14 @@
-// The servers of a level, as values: `step(node, input)` gives the next state of one node,
-// and what it has sent. A state is never changed, so undo, replay and search need nothing else.
+// The servers of a level, as immutable values: `step(node, input)` returns the next state of one
+// node, and the messages that it has sent. So undo, replay and search need no other mechanism.
 //
-// The C++ of ../servers.cc holds one state of each node. To continue from another one, it
-// starts that node from scratch, and repeats its inputs. Each step is computed only once.
+// The "core", the WebAssembly of ../servers.cc, holds only one state of each node. To continue from
+// another state, the node is recreated, and its inputs are repeated. Each step is memoized.
 import {systemOf} from "./system.js";
 
-/** Starts a core, from its bytes or compiled. Its `call` returns the lines that it tells, and throws if a CHECK fails. */
+/**
+ * Instantiates a core from its bytes or its module. The result's call() returns the lines that the
+ * C++ passes to tell(), and throws if a CHECK fails.
+ */
 export async function load(program) {
   let told = [], printed = "";
   const tell = (at, size) => told.push(new TextDecoder().decode(new Uint8Array(host.memory.buffer, at, size)));
@@ -16,7 +19,7 @@ export async function load(program) {
   host._initialize();
   const stackTop = host.__stack_pointer.value;
   return {
-    live: {},  // by id, the state that the C++ holds
+    live: {},  // for each node's id, the state that the C++ now holds
     call(name, ...numbers) {
       told = [];
       printed = "";
@@ -37,6 +40,8 @@ export async function fetchCore(name) {
   return load(await response.arrayBuffer());
 }
 
+// Names a message's type by its fields: "ask" is RequestVote, and "vote" its result; "append" is
+// AppendEntries, and "result" its result; "received" is the result of InstallSnapshot.
 function kindOf(message) {
   if (message.is_for_read) return "success" in message ? "readIndex" : "read";
   if ("last_log_index" in message) return "ask";
@@ -60,14 +65,16 @@ export function serversOf(level, core) {
     return messages.get(line);
   }
 
-  function revive(node) {
+  // Puts the C++ node into the state `node`, by repeating its inputs.
+  function restore(node) {
     if (core.live[node.id] === node) return;
     core.call("create", node.id, founders, message_bytes, node.id === slow_disk);
     for (const [name, ...numbers] of node.inputs) core.call(name, node.id, ...numbers);
   }
 
-  // Some inputs leave traces that no description shows: timers, waiting clients, a snapshot's
-  // content. So `own` lists them, each with the log that it met.
+  // Some inputs change state that describe() does not show: timers, waiting clients, a snapshot's
+  // contents. `own` lists those inputs, each with the term and log at that time, so that states
+  // which differ in this way are not merged.
   function nodeAfter(node, input, description) {
     const isPlain = input[0] === "deliver" && node.hidden && !node.is_writing;
     const own = isPlain ? node.own : `${node.own};${input} ${node.term} ${node.log?.length} ${node.commit}`;
@@ -79,7 +86,7 @@ export function serversOf(level, core) {
 
   function compute(node, input) {
     const [name, ...numbers] = input, {id, log, commit, snapshot} = node;
-    revive(node);
+    restore(node);
     core.live[id] = null;
     try {
       const sent = core.call(name, id, ...numbers).map(messageOf);
@@ -92,7 +99,8 @@ export function serversOf(level, core) {
 
   return {
     /** Nodes that have never started. */
-    unborn: Array.from({length: size}, (_, i) => ({id: i + 1, own: "", inputs: [], steps: new Map()})),
+    unstarted: Array.from({length: size}, (_, i) =>
+      ({id: i + 1, own: "", inputs: [], steps: new Map()})),
 
     /**
      * From now on, two orders of messages that leave a node in the same state give the same

@@ -1,25 +1,25 @@
-// The ring's geometry: where each message waits, and the arrows of its way.
+// Lays out the waiting messages in the board's ring of nodes, and draws their arrows.
 //
-// A message takes the free place that is nearest to the middle of its way, and keeps it. If the
-// ring is full, it waits below, and the ring scrolls.
+// A message takes the free place nearest to the middle of its path, and keeps it. If the ring is
+// full, the message is placed below, and the ring scrolls.
 import {draw, tag} from "./dom.js";
 import {receiverOf} from "./game.js";
 
-const GAP = 3;  // between two things, in pixels
+const GAP = 3;  // the least distance between two boxes, in pixels
 
 export const middleOf = ({x, y, width, height}) => ({x: x + width / 2, y: y + height / 2});
 const distance = (p, q) => Math.hypot(q.x - p.x, q.y - p.y);
 const overlap = (a, b) => a.x < b.x + b.width + GAP && b.x < a.x + a.width + GAP &&
   a.y < b.y + b.height + GAP && b.y < a.y + a.height + GAP;
 
-// The point that is `far` from `p` towards `q`, and `aside` to the right of that line.
+// Returns the point `far` pixels from `p` towards `q`, and `aside` pixels right of that line.
 function towards(p, q, far, aside = 0) {
   const length = distance(p, q) || 1, dx = (q.x - p.x) / length, dy = (q.y - p.y) / length;
   return {x: p.x + dx * far - dy * aside, y: p.y + dy * far + dx * aside};
 }
 
-// All places for a box of this size, from the top on. A narrow ring has two columns, because
-// messages that stand anywhere would waste its room.
+// Yields the candidate places for a box of this size, from the top down. A narrow ring has only
+// two columns, because freely placed messages would waste its room.
 function* placesIn(room, {width, height}) {
   const columns = room.width < 3 * width ? 2 : 41;
   for (let y = 0; ; y += GAP) {
@@ -29,14 +29,15 @@ function* placesIn(room, {width, height}) {
   }
 }
 
-// `shunned` are places that a finger may still be over.
-function nearestPlace(room, size, wish, taken, shunned) {
+// Returns the free place nearest to `target`. `avoided` are the places of the previous state's
+// messages. They are a last resort, because a second tap there would hit the new message.
+function nearestPlace(room, size, target, taken, avoided) {
   let best = null, lowest = Infinity;
   for (const place of placesIn(room, size)) {
     if (best && place.y + place.height > room.height) break;
     if (taken.some((other) => overlap(place, other))) continue;
-    const isShunned = shunned.some((other) => overlap(place, other));
-    const cost = distance(middleOf(place), wish) + (isShunned ? room.width + room.height : 0);
+    const isAvoided = avoided.some((other) => overlap(place, other));
+    const cost = distance(middleOf(place), target) + (isAvoided ? room.width + room.height : 0);
     if (cost < lowest) [best, lowest] = [place, cost];
   }
   return best;
@@ -45,7 +46,7 @@ function nearestPlace(room, size, wish, taken, shunned) {
 const drawLine = (name, p, q, parent) =>
   draw("line", {class: name, x1: p.x, y1: p.y, x2: q.x, y2: q.y}, parent);
 
-// From a point to the edge of a round box.
+// Draws an arrow from a point to the edge of a round box.
 function drawArrow(from, box, parent) {
   const tip = towards(middleOf(box), from, box.width / 2 + 2);
   const head = [tip, towards(tip, from, 11, 6), towards(tip, from, 11, -6)];
@@ -56,14 +57,14 @@ function drawArrow(from, box, parent) {
 export class Traffic {
   constructor(ring) {
     this.ring = ring;
-    this.places = new Map();  // by packet
-    this.earlier = new Map();  // the same, of the state that was shown before
-    this.size = "";  // of the ring that these are for
+    this.places = new Map();  // the box of each waiting message, by packet
+    this.earlier = new Map();  // the places in the previously shown state
+    this.size = "";  // the ring's size when the places were computed
     new ResizeObserver(() => this.s && this.lay()).observe(ring, {box: "border-box"});
   }
 
   /**
-   * `ends` has the elements of the nodes and clients, and `messages` those of the packets.
+   * `ends` maps nodes and clients to their elements, and `messages` maps packets to theirs.
    * `stamp` is what drawStamp() of verdict.js returns, if the ring has one.
    */
   show(s, ends, messages, stamp) {
@@ -83,14 +84,14 @@ export class Traffic {
     return {x: x - ring.x, y: y - ring.y + this.ring.scrollTop, width, height};
   }
 
-  /** The middle of a node or a client. */
+  /** Returns the center of a node or a client. */
   spotOf(end) {
     return middleOf(this.boxOf(this.ends.get(end)));
   }
 
   lay() {
     const room = {width: this.ring.clientWidth, height: this.ring.clientHeight};
-    if (!room.width) return;  // It is hidden.
+    if (!room.width) return;  // The board is hidden.
     if (this.size !== JSON.stringify(room)) this.places = this.earlier = new Map();
     this.size = JSON.stringify(room);
     const seats = [...this.ring.querySelectorAll(".node, .clients")].map((one) => this.boxOf(one));
@@ -98,9 +99,10 @@ export class Traffic {
     for (const [packet, element] of this.messages) {
       const {message} = packet, size = {width: element.offsetWidth, height: element.offsetHeight};
       const from = this.spotOf(message.from), to = this.spotOf(receiverOf(this.s, message));
-      const wish = towards(from, to, 0.55 * distance(from, to), size.height / 2);
+      const target = towards(from, to, 0.55 * distance(from, to), size.height / 2);
       const place = places.get(packet) ??
-        nearestPlace(room, size, wish, [...seats, ...places.values()], [...this.earlier.values()]);
+        nearestPlace(room, size, target, [...seats, ...places.values()],
+          [...this.earlier.values()]);
       const {x, y} = middleOf(place), angle = Math.atan2(to.y - y, to.x - x);
       places.set(packet, place);
       element.style.cssText = `left: ${place.x}px; top: ${place.y}px; --angle: ${angle}rad`;

@@ -1,9 +1,9 @@
-// A win on the board: a stamp that names the broken guarantee, and the evidence for it.
+// Shows a win on the board: a "stamp", a box that names the broken guarantee, and its evidence.
 import {tag} from "./dom.js";
 import {winText} from "./effects.js";
 import {unbroken} from "./words.js";
 
-// By goal. One that is reached on correct code breaks none.
+// The guarantee that each goal breaks. Goals that are reached on correct code have none.
 const GUARANTEES = {
   behind: "Every node gets every saved write.",
   stuck: "A majority keeps serving.",
@@ -17,8 +17,8 @@ const GUARANTEES = {
 };
 
 /**
- * What shows the win: the nodes `ids`, their entries at the position `index`, and a client's
- * `call`. If these nodes lack a write there, `lost` is its value.
+ * Returns what to highlight for a win: the nodes `ids`, their entries at `index`, and a client's
+ * `call`. If these nodes lack a write at that index, `lost` is its value.
  */
 export function evidenceOf({won, nodes, past}) {
   if (!GUARANTEES[won?.goal]) return {ids: []};
@@ -29,7 +29,7 @@ export function evidenceOf({won, nodes, past}) {
   return {ids, index: entry?.index, lost: won.x};
 }
 
-/** Returns the stamp's element, and the nodes that it points at. */
+/** Draws the stamp. Returns its element, and the ids of the nodes that it points at. */
 export function drawStamp(ring, {won}, {ids}) {
   const guarantee = GUARANTEES[won.goal];
   const element = tag("div", "", guarantee ? "stamp broken" : "stamp", ring);

@@ -1,4 +1,5 @@
-// Searches beside the page, so that the page never waits. Only the latest question counts.
+// A Web Worker that runs search.js, so that the page never blocks. It answers only the latest
+// question, {level, moves}.
 import {coreOf} from "./game.js";
 import {adviserOf} from "./search.js";
 import {fetchCore} from "./servers.js";
@@ -9,7 +10,7 @@ let latest;
 async function answer(question) {
   const {level, moves} = latest = question;
   const advise = await (advisers[level.id] ??= fetchCore(coreOf(level)).then((core) => adviserOf(level, core)));
-  await new Promise((resolve) => { setTimeout(resolve); });
+  await new Promise((resolve) => { setTimeout(resolve); });  // Lets newer questions arrive.
   if (question === latest) postMessage({id: level.id, moves, ...advise(moves)});
 }
 

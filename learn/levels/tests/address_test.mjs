@@ -1,13 +1,14 @@
-// Links and progress: they come back whole, damage is noticed, and those of earlier releases work.
+// Tests page/address.js: links and saved progress survive a round trip, damage is detected, and
+// the links of earlier releases still work.
 import assert from "node:assert/strict";
 import {it} from "node:test";
 import {readFileSync} from "node:fs";
 import {addressOf, gameIn, keep, lastWinOf, progressOf} from "./address.js";
 import {editionOf, playAll, textsTo} from "./game.js";
-import {ALL_LEVELS, LEVELS, below, pick, startOn, wander} from "./games.mjs";
+import {ALL_LEVELS, LEVELS, randomBelow, pick, startOn, playRandomly} from "./games.mjs";
 
 const starts = await Promise.all(LEVELS.map((level) => startOn(level)));
-const games = Array.from({length: 100}, () => wander(pick(starts), 1 + below(25)))
+const games = Array.from({length: 100}, () => playRandomly(pick(starts), 1 + randomBelow(25)))
   .map((s) => ({id: s.level.id, edition: s.level.edition ?? 1, moves: textsTo(s)}));
 
 it("a link gives its game back, also after a chat has changed its form", () => {
@@ -33,12 +34,13 @@ it("a link that is cut, or lacks a character, or has another one, is damaged", (
 
 it("any text is read without an exception", () => {
   for (let i = 0; i < 2000; ++i) {
-    const {id, moves} = gameIn(Array.from({length: below(30)}, () => pick([..."#/%.-ad1 <é\0"])).join(""));
+    const {id, moves} = gameIn(
+      Array.from({length: randomBelow(30)}, () => pick([..."#/%.-ad1 <é\0"])).join(""));
     assert.ok(typeof id === "string" && !moves?.length);
   }
 });
 
-// Add lines to that file, and never change one.
+// Players have shared such links, so only add lines to released_links.txt, and never change one.
 it("the winning links of earlier releases still win", async () => {
   const released = readFileSync("released_links.txt", "utf8").trim().split("\n").map(gameIn);
   assert.deepEqual(new Set(released.map(({id}) => id)), new Set(ALL_LEVELS.filter((one) => one.solution).map(({id}) => id)));
@@ -48,6 +50,7 @@ it("the winning links of earlier releases still win", async () => {
   }
 });
 
+// Installs a fake localStorage with this progress. Returns a function that reads the progress.
 function storing(text) {
   const items = {"raft-levels": text};
   globalThis.localStorage = {getItem: (key) => items[key], setItem: (key, value) => { items[key] = value; }};
@@ -77,7 +80,7 @@ it("a new edition of a level keeps its best win, but not its last game", () => {
   assert.deepEqual(progressOf(level), {best: 4, moves: ["timeout 1"]});
 });
 
-it("damaged progress is none, and a blocked storage keeps it as long as the page", () => {
+it("damaged progress counts as none, and without storage it lasts until a reload", () => {
   for (const text of ["", "{", "null", "[1]", '"a"', '{"echo":null}', '{"echo":{"best":"1","moves":7}}']) {
     storing(text);
     assert.deepEqual(progressOf({id: "echo"}), {best: 0, moves: []});

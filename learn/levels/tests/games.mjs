@@ -1,41 +1,44 @@
-// Games for the tests, which run in the directory of a built page: see levels_test.sh.
+// Helpers that play games for the levels' tests, which run in the directory of a built page:
+// see levels_test.sh. A "core" is the WebAssembly of a stage or of a mutant.
 import {existsSync, readFileSync} from "node:fs";
 import {begin, coreOf, correctCoreOf, movesFrom, pathTo, play, playAll, textsTo} from "./game.js";
 import {beginSearch, shortestWin} from "./search.js";
 import {load, serversOf} from "./servers.js";
 
-/** The slow proofs run only then. */
+/** Whether this is the nightly run, which plays more games and runs the exhaustive searches. */
 export const IS_NIGHTLY = Boolean(process.env.NIGHTLY);
 
 export const ALL_LEVELS = JSON.parse(readFileSync("levels.json"));
 
-/** Those whose cores were built. */
+/** The levels whose cores were built. */
 export const LEVELS = ALL_LEVELS.filter((level) =>
   [coreOf(level), correctCoreOf(level)].every((name) => existsSync(`${name}.wasm`)));
 
 export const open = (name) => load(readFileSync(`${name}.wasm`));
 export const startOn = async (level, name = coreOf(level)) => begin(level, serversOf(level, await open(name)));
 
+// A seeded Lehmer generator, so that $SEED replays a failure.
 let seed = Number(process.env.SEED ?? 1);
-export const below = (end) => (seed = seed * 48271 % 2147483647) % end;
-export const pick = (list) => list[below(list.length)];
+export const randomBelow = (end) => (seed = seed * 48271 % 2147483647) % end;
+export const pick = (list) => list[randomBelow(list.length)];
 
-/** Plays at most so many moves at random, out of `choice(s)`. */
-export function wander(start, moves, choice = movesFrom) {
+/** Plays up to `moves` random moves from those that `choice(s)` returns. Returns the last state. */
+export function playRandomly(start, moves, choice = movesFrom) {
   let s = start;
   while (!s.won && s.count < start.count + moves && choice(s).length) s = play(s, pick(choice(s)));
   return s;
 }
 
-/** Wins with detours: random moves, and parts of a shortest win from there, take turns. */
+/** Returns `count` varied wins, each of which alternates random moves with moves that win. */
 export async function generateWins(level, count) {
   const start = await startOn(level), searched = beginSearch(level, await open(coreOf(level)));
   return Array.from({length: count}, () => {
     let s = searched, win = shortestWin(s);
     for (let round = 0; round < 4 && !s.won; ++round) {
-      const other = wander(s, 1 + below(3)), found = other.won ? other : shortestWin(other);
+      const other = playRandomly(s, 1 + randomBelow(3));
+      const found = other.won ? other : shortestWin(other);
       if (found) [s, win] = [other, found];
-      s = pathTo(win)[Math.min(win.count, s.count + below(4))];
+      s = pathTo(win)[Math.min(win.count, s.count + randomBelow(4))];
     }
     return playAll(start, textsTo(win));
   });

@@ -1,5 +1,5 @@
-// For page_test.py, as the body of a function: what is wrong with the page's layout, and where
-// each control is. It first ends all motion.
+// page_test.py runs this in the browser, as the body of a function. It finishes all animations,
+// and returns the layout's `faults`, and the `places` of the controls as [name, x, y, w, h].
 for (const animation of document.getAnimations()) animation.finish();
 const all = (selector) => [...document.querySelectorAll(selector)];
 for (const ghost of all(".ghost")) ghost.remove();
@@ -28,11 +28,11 @@ for (const box of all("html, main, #status, .logs, .words, .client, td")) {
 
 for (const element of all("body *:not(svg *)")) {
   const hasText = [...element.childNodes].some(({nodeType, data}) => nodeType === 3 && data.trim());
-  const isSmall = parseFloat(getComputedStyle(element).fontSize) < 11;
+  const isSmall = parseFloat(getComputedStyle(element).fontSize) < 11;  // pixels
   if (hasText && isSmall && element.checkVisibility()) faults.push(`small: ${nameOf(element)}`);
 }
 
-// A message is known by its words: two that are alike may share a place.
+// A message is identified by its label, so two equal messages may swap places.
 const places = all("#board .message button, .hand button, #tools button").map((one) => {
   const {x, y, width, height} = boxOf(one);
   if (Math.min(width, height) < 39.5) faults.push(`hard to tap: ${nameOf(one)}`);

@@ -1,21 +1,24 @@
-// What the sentences of obstacles.js claim, for sentences_test.mjs. It explains the patterns.
+// For each sentence of page/obstacles.js, a predicate that checks it against the state `s`.
+// sentences_test.mjs runs them. In a sentence, # stands for a number and @ for any text; the
+// predicate gets their values as further arguments.
 import {movesFrom, pathTo, play, playText} from "./game.js";
 
 const has = ({log}, x = "1") => log.some((entry) => entry.x === x);
 const lastTerm = ({log}) => log.at(-1)?.term ?? 0;
 const callOf = (s, client) => s.past.calls.findLast((call) => call.client === client);
 const isSaved = (s, client) => callOf(s, client)?.status === "done";
-const runners = (s) => s.nodes.filter(({role}) => /leader|candidate/.test(role));
+const leadersAndCandidates = (s) => s.nodes.filter(({role}) => /leader|candidate/.test(role));
 const waiting = (s) => s.flight.map(({message}) => message);
 const canMake = (s, verb) => movesFrom(s).some((move) => move.verb === verb);
 
-// The states after each move of a kind, and the messages that a game has delivered.
+// Queries on a game's history: the states after each move with this verb, the messages that
+// were delivered, and each restarted node as it was before its restart.
 const after = (s, verb) => pathTo(s).filter(({move}) => move?.verb === verb);
 const delivered = (s) => after(s, "deliver").map(({move}) => move.packet.message);
 const restarted = (s) => after(s, "restart").map(({before, move}) => before.nodes[move.id - 1]);
 const campaigns = (s, id) => s.nodes[id - 1].role === "candidate";
 
-/** Why a tap does nothing. A claim gets the `tap` with the state. */
+/** The sentences on why a tap does nothing. Each predicate also gets the `tap`. */
 export const REFUSALS = {
   "This game is won. Undo takes your last move back.": ({s}) => s.won,
   "A node only reacts. Tap a message, or first a card at the bottom.": ({tap}) => !tap.verb,
@@ -42,8 +45,8 @@ export const REFUSALS = {
 };
 
 /**
- * Why no moves win. A claim checks the facts, and the search checks the conclusion. `saysNo` checks
- * why a voter would refuse a candidate.
+ * Returns the sentences on why a position can't be won. A predicate checks the facts, and the
+ * search checks the conclusion. `saysNo` checks a voter's reason to refuse a candidate.
  */
 export const reasonsWith = (saysNo) => ({
   "Both followers have x = 1, so no node can be left without it.": ({s}) =>
@@ -96,10 +99,11 @@ export const reasonsWith = (saysNo) => ({
   "Every node that could time out would start a later term, in which it has no rival.": ({s}) =>
     movesFrom(s).filter(({verb}) => verb === "timeout").every(({id}) => {
       const next = playText(s, `timeout ${id}`), {term} = next.nodes[id - 1];
-      return runners(next).filter((node) => node.term === term).length === 1;
+      return leadersAndCandidates(next).filter((node) => node.term === term).length === 1;
     }),
   "No two nodes lead or campaign in the same term, and none can time out.": ({s}) =>
-    !canMake(s, "timeout") && new Set(runners(s).map(({term}) => term)).size === runners(s).length,
+    !canMake(s, "timeout") && new Set(leadersAndCandidates(s).map(({term}) => term)).size ===
+      leadersAndCandidates(s).length,
   "No restart is left, and no node has forgotten a vote. So each votes only once in a term.":
     ({s}) => !canMake(s, "restart") && restarted(s).every(({vote}) => !vote),
   "No restart is left, and none has interrupted a disk. So each node keeps what it confirms.":
@@ -121,9 +125,9 @@ export const reasonsWith = (saysNo) => ({
     ({s}) => `${after(s, "heartbeat").map(({move}) => move.id)}` === "1" && !s.left.heartbeat &&
       !waiting(s).some(({to, leader_commit}) => to === 1 && leader_commit > 1),
   "No timeout is left, and no node without x = 1 leads or campaigns.": ({s}) =>
-    !s.left.timeout && runners(s).every((node) => has(node)),
+    !s.left.timeout && leadersAndCandidates(s).every((node) => has(node)),
   "No timeout is left, and no node with x = 1 leads or campaigns. So no leader will spread it.":
-    ({s}) => !s.left.timeout && !runners(s).some((node) => has(node)),
+    ({s}) => !s.left.timeout && !leadersAndCandidates(s).some((node) => has(node)),
   "Only node 1 has x = 1, and it gets no vote: both other logs end in a later term.": ({s}) =>
     s.nodes.every((node) =>
       (node.id === 1 ? has(node) : !has(node) && lastTerm(node) > lastTerm(s.nodes[0]))),
@@ -140,7 +144,7 @@ const votesIn = (won) => delivered(won).filter(({vote_granted}) => vote_granted)
 const confirmers = (won) => delivered(won).filter(({success}) => success).map(({from}) => from);
 const lastOf = (won, verb) => after(won, verb).at(-1);
 
-/** For each level, whether a win has done what its `needs` says. */
+/** For each level, a predicate on a win that checks the level's `needs` text in levels.json. */
 export const NEEDS = {
   "lost-message": (won) => isSaved(won, "A") && !callOf(won, "A").retried &&
     after(won, "drop").some(({move}) => move.packet.message.to === won.won.id),

@@ -1,6 +1,6 @@
 #!/usr/bin/python3
-"""The levels in a real browser: page_test.py DIRECTORY, with a page that make.py has built.
-It plays the levels whose cores are there."""
+"""Tests the levels in a real browser: page_test.py DIRECTORY, with a page that make.py has built.
+It plays only the levels whose WebAssembly was built."""
 import gzip
 import json
 import os
@@ -18,12 +18,25 @@ from headless import PHONE, text_of
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
 PAGE = pathlib.Path(sys.argv.pop(1))
-LEVELS = {one["id"]: one for one in json.loads((PAGE / "levels.json").read_bytes()) if all(
-    (PAGE / f"{core}.wasm").exists()
-    for core in (one.get("mutant", f"stage{one['stage']}"), f"stage{one.get('fixed_in', one['stage'])}"))}
+
+
+def is_built(level):
+    played = level.get("mutant", f"stage{level['stage']}")
+    correct = f"stage{level.get('fixed_in', level['stage'])}"
+    return all((PAGE / f"{core}.wasm").exists() for core in (played, correct))
+
+
+def level_of(link):
+    return link[1:].partition("/")[0]
+
+
+LEVELS = {one["id"]: one for one in json.loads((PAGE / "levels.json").read_bytes())
+          if is_built(one)}
 SOLUTIONS = {name: one["solution"].split(", ") for name, one in LEVELS.items() if "solution" in one}
-LINKS = {line[1:].partition("/")[0]: line for line in (PAGE / "released_links.txt").read_text().split()}
-FIRST_LINKS = {line[1:].partition("/")[0]: line for line in reversed((PAGE / "released_links.txt").read_text().split())}
+RELEASED_LINKS = (PAGE / "released_links.txt").read_text().split()
+# A winning link for each level: for its newest edition, and for its first.
+LINKS = {level_of(link): link for link in RELEASED_LINKS}
+FIRST_LINKS = {level_of(link): link for link in reversed(RELEASED_LINKS)}
 SIZES = (390, 844), (1366, 768)
 MEASURES = (pathlib.Path(__file__).parent / "measures.js").read_text(encoding="utf-8")
 
@@ -42,13 +55,14 @@ class LevelsPageTest(headless.PageTest):
         self.browser.wait_for("document.querySelector('#board .node') !== null")
 
     def says(self, words, element="status"):
+        """Waits until the element's text matches the regular expression, and returns the text."""
         return self.browser.wait_for(f"/{words}/.test({text_of(element)}) && {text_of(element)}")
 
     def find(self, selector):
         return self.browser.driver.find_element("css selector", selector)
 
     def taps_of(self, move):
-        """A move is one button, or a card and then a button."""
+        """Yields the selectors to click for a move: its button, after its card if necessary."""
         button = f'[data-move="{move}"]'
         if not self.browser.value(f"document.querySelector('{button}') !== null"):
             yield f".hand .{move.split()[0]}"
@@ -66,7 +80,7 @@ class LevelsPageTest(headless.PageTest):
         self.browser.wait_for("board.dataset.searched === location.hash")
 
     def press_on(self, selector):
-        """Reaches a button by keys, and presses it. Returns its name for a screen reader."""
+        """Tabs or arrows to a button, and presses Enter. Returns its accessible name."""
         for _ in range(80):
             if self.browser.value(f"document.activeElement.matches('{selector}')"):
                 break
@@ -78,6 +92,7 @@ class LevelsPageTest(headless.PageTest):
         return name
 
     def marks(self):
+        """Returns how many levels have a star in the menu."""
         return self.browser.value(text_of("levels")).count("★")
 
     def test_each_level_is_won_by_keyboard_and_each_move_is_announced(self):
@@ -98,7 +113,7 @@ class LevelsPageTest(headless.PageTest):
         self.assertEqual(len(SOLUTIONS), self.marks())
 
     def measure(self):
-        """What measures.js finds when all motion has ended."""
+        """Returns the result of measures.js: the layout's faults, and the controls' places."""
         return self.browser.driver.execute_script(MEASURES)
 
     def test_all_is_visible_after_each_click_and_no_control_moves(self):
@@ -147,7 +162,7 @@ class LevelsPageTest(headless.PageTest):
         self.assertEqual("deliver 1 2", self.browser.value("document.activeElement.dataset.move"))
 
     def test_a_double_click_is_one_move(self):
-        # A driver counts its clicks by the clock, so on a busy machine it makes no double click.
+        # WebDriver detects a double click by timing, which fails on a busy machine.
         self.visit("#raft")
         for clicks, writes_left in (1, 1), (2, 1), (1, 0):
             self.browser.value("document.querySelector('.hand .write').dispatchEvent("

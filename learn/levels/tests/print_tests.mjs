@@ -1,4 +1,5 @@
-// Prints the C++ tests of each level's stored and generated wins as JSON, for printed_test.py.
+// Prints as JSON the C++ tests that page/as_test.js generates from each level's solution and from
+// random wins. printed_test.py compiles and runs them.
 import {asTest} from "./as_test.js";
 import {listed, playAll} from "./game.js";
 import {LEVELS, generateWins, startOn} from "./games.mjs";

@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
-"""The C++ tests that the levels print pass on the course's core, and fail on the level's.
+"""The C++ tests that the levels generate from wins pass on the correct code, and fail on the bug.
 
-It reads them from print_tests.mjs. Each goes into its hunt's file, as the page says, and is linked
-with the cores that Bazel has built, as ./practice links it.
+It reads the tests from print_tests.mjs on stdin. As the page tells the player to, it adds them to
+the file of the level's hunt (an exercise in writing tests, see learn/hunts). It then links that
+file as ./practice does, with kits: the prebuilt objects of the correct code and of each mutant.
 """
 import json
 import pathlib

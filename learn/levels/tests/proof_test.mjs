@@ -1,15 +1,19 @@
-// Each level is a puzzle, only its bug makes it winnable, and the search tells the truth about it.
+// Checks each level: its solution is a shortest win, random play seldom wins, the correct code
+// can't be beaten, and the search's hints and dead ends are right.
 import assert from "node:assert/strict";
 import {describe, it} from "node:test";
 import {coreOf, correctCoreOf, listed, pathTo, playAll, textsTo} from "./game.js";
-import {IS_NIGHTLY, LEVELS, below, generateWins, open, startOn, wander} from "./games.mjs";
+import {IS_NIGHTLY, LEVELS, generateWins, open, playRandomly, randomBelow, startOn}
+  from "./games.mjs";
 import {replay} from "./replay.js";
 import {adviserOf, beginSearch, shortestWin, usefulMoves} from "./search.js";
 
 const GAMES = IS_NIGHTLY ? 2000 : 200;
 
-// A player who loses messages at random wins less often, so these games lose one only where that is useful.
-const blindWins = (start, games) => Array.from({length: games}, () => wander(start, 30, usefulMoves)).filter(({won}) => won);
+// Returns the wins among random games. These lose a message only in levels where that can help,
+// so they win more often than fully random games.
+const randomWins = (start, games) =>
+  Array.from({length: games}, () => playRandomly(start, 30, usefulMoves)).filter(({won}) => won);
 
 for (const level of LEVELS.filter(({solution}) => solution)) {
   describe(level.id, () => {
@@ -21,8 +25,9 @@ for (const level of LEVELS.filter(({solution}) => solution)) {
     });
 
     if (level.kind !== "tutorial") it("is won by at most one in five games of 30 random moves", async (test) => {
-      // The first levels are close to the limit, and their games are short.
-      const games = level.stage < 6 ? 10000 : 1000, wins = blindWins(await startOn(level), games).length;
+      // The first levels are close to the limit, so they need more games, which are short there.
+      const games = level.stage < 6 ? 10000 : 1000;
+      const wins = randomWins(await startOn(level), games).length;
       test.diagnostic(`${level.id}: ${wins} of ${games}`);
       assert.ok(5 * wins <= games);
     });
@@ -33,7 +38,8 @@ for (const level of LEVELS.filter(({solution}) => solution)) {
         assert.ok(right.every((s) => !s.won && !s.nodes.some(({stopped}) => stopped)), `${textsTo(won)}`);
         assert.ok(first >= 0, `the replay shows no difference: ${textsTo(won)}`);
       }
-      assert.deepEqual(blindWins(await startOn(level, correctCoreOf(level)), GAMES / 4).map(textsTo), []);
+      const correct = await startOn(level, correctCoreOf(level));
+      assert.deepEqual(randomWins(correct, GAMES / 4).map(textsTo), []);
     });
 
     if (hasBug && IS_NIGHTLY) it("is not won on the correct code by any moves", async () => {
@@ -44,14 +50,17 @@ for (const level of LEVELS.filter(({solution}) => solution)) {
     // The search merges states and skips hopeless ones. These games do neither.
     it("has no dead end from which the game can be won, and no hint that misleads", async () => {
       const start = await startOn(level), advise = adviserOf(level, await open(coreOf(level)));
-      for (const s of blindWins(start, GAMES).slice(0, GAMES / 100).flatMap((won) => pathTo(won.before))) {
+      const wins = randomWins(start, GAMES).slice(0, GAMES / 100);
+      for (const s of wins.flatMap((won) => pathTo(won.before))) {
         assert.ok(advise(textsTo(s)).next, `${textsTo(s)}`);
       }
       for (let game = 0; game < GAMES / 100; ++game) {
-        const s = wander(start, 1 + below(6)), moves = textsTo(s);
+        const s = playRandomly(start, 1 + randomBelow(6)), moves = textsTo(s);
         if (s.won) continue;
         const {back = moves.length} = advise(moves);
-        if (back < moves.length) assert.deepEqual(blindWins(pathTo(s)[back + 1], 50).map(textsTo), []);
+        if (back < moves.length) {
+          assert.deepEqual(randomWins(pathTo(s)[back + 1], 50).map(textsTo), []);
+        }
         moves.length = back;
         while (!playAll(start, moves).won) moves.push(advise(moves).next);
       }
@@ -63,7 +72,7 @@ for (const level of LEVELS.filter(({solution}) => !solution)) {
   it("the sandbox is not won at random", async () => {
     const start = await startOn(level);
     for (let game = 0; game < GAMES / 10; ++game) {
-      const s = wander(start, 80);
+      const s = playRandomly(start, 80);
       assert.equal(s.won, null, `${textsTo(s)}`);
     }
   });

@@ -1,12 +1,12 @@
-// Every sentence that the game derives from a board is true of that board. The table below says
-// what each claims. A sentence that it lacks fails the test, and so does, at night, a claim that no
-// game has made.
+// Checks that every sentence that the game derives from a board is true of that board. CLAIMS has
+// a predicate for each sentence. A sentence without a predicate fails the test, and in the nightly
+// run, so does a predicate that no game has used.
 import assert from "node:assert/strict";
 import {it} from "node:test";
 import {damageAfter} from "./damage.js";
 import {reportOf, winText} from "./effects.js";
 import {coreOf, correctCoreOf, editionOf, listed, movesFrom, pathTo, play, playAll, playText, textsTo} from "./game.js";
-import {IS_NIGHTLY, LEVELS, generateWins, open, startOn, wander} from "./games.mjs";
+import {IS_NIGHTLY, LEVELS, generateWins, open, startOn, playRandomly} from "./games.mjs";
 import {NEEDS, REFUSALS, reasonsWith} from "./obstacle_claims.mjs";
 import {deadEndOf, reasonOf, refusalOf} from "./obstacles.js";
 import {replay} from "./replay.js";
@@ -26,9 +26,10 @@ const copies = (s, node, index) => s.nodes.filter(({log}) => same(log[index - 1]
 const ledTerm = (s, id, term) => Boolean(s) && (s.nodes[id - 1].role === "leader" && s.nodes[id - 1].term === term ||
   (s.before ? ledTerm(s.before, id, term) : s.past.leaders[term]?.includes(id)));
 
-// In a pattern, # is a number, and @ any text. A claim gets these after the step: the state `s`,
-// the state `before`, the node that the sentence is about as it was (`old`) and is (`now`), the
-// message `m` that it got, and those that it `sent`.
+// In a key of CLAIMS, # stands for a number and @ for any text. The predicate gets their values
+// after its first argument, `step`, which has: the states `s` and `before`, the node that the
+// sentence is about as it was (`old`) and is (`now`), the message `m` that the node got, and the
+// messages that it `sent`.
 const no = (claim) => (step, ...rest) => said(step.sent, "vote_granted", false) && claim(step, ...rest);
 const rejects = (claim) => (step, ...rest) => said(step.sent, "success", false) && claim(step, ...rest);
 const isMove = ({s: {move}}, verb, id) => move.verb === verb && move.id === id;
@@ -155,7 +156,7 @@ const CLAIMS = {
   "Client @ gets an error.": ({s}, name) => s.past.calls.some(({client, status}) => client === name && status === "failed"),
   "Client C gets x = #.": ({s}, value) => s.past.calls.some(({reads, x}) => reads && x === String(value)),
   "Client C gets no value.": ({s}) => s.past.calls.some(({reads, status, x}) => reads && status === "done" && !x),
-  // Near misses.
+  // Near misses: states that resemble the goal.
   "Nodes @ lead different terms, which is legal.": ({s}, text) =>
     new Set(ids(text).map((id) => s.nodes[id - 1].role === "leader" && s.nodes[id - 1].term).filter(Boolean)).size ===
       ids(text).length,
@@ -168,7 +169,7 @@ const CLAIMS = {
   "Node # lacks x = 1, but no node has applied it.": ({s}, id) => !has(s.nodes[id - 1], 1) && s.nodes.every(({x}) => !x),
   "Client A had got no response, so it has retried the write.": ({s, before}) =>
     callOf(before, "A").status === "waits" && callOf(s, "A").retried,
-  // Wins, and their damage.
+  // Wins, and the damage that follows them.
   "Client A heard “saved”, but node # will never get x = 1.": ({s}, id) =>
     callOf(s, "A").status === "done" && !["run", "run"].reduce(playText, s).nodes[id - 1].x,
   "Four of five nodes are up, but none of them leads, and client A waits forever.": ({s}) =>
@@ -200,7 +201,7 @@ const CLAIMS = {
   ...reasonsWith((s, why) => check([`It says no: ${why}.`], s) ?? true),
 };
 
-// Whether a read returned `x`, although `knewBetter` held for the calls before it began.
+// Whether a read at node `id` returned `x`, although `knewBetter` held for the earlier calls.
 const isStale = (s, id, x, knewBetter) => s.past.calls.some((call, i) => call.reads && call.at === id &&
   call.status === "done" && call.x === x && knewBetter(pathTo(s).findLast(({past}) => past.calls.length <= i)?.past.calls ?? []));
 
@@ -208,6 +209,7 @@ const unused = new Set(Object.keys(CLAIMS));
 const PATTERNS = [...unused].map((text) => [text, new RegExp(
   `^${text.replaceAll(".", "\\.").replaceAll("#", "(\\d+)").replaceAll("@", "(.*)")}$`)]);
 
+// Fails unless each sentence matches a key of CLAIMS whose predicate holds.
 function check(sentences, s, before = s.before ?? s, tap = null) {
   const m = s.move?.packet?.message, at = (m?.to ?? s.move?.id) - 1;
   const sent = s.flight.filter((one) => !before.flight.includes(one) && one.message.from === at + 1).map(({message}) => message);
@@ -224,7 +226,8 @@ const checkMove = (s) => check(reportOf(s), s);
 const checkGame = (end) => pathTo(end).slice(1).forEach(checkMove);
 const nextTo = (s) => (s.won ? [] : movesFrom(s).map((move) => play(s, move)));
 
-// A tap on a node, on each card that no node can play, and on each node that can't play a card that asks for one.
+// Checks the explanation of each tap that does nothing: on a node, on a card that no node can
+// play, and, for a card that asks for a node, on each node that can't play it.
 function checkRefusals(s) {
   const possible = s.won ? [] : movesFrom(s), taps = [{id: 1}];
   for (const verb in s.level.moves) {
@@ -237,7 +240,8 @@ function checkRefusals(s) {
   for (const tap of taps) check([refusalOf(s, tap)], s, undefined, tap);
 }
 
-// `advise` is the search. A reason must show only where that finds no win.
+// Checks that a reason for a dead end is true, and appears only if the search, `advise`, finds
+// no win.
 function checkDeadEnd(s, advise) {
   const {back} = advise(textsTo(s)), reason = reasonOf(s);
   if (back === undefined) return assert.ok(!reason, `${textsTo(s).join(", ")} can be won, but: ${reason}`);
@@ -255,7 +259,7 @@ function checkAllOf(s, advise) {
   else if (s.level.solution) checkDeadEnd(s, advise);
 }
 
-// Returns the win's damage, if it has any.
+// Checks all sentences of a win, its damage and its replay. Returns the damage, if any.
 async function checkWin(won) {
   const {level} = won, damage = damageAfter(won);
   checkGame(won);
@@ -268,7 +272,8 @@ async function checkWin(won) {
   return damage;
 }
 
-// Games that random moves seldom find. No player has a crash here, but a node may stop itself.
+// Games that random moves seldom find. The sandbox offers no "crash" move, but a node there may
+// stop itself.
 const RARE_GAMES = {
   "stale-read": ["write 1, drop 1 2, drop 1 3"],
   "slow-disk": ["timeout 3, write 1, deliver 3 2, restart 2, deliver 1 2, deliver 2 3, deliver 2 1",
@@ -290,14 +295,17 @@ for (const level of LEVELS) {
     const early = [...nextTo(start), ...nextTo(start).flatMap(nextTo)];
     const beside = pathTo(playAll(start, listed(level.solution))).slice(2).flatMap(nextTo);
     for (const s of [start, ...early, ...beside]) checkAllOf(s, advise);
-    for (let game = 0; game < (IS_NIGHTLY ? 40 : 4); ++game) pathTo(wander(start, 12)).forEach((s) => checkAllOf(s, advise));
+    for (let game = 0; game < (IS_NIGHTLY ? 40 : 4); ++game) {
+      pathTo(playRandomly(start, 12)).forEach((s) => checkAllOf(s, advise));
+    }
     test.diagnostic(`${level.id}: ${early.length} first and second moves`);
   });
 
   it(`${level.id}: in games of random moves, and one move beside them`, async () => {
     const start = await startOn(level);
     for (let game = 0; game < (IS_NIGHTLY ? 300 : 20); ++game) {
-      const end = wander(start, 40, game % 2 ? movesFrom : usefulMoves), before = end.before ?? end;
+      const end = playRandomly(start, 40, game % 2 ? movesFrom : usefulMoves);
+      const before = end.before ?? end;
       checkGame(end);
       nextTo(before).forEach(checkMove);
       checkRefusals(end);

@@ -7,7 +7,7 @@ import unittest
 from unittest import mock
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[3]))
-from learn.levels import serve  # noqa: E402 (The path comes first.)
+from learn.levels import serve  # noqa: E402 (sys.path must be set first.)
 
 CONTAINER = {"RAFT_BAZEL": "docker exec -it raft-course bazel"}
 

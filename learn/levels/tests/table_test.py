@@ -1,5 +1,9 @@
 #!/usr/bin/env python3
-"""The table of levels fits the mutants, the hunts, the exercises and the pages."""
+"""Checks that levels.json is consistent with the mutants, the hunts, the exercises and the docs.
+
+A mutant is the course's code with one deliberate bug, and a hunt is an exercise in which the
+learner writes tests that find such bugs.
+"""
 import json
 import pathlib
 import re
@@ -12,6 +16,7 @@ BUGS = {level["mutant"] for level in LEVELS if "mutant" in level}
 
 
 def table(file):
+    """Runs a Python or Starlark file, and returns its globals."""
     return runpy.run_path(str(ROOT / file))
 
 
