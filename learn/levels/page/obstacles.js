@@ -88,6 +88,10 @@ const outvoted = ({nodes: [first, ...others]}) => !mayLead(first) &&
   others.every((node) => !holds(node, "1") && lastTerm(node) > lastTerm(first)) &&
   "Only node 1 has x = 1, and it gets no vote: both other logs end in a later term.";
 
+const noRetry = (s) => "retry" in s.left && isSaved(s, "1") &&
+  s.nodes.every(({x}) => x !== "1" || s.left.write) &&
+  "Client A has heard “saved”, so it won’t retry. Nothing else can bring x = 1 back after 2.";
+
 // The reasons for each goal of goals.js. The first that applies is shown.
 const REASONS = {
   behind: [
@@ -114,9 +118,7 @@ const REASONS = {
     (s) => isHopeless(s) && "Client C has no read left, and it has got no outdated value.",
     (s) => s.left.retry === 0 && !s.left.restart && s.nodes.every(({x}) => x === "2") &&
       "Every node has x = 2, and no retry is left that could bring x = 1 back.",
-    (s) => "retry" in s.left && isSaved(s, "1") &&
-      s.nodes.every(({x}) => x !== "1" || s.left.write) &&
-      "Client A has heard “saved”, so it won’t retry. Nothing else can bring x = 1 back after 2.",
+    noRetry,
     (s) => s.left.retry === 0 && s.left.write > 0 &&
       "No retry is left, and B hasn’t written yet. So nothing can bring x = 1 back after x = 2.",
     (s) => "retry" in s.left &&
@@ -191,6 +193,17 @@ const REASONS = {
     (s) => !s.left.snapshot && s.nodes[0].snapshot < s.nodes[0].log.length &&
       "The only snapshot ends before x = 2, which was not committed when the leader took it."],
 };
+
+// By goal, the reason that the thing which the goal needs is gone: the last copy of x = 1, the
+// client's need to retry, or the last free vote in a level without timeouts.
+const FINAL_LOSSES = {
+  kept: inNoLog,
+  stale: noRetry,
+  leaders: (s) => !("timeout" in s.left) && noElection(s),
+};
+
+/** Whether `s` is a dead end whose consequence has happened, so that playing on shows no more. */
+export const isFinalLoss = (s) => Boolean(FINAL_LOSSES[s.level.goals[0]]?.(s));
 
 /** Returns a sentence on why no moves win from `s`, or a falsy value if no reason applies. */
 export const reasonOf = (s) =>

@@ -194,6 +194,16 @@ class LevelsPageTest(headless.PageTest):
         self.browser.click("#hint")
         self.says("Dead end since move 3. Both followers have x")
 
+    def test_a_dead_end_is_announced_at_once_if_the_goal_has_lost_what_it_needs(self):
+        for name, moves, words in (
+                ("twice", ["write 1", "deliver 1 A"], "since move 2. Client A has heard"),
+                ("repair", ["deliver 2 1"], "since move 1. No log has x"),
+                ("echo", ["deliver 5 2", "deliver 5 3"], "since move 2. Node 1 can.t get")):
+            if name in LEVELS:
+                self.visit(f"#{name}")
+                self.play(*moves)
+                self.says(f"Dead end {words}")
+
     def test_a_refused_tap_says_why(self):
         self.visit("#figure-8")
         self.play("timeout 3")

@@ -8,7 +8,7 @@ import {reportOf, winText} from "./effects.js";
 import {coreOf, correctCoreOf, editionOf, listed, movesFrom, pathTo, play, playAll, playText, textsTo} from "./game.js";
 import {IS_NIGHTLY, LEVELS, generateWins, open, startOn, playRandomly} from "./games.mjs";
 import {NEEDS, REFUSALS, reasonsWith} from "./obstacle_claims.mjs";
-import {deadEndOf, reasonOf, refusalOf} from "./obstacles.js";
+import {deadEndOf, isFinalLoss, reasonOf, refusalOf} from "./obstacles.js";
 import {replay} from "./replay.js";
 import {adviserOf, beginSearch, shortestWin, usefulMoves} from "./search.js";
 import {capital, messageText} from "./words.js";
@@ -244,6 +244,7 @@ function checkRefusals(s) {
 // no win.
 function checkDeadEnd(s, advise) {
   const {back} = advise(textsTo(s)), reason = reasonOf(s);
+  if (isFinalLoss(s)) assert.ok(reason, `${textsTo(s).join(", ")} is lost without a reason`);
   if (back === undefined) return assert.ok(!reason, `${textsTo(s).join(", ")} can be won, but: ${reason}`);
   if (reason) return check([deadEndOf(s, back)], s);
   const fatal = pathTo(s)[back + 1];
@@ -316,6 +317,24 @@ for (const level of LEVELS) {
     const wins = await generateWins(level, IS_NIGHTLY ? 25 : 2), damages = [];
     for (const won of wins) damages.push(await checkWin(won));
     test.diagnostic(`${level.id}: ${damages.filter(Boolean).length} of ${wins.length} wins play on`);
+  });
+}
+
+// In each game, the last move takes away the thing that the goal needs.
+const FINAL_LOSSES = {
+  "twice": ["write 1, deliver 1 A", /^Client A has heard “saved”, so it won’t retry/],
+  "repair": ["deliver 2 1", /^No log has x = 1 any more/],
+  "echo": ["deliver 5 2, deliver 5 3", /^Node 1 can’t get the votes to lead/],
+};
+
+for (const level of LEVELS.filter(({id}) => id in FINAL_LOSSES)) {
+  it(`${level.id}: a final loss is recognized at the fatal move, and has its reason`, async () => {
+    const [game, reason] = FINAL_LOSSES[level.id], s = playAll(await startOn(level), listed(game));
+    const advise = adviserOf(level, await open(coreOf(level)));
+    assert.deepEqual([isFinalLoss(s.before), isFinalLoss(s)], [false, true]);
+    assert.deepEqual(advise(textsTo(s)), {back: s.count - 1});
+    assert.match(reasonOf(s), reason);
+    checkAllOf(s, advise);
   });
 }
 
