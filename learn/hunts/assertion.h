@@ -1,12 +1,14 @@
-// TEST and CPPUNIT_ASSERT, as the tests of every hunt have them.
+// Provides TEST and CPPUNIT_ASSERT to the tests that a learner writes in a hunt
+// (./practice hunt, see docs/testing.md).
 #pragma once
 
 #include <cppunit/TestAssert.h>
 
 #include "tests/support/test.h"
 
-// As CppUnit's, but a condition may have commas in it: `log == Log{1, 2}`. And
-// it builds no strings unless it fails, so it is fast in a loop.
+// Replaces CppUnit's macro. This version accepts a condition with commas, such
+// as `log == Log{1, 2}`. It also builds no strings unless the assertion fails,
+// so it is fast in a loop.
 #undef CPPUNIT_ASSERT
 #define CPPUNIT_ASSERT(...) \
   ((__VA_ARGS__)            \

@@ -1,3 +1,5 @@
+// Records the last calls of a learner's test, and makes up wrong results to
+// find out whether that test can fail at all: see calls.h and trial.h.
 #include "learn/hunts/calls.h"
 
 #include <deque>
@@ -11,7 +13,8 @@ constexpr std::size_t kCallsShownMax = 12;
 constexpr std::size_t kValueShownMax = 24;
 constexpr std::size_t kValuesMax = 64;
 
-std::set<std::optional<std::string>>& lies() {
+// Returns the values from which the "lie" mode picks a result.
+std::set<std::optional<std::string>>& wrong_values() {
   static std::set<std::optional<std::string>> values = {std::nullopt, "", "?"};
   return values;
 }
@@ -19,12 +22,12 @@ std::set<std::optional<std::string>>& lies() {
 }  // namespace
 
 void note(const std::string& text) {
-  static std::deque<std::string> last;
-  last.push_back(text);
-  if (last.size() > kCallsShownMax) last.pop_front();
+  static std::deque<std::string> recent_calls;
+  recent_calls.push_back(text);
+  if (recent_calls.size() > kCallsShownMax) recent_calls.pop_front();
   picture() = [] {
     std::string lines = "The test's last calls:\n";
-    for (const std::string& call : last) lines += "  " + call + "\n";
+    for (const std::string& call : recent_calls) lines += "  " + call + "\n";
     return lines;
   };
 }
@@ -36,17 +39,19 @@ std::string literal(const std::optional<std::string>& value) {
 }
 
 void add_value(const std::string& value) {
-  if (lies().size() < kValuesMax) lies().insert(value);
+  if (wrong_values().size() < kValuesMax) wrong_values().insert(value);
 }
 
-// Every second one is the truth, so that a test gets past its conditions.
+// Even in the "lie" mode, half of the results are true, so that a test gets
+// past its `if` conditions and reaches its assertions.
 std::optional<std::string> observed(const std::optional<std::string>& truth,
                                     Moment moment,
                                     const std::string& key) {
   std::optional<Random> liar = liar_for(moment, std::hash<std::string>()(key));
   if (!liar || liar->below(2) == 0) return truth;
-  const auto skipped = static_cast<std::ptrdiff_t>(liar->below(lies().size()));
-  return *std::next(lies().begin(), skipped);
+  const auto skipped =
+      static_cast<std::ptrdiff_t>(liar->below(wrong_values().size()));
+  return *std::next(wrong_values().begin(), skipped);
 }
 
 }  // namespace raft::hunt::calls

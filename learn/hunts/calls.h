@@ -1,5 +1,7 @@
-// The calls that a test of hunt A, B or C makes, and what they return. A
-// failure shows the last few. One thread at a time.
+// Records the calls that a learner's test makes in hunt A, B or C, so that a
+// failure can show the last few. Also makes up wrong string results for the
+// "lie" mode, which finds out whether a test can fail at all: see trial.h. Not
+// thread-safe.
 #pragma once
 
 #include <optional>
@@ -9,16 +11,19 @@
 
 namespace raft::hunt::calls {
 
-// `text` is the call and its result: "size() returns 2".
+// Records a call. `text` is the call and its result: "size() returns 2".
 void note(const std::string& text);
 
-// As in C++: "red" with its quotes, or std::nullopt.
+// Returns the value as C++ source: "red" with its quotes, or std::nullopt. A
+// long value is shortened.
 std::string literal(const std::optional<std::string>& value);
 
-// The test has used this value, so a lie may contain it.
+// Adds a value that the test has used to the values that observed() may return
+// in place of the true one.
 void add_value(const std::string& value);
 
-// What the test hears of a value: see trial.h. `key` is the question.
+// Returns `truth`, except in the "lie" mode, where it may return a random other
+// value. The same `moment` and `key` always give the same result.
 std::optional<std::string> observed(const std::optional<std::string>& truth,
                                     Moment moment,
                                     const std::string& key);

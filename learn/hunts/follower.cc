@@ -1,4 +1,5 @@
-// The Follower of hunt.h.
+// Implements the class Follower of hunt.h: a single Raft node, to which a
+// learner's test sends requests that it makes up.
 #include <optional>
 
 #include "learn/hunts/nodes.h"
@@ -8,19 +9,20 @@ namespace raft::hunt {
 namespace {
 
 constexpr NodeId kFollowerId = 1;
-constexpr NodeId kFollowersCluster = 5;
+constexpr NodeId kClusterSize = 5;
 
-// Figure 2's reason for its response, so that the learner sees why a test is
-// not valid. It is taken from the state before the request.
-std::string reason_for(const NodeState& own, const RequestVote& args) {
-  const bool is_new_term = args.term > own.current_term;
-  const Term last_term = own.log.empty() ? 0 : own.log.back();
-  if (!is_new_term && own.voted_for != kNoNode &&
-      own.voted_for != args.candidate_id) {
+// These two functions explain which response Figure 2 demands, so that the
+// learner sees why a test is not valid. `follower` is the node's state before
+// the request. The text continues the words "The last request ".
+std::string reason_for(const NodeState& follower, const RequestVote& args) {
+  const bool is_new_term = args.term > follower.current_term;
+  const Term last_term = follower.log.empty() ? 0 : follower.log.back();
+  if (!is_new_term && follower.voted_for != kNoNode &&
+      follower.voted_for != args.candidate_id) {
     return "must be refused: node 1 has voted for another in this term.";
   }
   if (std::pair(args.last_log_term, args.last_log_index) <
-      std::pair(last_term, Index{own.log.size()})) {
+      std::pair(last_term, Index{follower.log.size()})) {
     return "must be refused: the candidate's log is less up-to-date.";
   }
   return std::string("deserves the vote: ") +
@@ -29,52 +31,53 @@ std::string reason_for(const NodeState& own, const RequestVote& args) {
          ", and the candidate's log is at least as up-to-date.";
 }
 
-std::string reason_for(const NodeState& own, const AppendEntries& args) {
+std::string reason_for(const NodeState& follower, const AppendEntries& args) {
   const Index prev = args.prev_log_index;
-  if (prev > own.log.size()) {
+  if (prev > follower.log.size()) {
     return "must be refused: node 1 has no entry at prevLogIndex.";
   }
-  return (prev == 0 ? 0 : own.log[prev - 1]) == args.prev_log_term
+  return (prev == 0 ? 0 : follower.log[prev - 1]) == args.prev_log_term
              ? "passes steps 1 and 2: its term is not lower, and the entry at "
                "prevLogIndex has prevLogTerm. Steps 3 to 5 then decide node "
                "1's log and its commit index."
              : "must be refused: the term at prevLogIndex is not prevLogTerm.";
 }
 
-// Whether the response, if one has left the node, has the field `yes` set.
+// Delivers the request to the follower, and returns the field `approval` of its
+// response. Returns false if the follower has not responded yet.
 template <typename Response>
-bool says_yes(Nodes& nodes,
-              NodeId from,
-              const auto& request,
-              bool Response::*yes) {
-  require(kFollowerId < from && from <= kFollowersCluster,
+bool is_request_approved(Nodes& nodes,
+                         NodeId from,
+                         const auto& request,
+                         bool Response::*approval) {
+  require(kFollowerId < from && from <= kClusterSize,
           "The follower is node 1: a request comes from node 2, 3, 4 or 5.");
-  const NodeState own = nodes.state(kFollowerId);
+  const NodeState follower = nodes.state(kFollowerId);
   nodes.remark = "The last request " +
-                 (request.term < own.current_term
+                 (request.term < follower.current_term
                       ? "must be refused: its term is lower than node 1's."
-                      : reason_for(own, request)) +
+                      : reason_for(follower, request)) +
                  "\n";
   nodes.arrive({.from = from, .to = kFollowerId, .message = request});
-  std::optional<bool> is_yes;
+  std::optional<bool> is_approved;
   for (const Envelope& sent : std::exchange(nodes.waiting, {})) {
     const auto* response = std::get_if<Response>(&sent.message);
-    if (response != nullptr) is_yes = response->*yes;
+    if (response != nullptr) is_approved = response->*approval;
   }
-  if (!is_yes.has_value()) {
+  if (!is_approved.has_value()) {
     nodes.remark +=
         "But node 1 has not responded yet: it waits for its disk.\n";
   }
-  return observed(is_yes.value_or(false), new_moment());
+  return observed(is_approved.value_or(false), new_moment());
 }
 
 }  // namespace
 
 Follower::Follower(const Start& start)
-    : nodes_(std::make_shared<Nodes>(kFollowersCluster, start, kFollowerId)) {}
+    : nodes_(std::make_shared<Nodes>(kClusterSize, start, kFollowerId)) {}
 
 bool Follower::grants(const RequestVote& request) {
-  return says_yes(
+  return is_request_approved(
       *nodes_, request.candidate_id, request, &RequestVoteResult::vote_granted);
 }
 
@@ -86,7 +89,8 @@ bool Follower::accepts(const Append& request) {
       .prev_log_term = request.prev_log_term,
       .entries = entries_of(request.prev_log_index + 1, request.entries),
       .leader_commit = request.leader_commit};
-  return says_yes(*nodes_, args.leader_id, args, &AppendEntriesResult::success);
+  return is_request_approved(
+      *nodes_, args.leader_id, args, &AppendEntriesResult::success);
 }
 
 void Follower::hold_disk() {

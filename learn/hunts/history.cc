@@ -1,5 +1,6 @@
-// Compares a learner's linearizability checker with the course's: on random
-// histories, the shortest first, and on those that were recorded.
+// The course's test for hunt 9. It compares the learner's linearizability
+// checker with the course's: first on random histories, beginning with the
+// shortest, and then on histories that were recorded at real clusters.
 #include "learn/hunts/history.h"
 
 #include <algorithm>
@@ -19,45 +20,50 @@ namespace raft::hunt {
 namespace {
 
 constexpr std::size_t kOperationsMax = 6;  // of a random history
-constexpr int kHistoriesOfASize = 1000;
+constexpr int kHistoriesPerSize = 1000;
 
-// REQUIRES: the times are small, as ranks are.
+// Draws the history as text, with a line for each operation: "put a  [---]".
+// REQUIRES: the times are small numbers, because each unit takes two columns.
 std::string drawing_of(const History& history) {
   std::size_t width = 1;
-  for (const Operation& one : history)
-    width = std::max(width, one.value.size());
+  for (const Operation& operation : history)
+    width = std::max(width, operation.value.size());
   std::string text;
-  for (const Operation& one : history) {
-    std::string line = one.is_put ? "put " : "get ";
-    line += one.value.empty() ? "-" : one.value;
-    line.resize(6 + width + 2 * one.invoked, ' ');
+  for (const Operation& operation : history) {
+    std::string line = operation.is_put ? "put " : "get ";
+    line += operation.value.empty() ? "-" : operation.value;
+    line.resize(6 + width + 2 * operation.invoked, ' ');
     text += line + "[";
-    text +=
-        one.returned == kNever
-            ? "-- no response\n"
-            : std::string(2 * (one.returned - one.invoked) - 1, '-') + "]\n";
+    text += operation.returned == kNever
+                ? "-- no response\n"
+                : std::string(2 * (operation.returned - operation.invoked) - 1,
+                              '-') +
+                      "]\n";
   }
   return text;
 }
 
 bool is_linearizable_for_the_course(const History& history) {
   std::vector<raft::Operation> operations;
-  for (const Operation& one : history) {
-    const Span span{.from = one.invoked, .to = one.returned};
-    const Value found = one.value.empty() ? Value() : one.value;
-    const auto same = one.is_put ? put(span, one.value) : get(span, found);
-    operations.push_back(one.returned == kNever ? unknown(same) : same);
+  for (const Operation& operation : history) {
+    const Span span{.from = operation.invoked, .to = operation.returned};
+    const Value found = operation.value.empty() ? Value() : operation.value;
+    const auto converted =
+        operation.is_put ? put(span, operation.value) : get(span, found);
+    operations.push_back(operation.returned == kNever ? unknown(converted)
+                                                      : converted);
   }
   return check_linearizable(operations).is_linearizable();
 }
 
-// What the learner's checker says. Ends the test if that is wrong.
-bool examined_verdict(const History& history) {
-  const bool is_so = is_linearizable(history);
-  if (is_so == is_linearizable_for_the_course(history)) return is_so;
+// Returns the verdict of the learner's checker. Ends the test if the course's
+// checker disagrees.
+bool checked_verdict(const History& history) {
+  const bool verdict = is_linearizable(history);
+  if (verdict == is_linearizable_for_the_course(history)) return verdict;
   end_test(
       std::string("Your checker returns ") +
-      (is_so ? "true, but this history is not" : "false, but this one is") +
+      (verdict ? "true, but this history is not" : "false, but this one is") +
       " linearizable:\n" + drawing_of(history));
 }
 
@@ -70,46 +76,53 @@ History random_history(Random& random, std::size_t size) {
   History history;
   for (std::size_t i = 0; i < times.size(); i += 2) {
     const auto [from, to] = std::minmax(times[i], times[i + 1]);
-    Operation one{.is_put = random.below(2) == 0,
-                  .value = random.below(2) == 0 ? "a" : "b",
-                  .invoked = from,
-                  .returned = to};
-    const bool is_special = random.below(3) == 0;
-    if (is_special && one.is_put) one.returned = kNever;
-    if (is_special && !one.is_put) one.value.clear();
-    history.push_back(one);
+    Operation operation{.is_put = random.below(2) == 0,
+                        .value = random.below(2) == 0 ? "a" : "b",
+                        .invoked = from,
+                        .returned = to};
+    // A third of the puts get no response, and a third of the gets find
+    // nothing.
+    const bool is_edge_case = random.below(3) == 0;
+    if (is_edge_case && operation.is_put) operation.returned = kNever;
+    if (is_edge_case && !operation.is_put) operation.value.clear();
+    history.push_back(operation);
   }
   std::ranges::sort(history, {}, &Operation::invoked);
   return history;
 }
 
-// Of a line as recordings.py writes it for this program.
-History history_in(const std::string& line) {
+// Parses one line of the output of for_the_exam() in recordings.py.
+History parse_history(const std::string& line) {
   std::istringstream words(line);
   History history;
-  Operation one;
-  while (words >> one.is_put >> one.value >> one.invoked >> one.returned) {
-    if (one.value == "-") one.value.clear();
-    history.push_back(one);
+  Operation operation;
+  while (words >> operation.is_put >> operation.value >> operation.invoked >>
+         operation.returned) {
+    if (operation.value == "-") operation.value.clear();
+    history.push_back(operation);
   }
   return history;
 }
 
-// A recording is its name, a line for each history, and an empty line.
+// Prints how many histories of each recording are not linearizable, and draws
+// one of them. In `lines`, a recording consists of its name, a line for each
+// history, and an empty line.
 void judge_recordings(std::istream& lines) {
   std::string last_drawing;
   for (std::string name, line; std::getline(lines, name);) {
-    int all = 0;
-    int wrong = 0;
-    for (; std::getline(lines, line) && !line.empty(); ++all) {
-      const History history = history_in(line);
-      if (examined_verdict(history) || ++wrong > 1) continue;
+    int total = 0;
+    int violations = 0;
+    for (; std::getline(lines, line) && !line.empty(); ++total) {
+      const History history = parse_history(line);
+      if (checked_verdict(history)) continue;
+      ++violations;
+      if (violations > 1) continue;
       last_drawing = "\nThe first of " + name + ":\n" + drawing_of(history);
     }
     std::printf("%s: %d of %d histories are not linearizable\n",
                 name.c_str(),
-                wrong,
-                all);
+                violations,
+                total);
   }
   std::fputs(last_drawing.c_str(), stdout);
 }
@@ -122,8 +135,8 @@ namespace raft::exam {
 TEST(your_checker) {
   Random random({1});
   for (std::size_t size = 1; size <= hunt::kOperationsMax; ++size) {
-    for (int i = 0; i < hunt::kHistoriesOfASize; ++i) {
-      hunt::examined_verdict(hunt::random_history(random, size));
+    for (int i = 0; i < hunt::kHistoriesPerSize; ++i) {
+      hunt::checked_verdict(hunt::random_history(random, size));
     }
   }
   const char* recordings = std::getenv("HUNT_RECORDINGS");

@@ -1,6 +1,9 @@
-// What clients have seen of one key, which is absent at first.
+// The input of the linearizability checker that a learner writes in hunt 9. A
+// history lists the puts and gets that clients have made on one key. The key is
+// absent at first.
 //
-// Learners' files include this one, so later releases only add to it.
+// For maintainers: learners' files include this header, so never rename or
+// remove anything in it.
 #pragma once
 
 #include <cstdint>
@@ -10,24 +13,26 @@
 
 namespace raft::hunt {
 
-// A put without a response has not returned: it may take effect at any time
-// after it was invoked, or never.
+// The value of `returned` for a put that got no response. Such a put may take
+// effect at any time after it was invoked, or never.
 inline constexpr std::uint64_t kNever =
     std::numeric_limits<std::uint64_t>::max();
 
 struct Operation {
-  bool is_put = false;  // or it is a get
-  std::string value =
-      {};  // that is put, or was found; empty: the key is absent
-  // No two times of a history are the same, but for kNever.
+  bool is_put = false;  // false for a get
+  // The value that a put writes, or that a get has found. Empty if the get has
+  // found the key absent.
+  std::string value = {};
+  // The times at which the client sent the request and received the response.
+  // All times in a history differ, except that kNever may occur repeatedly.
   std::uint64_t invoked = 0;
   std::uint64_t returned = 0;
 };
 
-// In the order in which they were invoked.
+// The operations are sorted by `invoked`.
 using History = std::vector<Operation>;
 
-// The learner's.
+// The learner writes this function.
 bool is_linearizable(const History& history);
 
 }  // namespace raft::hunt

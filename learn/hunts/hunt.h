@@ -1,9 +1,12 @@
-// All that the tests of a hunt need: one Follower, or a whole Cluster. The real
-// core of stage 6 runs inside. No message arrives and no time passes unless the
-// test says so. A copy of a Follower or a Cluster drives the same nodes.
+// The API for the tests that you write in hunts 1 to 8. A test drives either a
+// single Follower or a whole Cluster. Each node runs the "core" of stage 6: the
+// class RaftNode, which holds Raft's logic. No message arrives and no time
+// passes unless the test says so. A copy of a Follower or a Cluster drives the
+// same nodes as the original.
 //
-// Learners' files include this one, so later releases only add to it, and only
-// inside its classes: any other name may be a learner's.
+// For maintainers: learners' files include this header, so never rename or
+// remove anything in it. Add only members of its classes, because any other new
+// name could clash with a learner's.
 #pragma once
 
 #include <cppunit/TestAssert.h>
@@ -32,12 +35,13 @@ struct NodeState {
   NodeId voted_for = kNoNode;
   Log log = {};
   Index commit_index = 0;
-  Log applied = {};  // since the node last started
-  std::map<NodeId, Index> match_index = {};  // by follower; only on a leader
+  Log applied = {};  // the entries applied since the node last started
+  // On a leader, the matchIndex of each follower. Empty on other nodes.
+  std::map<NodeId, Index> match_index = {};
   bool operator==(const NodeState&) const = default;
 };
 
-// AppendEntries, with terms in place of entries.
+// An AppendEntries request. `entries` holds only the term of each entry.
 struct Append {
   Term term = 0;
   NodeId leader_id = 2;
@@ -49,9 +53,11 @@ struct Append {
 
 class Nodes;
 
-// Node 1 of five. The test plays the others, and makes up their requests.
+// Node 1 of a cluster of five. The test plays the other nodes, and makes up
+// their requests.
 class Follower {
  public:
+  // The persistent state with which the node starts.
   struct Start {
     Term term = 1;
     Log log = {};
@@ -59,15 +65,18 @@ class Follower {
   };
   explicit Follower(const Start& start);
 
-  // Sends a request. True if the node says yes; false if it says no, or nothing
-  // yet. A RequestVote has term, candidate_id, last_log_index, last_log_term.
+  // Each of these sends a request to the node. Returns true if the node grants
+  // the vote or accepts the entries. Returns false if it refuses, or has not
+  // responded yet. A RequestVote has the fields term, candidate_id,
+  // last_log_index and last_log_term.
   bool grants(const RequestVote& request);
   bool accepts(const Append& request);
 
-  // From now on the disk finishes no write, until the node restarts.
+  // From now on, the node's disk finishes no write, until the node restarts.
   void hold_disk();
 
-  // The node crashes, and starts with what is durable on its disk.
+  // Crashes the node, and starts it again with the state that is durable on its
+  // disk.
   void restart();
 
   NodeState state() const;
@@ -76,16 +85,18 @@ class Follower {
   std::shared_ptr<Nodes> nodes_;
 };
 
-// A message that the test has taken off the network.
+// A handle for a message that the test has removed with Cluster::take().
 enum class Packet : std::size_t {};
 
-// Nodes 1 to `size`. At first all are followers in term 1, with the log {1}.
-// What a node sends waits in the network. A step that is not possible, such as
-// a heartbeat of a follower, does nothing, unless it has a REQUIRES.
+// A cluster of the nodes 1 to `size`. At first, all nodes are followers in term
+// 1, with the log {1}. A message that a node sends waits in the network until
+// the test delivers it. A call that is not possible, such as heartbeat() on a
+// follower, does nothing. But a call that violates a REQUIRES ends the test.
 class Cluster {
  public:
-  // A message in the network: the oldest from one node to another, or the next
-  // after so many are `skipped`.
+  // Selects one of the messages that wait on their way from node `from` to node
+  // `to`. With `skipped` 0 it is the oldest, with 1 the second oldest, and so
+  // on.
   struct Waiting {
     NodeId from = kNoNode;
     NodeId to = kNoNode;
@@ -94,74 +105,82 @@ class Cluster {
 
   explicit Cluster(NodeId size);
 
-  // The election timeout of a node passes: it asks for votes in its next term.
+  // Fires the node's election timeout, so it asks for votes in its next term.
   void time_out(NodeId id);
-  // The node asks these for their votes, in a term that none of them has seen,
-  // and hears their responses. Returns whether it leads. A new leader appends a
-  // no-op entry and sends it (§8).
+  // Runs an election: the node asks `voters` for their votes, in a term that
+  // none of them has seen, and receives their responses. Returns whether the
+  // node is the leader afterwards. A new leader appends a no-op entry and sends
+  // it (§8).
   bool campaign(NodeId id, const std::set<NodeId>& voters);
-  // The same. REQUIRES: it wins.
+  // Runs an election, as campaign() does. REQUIRES: the node wins.
   void elect(NodeId id, const std::set<NodeId>& voters);
 
-  // A leader's heartbeat is due: it sends AppendEntries to all followers.
+  // Makes the leader send a heartbeat: an AppendEntries to each follower.
   void heartbeat(NodeId leader);
-  // A client's command: the leader appends an entry, and sends it.
+  // Gives the leader a client's command. It appends an entry, and sends it.
   void propose(NodeId leader);
-  // The two talk until the leader knows that the follower has its entries up to
-  // `last`. Later entries do not arrive.
+  // Exchanges messages between the two nodes until the leader knows that the
+  // follower has its entries up to index `last`. Later entries do not arrive.
   void replicate(NodeId leader, NodeId follower, Index last);
 
-  // A client asks a node for a linearizable read. Returns a number for it.
+  // Asks the node for a linearizable read. Returns an id to pass to answer().
   std::size_t read(NodeId id);
-  // What the node had applied when it answered; nothing if it has not.
+  // Returns the entries that the node had applied when it answered that read,
+  // or std::nullopt if it has not answered.
   std::optional<Log> answer(std::size_t read) const;
 
-  // Delivers all that waits from one node to another, and then the responses.
+  // Delivers all waiting messages from node `from` to node `to`, and then all
+  // waiting responses in the other direction.
   void call(NodeId from, NodeId to);
   // Delivers messages in the order in which they were sent, until none is left.
   void settle();
-  // Takes the oldest message from one node to another. It is lost, unless the
-  // test delivers it: late, or twice. REQUIRES: has(from, to).
+  // Removes the oldest message from node `from` to node `to` from the network.
+  // The message is lost unless the test delivers it. REQUIRES: has(from, to).
   Packet take(NodeId from, NodeId to);
+  // Delivers a message from take(). A test may do so late, or more than once.
   void deliver(Packet packet);
+  // Returns whether a message from node `from` to node `to` is waiting.
   bool has(NodeId from, NodeId to) const;
-  // The moves of a level, for a message that may not exist on every core. Of
-  // an AppendEntries, only the entries up to `last` arrive.
+  // These three deliver, drop or duplicate a waiting message, as the player of
+  // a level (./play levels) does. They do nothing if there is no such message.
+  // Of an AppendEntries, only the entries up to index `last` arrive.
   void deliver(const Waiting& message, Index last = UINT64_MAX);
   void lose(const Waiting& message);
   void duplicate(const Waiting& message);
-  // Loses all messages that wait.
+  // Drops all waiting messages.
   void drop_all();
-  // Until heal(), messages between these nodes and the others are lost.
+  // Until heal(), all messages between the nodes in `side` and the other nodes
+  // are lost.
   void partition(const std::set<NodeId>& side);
   void heal() { partition({}); }
 
-  // The disk finishes no write until it is released, or the node crashes.
+  // After hold_disk(), the node's disk finishes no write until release_disk(),
+  // or until the node crashes.
   void hold_disk(NodeId id);
   void release_disk(NodeId id);
-  // A crash loses all that is not durable. A node that runs crashes first when
-  // it restarts. Messages that arrive at a node that is down are lost.
+  // A crash loses all state that is not durable. Messages that arrive at a
+  // crashed node are lost. restart() first crashes the node if it is running.
   void crash(NodeId id);
   void restart(NodeId id);
 
-  // REQUIRES: the node runs.
+  // Returns a copy of the node's state. REQUIRES: the node is running.
   NodeState state(NodeId id) const;
-  // Prints all nodes, and the messages that wait. A failure does so, too.
+  // Prints all nodes and the waiting messages. A failing test also prints them.
   void show() const;
 
-  // True if `log` has all of `prefix` at its start.
+  // Returns whether `log` begins with all entries of `prefix`.
   static bool has_prefix(const Log& log, const Log& prefix);
 
  private:
   std::shared_ptr<Nodes> nodes_;
 };
 
-// "1 1 2"
+// Returns the log's terms as text: "1 1 2".
 std::string text_of(const Log& log);
 
 }  // namespace raft::hunt
 
-// For CPPUNIT_ASSERT_EQUAL on logs.
+// Lets CPPUNIT_ASSERT_EQUAL compare and print logs.
 template <>
 struct CppUnit::assertion_traits<raft::hunt::Log> {
   using Log = raft::hunt::Log;

@@ -33,18 +33,25 @@ from learn.practice.terminal import LEAVING, Terminal
 _POLL_SECONDS = 0.1
 _LOCAL_CLUSTER = ",".join(f"127.0.0.1:{port}" for port in range(7001, 7006))
 _RECORDED_KEYS = 300
-_KEYS = "h hint   s solution   e editor   n next   b back   q quit.   Each save is judged."
+_CHECKER_HUNT = HUNTS[-1]  # hunt 9, whose linearizability checker judges the recordings
+_KEY_HELP = "h hint   s solution   e editor   n next   b back   q quit.   Each save is judged."
 
 
 def main(mine: Mine, words: list[str], home: pathlib.Path) -> int:
-    """Returns the exit status. Names of files begin in `home`. At a terminal, a hunt
-    itself is a step of learn/path/walk.py."""
+    """Runs the command in `words`, and returns its exit status. File names are printed relative to
+    `home`. A hunt is judged only once here: in a terminal, learn/path/walk.py runs the interactive
+    Session instead."""
     work, terminal = Work(mine), Terminal()
     if {"-h", "--help", "help"} & set(words):
         terminal.write(__doc__)
         return 0
     is_record = words[:1] == ["record"]
-    hunt = HUNTS[-1] if is_record else ladder.get(words[0]) if words else _first(work)
+    if is_record:
+        hunt = _CHECKER_HUNT
+    elif words:
+        hunt = ladder.get(words[0])
+    else:
+        hunt = _first_open(work)
     if hunt.stage not in mine.course.stages:
         raise Failure(f"hunt {hunt.label} needs {hunt.stage}")
     if is_record:
@@ -68,7 +75,8 @@ def main(mine: Mine, words: list[str], home: pathlib.Path) -> int:
 
 
 def _hints_for(hunt: Hunt, bug: int, count: str) -> list[str]:
-    """The first `count` of them, or one. The last hint gives the whole test away."""
+    """Returns the first `count` hints for bug number `bug`, or only the first hint if `count` is
+    empty. They are not all shown at once, because the last hint gives the whole test away."""
     hints = hunt.bugs[bug - 1].hints
     if count not in ("", *map(str, range(1, len(hints) + 1))):
         raise Failure(f'bug {bug} has the hints 1 to {len(hints)}, and no hint "{count}"')
@@ -77,41 +85,49 @@ def _hints_for(hunt: Hunt, bug: int, count: str) -> list[str]:
     return [*hints[:shown], *(more if shown < len(hints) else [])]
 
 
-def _first(work: Work) -> Hunt:
-    """The first hunt that is not done. Scripts rely on getting one with a number."""
+def _first_open(work: Work) -> Hunt:
+    """Returns the first numbered hunt that is not done. Hunts with a letter are skipped, because
+    users' scripts rely on getting a numbered one."""
     return work.next_open(NUMBERED) or NUMBERED[0]
 
 
 def verdict_on(work: Work, kits: Kits, hunt: Hunt,
                environment: dict[str, str] | None = None) -> Verdict:
-    """Judges the learner's file, and notes whether it is done."""
+    """Judges the learner's file, saves the result as progress, and returns the verdict. `kits`
+    holds the prebuilt objects of each core, with which the file is linked."""
     file, bench = work.begin(hunt), Workbench(work.course, work.build)
     with bench.alone():
         try:
             text = Source.read(file).text
-            found = _recordings(work) if hunt is HUNTS[-1] else {}
-            prepared = work.build / "recordings.txt"
-            write_atomically(prepared, recordings.for_the_exam(found).encode(errors="replace"))
+            recorded = _recordings(work) if hunt is _CHECKER_HUNT else {}
+            exam_input = work.build / "recordings.txt"
+            write_atomically(exam_input, recordings.for_the_exam(recorded).encode(errors="replace"))
         except Failure as failure:
             return Verdict(str(failure))
         verdict = judge(bench, kits, hunt, file,
-                        {"HUNT_RECORDINGS": str(prepared), **(environment or {})},
+                        {"HUNT_RECORDINGS": str(exam_input), **(environment or {})},
                         work.optional_bugs(hunt, text))
-    (work.progress.mark_done if verdict.is_done else work.progress.mark_wrong)(hunt.exercise, text)
-    work.commit(f"Hunt {hunt.label}{' is done' * verdict.is_done}")
+    if verdict.is_done:
+        work.progress.mark_done(hunt.exercise, text)
+        work.commit(f"Hunt {hunt.label} is done")
+    else:
+        work.progress.mark_wrong(hunt.exercise, text)
+        work.commit(f"Hunt {hunt.label}")
     if not verdict.is_done and (blame := work.course.blame(hunt.stage)):
         return dataclasses.replace(verdict, text=f"{verdict.text}\n\n{blame}")
     return verdict
 
 
 def _recordings(work: Work) -> dict[str, pathlib.Path]:
-    """The course's, and then the learner's in the order in which they were made."""
+    """Returns the files of recorded histories by their displayed names: first the course's, then
+    the learner's, oldest first."""
     own = sorted(work.recordings.glob("*.txt"), key=lambda path: path.stat().st_mtime)
     return {**{path.stem: path for path in sorted(ladder.HERE.glob("recordings/*.txt"))},
             **{f"your {path.name}": path for path in own}}
 
 
 def _record(work: Work, terminal: Terminal, words: list[str], home: pathlib.Path) -> int:
+    """Runs `./practice hunt record`: saves a recording, and has the learner's checker judge it."""
     match [part for word in words for part in word.split("=", 1)]:
         case []:
             servers = _LOCAL_CLUSTER
@@ -122,9 +138,10 @@ def _record(work: Work, terminal: Terminal, words: list[str], home: pathlib.Path
     stage, operations = record.record(list(map(_address, servers.split(","))), _RECORDED_KEYS)
     name = re.sub(r"\W", "_", stage) + time.strftime("-%Y%m%d-%H%M%S.txt")
     write_atomically(work.recordings / name, recordings.text_of(operations).encode())
-    terminal.write(f"{len(operations)} operations are in {relative(work.recordings / name, home)}\n")
+    shown_path = relative(work.recordings / name, home)
+    terminal.write(f"{len(operations)} operations are in {shown_path}\n")
     terminal.clears = False
-    return Session(work, terminal, home, HUNTS[-1]).judge_once()
+    return Session(work, terminal, home, _CHECKER_HUNT).judge_once()
 
 
 def _address(text: str) -> tuple[str, int]:
@@ -139,7 +156,7 @@ def _wrapped(terminal: Terminal, paragraphs: list[str]) -> str:
 
 
 class Session:
-    """One hunt in the terminal. The file's time is polled, as for the exercises."""
+    """One hunt in the terminal. It polls the learner's file, and judges it after each save."""
 
     def __init__(self, work: Work, terminal: Terminal, home: pathlib.Path, hunt: Hunt) -> None:
         self.work = work
@@ -148,12 +165,12 @@ class Session:
         self.hunt = hunt
         self.file = work.begin(hunt)
         self.verdict = Verdict(f"You can write. The {hunt.subject}s are being built.")
-        self.hints = hunt.hints  # that the key h shows, one by one
+        self.hints = hunt.hints  # The key h shows these hints one by one.
         self.hints_shown = 0
         self.bazel = Bazel(work.course.root)
-        self.progress = ""  # of the build
+        self.progress = ""  # the build's latest progress message
         self.kits: Kits | None = None
-        self.judged: Stamp | None = None  # the file's stamp
+        self.judged: Stamp | None = None  # identifies the version of the file that was judged last
 
     def build(self) -> None:
         try:
@@ -164,6 +181,7 @@ class Session:
             self.terminal.has_changed = True
 
     def judge_once(self) -> int:
+        """Builds, judges and prints the verdict. Returns the exit status: 0 if the hunt is done."""
         self.build()
         if not self.kits:
             raise Failure(self.verdict.text)
@@ -175,14 +193,14 @@ class Session:
         return 0 if self.verdict.is_done else 1
 
     def run(self) -> str:
-        """Until a key of LEAVING, which it returns."""
+        """Runs the hunt until the learner presses a key in LEAVING, and returns that key."""
         self.show()
         built = concurrent.futures.ThreadPoolExecutor(1).submit(self.build)
         try:
             seen = None
             while (key := self.terminal.key(_POLL_SECONDS)) not in LEAVING:
                 self.press(key)
-                # An editor saves in several steps.
+                # An editor saves in several steps, so wait until two polls see the same file.
                 before, seen = seen, stamp(self.file)
                 if self.kits and seen and seen == before and seen != self.judged:
                     self.judge(self.kits)
@@ -190,7 +208,8 @@ class Session:
                 if key in ("h", " ") or self.terminal.has_changed:
                     self.terminal.has_changed = False
                     self.show()
-                self.terminal.status(f"  {_KEYS}" if built.done() else f"  Building: {self.progress}.   {_KEYS}")
+                building = "" if built.done() else f"Building: {self.progress}.   "
+                self.terminal.status(f"  {building}{_KEY_HELP}")
             return key
         finally:
             self.bazel.stop()
@@ -200,8 +219,8 @@ class Session:
         self.judged = stamp(self.file)
         self.verdict = verdict_on(self.work, kits, self.hunt)
         if self.verdict.is_done or self.verdict.found is not None:
-            hints = self.open_hints()
-            # A hint stays while it applies, but the next bug is not given away.
+            hints = self.current_hints()
+            # Keep showing the hints that still apply, but show none for the next bug unasked.
             shown = self.hints[:self.hints_shown]
             self.hints_shown = sum(old == new for old, new in zip(shown, hints))
             self.hints = hints
@@ -220,8 +239,9 @@ class Session:
                     f"No editor has started. Open {relative(self.file, self.home)} in yours: each "
                     "save is checked. To open it with e, set EDITOR to your editor's name.")
 
-    def open_hints(self) -> list[str]:
-        """The whole hunt's hints lead to a first find, so after that they are left out."""
+    def current_hints(self) -> list[str]:
+        """Returns the hints for the first bug that is not found. The hunt's general hints come
+        before them, but only until the learner has found a bug."""
         bug = self.verdict.hidden
         about_bug = [f"Bug {self.hunt.bugs.index(bug) + 1}: {hint}"
                      for hint in bug.hints] if bug else []

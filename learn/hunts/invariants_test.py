@@ -1,5 +1,8 @@
 #!/usr/bin/env python3
-"""Does hunt 7 tell true invariants from those that only sound true?"""
+"""Checks that the random runs of hunt 7 refute false invariants of Raft, and accept true ones.
+
+In that hunt, the learner writes a function check() that sees the states of the nodes. A "core" is a
+version of the Raft code: the course's, another correct one, or one with a bug."""
 import pathlib
 import tempfile
 import unittest
@@ -12,7 +15,12 @@ from learn.practice.course import Course
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 HUNT = get("7")
 
-# Each claim is a condition about the node `n`. All are in one program, to be compiled once.
+# A check() that asserts one claim, which the environment variable CLAIM selects. All claims are in
+# one program, so that it is compiled only once.
+#
+# A claim is a C++ condition about the node's new state `n` and its previous state `was`. ALL(map,
+# condition) holds if the condition holds for each `key` and value `o` of the map. MOST(condition)
+# holds if it does for a majority of the nodes, with id `key` and state `o`.
 SOURCE = """
 #include <algorithm>
 #include <cstdlib>
@@ -20,9 +28,9 @@ SOURCE = """
 namespace raft::hunt {
 std::map<NodeId, NodeState> now;  // the last state of each node
 std::map<Term, NodeState> leaders;  // the last state of each term's leader
-std::map<std::pair<NodeId, Term>, NodeId> votes;  // the first of each node and term
-std::map<Term, Log> committed;  // the most, by the term of the node that knew it
-Log applied, on_majority;  // the longest
+std::map<std::pair<NodeId, Term>, NodeId> votes;  // each node's first vote in each term
+std::map<Term, Log> committed;  // the longest committed prefix that was seen in each term
+Log applied, on_majority;  // the longest logs that were applied, or stored on a majority
 bool has(const Log& log, const Log& prefix) { return Cluster::has_prefix(log, prefix); }
 Term last(const Log& log) { return log.empty() ? 0 : log.back(); }
 Log first(Log log, Index size) { log.resize(std::min(size, log.size())); return log; }
@@ -49,6 +57,7 @@ void check(const NodeState& n) {
 }
 """
 
+# Claims that hold in every correct implementation.
 TRUE = {
     "a term never falls": "term >= was.current_term",
     "one vote a term": "!votes.contains({n.id, term}) || n.voted_for == votes[{n.id, term}]",
@@ -72,6 +81,7 @@ TRUE = {
         "ALL(n.match_index, now[key].current_term != term || has(now[key].log, first(n.log, o)))",
 }
 
+# Claims that sound true, but that Raft does not guarantee.
 FALSE = {
     "one leader at a time": "!leads || ALL(now, key == n.id || o.role != Role::kLeader)",
     "at most two leaders": "!leads || std::ranges::count_if(now, [](auto& o) {"
@@ -110,12 +120,14 @@ FALSE = {
     "a log is never empty": "!n.log.empty()",
 }
 
+# Claims that hold on the course's core, each under the name of a correct core that violates it.
 TOO_STRICT = {
     "commit_by_all": "!leads || n.commit_index == was.commit_index || n.log[n.commit_index - 1] == term",
     "applies_one_by_one": "n.applied.size() == n.commit_index",
 }
 
-# What each property finds when it is a learner's only one, so that saved solutions stay done.
+# For each property of Figure 3, the faulty cores that it must detect on its own. Learners' saved
+# solutions rely on this.
 FINDS = {
     "Election Safety": ["minority_elects"],
     "Log Matching": ["consistency_check_skipped"],

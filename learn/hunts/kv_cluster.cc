@@ -1,3 +1,5 @@
+// Implements the KvCluster of hunt B. The file is compiled for stage 2 and for
+// stage 3. calls.h records each call, and may falsify its result: see trial.h.
 #include "learn/hunts/kv_cluster.h"
 
 #include <array>
@@ -20,7 +22,8 @@ constexpr NodeId kNodes = 3;
 // More than ten heartbeats: by then a leader knows which followers are down.
 constexpr int kSettleTicks = 60;
 
-// The core of stage 2 or 3, and what its server does with the core's Output.
+// One node: the RaftNode of stage 2 or 3, and a stand-in for the server, which
+// acts on the RaftNode's Output.
 struct KvNode {
   std::optional<RaftNode> core = {};  // nothing while the node is down
   std::vector<Entry> applied = {};  // since it last started
@@ -37,6 +40,7 @@ struct KvNode {
     core->tick();
   }
 
+  // Writes the output's entries to the disk, and returns the messages to send.
   // The fixed leader never replaces an entry, so the disk only grows.
   std::vector<Envelope> messages_of(const Output& output) {
     if (!output.write) return {};
@@ -45,7 +49,7 @@ struct KvNode {
     return output.write->messages;
   }
 #else
-  // This core has no disk, and no timer.
+  // Stage 2's RaftNode has no disk and no timer.
   void start(const RaftOptions& options) {
     core.emplace(options);
   }
@@ -55,7 +59,8 @@ struct KvNode {
   }
 #endif
 
-  // Applies what the core has committed, and sends its messages.
+  // Applies the entries that the RaftNode has committed, and sends its
+  // messages.
   void process(std::deque<Envelope>& network) {
     for (Output output = core->take_output(); !output.empty();
          output = core->take_output()) {
@@ -65,7 +70,7 @@ struct KvNode {
   }
 };
 
-// A put's command is this, followed by the value.
+// Returns the start of a put's command for this key. The value follows it.
 std::string prefix_of(const std::string& key) {
   return std::to_string(key.size()) + ":" + key;
 }
@@ -73,7 +78,8 @@ std::string prefix_of(const std::string& key) {
 }  // namespace
 
 struct KvCluster::Nodes {
-  // The verdict on a test that finds nothing shows this.
+  // Prints a note for the learner. The verdict shows it if the test finds no
+  // bug.
   ~Nodes() {
     if (has_acknowledged) return;
     std::puts(
@@ -112,7 +118,8 @@ struct KvCluster::Nodes {
   }
 
   std::array<KvNode, kNodes> all = {};
-  std::set<NodeId> uninformed = {};  // can't know yet what is committed
+  // The nodes that have restarted, and can't know yet what is committed.
+  std::set<NodeId> uninformed = {};
   Moment moment = {};
   bool has_acknowledged = false;
 };
@@ -127,8 +134,9 @@ bool KvCluster::put(const std::string& key, const std::string& value) {
   const std::size_t applied_before = leader.applied.size();
   if (leader.core) leader.core->propose(prefix_of(key) + value);
   nodes_->settle();
-  // The leader acknowledges a put when it applies it. No other put waits for a
-  // majority that runs, so a new entry is this one.
+  // The leader acknowledges a put when it applies it. Earlier puts were applied
+  // as soon as a majority was running, so a newly applied entry belongs to this
+  // put.
   const bool is_acknowledged = leader.applied.size() > applied_before;
   nodes_->has_acknowledged |= is_acknowledged;
   calls::note("put(" + literal(key) + ", " + literal(value) + ") returns " +

@@ -1,4 +1,7 @@
-"""The hunts of hunts.bzl, the learner's file for each, and which are done."""
+"""Loads the sequence of hunts from hunts.bzl, and manages the learner's file for each hunt.
+
+In a hunt, the learner writes tests. They must pass on each correct "core", which is a version of
+the code under test, and fail on each core with a bug. docs/testing.md describes the hunts."""
 import dataclasses
 import pathlib
 import re
@@ -11,19 +14,20 @@ from learn.practice.progress import Progress, State
 
 HERE = pathlib.Path(__file__).resolve().parent
 _TABLE = runpy.run_path(str(HERE / "hunts.bzl"))
-STAGE: str = _TABLE["STAGE"]  # of the hunts with a number
+STAGE: str = _TABLE["STAGE"]  # the stage that the numbered hunts test
 _SOLUTION = re.compile(r"^ *// solution\n(.*?)^ *// end\n", re.M | re.S)
 
 
 @dataclasses.dataclass(frozen=True)
 class Bug:
-    core: str
-    rule: str  # that the core breaks, with its place in the paper
+    core: str  # the name of the faulty core
+    rule: str  # the rule that the core breaks, followed by its place in the paper in parentheses
     hints: list[str]
-    shipped: str  # a sentence about a real project, or ""
+    shipped: str  # a sentence that names a real project with the same bug, or ""
 
     @property
     def place(self) -> str:
+        """Returns the place where the rule is stated, such as "§5.2"."""
         return self.rule.rpartition("(")[2].removesuffix(")")
 
 
@@ -31,17 +35,18 @@ class Bug:
 class Hunt:
     name: str
     title: str
-    stage: str  # whose package builds it
+    stage: str  # the stage whose Bazel package builds the hunt
     subject: str  # "core" or "store"
     hints: list[str]
-    right: dict[str, str]  # how each core differs from the course's
+    right: dict[str, str]  # for each other correct core, how it differs from the course's
     bugs: list[Bug]
-    settles: bool
-    added: dict[str, str]  # for each added bug's core, a phrase of the task without it
+    settles: bool  # whether the tests use Cluster::settle(): see hunts.bzl
+    # for each bug added after a release, a phrase that only the older task has
+    added: dict[str, str]
 
     @property
     def label(self) -> str:
-        """A letter or a number: A, B, 1, 2 and so on."""
+        """Returns the letter or number by which learners name the hunt: A, B, 1, 2 and so on."""
         return self.name.partition("_")[0].upper()
 
     @property
@@ -50,6 +55,7 @@ class Hunt:
 
     @property
     def start(self) -> str:
+        """Returns the text with which the learner's file begins: the task without its solution."""
         return _SOLUTION.sub("", self.task.read_text(encoding="utf-8"))
 
     @property
@@ -58,15 +64,18 @@ class Hunt:
 
     @property
     def exercise(self) -> Exercise:
-        """As Mine and Progress know it."""
+        """Returns the hunt as an Exercise, so that Mine and Progress can store its file and
+        state."""
         return Exercise(id=f"hunt-{self.label}", stage="hunts", file=f"{self.name}.cc",
                         title=self.title, functions=(), tests=())
 
 
 def _load(hunt: dict[str, Any], cores: list[dict[str, Any]]) -> Hunt:
+    """Converts a row of hunts.bzl. `cores` are the rows of tests/sim/mutants.bzl."""
     stage = hunt.get("stage", STAGE)
+    stage_number = int(stage[len("stage")])
     rules = _TABLE["STAGE_CORES"] | {core["name"]: core["rule"] for core in cores
-                                     if core["since"] <= int(stage[len("stage")]) <= core["until"]}
+                                     if core["since"] <= stage_number <= core["until"]}
     shipped = {core: f"The same bug was reported in {project}:\n  https://github.com/{report}"
                for core, (project, report) in _TABLE["SHIPPED"].items()}
     return Hunt(hunt["name"], hunt["title"], stage, hunt.get("subject", "core"), hunt["hints"],
@@ -82,7 +91,7 @@ NUMBERED = [hunt for hunt in HUNTS if hunt.label.isdigit()]
 
 
 def get(label: str) -> Hunt:
-    """By its label in either case, or by its name."""
+    """Returns the hunt with this label, in upper or lower case, or with this name."""
     for hunt in HUNTS:
         if label.upper() == hunt.label or label == hunt.name:
             return hunt
@@ -90,7 +99,7 @@ def get(label: str) -> Hunt:
 
 
 class Work(Mine):
-    """mine/, in which a hunt is a whole file."""
+    """The learner's folder mine/, for hunts. Unlike an exercise, a hunt takes a whole file."""
 
     def __init__(self, mine: Mine) -> None:
         super().__init__(mine.path, mine.course)
@@ -101,15 +110,19 @@ class Work(Mine):
         return [self.text(exercise)]
 
     def begin(self, hunt: Hunt) -> pathlib.Path:
-        """The learner's file. It is made if it is missing, and never changed."""
+        """Returns the learner's file for the hunt. Creates it if it is missing, but never changes
+        it."""
         file: pathlib.Path = self.file(hunt.exercise)
         if not file.exists():
             write_atomically(file, hunt.start.encode())
         return file
 
     def optional_bugs(self, hunt: Hunt, text: str) -> list[Bug]:
-        """Those that are newer than the learner's file, whose content is `text`. A file that is
-        done may have lost its task, because progress.txt ignores comments."""
+        """Returns the bugs that were added after the learner began the file, whose content is
+        `text`.
+
+        A phrase in the task's comment identifies an older file. But a file that is already done
+        needs no phrase, because the learner may delete comments without losing that state."""
         is_done = self.progress.state(hunt.exercise) != State.OPEN
         return [bug for bug in hunt.bugs
                 if bug.core in hunt.added and (is_done or hunt.added[bug.core] in text)]

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The table of hunts, the learner's files, and the commands that build nothing."""
+"""Tests ladder.py and the subcommands of `./practice hunt` that need no build."""
 import contextlib
 import io
 import pathlib
@@ -30,10 +30,12 @@ class LadderTest(unittest.TestCase):
         self.work.progress.mark_done(hunt.exercise, hunt.solution)
 
     def marks(self):
+        """Returns a character for the state of each of the first four hunts."""
         marks = {State.OPEN: " ", State.DONE: "\u2713", State.DONE_AFTER_SOLUTION: "s"}
         return "".join(marks[self.work.progress.state(hunt.exercise)] for hunt in ladder.HUNTS[:4])
 
-    def said(self, *words):
+    def output_of(self, *words):
+        """Runs `./practice hunt WORDS`, and returns its output as one line."""
         with contextlib.redirect_stdout(io.StringIO()) as output:
             hunts.main(self.work, list(words), ROOT)
         return " ".join(output.getvalue().split())
@@ -52,7 +54,7 @@ class LadderTest(unittest.TestCase):
     def test_a_script_that_names_no_hunt_gets_the_first_open_one_with_a_number(self):
         self.finish(ladder.get("1"))
         with mock.patch.object(hunts, "Session") as session:
-            self.said()
+            self.output_of()
         self.assertEqual("2", session.call_args.args[-1].label)
 
     def test_a_task_begins_without_its_solution(self):
@@ -79,16 +81,16 @@ class LadderTest(unittest.TestCase):
         self.assertEqual(("    ", FIRST), (self.marks(), self.work.next_open()))
 
     def test_the_list_says_whose_solution_was_seen(self):
-        self.assertIn("an entry that it has", self.said("2", "solution"))
+        self.assertIn("an entry that it has", self.output_of("2", "solution"))
         self.finish(ladder.get("2"))
         self.assertEqual("   s", self.marks())
 
     def test_hints_are_for_the_hunt_or_for_one_bug(self):
-        self.assertEqual(" ".join(FIRST.hints), self.said("a", "hint"))
+        self.assertEqual(" ".join(FIRST.hints), self.output_of("a", "hint"))
         hints = ladder.get("2").bugs[1].hints
         self.assertEqual(f"{hints[0]} For one more: ./practice hunt 2 hint 2 2",
-                         self.said("2", "hint", "2"))
-        self.assertEqual(" ".join(hints), self.said("2", "hint", "2", str(len(hints))))
+                         self.output_of("2", "hint", "2"))
+        self.assertEqual(" ".join(hints), self.output_of("2", "hint", "2", str(len(hints))))
 
     def test_a_hint_is_about_a_bug_that_still_hides(self):
         def hints_after(verdict, keys=""):
@@ -99,7 +101,7 @@ class LadderTest(unittest.TestCase):
             session.show()
             return re.findall("^Hint: (.*)", session.terminal.show.call_args.args[0][-1], re.M)
 
-        for hunt in (one for one in ladder.HUNTS if one.bugs):
+        for hunt in (hunt for hunt in ladder.HUNTS if hunt.bugs):
             session = hunts.Session(self.work, mock.Mock(wrap=str.splitlines), ROOT, hunt)
             first, second = hunt.bugs[:2]
             self.assertEqual([*hunt.hints, f"Bug 1: {first.hints[0]}"],
@@ -125,7 +127,7 @@ class LadderTest(unittest.TestCase):
                            "record x": "only --server",
                            "record --server=x": "expected HOST:PORT"}.items():
             with self.assertRaisesRegex(Failure, why):
-                self.said(*words.split())
+                self.output_of(*words.split())
 
 
 if __name__ == "__main__":

@@ -1,3 +1,4 @@
+// The nodes and the network that a learner's test drives: see nodes.h.
 #include "learn/hunts/nodes.h"
 
 #include <algorithm>
@@ -19,8 +20,8 @@ HandDriven::Spec spec_for(NodeId size) {
 
 }  // namespace
 
-void require(bool is_so, const std::string& otherwise) {
-  if (!is_so) end_test(otherwise);
+void require(bool condition, const std::string& otherwise) {
+  if (!condition) end_test(otherwise);
 }
 
 std::string name_of(NodeId id) {
@@ -86,7 +87,8 @@ std::optional<Envelope> Nodes::take_first(const Filter& filter) {
 
 std::vector<Envelope> Nodes::take_all(const Filter& filter) {
   std::vector<Envelope> taken;
-  while (auto one = take_first(filter)) taken.push_back(std::move(*one));
+  while (auto envelope = take_first(filter))
+    taken.push_back(std::move(*envelope));
   return taken;
 }
 
@@ -102,13 +104,15 @@ std::string Nodes::draw() {
                            : name_of(id) + "  down, with the log " +
                                  terms_in(disk(id)) + "\n";
   }
+  // In the variant Message, each of these requests is followed by its response.
   const std::array kinds = {"AppendEntries", "RequestVote", "ReadIndex"};
   std::map<std::string, std::string> links;
-  for (const Envelope& one : waiting) {
-    std::string& link = links[name_of(one.from) + " -> " + name_of(one.to)];
+  for (const Envelope& envelope : waiting) {
+    std::string& link =
+        links[name_of(envelope.from) + " -> " + name_of(envelope.to)];
     link += std::string(link.empty() ? "" : ", ") +
-            kinds[one.message.index() / 2] +
-            (is_result(one.message) ? " response" : "");
+            kinds[envelope.message.index() / 2] +
+            (is_result(envelope.message) ? " response" : "");
   }
   for (const auto& [link, messages] : links) {
     text += link + "  " + messages + "\n";
@@ -127,7 +131,7 @@ void Nodes::apply(NodeId id, const Output& output) {
   for (const ReadResult& read : output.reads) {
     if (read.ok) answers.at(read.id) = state(id).applied;
   }
-  if (watch) watch(id);
+  if (on_output) on_output(id);
 }
 
 void Nodes::send(Envelope envelope) {

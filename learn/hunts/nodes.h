@@ -1,5 +1,6 @@
-// The nodes behind a Follower or a Cluster of hunt.h: those of the course's own
-// scenarios, with a network in which any message can be picked.
+// The Raft nodes and the network behind a Follower or a Cluster of hunt.h. They
+// extend HandDriven, the fixture of the course's own scenario tests, with a
+// network from which a test can pick any message.
 #pragma once
 
 #include <deque>
@@ -15,8 +16,8 @@
 
 namespace raft::hunt {
 
-// Ends the test, and says why, unless `is_so`.
-void require(bool is_so, const std::string& otherwise);
+// Ends the test with the message `otherwise` if the condition is false.
+void require(bool condition, const std::string& otherwise);
 
 std::string name_of(NodeId id);  // "node 1"
 
@@ -24,7 +25,8 @@ class Nodes final : public HandDriven {
  public:
   using Filter = std::function<bool(const Envelope&)>;
 
-  // Each disk begins with `start`. A picture has the first `shown` nodes.
+  // Starts `size` nodes, each with the persistent state `start`. draw() shows
+  // only the first `shown` nodes.
   Nodes(NodeId size, const Follower::Start& start, NodeId shown);
   ~Nodes();
 
@@ -34,25 +36,29 @@ class Nodes final : public HandDriven {
   bool leads(NodeId id);
   NodeState state(NodeId id);  // REQUIRES: it runs.
 
-  // Does nothing unless the node runs, as a follower or a candidate.
+  // Fires the election timeout. Does nothing unless the node is a running
+  // follower or candidate.
   void time_out(NodeId id);
 
-  // Takes the oldest message that passes the filter, or all of them.
+  // These remove the oldest message that passes the filter, or all such
+  // messages, from the network.
   std::optional<Envelope> take_first(const Filter& filter);
   std::vector<Envelope> take_all(const Filter& filter);
 
   // Delivers the message, unless a partition is in its way.
   void arrive(const Envelope& envelope);
 
+  // Returns a text that shows the nodes and the waiting messages.
   std::string draw();
 
-  std::deque<Envelope> waiting;
-  std::vector<Envelope> packets;  // that the test has taken
-  std::set<NodeId> side;  // of the partition
+  std::deque<Envelope> waiting;  // the messages in the network, oldest first
+  std::vector<Envelope> packets;  // the messages that the test has taken
+  std::set<NodeId> side;  // the nodes on one side of the partition
   std::vector<std::optional<Log>> answers;  // by the number of the read
-  std::string remark;  // ends the picture
+  std::string remark;  // draw() appends this text
   Moment moment = new_moment();
-  std::function<void(NodeId)> watch;  // if set, it follows each node's output
+  // If set, it is called with a node's id after each Output of that node.
+  std::function<void(NodeId)> on_output;
 
  private:
   RaftNode start(NodeId id, const Disk& disk, const NodeSpec& spec) override;

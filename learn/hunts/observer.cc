@@ -1,3 +1,5 @@
+// Copies, prints and falsifies node states for a learner's test: see
+// observer.h. A "lie" is a random wrong result, as trial.h explains.
 #include "learn/hunts/observer.h"
 
 #include <array>
@@ -8,15 +10,18 @@ namespace {
 
 constexpr std::size_t kEntriesShownMax = 16;
 
+// The random number generator for the current wrong result: see trial.h.
 std::optional<Random> liar;
 
-// False unless the nodes lie.
+// Seeds `liar` for this query. Returns false unless the test runs in the "lie"
+// mode.
 bool prepare_lie(Moment moment, std::uint64_t question) {
   liar = liar_for(moment, question);
   return liar.has_value();
 }
 
-// Every second one is the truth, so that a test gets past its conditions.
+// Returns the true number half of the time, so that a test gets past its `if`
+// conditions and reaches its assertions. Otherwise returns a random number.
 std::uint64_t lie_about(std::uint64_t number) {
   if (liar->below(2) == 0) return number;
   return std::array{number + 1, number / 2, liar->below(8)}[liar->below(3)];

@@ -1,7 +1,9 @@
-// How a hunt's test sees the nodes, and how the learner sees a failure.
+// Copies a node's state for a learner's test, and formats it for the output of
+// a failed test.
 //
-// The nodes may lie, see trial.h: all that the test learns of them passes
-// through observed().
+// To find out whether a test can fail at all, it is also run in a "lie" mode,
+// in which it gets random results: see trial.h. So every result that a test
+// reads passes through observed().
 #pragma once
 
 #include <cstdint>
@@ -14,13 +16,17 @@
 
 namespace raft::hunt {
 
-// REQUIRES: the cluster has the nodes 1 to `size`.
+// Returns a copy of the node's state. REQUIRES: the cluster has the nodes 1 to
+// `size`.
 NodeState state_of(NodeId id, const RaftNode& node, NodeId size);
 
-// One line: "node 1  leader     term 2  voted for node 1  commit 1  log 1 2".
+// Returns the state as one line of text, such as "node 1  leader  term 2  voted
+// for node 1  commit 1  log 1 2".
 std::string describe(const NodeState& state);
 
-// `question` tells apart what can be asked in one moment.
+// Each returns `truth`, except in the "lie" mode, where it may return a random
+// value. `question` distinguishes the queries within one Moment: the same query
+// gets the same result.
 bool observed(bool truth, Moment moment, std::uint64_t question = 0);
 NodeState observed(NodeState truth, Moment moment);
 std::optional<Log> observed(const std::optional<Log>& truth,

@@ -1,6 +1,7 @@
-// The runs of hunt 7: what happens to a cluster, as a seed says.
+// The random runs on which hunt 7 checks a learner's invariants. A run is a
+// sequence of steps on a Raft cluster, and a seed determines the steps.
 //
-// Its nodes are those of Figure 2. In one step a node handles one event and
+// The nodes behave as in Figure 2. In one step, a node handles one event and
 // finishes its write, so a crash loses only volatile state. The network keeps
 // every message: it may arrive at any later time, more than once, or never.
 //
@@ -15,7 +16,8 @@
 
 #include "learn/hunts/nodes.h"
 
-// Any name in raft::hunt itself may be a learner's.
+// This code has its own namespace, because a name in raft::hunt could clash
+// with a learner's.
 namespace raft::hunt::random_run {
 
 // A step that is not possible does nothing, so any steps can be left out.
@@ -25,27 +27,30 @@ struct Step {
     kHeartbeat,
     kPropose,
     kRestart,
-    kRequest,  // of `node` arrives at `other`
-    kResponse,  // the same
-    kCall,  // a request, and the response to it
+    kRequest,  // A request from `node` arrives at `other`.
+    kResponse,  // A response from `node` arrives at `other`.
+    kCall,  // As kRequest, and then the response arrives at `node`.
   };
   Kind kind = Kind::kTimeOut;
   NodeId node = kNoNode;
   NodeId other = kNoNode;
   std::size_t skipped = 0;  // 0 is the latest such message, 1 the one before
-  std::size_t entries_cut = 0;  // off the end of an AppendEntries
+  // The number of entries to remove from the end of an AppendEntries.
+  std::size_t entries_cut = 0;
 };
 
 class Run {
  public:
   struct Watchers {
-    // Sees each new state of a node, and after such a step all other nodes.
+    // Is called with each new state of a node. After a step that has changed a
+    // node, it is also called with the states of all other nodes.
     std::function<void(const NodeState&)> check = {};
-    // Gets a line about each event and each new state. It may be empty.
-    std::function<void(const std::string&)> tell = {};
+    // If set, it is called with a line of text for each event and each new
+    // state.
+    std::function<void(const std::string&)> trace = {};
   };
 
-  // The nodes are new: in term 0, with empty logs.
+  // Starts `size` nodes in term 0, with empty logs.
   Run(NodeId size, Watchers watchers);
 
   void take(const Step& step);
@@ -56,8 +61,9 @@ class Run {
  private:
   void act(const Step& step);
   void deliver(const Step& step);
-  void look_at(NodeId id);
-  void tell(NodeId id, const char* event) const;
+  // Reports the node's state to the watchers if it has changed.
+  void report_if_changed(NodeId id);
+  void trace(NodeId id, const char* event) const;
 
   Nodes nodes_;
   const Watchers watchers_;
@@ -67,10 +73,12 @@ class Run {
 
 inline constexpr std::size_t kStepsMax = 150;
 
-// The number of nodes in the run of this seed.
+// Returns the number of nodes in the run of this seed.
 NodeId size_of(std::uint64_t seed);
 
-// Draws kStepsMax steps. REQUIRES: `take` takes each of them in `run`.
+// Generates kStepsMax random steps, and calls `take` with each. REQUIRES:
+// `take` performs the step on `run`, because the next step depends on its
+// state.
 void draw_steps(std::uint64_t seed,
                 const Run& run,
                 const std::function<void(const Step&)>& take);

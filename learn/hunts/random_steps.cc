@@ -1,6 +1,7 @@
-// Draws the steps of a Run. Steps that are drawn one by one rarely get as far
-// as a second leader. So a seed draws moves of several steps, such as a whole
-// election, and each seed prefers other moves.
+// Generates the random steps of a Run: see random_run.h. Independent random
+// steps rarely get as far as a second leader. So the generator picks "moves" of
+// several steps, such as a whole election, and each seed gives the moves other
+// weights. random_.happens(n) is true in n of 1000 cases.
 #include <algorithm>
 #include <array>
 #include <vector>
@@ -19,29 +20,32 @@ class Moves {
       : random_({seed}), run_(run), take_(take) {}
 
   void make_all() {
-    std::vector<void (Moves::*)()> mix = {&Moves::elect_any,
-                                          &Moves::replicate_any};
+    std::vector<void (Moves::*)()> weighted_moves = {&Moves::elect_any,
+                                                     &Moves::replicate_any};
     for (const auto move : {&Moves::elect_any,
                             &Moves::replicate_any,
-                            &Moves::overtake,
+                            &Moves::depose_slow_node,
                             &Moves::take_turns,
                             &Moves::time_out,
                             &Moves::propose_any,
                             &Moves::broadcast,
                             &Moves::restart,
                             &Moves::deliver_old_message}) {
-      mix.insert(
-          mix.end(), random_.happens(500) ? 1 + random_.below(2) : 0, move);
+      const auto weight = random_.happens(500) ? 1 + random_.below(2) : 0;
+      weighted_moves.insert(weighted_moves.end(), weight, move);
     }
-    while (steps_ < kStepsMax) (this->*mix[random_.below(mix.size())])();
+    while (steps_ < kStepsMax) {
+      const auto move = weighted_moves[random_.below(weighted_moves.size())];
+      (this->*move)();
+    }
   }
 
  private:
   using enum Step::Kind;
 
-  struct Spread {
+  struct Replication {
     std::size_t followers = 0;  // how many get the leader's entries
-    std::size_t entries_cut = 0;
+    std::size_t entries_cut = 0;  // how many of the last entries don't arrive
     Step::Kind kind = kCall;  // with kRequest, their responses are delayed
   };
 
@@ -59,7 +63,7 @@ class Moves {
 
   // A node is cut off while votes or acknowledgements are on their way to it.
   // They arrive when the others have a new leader, which may have committed.
-  void overtake() {
+  void depose_slow_node() {
     const NodeId slow = any_node();
     if (random_.happens(500)) {
       elect(slow, kRequest);
@@ -71,55 +75,56 @@ class Moves {
                 {.followers = 1 + random_.below(run_.size() / 2),
                  .kind = random_.happens(500) ? kCall : kRequest});
     }
-    away_ = slow;
+    isolated_ = slow;
     const NodeId next = any_node();
     elect(next, kCall);
     if (random_.happens(800)) replicate(next, {.followers = run_.size()});
     if (random_.happens(300)) broadcast();
-    away_ = kNoNode;
+    isolated_ = kNoNode;
     for (NodeId other : others(slow, run_.size()))
       take({kResponse, other, slow});
   }
 
-  // Two nodes lead in turn, and neither hears of the other. If one spreads its
-  // log without the last entry, a majority may store an entry that is not
-  // committed, and that the other then replaces (Fig. 8).
+  // Two nodes lead in turn, and neither hears of the other. One of them
+  // replicates its log without the last entry. Then a majority may store an
+  // entry that is not committed, and that the other leader replaces (Fig. 8).
   void take_turns() {
     const std::vector<NodeId> rivals = others(kNoNode, 2);
     for (std::size_t turn = 0; turn < 4; ++turn) {
       const NodeId id = rivals[turn % 2];
-      away_ = rivals[1 - turn % 2];
+      isolated_ = rivals[1 - turn % 2];
       elect(id, kCall);
       if (turn < 2 && random_.happens(300)) propose(id);
       if (turn == 2)
         replicate(id, {.followers = run_.size() / 2, .entries_cut = 1});
       if (turn == 3) replicate(id, {.followers = run_.size()});
     }
-    away_ = kNoNode;
+    isolated_ = kNoNode;
   }
 
   // The node asks just enough voters, in a term that none of them has seen.
   void elect(NodeId id, Step::Kind kind) {
     if (run_.state(id).role == Role::kLeader) take({kRestart, id});
     const std::vector<NodeId> voters = others(id, run_.size() / 2);
-    Term seen = run_.state(id).current_term;
+    Term highest_term = run_.state(id).current_term;
     for (NodeId voter : voters) {
-      seen = std::max(seen, run_.state(voter).current_term);
+      highest_term = std::max(highest_term, run_.state(voter).current_term);
     }
-    for (Term term = run_.state(id).current_term; term <= seen; ++term) {
+    for (Term term = run_.state(id).current_term; term <= highest_term;
+         ++term) {
       take({kTimeOut, id});
     }
     for (NodeId voter : voters) take({kind, id, voter});
   }
 
-  void replicate(NodeId id, const Spread& spread) {
-    for (NodeId follower : others(id, spread.followers)) {
-      for (int trips = spread.kind == kCall ? 3 : 1; trips > 0; --trips) {
+  void replicate(NodeId id, const Replication& replication) {
+    for (NodeId follower : others(id, replication.followers)) {
+      for (int trips = replication.kind == kCall ? 3 : 1; trips > 0; --trips) {
         const NodeState& leader = run_.state(id);
         if (leader.role != Role::kLeader) return;
         const Index match = leader.match_index.at(follower);
-        if (match + spread.entries_cut >= leader.log.size()) break;
-        take({spread.kind, id, follower, 0, spread.entries_cut});
+        if (match + replication.entries_cut >= leader.log.size()) break;
+        take({replication.kind, id, follower, 0, replication.entries_cut});
       }
     }
   }
@@ -151,7 +156,7 @@ class Moves {
 
   NodeId any_node() { return others(kNoNode, 1).front(); }
 
-  // Any node at all, if none has the role.
+  // Returns a random node with this role, or any random node if none has it.
   NodeId any_with(Role role) {
     for (NodeId id : others(kNoNode, run_.size())) {
       if (run_.state(id).role == role) return id;
@@ -159,11 +164,12 @@ class Moves {
     return any_node();
   }
 
-  // At most `count` nodes besides `id` and `away_`, in a random order.
+  // Returns at most `count` nodes other than `id` and `isolated_`, in a random
+  // order.
   std::vector<NodeId> others(NodeId id, std::size_t count) {
     std::vector<NodeId> ids;
     for (NodeId other = 1; other <= run_.size(); ++other) {
-      if (other == id || other == away_) continue;
+      if (other == id || other == isolated_) continue;
       ids.push_back(other);
       std::swap(ids.back(), ids[random_.below(ids.size())]);
     }
@@ -178,7 +184,7 @@ class Moves {
   Random random_;
   const Run& run_;
   const std::function<void(const Step&)>& take_;
-  NodeId away_ = kNoNode;  // is cut off for now
+  NodeId isolated_ = kNoNode;  // the node that the current move leaves out
   std::size_t steps_ = 0;
 };
 

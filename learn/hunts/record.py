@@ -1,5 +1,5 @@
-"""Records histories for the checker of the last hunt: at a running stage, or at a
-learner's own server, which speaks the protocol of docs/own_network.md.
+"""Records histories of puts and gets for the linearizability checker of hunt 9. The server is a
+running stage, or a learner's own server with the protocol of docs/own_network.md.
 
 For each new key, one client puts two values at the leader. During the second put, two
 clients get the key three times each, at other nodes if there are any.
@@ -23,7 +23,7 @@ _NO_RESPONSE = (OSError, ValueError, http.client.HTTPException)
 
 
 class Client:
-    """Of one node, by HTTP or, up to stage 3, by JSON lines."""
+    """A client of one node. It speaks HTTP or, up to stage 3, lines of JSON."""
 
     def __init__(self, host: str, port: int, is_http: bool) -> None:
         self.address = host, port
@@ -36,7 +36,7 @@ class Client:
         self._socket = None
 
     def call(self, op: str, key: str = "", value: str = "") -> dict[str, Any]:
-        """The response to "status", "get" or "put"; {} if there is none."""
+        """Sends "status", "get" or "put". Returns the response, or {} if there is no valid one."""
         try:
             if not self._socket:
                 self._socket = socket.create_connection(self.address, _TIMEOUT_SECONDS)
@@ -66,12 +66,14 @@ class Client:
 
 
 def record(addresses: list[tuple[str, int]], keys: int) -> tuple[str, list[Operation]]:
-    """Returns the name of the stage, and what the clients saw. Times are in microseconds."""
+    """Runs the clients on `keys` new keys. Returns the name of the stage, and the operations that
+    the clients saw. Times are in microseconds."""
     stage, leader, others = _find_nodes(addresses)
-    readers = [Client(*node.address, node.is_http) for node in ((others or [leader]) * 2)[:2]]
-    run, start = secrets.token_hex(3), time.monotonic_ns()
+    read_nodes = ((others or [leader]) * 2)[:2]  # A single node serves both readers.
+    readers = [Client(*node.address, node.is_http) for node in read_nodes]
+    run_id, start = secrets.token_hex(3), time.monotonic_ns()
 
-    def do(client: Client, kind: str, key: str, values: list[str]) -> list[Operation]:
+    def call_each(client: Client, kind: str, key: str, values: list[str]) -> list[Operation]:
         seen = []
         for value in values:
             invoked = (time.monotonic_ns() - start) // 1000
@@ -84,28 +86,29 @@ def record(addresses: list[tuple[str, int]], keys: int) -> tuple[str, list[Opera
     with concurrent.futures.ThreadPoolExecutor(3) as pool, contextlib.ExitStack() as stack:
         for client in [leader, *readers]:
             stack.callback(client.close)
-        for key in (f"hunt-{run}-{number}" for number in range(keys)):
-            operations += do(leader, "put", key, ["a"])
-            put = pool.submit(do, leader, "put", key, ["b"])
-            gets = [pool.submit(do, reader, "get", key, [""] * 3) for reader in readers]
-            operations += [one for client in [put, *gets] for one in client.result()]
-            if not any(one.returned is not None for one in put.result()):
+        for key in (f"hunt-{run_id}-{number}" for number in range(keys)):
+            operations += call_each(leader, "put", key, ["a"])
+            put = pool.submit(call_each, leader, "put", key, ["b"])
+            gets = [pool.submit(call_each, reader, "get", key, [""] * 3) for reader in readers]
+            operations += [op for future in [put, *gets] for op in future.result()]
+            if not any(op.returned is not None for op in put.result()):
                 break  # The leader is gone.
             if stage == OWN_SERVER and not any(get.result() for get in gets):
-                break  # Each further key would wait for its gets, too.
-    if stage == OWN_SERVER and not any(one.kind == "get" for one in operations):
+                break  # Otherwise the gets of each further key would also time out.
+    if stage == OWN_SERVER and not any(op.kind == "get" for op in operations):
         raise Failure("your server has given no valid response to a get. It must serve three "
                       "connections at a time; ./practice server tests that")
     return stage, operations
 
 
 def learned(asked: Operation, response: dict[str, Any]) -> list[Operation]:
-    """Nothing of a get that failed, or of a put that surely had no effect."""
+    """Returns the operation to record for this request and its response, in a list. The list is
+    empty for a get that failed, and for a put that surely had no effect."""
     if asked.kind == "get":
         found = ABSENT if response.get("error") == "not_found" else response.get("value")
         if found is None:
             return []
-        # A buggy server may return anything, and a recording has one word for it.
+        # A buggy server may return anything, but a value in a recording must be a single word.
         word = re.sub(r"[^!-~]", "_", str(found)) or '""'
         return [Operation(asked.key, "get", word, asked.invoked, asked.returned)]
     if response.get("outcome") == "not_executed":
@@ -115,14 +118,15 @@ def learned(asked: Operation, response: dict[str, Any]) -> list[Operation]:
 
 
 def _find_nodes(addresses: list[tuple[str, int]]) -> tuple[str, Client, list[Client]]:
-    """The stage's name, its leader, and the other nodes that respond."""
+    """Returns the stage's name, a client of the leader, and clients of the other nodes that
+    respond."""
     nodes = {}
     for address in addresses:
         for client in Client(*address, is_http=True), Client(*address, is_http=False):
             status = client.call("status")
             client.close()
             if not client.is_http and status.get("error") == "bad_request":
-                status = {"stage": OWN_SERVER}  # Its protocol has no status.
+                status = {"stage": OWN_SERVER}  # A learner's server has no status request.
             if "stage" in status:
                 nodes[client] = status
                 break
@@ -132,5 +136,5 @@ def _find_nodes(addresses: list[tuple[str, int]]) -> tuple[str, Client, list[Cli
             "; start a stage with ./play, or name your own server with --server HOST:PORT")
     for client, status in nodes.items():
         if status.get("role", "leader") == "leader":  # A single server has no role.
-            return str(status["stage"]), client, [one for one in nodes if one is not client]
+            return str(status["stage"]), client, [node for node in nodes if node is not client]
     raise Failure("none of the nodes is the leader; name all of them, or try again")

@@ -1,13 +1,14 @@
-"""A recording: what the clients of a real cluster saw, a line for each operation.
+"""Reads and writes recordings, the input of the linearizability checker of hunt 9. A recording
+lists what the clients of a real cluster saw, with a line for each operation:
 
     # KEY  KIND  VALUE  INVOKED  RETURNED
     k1     put   a      0        410
     k1     get   -      120      300
     k1     put   b      450      ?
 
-Times are whole numbers, of any one clock. "-" is an absent key, and "?" a put without
-a response. Each key is absent at first, and its operations are one history: a store is
-linearizable if it is so for each key.
+Times are whole numbers from a single clock. "-" is an absent key, and "?" marks a put without a
+response. Each key is absent at first. The operations on one key form a history, and a store is
+linearizable if the history of each key is.
 """
 import codecs
 import dataclasses
@@ -16,7 +17,7 @@ import pathlib
 from learn.practice.course import Failure
 
 ABSENT = "-"
-OPERATIONS_MAX = 12  # of a key: a learner's checker may try every order
+OPERATIONS_MAX = 12  # per key, because a learner's checker may try every order
 _UNKNOWN = "?"
 _NEVER = 2**64 - 1  # as in history.h
 
@@ -31,22 +32,22 @@ class Operation:
 
 
 def text_of(operations: list[Operation]) -> str:
-    return "".join(f"{one.key} {one.kind} {one.value} {one.invoked} "
-                   f"{_UNKNOWN if one.returned is None else one.returned}\n"
-                   for one in operations)
+    return "".join(f"{op.key} {op.kind} {op.value} {op.invoked} "
+                   f"{_UNKNOWN if op.returned is None else op.returned}\n"
+                   for op in operations)
 
 
 def histories_in(path: pathlib.Path) -> list[list[Operation]]:
-    """One for each key."""
+    """Reads a recording, and returns a history for each key. Raises Failure for an invalid line."""
     data = path.read_bytes()
-    is_wide = data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
-    text = data.decode("utf-16" if is_wide else "utf-8-sig", "replace")
+    is_utf16 = data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
+    text = data.decode("utf-16" if is_utf16 else "utf-8-sig", "replace")
     histories: dict[str, list[Operation]] = {}
     for number, line in enumerate(text.splitlines(), 1):
         if not line.strip() or line.lstrip().startswith("#"):
             continue
         try:
-            operation = _operation_in(line)
+            operation = _parse_operation(line)
         except ValueError as error:
             raise Failure(f"{path}:{number}: {error}") from None
         history = histories.setdefault(operation.key, [])
@@ -56,7 +57,7 @@ def histories_in(path: pathlib.Path) -> list[list[Operation]]:
     return list(histories.values())
 
 
-def _operation_in(line: str) -> Operation:
+def _parse_operation(line: str) -> Operation:
     words = line.split()
     if len(words) != 5 or words[1].lower() not in ("put", "get"):
         raise ValueError("expected KEY, put or get, VALUE, INVOKED and RETURNED")
@@ -73,19 +74,21 @@ def _operation_in(line: str) -> Operation:
 
 
 def for_the_exam(recordings: dict[str, pathlib.Path]) -> str:
-    """The recordings, by their names, as history.cc reads them."""
-    return "".join(
-        "".join(line + "\n" for line in [" ".join(name.split()),
-                                         *map(_ranked, histories_in(path)), ""])
-        for name, path in recordings.items())
+    """Converts the recordings to the text that history.cc reads to test the learner's checker. Each
+    recording becomes its name, a line for each history, and an empty line."""
+    lines = []
+    for name, path in recordings.items():
+        lines += [" ".join(name.split()), *map(_ranked, histories_in(path)), ""]
+    return "".join(line + "\n" for line in lines)
 
 
 def _ranked(history: list[Operation]) -> str:
-    """With 0, 1, 2 and so on for its times. Operations that touch do overlap."""
-    history = sorted(history, key=lambda one: one.invoked)
-    moments = sorted((time, is_end, at) for at, one in enumerate(history)
-                     for is_end, time in enumerate([one.invoked, one.returned])
+    """Returns the history as one line, with each time replaced by its rank: 0, 1, 2 and so on. At
+    equal times, an invocation ranks before a return, so the two operations overlap."""
+    history = sorted(history, key=lambda op: op.invoked)
+    moments = sorted((time, is_end, at) for at, op in enumerate(history)
+                     for is_end, time in enumerate([op.invoked, op.returned])
                      if time is not None)
     rank = {(is_end, at): place for place, (_, is_end, at) in enumerate(moments)}
-    return " ".join(f"{one.kind == 'put':d} {one.value} {rank[0, at]} {rank.get((1, at), _NEVER)}"
-                    for at, one in enumerate(history))
+    return " ".join(f"{op.kind == 'put':d} {op.value} {rank[0, at]} {rank.get((1, at), _NEVER)}"
+                    for at, op in enumerate(history))

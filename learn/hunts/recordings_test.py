@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The files of recordings, as they are written and as people save them."""
+"""Tests that recordings.py reads the files that it writes, also after an editor has saved them."""
 import pathlib
 import random
 import tempfile
@@ -10,13 +10,13 @@ from learn.hunts.recordings import Operation
 from learn.practice.course import Failure
 
 
-def random_history(draw, key):
+def random_history(rng, key):
     history = []
-    for _ in range(draw.randint(1, recordings.OPERATIONS_MAX)):
-        kind, invoked = draw.choice(["put", "get"]), draw.randrange(50)
-        is_unknown = kind == "put" and draw.random() < 0.3
-        history.append(Operation(key, kind, draw.choice("a\u00e4" if kind == "put" else "a-"),
-                                 invoked, None if is_unknown else invoked + draw.randrange(9)))
+    for _ in range(rng.randint(1, recordings.OPERATIONS_MAX)):
+        kind, invoked = rng.choice(["put", "get"]), rng.randrange(50)
+        is_unknown = kind == "put" and rng.random() < 0.3
+        history.append(Operation(key, kind, rng.choice("a\u00e4" if kind == "put" else "a-"),
+                                 invoked, None if is_unknown else invoked + rng.randrange(9)))
     return history
 
 
@@ -32,19 +32,19 @@ class RecordingsTest(unittest.TestCase):
 
     def test_what_is_written_is_read_however_it_is_saved(self):
         for seed in range(200):
-            draw = random.Random(seed)
-            histories = [random_history(draw, f"k{key}") for key in range(3)]
+            rng = random.Random(seed)
+            histories = [random_history(rng, f"k{key}") for key in range(3)]
             text = "# A note.\n" + recordings.text_of(sum(histories, []))
-            text = text.replace("\n", draw.choice(["\n", "\r\n", " \n\n"]))
-            text = text.replace(" put ", draw.choice([" put ", "\tPUT  "]))
-            encoding = draw.choice(["utf-8", "utf-8-sig", "utf-16"])
+            text = text.replace("\n", rng.choice(["\n", "\r\n", " \n\n"]))
+            text = text.replace(" put ", rng.choice([" put ", "\tPUT  "]))
+            encoding = rng.choice(["utf-8", "utf-8-sig", "utf-16"])
             self.assertEqual(histories, self.read(text, encoding), f"seed {seed}")
 
     def test_a_damaged_file_is_read_or_refused_with_its_line(self):
         for seed in range(500):
-            draw = random.Random(seed)
-            text = list(recordings.text_of(random_history(draw, "k")))
-            text[draw.randrange(len(text))] = draw.choice("-? \n\0x9\u00b2")
+            rng = random.Random(seed)
+            text = list(recordings.text_of(random_history(rng, "k")))
+            text[rng.randrange(len(text))] = rng.choice("-? \n\0x9\u00b2")
             self.file.write_text("".join(text), encoding="utf-8")
             try:
                 lines = recordings.for_the_exam({"run": self.file}).splitlines()

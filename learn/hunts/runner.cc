@@ -1,14 +1,16 @@
-// main() of a learner's tests, for judge.py. As with mutants, the linker finds
-// it before that of test_main.cc.
+// main() of the tests that a learner writes in a hunt. trials.py runs the
+// program and reads its output. The linker finds this main() before the one in
+// test_main.cc.
 //
 //   program                    prints the name of each test
-//   program run NAME...        runs these, each in a process of its own
-//   program find NAME...       the same, but a failing run is not shrunk
-//   program announce NAME...   leaders announce commits: see cluster.cc
-//   program lie NAME...        the nodes lie: see trial.h
+//   program run NAME...        runs these tests, each in a child process
+//   program find NAME...       as run, but hunt 7 does not shrink a failure
+//   program announce NAME...   as run, but leaders announce commits at once:
+//                              see cluster.cc
+//   program lie NAME...        as run, but with random results: see trial.h
 //
-// Nothing catches an exception. So when a test fails, its stack still has the
-// learner's lines, and its nodes can still be drawn.
+// Nothing catches an exception. So when a test fails, the stack trace still has
+// the learner's lines, and the nodes still exist and can be printed.
 #include <array>
 #include <cppunit/Exception.h>
 #include <cppunit/Test.h>
@@ -32,7 +34,7 @@
 namespace raft::hunt {
 namespace {
 
-constexpr int kCallsMax = 64;
+constexpr int kStackFramesMax = 64;
 constexpr std::uint64_t kLyingRuns = 50;
 
 const std::map<std::string, TrialMode> kModes = {
@@ -41,12 +43,13 @@ const std::map<std::string, TrialMode> kModes = {
     {"announce", TrialMode::kAnnounce},
     {"lie", TrialMode::kLie}};
 
-// The line is that of ../practice/fault.cc, which does this for SIGSEGV.
-void print_calls(int signal) {
-  std::array<void*, kCallsMax> calls{};
+// Prints the stack, and ends the process by the signal. The first line is the
+// same as in ../practice/fault.cc, which does this for SIGSEGV.
+void print_stack_trace(int signal) {
+  std::array<void*, kStackFramesMax> frames{};
   std::fputs("practice: fault at\n", stderr);
   backtrace_symbols_fd(
-      calls.data(), backtrace(calls.data(), kCallsMax), STDERR_FILENO);
+      frames.data(), backtrace(frames.data(), kStackFramesMax), STDERR_FILENO);
   std::signal(signal, SIG_DFL);
   std::raise(signal);
 }
@@ -66,9 +69,11 @@ void print_calls(int signal) {
   std::abort();
 }
 
-// Runs the test in a new process. With a seed other than 0, the nodes lie.
+// Runs the test in a child process, and returns whether it has passed. `seed`
+// determines the random results in the "lie" mode.
 bool passes(CppUnit::Test& test, std::uint64_t seed) {
-  // The exit status alone would not do: a test may call exit().
+  // A flag in memory shared with the child. The exit status alone is not
+  // enough, because a test may call exit(0).
   static bool& has_returned = *static_cast<bool*>(mmap(
       nullptr, 1, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0));
   has_returned = false;
@@ -77,6 +82,7 @@ bool passes(CppUnit::Test& test, std::uint64_t seed) {
   if (child == 0) {
     liars_seed = seed;
     CppUnit::TestResult result;
+    // Without its protector, CppUnit does not catch exceptions.
     result.popProtector();
     test.run(&result);
     has_returned = true;
@@ -102,19 +108,20 @@ bool passes_despite_lies(CppUnit::Test& test) {
 }  // namespace
 }  // namespace raft::hunt
 
-// The core's fatal() ends here. It is to show the learner's line, too.
+// fatal() in the code under test calls _Exit(). This replacement aborts
+// instead, so that the stack trace shows the learner's line.
 extern "C" void _Exit(int) noexcept {
   std::abort();
 }
 
 int main(int argc, char** argv) {
   using namespace raft::hunt;
-  // One stream, in which the learner's output keeps its place.
+  // Use a single unbuffered stream, so that all output appears in order.
   dup2(STDOUT_FILENO, STDERR_FILENO);
   std::setvbuf(stdout, nullptr, _IONBF, 0);
   std::set_terminate(report_exception);
   for (int signal : {SIGABRT, SIGFPE, SIGILL, SIGXCPU}) {
-    std::signal(signal, print_calls);
+    std::signal(signal, print_stack_trace);
   }
   CppUnit::Test* all = CppUnit::TestFactoryRegistry::getRegistry().makeTest();
   for (int i = 0; argc == 1 && i < all->getChildTestCount(); ++i) {

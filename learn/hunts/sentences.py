@@ -1,6 +1,10 @@
-"""The sentences of a verdict, for judge.py and for the web site's page (book/hunt).
+"""Templates for the verdict on a learner's tests in a hunt. judge.py and the web site's page
+(book/hunt) both use them.
 
-The page only replaces each {name}, so a field has no format and no attribute.
+{title} is a test's name, {where} its failing line, and {said} its output. {subject} is "core" or
+"store": the code under test.
+
+The page only replaces each {name}, so a field must have no format specifier and no attribute.
 """
 SENTENCES = {
     "does_not_compile": "It does not compile:\n{said}",
@@ -22,7 +26,7 @@ SENTENCES = {
               "the number from that one, so its finds do not count. Work out each expected value "
               "from the paper, and assert it.",
 
-    # The fate of a bug.
+    # Whether a bug is found.
     "is_found": "Bug {number} is found by {title}{where}{also}. Its {subject} breaks this rule: "
                 "{rule}. {shipped}",
     "also": " (also by {titles})",
@@ -40,11 +44,12 @@ SENTENCES = {
     "done": " Done.",
 }
 
-# How an endless loop ends, by what the test's trial says.
+# Maps a phrase in the output of a test that has exceeded a limit to the {fate} of "too_slow".
 EXHAUSTED = {"CPU time limit": "uses up its CPU time", "std::bad_alloc": "uses up its memory",
              "It printed without end": "prints without end",
              "It did not end within": "does not end"}
 
 
 def say(name: str, **fields: object) -> str:
+    """Returns the template with this name, with its fields filled in."""
     return SENTENCES[name].format(**fields)

@@ -1,3 +1,5 @@
+// Implements the SessionCluster of hunt C. calls.h records each call, and may
+// falsify its result: see trial.h.
 #include "learn/hunts/session_cluster.h"
 
 #include <array>
@@ -54,13 +56,15 @@ struct SessionCluster::Nodes {
     const Replica& replica = at(id).replica.emplace(
         RaftOptions{.id = id, .members = {1, 2, 3}, .leader = kLeaderId},
         at(id).disk);
-    // A server has no option for the size of its table.
+    // A Replica has no option for the size of its session table, so replace its
+    // store in place.
     auto* store = const_cast<KvStore*>(&replica.store());
     std::destroy_at(store);
     std::construct_at(store, KvStoreLimits{.sessions_max = kSessionsMax});
   }
 
-  // What a server does with its replica. A fixed leader replaces no entry.
+  // Runs the node's replica on these events, and acts on its output as a server
+  // does. A fixed leader replaces no entry, so the disk only grows.
   void run(NodeId id, std::vector<Event> events) {
     Node& node = at(id);
     for (TimePoint next = now; node.replica && next <= now;) {
@@ -69,7 +73,8 @@ struct SessionCluster::Nodes {
       for (const auto& [done, result] : output.answers) done(result);
       if (!output.write) continue;
       for (const Entry& entry : output.write->entries) node.disk.append(entry);
-      for (const Envelope& one : output.write->messages) network.push_back(one);
+      for (const Envelope& sent : output.write->messages)
+        network.push_back(sent);
     }
   }
 
@@ -107,7 +112,8 @@ SessionCluster::SessionCluster() : nodes_(std::make_shared<Nodes>()) {
 }
 
 Response SessionCluster::call(NodeId id, const Put& put) {
-  Response& response = nodes_->response = Response::kRefused;
+  Response& response = nodes_->response;
+  response = Response::kRefused;  // unless the node responds
   nodes_->propose(id, put, [&](const WriteResult& result) {
     response = response_of(result);
   });

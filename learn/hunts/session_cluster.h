@@ -1,9 +1,12 @@
-// All that the tests of hunt C need: three nodes of stage 4, as their clients
-// see them. Node 1 is the leader. Each node has room for two sessions. A
-// SessionCluster is not thread-safe, and its copies drive the same nodes.
+// The API for the tests that you write in hunt C: three nodes of stage 4, as
+// their clients see them. Node 1 is the leader. A node keeps a session for each
+// client: the serial number and the result of its latest write. Each node has
+// room for two sessions. A SessionCluster is not thread-safe, and its copies
+// drive the same nodes.
 //
-// For maintainers: learners' files include this one. So add only members of its
-// classes; any other new name could clash with a learner's.
+// For maintainers: learners' files include this header, so never rename or
+// remove anything in it. Add only members of classes, because any other new
+// name could clash with a learner's.
 #pragma once
 
 #include <cstdint>
@@ -26,34 +29,36 @@ struct Put {
 
 enum class Response {
   kDone,  // the write has taken effect, now or earlier
-  kRefused,  // by a node that is down, does not lead, or has no majority
+  kRefused,  // the node is down, is not the leader, or has no majority
   kStale,  // the session has had a higher serial number
   kExpired,  // the client has no session, and the serial number is not 1
 };
 
-// After each function but send(), the running nodes have told each other all
-// that they know.
+// After each function except send(), the running nodes exchange messages until
+// they are up to date.
 class SessionCluster {
  public:
-  // Nodes 1, 2 and 3 run, and have no keys.
+  // Starts nodes 1, 2 and 3, with no keys.
   SessionCluster();
 
   // Sends the write to a node, and waits for the response.
   Response call(NodeId id, const Put& put);
 
-  // Sends it, and does not wait. The node takes it, but has told nobody yet
-  // when the next function begins. The response is lost.
+  // Sends the write to a node, and does not wait. When the next function
+  // begins, the node has received the write, but none of its messages has
+  // arrived. The response is lost.
   void send(NodeId id, const Put& put);
 
-  // The value in this node's map; nothing if the key is absent.
-  // REQUIRES: the node runs. If it has restarted, it has since been part of a
-  // running majority with the leader: only so can it learn what is committed.
+  // Returns the key's value on this node, or std::nullopt if the key is absent.
+  // REQUIRES: the node is running. If it has restarted, it has since been part
+  // of a running majority that includes the leader, because otherwise it can't
+  // know which entries are committed.
   std::optional<std::string> get(NodeId id, const std::string& key) const;
 
-  // The node stops, as with kill -9.
+  // Stops the node, as kill -9 does.
   void crash(NodeId id);
 
-  // The node starts with only its log. A node that runs crashes first.
+  // Starts the node with only its log. A running node is crashed first.
   void restart(NodeId id);
 
  private:

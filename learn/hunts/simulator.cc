@@ -1,5 +1,6 @@
-// Gives the states of random runs to a learner's check(). If that fails, the
-// run is shrunk, and its remaining steps are printed.
+// The test of hunt 7. It passes the node states of random runs (random_run.h)
+// to the learner's check(). If check() fails, the run is shrunk: steps are
+// removed as long as it still fails. Then the remaining steps are printed.
 #include <algorithm>
 #include <array>
 #include <csignal>
@@ -20,55 +21,57 @@
 
 namespace raft::hunt {
 
-void check(const NodeState& node);  // the learner's
+void check(const NodeState& node);  // The learner writes this function.
 
 namespace random_run {
 namespace {
 
 constexpr std::uint64_t kRuns = 200;
-constexpr std::size_t kStepsInOneCutMax = 4;
+constexpr std::size_t kShortRangeMax = 4;
 constexpr int kOutOfMemory = 99;  // an exit status
 
 using Steps = std::vector<Step>;
 
-// What the process of a run leaves behind, however it ends.
-struct Trail {
-  bool is_checking = false;
+// The steps that a run has taken. The trace is in shared memory, so the parent
+// process can read it however the child ends.
+struct Trace {
+  bool is_checking = false;  // true while the learner's check() runs
   std::size_t size = 0;
   std::array<Step, kStepsMax> steps = {};
 
   Steps taken() const { return {steps.data(), steps.data() + size}; }
 };
 
-Trail& trail = *static_cast<Trail*>(mmap(nullptr,
-                                         sizeof(Trail),
+Trace& trace = *static_cast<Trace*>(mmap(nullptr,
+                                         sizeof(Trace),
                                          PROT_READ | PROT_WRITE,
                                          MAP_SHARED | MAP_ANONYMOUS,
                                          -1,
                                          0));
 
 void check_state(const NodeState& node) {
-  trail.is_checking = true;
+  trace.is_checking = true;
   check(observed(node, new_moment()));
-  trail.is_checking = false;
+  trace.is_checking = false;
 }
 
 void take(Run& run, const Step& step) {
-  trail.steps.at(trail.size++) = step;
+  trace.steps.at(trace.size++) = step;
   run.take(step);
 }
 
 void run_seed(std::uint64_t seed) {
-  trail.size = 0;
+  trace.size = 0;
   Run run(size_of(seed), {.check = check_state});
   draw_steps(seed, run, [&](const Step& step) { take(run, step); });
 }
 
-// Whether `act` ends within check(). It gets a silent process of its own, in
-// which the learner's static variables are new. A CHECK of a broken core may
-// end it, too, but that is no find.
-bool ends_in_check(const std::function<void()>& act) {
-  trail.is_checking = false;
+// Runs `act` in a child process without output, so that the learner's static
+// variables start afresh. Returns whether the process has ended inside check().
+// A CHECK in faulty Raft code may also end the process, but that does not
+// count, because the learner's invariant has not found it.
+bool fails_in_check(const std::function<void()>& act) {
+  trace.is_checking = false;
   const pid_t child = fork();
   CHECK(child >= 0);
   if (child == 0) {
@@ -81,22 +84,24 @@ bool ends_in_check(const std::function<void()>& act) {
   }
   int status = 0;
   CHECK(waitpid(child, &status, 0) == child);
-  // To shrink an endless loop would take that time again and again.
+  // Give up on an endless loop: each attempt to shrink it would run to the
+  // limit.
   if (WIFSIGNALED(status) && WTERMSIG(status) == SIGXCPU) std::raise(SIGXCPU);
   if (WIFEXITED(status) && WEXITSTATUS(status) == kOutOfMemory) {
     throw std::bad_alloc();
   }
-  return trail.is_checking;
+  return trace.is_checking;
 }
 
-// If `simpler` fails too, it replaces `steps`.
+// Runs the steps `simpler`, and returns whether check() fails. If so, the steps
+// up to the failure replace `steps`.
 bool try_instead(NodeId size, const Steps& simpler, Steps& steps) {
-  const bool fails = ends_in_check([&] {
-    trail.size = 0;
+  const bool fails = fails_in_check([&] {
+    trace.size = 0;
     Run run(size, {.check = check_state});
     for (const Step& step : simpler) take(run, step);
   });
-  if (fails) steps = trail.taken();
+  if (fails) steps = trace.taken();
   return fails;
 }
 
@@ -106,15 +111,17 @@ Steps without(Steps steps, std::size_t first, std::size_t count) {
   return steps;
 }
 
-void cut_stretches(NodeId size, std::size_t count, Steps& steps) {
+// Removes ranges of `count` consecutive steps that the failure does not need.
+void remove_ranges(NodeId size, std::size_t count, Steps& steps) {
   for (std::size_t i = 0; i + count <= steps.size();) {
     if (try_instead(size, without(steps, i, count), steps)) continue;
-    i += count > kStepsInOneCutMax ? count / 2 : 1;
+    i += count > kShortRangeMax ? count / 2 : 1;
   }
 }
 
-// Two timeouts that keep two nodes in the same term can only go together.
-void cut_pairs(NodeId size, Steps& steps) {
+// Removes pairs of steps of the same kind. For example, two timeouts that keep
+// two nodes in the same term can only be removed together.
+void remove_pairs(NodeId size, Steps& steps) {
   for (std::size_t i = 0; i < steps.size(); ++i) {
     for (std::size_t j = i + 2; j < steps.size(); ++j) {
       if (steps[i].kind != steps[j].kind) continue;
@@ -123,7 +130,8 @@ void cut_pairs(NodeId size, Steps& steps) {
   }
 }
 
-void cut_responses(NodeId size, Steps& steps) {
+// Reduces a call to its request if the failure does not need the response.
+void remove_responses(NodeId size, Steps& steps) {
   for (std::size_t i = 0; i < steps.size(); ++i) {
     if (steps[i].kind != Step::Kind::kCall) continue;
     Steps simpler = steps;
@@ -136,17 +144,17 @@ Steps shrunk(NodeId size, Steps steps) {
   for (std::size_t before = 0; before != steps.size();) {
     before = steps.size();
     for (std::size_t count = before / 2; count > 0;) {
-      cut_stretches(size, count, steps);
-      count = count > 2 * kStepsInOneCutMax ? count / 2 : count - 1;
+      remove_ranges(size, count, steps);
+      count = count > 2 * kShortRangeMax ? count / 2 : count - 1;
     }
-    if (before == steps.size()) cut_pairs(size, steps);
+    if (before == steps.size()) remove_pairs(size, steps);
   }
-  cut_responses(size, steps);
+  remove_responses(size, steps);
   return steps;
 }
 
-// With the fields that describe() leaves out.
-std::string in_full(const NodeState& node) {
+// Returns the text of describe(), and the fields that it leaves out.
+std::string describe_in_full(const NodeState& node) {
   std::string text = "check() was called with:\n    " + describe(node) +
                      "        applied {" + text_of(node.applied) + "}";
   for (const auto& [peer, index] : node.match_index) {
@@ -164,13 +172,13 @@ void replay(std::uint64_t seed, const Steps& steps) {
       std::to_string(seed).c_str(),
       std::to_string(size_of(seed)).c_str());
   const auto check_shown = [](const NodeState& node) {
-    picture() = [node] { return in_full(node); };
+    picture() = [node] { return describe_in_full(node); };
     check(node);
   };
   const auto print = [](const std::string& line) {
     std::fputs(line.c_str(), stdout);
   };
-  Run run(size_of(seed), {.check = check_shown, .tell = print});
+  Run run(size_of(seed), {.check = check_shown, .trace = print});
   for (const Step& step : steps) run.take(step);
   end_test("check() has failed in this run, but not when it was repeated.");
 }
@@ -180,18 +188,20 @@ void replay(std::uint64_t seed, const Steps& steps) {
 
 TEST(your_invariants) {
   using namespace random_run;
-  // verdicts_test.py shows by this that no seed is needed for its luck.
+  // verdicts_test.py sets this variable to check that the hunt does not depend
+  // on a lucky seed.
   const char* text = std::getenv("HUNT_FIRST_SEED");
   const std::uint64_t first = text ? std::stoull(text) : 1;
   if (trial_mode == TrialMode::kLie) return run_seed(first);
   for (std::uint64_t seed = first; seed < first + kRuns; ++seed) {
-    if (!ends_in_check([&] { run_seed(seed); })) continue;
-    const Steps steps = trail.taken();
+    if (!fails_in_check([&] { run_seed(seed); })) continue;
+    const Steps steps = trace.taken();
     const bool is_shown = trial_mode != TrialMode::kFind;
     replay(seed, is_shown ? shrunk(size_of(seed), steps) : steps);
   }
-  // The learner may want to see what check() prints. Not on a broken core,
-  // whose CHECK would end the test.
+  // Repeat one run with output, because the learner may want to see what
+  // check() prints. Faulty Raft code runs in the mode kFind and skips this,
+  // because one of its CHECKs could end the test.
   if (trial_mode == TrialMode::kRun) run_seed(first);
 }
 

@@ -1,5 +1,6 @@
-// Looks for seeds whose steps fail, and examines what the learner's shrink()
-// makes of them.
+// The course's test for hunt 8. It generates random steps until they violate a
+// safety property of Raft, and checks the result of the learner's shrink() on
+// them.
 #include "learn/hunts/steps.h"
 
 #include <algorithm>
@@ -16,13 +17,13 @@ namespace raft::hunt {
 namespace {
 
 constexpr NodeId kSize = 3;
-constexpr std::size_t kStepsOfASeed = 40;
-constexpr std::size_t kFailingSeeds = 8;  // that shrink() is given
+constexpr std::size_t kStepsPerSeed = 40;
+constexpr std::size_t kFailingSeeds = 8;  // how many are given to shrink()
 
-// The two properties, with what they remember of a run.
-class Safety {
+// Checks Election Safety and Leader Completeness (Fig. 3) during one run.
+class SafetyChecker {
  public:
-  // Returns how the node violates one of them; empty if it does not.
+  // Returns a description of the node's violation; empty if there is none.
   std::string check(const NodeState& node) {
     if (node.role != Role::kLeader) return "";
     const Term now = node.current_term;
@@ -48,7 +49,7 @@ class Safety {
   std::map<Term, Log> applied_;  // by the leader of each term
 };
 
-// Takes the step. Returns it as a statement of a test.
+// Performs the step. Returns the call as C++ source, such as "restart(2)".
 std::string take_step(Cluster& cluster, const Step& step) {
   const std::string node = std::to_string(step.node);
   const std::string other = std::to_string(step.other);
@@ -74,10 +75,11 @@ std::string take_step(Cluster& cluster, const Step& step) {
   }
 }
 
-// The run up to its first violation, as the body of a test. Empty without one.
+// Plays the steps up to the first violation, and returns them as the C++ body
+// of a test. Returns an empty string if there is no violation.
 std::string scenario_of(const Steps& steps) {
   Cluster cluster(kSize);
-  Safety safety;
+  SafetyChecker safety;
   std::string text = "Cluster cluster(3);\n";
   for (const Step& step : steps) {
     text += "cluster." + take_step(cluster, step) + ";\n";
@@ -89,7 +91,8 @@ std::string scenario_of(const Steps& steps) {
   return "";
 }
 
-// Each seed leaves out some kinds of steps, as the simulator does with faults.
+// Returns the random steps of a seed. Each seed uses only some kinds of steps,
+// as the course's simulator does with its faults.
 Steps steps_of(std::uint64_t seed) {
   using enum Step::Kind;
   Random random({seed});
@@ -97,7 +100,7 @@ Steps steps_of(std::uint64_t seed) {
       {{kTimeOut, kCall, kCall, kReplicate, kReplicate, kRestart},
        {kCampaign, kCampaign, kReplicate, kReplicate, kRestart}}};
   const std::vector<Step::Kind>& kinds = mixes[random.below(mixes.size())];
-  Steps steps(kStepsOfASeed);
+  Steps steps(kStepsPerSeed);
   for (Step& step : steps) {
     step.kind = kinds[random.below(kinds.size())];
     step.node = 1 + random.below(kSize);
@@ -106,7 +109,7 @@ Steps steps_of(std::uint64_t seed) {
   return steps;
 }
 
-bool is_part_of(const Steps& part, const Steps& whole) {
+bool is_subsequence(const Steps& part, const Steps& whole) {
   auto next = part.begin();
   for (const Step& step : whole) {
     if (next != part.end() && *next == step) ++next;
@@ -114,14 +117,15 @@ bool is_part_of(const Steps& part, const Steps& whole) {
   return next == part.end();
 }
 
-Steps examined_shrink(std::uint64_t seed) {
+// Returns the result of the learner's shrink(). Ends the test if it is wrong.
+Steps checked_shrink(std::uint64_t seed) {
   const Steps steps = steps_of(seed);
   const Steps shrunk = shrink(steps);
   const std::string result = "Of the " + std::to_string(steps.size()) +
                              " steps of seed " + std::to_string(seed) +
                              ", shrink() returns " +
                              std::to_string(shrunk.size());
-  if (!is_part_of(shrunk, steps)) {
+  if (!is_subsequence(shrunk, steps)) {
     end_test(result + ", but it may only leave steps out.");
   }
   if (!fails(shrunk)) end_test(result + ", and these do not fail.");
@@ -145,22 +149,23 @@ bool fails(const Steps& steps) {
 
 namespace raft::exam {
 
-// REQUIRES: the core has a bug.
+// REQUIRES: the Raft code under test has a bug, or else no seed ever fails.
 TEST(your_shrink) {
   using namespace hunt;
-  // verdicts_test.py shows by this that no seed is needed for its luck.
+  // verdicts_test.py sets this variable to check that the hunt does not depend
+  // on a lucky seed.
   const char* first = std::getenv("HUNT_FIRST_SEED");
   std::map<std::uint64_t, Steps> shrunk;  // by seed
   for (std::uint64_t seed = first ? std::stoull(first) : 1;
        shrunk.size() < kFailingSeeds;
        ++seed) {
-    if (fails(steps_of(seed))) shrunk[seed] = examined_shrink(seed);
+    if (fails(steps_of(seed))) shrunk[seed] = checked_shrink(seed);
   }
   const auto& [seed, steps] = *std::ranges::min_element(
-      shrunk, {}, [](const auto& one) { return one.second.size(); });
+      shrunk, {}, [](const auto& result) { return result.second.size(); });
   std::printf("// Seed %s, shrunk from %zu steps to %zu.\n%s",
               std::to_string(seed).c_str(),
-              kStepsOfASeed,
+              kStepsPerSeed,
               steps.size(),
               scenario_of(steps).c_str());
 }

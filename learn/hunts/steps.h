@@ -1,6 +1,8 @@
-// Random runs of a Cluster of three, as lists of steps that can be shortened.
+// The API for hunt 8, in which you shrink a failing test case. A test case is a
+// list of steps on a Cluster of three nodes.
 //
-// Learners' files include this one, so later releases only add to it.
+// For maintainers: learners' files include this header, so never rename or
+// remove anything in it.
 #pragma once
 
 #include <vector>
@@ -9,7 +11,9 @@
 
 namespace raft::hunt {
 
-// One call of the Cluster, such as restart(2). Any list of steps can be played.
+// One call of a Cluster's function, such as restart(2). `node` is the first
+// argument, and `other` the second node, if the function takes one. Any list of
+// steps is valid.
 struct Step {
   enum class Kind { kTimeOut, kCall, kCampaign, kReplicate, kRestart };
 
@@ -25,7 +29,9 @@ using Steps = std::vector<Step>;
 // Completeness (Fig. 3) is violated after one of them.
 bool fails(const Steps& steps);
 
-// The learner's. REQUIRES: fails(steps).
+// The learner writes this function. It returns a subsequence of the steps that
+// still fails, and from which no single step can be removed. REQUIRES:
+// fails(steps).
 Steps shrink(Steps steps);
 
 }  // namespace raft::hunt

@@ -1,3 +1,6 @@
+// Implements the KvStore of hunt A, a wrapper around stage 0's store. To find
+// out whether a learner's test can fail at all, the test is also run with
+// random results. Only then does liar_for() return a generator: see trial.h.
 #include "learn/hunts/store.h"
 
 #include <array>
@@ -12,6 +15,7 @@ using calls::literal;
 
 constexpr std::array kStatuses = {"kDone", "kNotFound", "kConflict"};
 
+// Guards the global state of calls.h and trial.h.
 std::mutex calls_mutex;
 
 std::string text_of(const Command& command) {

@@ -1,8 +1,10 @@
-// All that the tests of hunt A need: the KvStore of stage0_kv/store/kv_store.h,
-// and put(), remove() and cas(), which make its commands. It is thread-safe.
+// The API for the tests that you write in hunt A: the KvStore of
+// stage0_kv/store/kv_store.h, and the functions put(), remove() and cas(),
+// which make its commands. The store is thread-safe.
 //
-// For maintainers: learners' files include this one. So add only members of its
-// class; any other new name could clash with a learner's.
+// For maintainers: learners' files include this header, so never rename or
+// remove anything in it. Add only members of classes, because any other new
+// name could clash with a learner's.
 #pragma once
 
 #include <cstddef>
@@ -16,7 +18,8 @@
 
 namespace raft::hunt {
 
-// Passes each call on to the real store, and notes it for the verdict.
+// Passes each call on to the real store, and records it, so that a failing test
+// can show its last calls.
 class KvStore {
  public:
   KvStore();
@@ -27,7 +30,7 @@ class KvStore {
 
  private:
   raft::KvStore store_;
-  std::uint64_t moment_ = 0;  // see trial.h
+  std::uint64_t moment_ = 0;  // the current Moment of trial.h
 };
 
 }  // namespace raft::hunt

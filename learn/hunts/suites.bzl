@@ -1,4 +1,7 @@
-"""What the hunts link, in the stage whose core they use: see //tests:suites.bzl."""
+"""Declares the targets of the hunts (./practice hunt) in the package of the stage that they test.
+
+A learner's tests are linked with several "cores": correct and faulty versions of the stage's code,
+which hunts.bzl lists. //tests:suites.bzl calls hunt_suites() for each stage."""
 
 load("//learn/hunts:hunts.bzl", "HUNTS", "LEVEL_BUGS", "STAGE", "STAGE_CORES")
 load("//learn/practice:kit.bzl", "practice_variants")
@@ -7,29 +10,42 @@ load("//tools:cc.bzl", "combined_library", "each_stage", "raft_cc_test", "stage_
 _RUNNER = "//learn/hunts:runner"
 
 def hunt_suites():
-    """To be called when the stage's mutants are declared."""
+    """Declares this stage's targets for hunts. Call it after the stage's mutants are declared."""
     stage = stage_number()
     if stage == 0:
-        _first_library("store", [":store", "//tests/parts:headers"])
+        _light_library("store", [":store", "//tests/parts:headers"])
         _hunts(":hunt_store", tags = ["nightly"])
     if stage in (2, 3):
-        _first_library("kv_cluster", [":raft"])
+        _light_library("kv_cluster", [":raft"])
     if stage == 3:
         _hunts(":hunt_kv_cluster", tags = ["nightly"])
     if stage == 4:
-        _first_library("session_cluster", [":replica"])
+        _light_library("session_cluster", [":replica"])
         _hunts(":hunt_session_cluster", tags = ["nightly"])
     if stage in (7, 8):
-        _library("hunt_text_cluster", ["text_cluster.cc"], [":paper_helpers", "//learn/hunts:calls"])
+        _library(
+            "hunt_text_cluster",
+            ["text_cluster.cc"],
+            [":paper_helpers", "//learn/hunts:calls"],
+        )
         _hunts(":hunt_text_cluster", tags = ["nightly"])
     if stage == 6:
-        _library("hunt_nodes", ["cluster.cc", "follower.cc", "nodes.cc", "observer.cc"], [":paper_helpers"])
-        _library("hunt_simulator", ["random_run.cc", "random_steps.cc", "simulator.cc"], [":hunt_nodes"])
+        _library(
+            "hunt_nodes",
+            ["cluster.cc", "follower.cc", "nodes.cc", "observer.cc"],
+            [":paper_helpers"],
+        )
+        _library(
+            "hunt_simulator",
+            ["random_run.cc", "random_steps.cc", "simulator.cc"],
+            [":hunt_nodes"],
+        )
         _library("hunt_steps", ["steps.cc"], [":hunt_nodes"])
         _library("hunt_history", ["history.cc"], [":hunt_nodes", "//tests/chaos:chaos_lib"])
         _hunts(":hunt_nodes", solutions_need = [":hunt_steps"])
 
-        # For the tests that the levels print: see //learn/levels:proofs_test.
+        # A level (./play levels) can print a win as a test. //learn/levels:proofs_test links such
+        # tests with these cores.
         _variants("levels", LEVEL_BUGS, [":hunt_nodes"])
 
 def _hunts(library, solutions_need = [], tags = []):
@@ -40,7 +56,8 @@ def _hunts(library, solutions_need = [], tags = []):
         own = [":" + hunt["library"]] if "library" in hunt else []
         _variants("hunt_" + hunt["name"], hunt["right"] + hunt["bugs"].keys(), own + [library])
 
-    # The solutions pass on the course's core. All else is proved each night.
+    # This test checks only that the solutions pass on the course's core.
+    # //learn/hunts:verdicts_test checks each night that they find the bugs.
     tasks = ["tasks/%s.cc" % hunt["name"] for hunt in hunts]
     _library("hunt_solutions", tasks, solutions_need + [library])
     raft_cc_test(
@@ -61,8 +78,9 @@ def _variants(name, cores, libraries):
             variants[core] = [":mutant_" + core] + libraries + [_RUNNER]
     practice_variants(name, variants)
 
-def _first_library(name, deps):
-    """For hunt A, B or C. Without the helpers of the course's tests, it is built sooner."""
+def _light_library(name, deps):
+    """Declares the library of hunt A, B or C. It does not depend on the helpers of the course's
+    tests, so it builds faster."""
     combined_library(
         name = "hunt_" + name,
         testonly = True,

@@ -1,3 +1,5 @@
+// Implements the TextCluster of hunts D and E. The file is compiled for stage 7
+// and for stage 8.
 #include "learn/hunts/text_cluster.h"
 
 #include <cstdio>
@@ -15,11 +17,12 @@ namespace raft::hunt {
 namespace {
 
 constexpr NodeId kNodesMax = 7;
-// A follower may need one to be heard, two for a snapshot to begin, one when it
-// is installed, and one for each commit that it is to hear of.
+// A follower may need one heartbeat to be heard by the leader, two for a
+// snapshot to begin, one when the snapshot is installed, and one for each
+// commit that it must learn of.
 constexpr int kHeartbeatsMax = 10;
 
-// A command, "no-op", or a configuration: "[1 2 3]".
+// Returns the entry's command, "no-op", or a configuration such as "[1 2 3]".
 std::string text_of(const Entry& entry) {
   if (entry.type == EntryType::kCommand) return entry.command;
 #if RAFT_HAS_MEMBERS
@@ -42,41 +45,49 @@ bool is_changing([[maybe_unused]] const RaftNode& node) {
 
 class TextCluster::Nodes final : public Compactions {
  public:
-  // The base class has started all nodes as members.
-  explicit Nodes(NodeId founders)
+  // The base class starts all nodes as members. So restart them with start()
+  // below, which makes only the nodes up to `first_members` members.
+  explicit Nodes(NodeId first_members)
       : Compactions({.logs = std::vector<std::vector<Term>>(
-                         RAFT_HAS_MEMBERS ? kNodesMax : founders)}),
-        founders_(founders) {
+                         RAFT_HAS_MEMBERS ? kNodesMax : first_members)}),
+        first_members_(first_members) {
     for (NodeId id = 1; id <= size(); ++id) restart(id);
     picture() = [this] { return draw(); };
   }
   ~Nodes() { picture() = nullptr; }
 
-  // These three end the test if there is no such node.
-  NodeId known(NodeId id) const {
+  void require_node(NodeId id) const {
     if (id < 1 || id > size()) {
       end_test("There is no node " + std::to_string(id) + ".");
     }
+  }
+
+  // These three end the test if there is no such node. running() also ends it
+  // if the node is down. existing() and running() return `id`.
+  NodeId existing(NodeId id) const {
+    require_node(id);
     return id;
   }
   bool leads(NodeId id) {
-    return is_running(known(id)) && role(id) == Role::kLeader;
+    return is_running(existing(id)) && role(id) == Role::kLeader;
   }
   NodeId running(NodeId id) const {
-    if (is_running(known(id))) return id;
+    if (is_running(existing(id))) return id;
     end_test("Node " + std::to_string(id) + " is down. Restart it first.");
   }
 
-  // Delivers what waits, and then the responses.
+  // Delivers the waiting messages, and then their responses.
   void round_trip() {
     for (int way = 0; way < 2; ++way) {
       for (std::size_t left = on_the_wire(); left > 0; --left) deliver_next();
     }
   }
 
-  // The leader, or with kNoNode each one, sends heartbeats until the goal is
-  // reached. Returns whether it is.
-  bool talk(NodeId leader, const std::function<bool()>& goal = nullptr) {
+  // The leader sends heartbeats until `goal` is true, at most kHeartbeatsMax
+  // times. If `leader` is kNoNode, all leaders do. Returns whether the goal is
+  // reached, so false without a goal.
+  bool send_heartbeats_until(NodeId leader,
+                             const std::function<bool()>& goal = nullptr) {
     const auto is_reached = [&] { return goal && goal(); };
     for (int beats = 0; beats < kHeartbeatsMax && !is_reached(); ++beats) {
       for (NodeId id = 1; id <= size(); ++id) {
@@ -92,18 +103,20 @@ class TextCluster::Nodes final : public Compactions {
 
   bool commit(NodeId leader) {
     const Index last = node(leader).log().last_index();
-    return talk(leader, [&, before = term(leader)] {
+    return send_heartbeats_until(leader, [&, before = term(leader)] {
       return term(leader) == before && node(leader).commit_index() >= last;
     });
   }
 
-  // What the test hears at the end of a step: see trial.h.
-  bool outcome(bool truth) {
+  // These two return `truth`, except in the "lie" mode of trial.h, where they
+  // may return a random result. observed_result() also begins a new Moment.
+  bool observed_result(bool truth) {
     moment = new_moment();
     std::optional<Random> liar = liar_for(moment, 0);
     return liar && liar->below(2) == 0 ? !truth : truth;
   }
-  std::string heard(const std::string& truth, const std::string& question) {
+  std::string observed_text(const std::string& truth,
+                            const std::string& question) {
     calls::add_value(truth);
     return calls::observed(truth, moment, question).value_or("");
   }
@@ -112,7 +125,7 @@ class TextCluster::Nodes final : public Compactions {
     std::string text;
     for (NodeId id = 1; id <= size(); ++id) {
       const bool waits_to_join =
-          id > founders_ && disk(id).empty() && stored_base(id).index == 0;
+          id > first_members_ && disk(id).empty() && stored_base(id).index == 0;
       if (waits_to_join) continue;
       text += "node " + std::to_string(id) +
               (is_running(id) ? describe(id) : "  down") +
@@ -121,7 +134,7 @@ class TextCluster::Nodes final : public Compactions {
     return text;
   }
 
-  std::set<NodeId> side;  // of the partition
+  std::set<NodeId> side;  // the nodes on one side of the partition
   Moment moment = new_moment();
 
  private:
@@ -144,7 +157,7 @@ class TextCluster::Nodes final : public Compactions {
 
   RaftNode start(NodeId id, const Disk& disk, const NodeSpec& spec) override {
     NodeSpec own = spec;
-    own.nodes = id <= founders_ ? founders_ : 0;
+    own.nodes = id <= first_members_ ? first_members_ : 0;
     return Compactions::start(id, disk, own);
   }
 
@@ -153,7 +166,7 @@ class TextCluster::Nodes final : public Compactions {
     Compactions::send(std::move(envelope));
   }
 
-  const NodeId founders_;
+  const NodeId first_members_;
 };
 
 TextCluster::TextCluster(NodeId size) {
@@ -166,16 +179,17 @@ TextCluster::TextCluster(NodeId size) {
 bool TextCluster::write(NodeId leader, const std::string& command) {
   if (command.empty()) end_test("A command must not be empty.");
   if (nodes_->leads(leader) && !is_changing(nodes_->node(leader))) {
-    nodes_->talk(leader);
+    nodes_->send_heartbeats_until(leader);
   }
-  return nodes_->outcome(nodes_->leads(leader) &&
-                         nodes_->node(leader).propose(command) &&
-                         nodes_->commit(leader));
+  return nodes_->observed_result(nodes_->leads(leader) &&
+                                 nodes_->node(leader).propose(command) &&
+                                 nodes_->commit(leader));
 }
 
 bool TextCluster::elect(NodeId id) {
-  nodes_->talk(nodes_->running(id));  // An old leader learns that it is none.
-  // The refusals of the first attempt may tell it of a later term.
+  // If the node is a deposed leader, this makes it step down.
+  nodes_->send_heartbeats_until(nodes_->running(id));
+  // The refusals in the first attempt may tell the node of a later term.
   for (int attempt = 0; attempt < 2 && !nodes_->leads(id); ++attempt) {
     const Term before = nodes_->term(id);
     for (int i = 0; i < kElectionTicksMax && nodes_->term(id) == before; ++i) {
@@ -184,11 +198,12 @@ bool TextCluster::elect(NodeId id) {
     nodes_->round_trip();
     nodes_->drop_all();
   }
-  return nodes_->outcome(nodes_->leads(id));
+  return nodes_->observed_result(nodes_->leads(id));
 }
 
 void TextCluster::settle() {
-  nodes_->outcome(nodes_->talk(kNoNode));
+  nodes_->send_heartbeats_until(kNoNode);
+  nodes_->moment = new_moment();
 }
 
 void TextCluster::snapshot(NodeId id) {
@@ -197,21 +212,22 @@ void TextCluster::snapshot(NodeId id) {
 }
 
 void TextCluster::partition(const std::set<NodeId>& side) {
-  for (NodeId id : side) nodes_->known(id);
+  for (NodeId id : side) nodes_->require_node(id);
   nodes_->side = side;
 }
 
 void TextCluster::crash(NodeId id) {
-  nodes_->crash(nodes_->known(id));
+  nodes_->crash(nodes_->existing(id));
 }
 
 void TextCluster::restart(NodeId id) {
-  nodes_->restart(nodes_->known(id));
+  nodes_->restart(nodes_->existing(id));
   nodes_->moment = new_moment();
 }
 
 std::string TextCluster::applied(NodeId id) const {
-  return nodes_->heard(nodes_->state(nodes_->running(id)), std::to_string(id));
+  return nodes_->observed_text(nodes_->state(nodes_->running(id)),
+                               std::to_string(id));
 }
 
 void TextCluster::show() const {
@@ -221,25 +237,27 @@ void TextCluster::show() const {
 #if RAFT_HAS_MEMBERS
 bool TextCluster::change(NodeId leader, const std::set<NodeId>& members) {
   if (members.empty()) end_test("A cluster needs at least one member.");
-  for (NodeId id : members) nodes_->known(id);
-  nodes_->talk(nodes_->known(leader));
-  if (!nodes_->leads(leader)) return nodes_->outcome(false);
+  for (NodeId id : members) nodes_->require_node(id);
+  nodes_->send_heartbeats_until(nodes_->existing(leader));
+  if (!nodes_->leads(leader)) return nodes_->observed_result(false);
   RaftNode& node = nodes_->node(leader);
   const Index last = node.log().last_index();
-  return nodes_->outcome(node.change_members(servers_of(members)) &&
-                         nodes_->talk(leader, [&] {
-                           return node.log().configuration().index > last;
-                         }));
+  return nodes_->observed_result(node.change_members(servers_of(members)) &&
+                                 nodes_->send_heartbeats_until(leader, [&] {
+                                   return node.log().configuration().index >
+                                          last;
+                                 }));
 }
 
 bool TextCluster::commit(NodeId leader) {
-  return nodes_->outcome(nodes_->leads(leader) && nodes_->commit(leader));
+  return nodes_->observed_result(nodes_->leads(leader) &&
+                                 nodes_->commit(leader));
 }
 
 std::string TextCluster::members(NodeId id) const {
   const RaftLog& log = nodes_->node(nodes_->running(id)).log();
-  return nodes_->heard(raft::text_of(log.configuration()),
-                       "members " + std::to_string(id));
+  return nodes_->observed_text(raft::text_of(log.configuration()),
+                               "members " + std::to_string(id));
 }
 #endif
 

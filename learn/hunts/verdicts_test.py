@@ -1,5 +1,7 @@
 #!/usr/bin/env python3
-"""Is each hunt open at the start, and done by its solution? What are mistakes told?"""
+"""Tests the verdicts of `./practice hunt`, in which a learner's tests must find the bugs of faulty
+"cores" (versions of the code under test). A hunt's starting file must leave it open, its solution
+must complete it, and each typical mistake must get the right explanation."""
 import json
 import pathlib
 import subprocess
@@ -23,12 +25,12 @@ def hunt_of(label):
 
 
 def with_code(label, code):
-    """The hunt's file at its start, with more code at its end."""
+    """Returns the hunt's starting file, with `code` added at its end."""
     return hunt_of(label).start.replace("}  // namespace", code + "\n}  // namespace")
 
 
 def with_body(label, last_line, body):
-    """The same, with more code before a line of its function."""
+    """Returns the hunt's starting file, with `body` inserted before `last_line`."""
     return hunt_of(label).start.replace(last_line, f"{body}\n{last_line}")
 
 
@@ -44,6 +46,7 @@ class VerdictsTest(unittest.TestCase):
         self.work.prepare()
 
     def expect(self, label, text, *patterns, is_done=False, **environment):
+        """Judges `text` as the learner's file. The verdict must match each regular expression."""
         hunt = hunt_of(label)
         self.work.begin(hunt).write_bytes(text.encode())
         table = pathlib.Path(f"{hunt.stage}/practice_hunt_{hunt.name}.json").resolve()
@@ -76,7 +79,8 @@ class VerdictsTest(unittest.TestCase):
             code, hides = old[old.index("#include"):], f"Bug {last} hides"
             self.expect(label, code, hides, f"Found: {last - 1} of {last}")
             self.expect(label, old, hides, f"Bug {last} is newer than your file", is_done=True)
-            self.expect(label, code, hides, is_done=True)  # It has won, and lost only comments.
+            # The file was done, and only its comments are gone.
+            self.expect(label, code, hides, is_done=True)
 
     def test_no_hunt_needs_a_lucky_seed(self):
         for label in 7, 8:
@@ -86,17 +90,19 @@ class VerdictsTest(unittest.TestCase):
                                 HUNT_FIRST_SEED=str(first))
 
     def test_tests_of_the_store(self):
-        def said(body, *patterns):
+        def check(body, *patterns):
             self.expect("A", with_code("A", "TEST(mine) { KvStore store; %s; }" % body), *patterns)
         deleted = 'store.apply(put("k", "v")); store.apply(remove("k")); CPPUNIT_ASSERT(%s)'
-        said(deleted % '!store.get("k") && store.size() == 0', "Bug 5 hides")
-        said(deleted % 'store.apply(cas("k", "v", "w")) != ApplyResult{}', "Bug 5 is found by mine")
-        said('store.apply(put("k", "v")); CPPUNIT_ASSERT(store.get("k") == store.get("k"))',
-             "mine cannot fail: it passes even if the store responds at random", "put_wrote is valid")
+        check(deleted % '!store.get("k") && store.size() == 0', "Bug 5 hides")
+        check(deleted % 'store.apply(cas("k", "v", "w")) != ApplyResult{}',
+              "Bug 5 is found by mine")
+        check('store.apply(put("k", "v")); CPPUNIT_ASSERT(store.get("k") == store.get("k"))',
+              "mine cannot fail: it passes even if the store responds at random",
+              "put_wrote is valid")
         for claim in 'store.get("other") != "v"', "store.size() > 0":
-            said(f'store.apply(put("k", "v")); CPPUNIT_ASSERT({claim})', "mine is valid")
-        said('CPPUNIT_ASSERT(store.get("k") == "")', "^Not valid: mine fails on a correct store",
-             r'get\("k"\) returns std::nullopt')
+            check(f'store.apply(put("k", "v")); CPPUNIT_ASSERT({claim})', "mine is valid")
+        check('CPPUNIT_ASSERT(store.get("k") == "")', "^Not valid: mine fails on a correct store",
+              r'get\("k"\) returns std::nullopt')
 
     def test_the_courses_own_tests_of_the_store_find_all_bugs(self):
         suite = (ROOT / "tests/parts/kv_store_test.cc").read_text()
@@ -107,31 +113,32 @@ class VerdictsTest(unittest.TestCase):
         self.expect("A", hunt_of("A").solution, r"^(?!(?s:.*)also by)", is_done=True)
 
     def test_tests_of_the_lost_write(self):
-        def said(body, *patterns, is_done=False):
+        def check(body, *patterns, is_done=False):
             self.expect("B", with_code("B", "TEST(mine) { KvCluster c; %s; }" % body), *patterns,
                         is_done=is_done)
         everywhere = 'for (NodeId id : {1, 2, 3}) CPPUNIT_ASSERT(c.get(id, "k") == "v")'
-        said('c.put("k", "v"); for (NodeId id : {1, 2, 3}) c.crash(id);'
-             f'for (NodeId id : {{1, 2, 3}}) c.restart(id); {everywhere}', "Bug 2 hides")
-        said(f'c.crash(2); c.put("k", "v"); c.restart(2); c.restart(1); {everywhere}',
-             "Bug 2 hides")
-        said(f'c.crash(2); c.put("k", "v"); c.crash(1); c.restart(2); c.restart(1); {everywhere}',
-             "Bug 2 is found by mine", is_done=True)
-        said('c.crash(3); if (c.put("k", "v")) { c.restart(3); CPPUNIT_ASSERT(c.get(3, "k") == "v"); }',
-             "Bug 1 is found by mine", "Bug 2 hides")
-        said('c.put("k", "v"); c.restart(1); c.get(1, "k")', "mine cannot fail")
-        said('c.put("k", "v"); c.crash(1); CPPUNIT_ASSERT(c.get(2, "k") == "v")', "mine is valid")
-        said('c.put("k", "v"); c.restart(1); CPPUNIT_ASSERT(!c.get(1, "k"))',
-             "^Not valid: mine fails", r'get\(1, "k"\) returns "v"')
-        said('c.put("k", "v"); c.restart(1); c.get(1, "k").value()', "Bug 1 only crashes mine")
-        said('c.crash(2); c.crash(3); if (c.put("k", "v")) CPPUNIT_ASSERT(c.get(1, "k") == "v")',
-             "^Bug 1 hides. Read the promise", "acknowledged no put")
+        check('c.put("k", "v"); for (NodeId id : {1, 2, 3}) c.crash(id);'
+              f'for (NodeId id : {{1, 2, 3}}) c.restart(id); {everywhere}', "Bug 2 hides")
+        check(f'c.crash(2); c.put("k", "v"); c.restart(2); c.restart(1); {everywhere}',
+              "Bug 2 hides")
+        check(f'c.crash(2); c.put("k", "v"); c.crash(1); c.restart(2); c.restart(1); {everywhere}',
+              "Bug 2 is found by mine", is_done=True)
+        check('c.crash(3); if (c.put("k", "v")) { c.restart(3); '
+              'CPPUNIT_ASSERT(c.get(3, "k") == "v"); }',
+              "Bug 1 is found by mine", "Bug 2 hides")
+        check('c.put("k", "v"); c.restart(1); c.get(1, "k")', "mine cannot fail")
+        check('c.put("k", "v"); c.crash(1); CPPUNIT_ASSERT(c.get(2, "k") == "v")', "mine is valid")
+        check('c.put("k", "v"); c.restart(1); CPPUNIT_ASSERT(!c.get(1, "k"))',
+              "^Not valid: mine fails", r'get\(1, "k"\) returns "v"')
+        check('c.put("k", "v"); c.restart(1); c.get(1, "k").value()', "Bug 1 only crashes mine")
+        check('c.crash(2); c.crash(3); if (c.put("k", "v")) CPPUNIT_ASSERT(c.get(1, "k") == "v")',
+              "^Bug 1 hides. Read the promise", "acknowledged no put")
         unknown = 'c.crash(2); c.crash(3); c.put("k", "v"); c.restart(2); CPPUNIT_ASSERT(%sc.get(1, "k"))'
-        said(unknown % "", "^Too strict: mine .* drops a put", "Found: 0")
-        said(unknown % "!", "^Not valid: mine fails")
+        check(unknown % "", "^Too strict: mine .* drops a put", "Found: 0")
+        check(unknown % "!", "^Not valid: mine fails")
         for step, why in {'c.crash(1); c.get(1, "k")': "Node 1 is down", "c.crash(4)": "no node 4",
                           'c.crash(1); c.restart(2); c.get(2, "k")': "can't know yet"}.items():
-            said(step, "^Not valid: mine crashes", why)
+            check(step, "^Not valid: mine crashes", why)
 
     def test_each_test_of_a_solution_finds_one_bug_of_hunts_c_to_e(self):
         for label in "CDE":
@@ -453,7 +460,8 @@ class VerdictsTest(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    if sys.argv[1:] == ["--files"]:  # Prints each hunt and file that is tried, for book/hunt.
+    # For book/hunt: prints the hunt and text of each file that these tests judge, and judges none.
+    if sys.argv[1:] == ["--files"]:
         tried = []
         VerdictsTest.expect = lambda _, label, text, *__, **___: tried.append((str(label), text))
         assert unittest.main(argv=sys.argv[:1], exit=False).result.wasSuccessful()
