@@ -57,4 +57,4 @@ def _play(mission: Mission, builds: Builds, progress: Progress, terminal: Termin
         screen = MissionScreen(terminal, engine, mission, lambda: progress.tick(mission.step),
                                is_on_path)
         screen.begin(whose)
-        return screen.converse()
+        return screen.interact()

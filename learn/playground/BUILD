@@ -1,4 +1,5 @@
-# The playground, see README.md. Each stage builds its engine: see suites.bzl.
+# The playground: a simulated cluster that a learner controls with typed commands. See README.md.
+# Its C++ engine is built once for each stage: see suites.bzl.
 load("//tools:cc.bzl", "layer", "shared_sources")
 load("//tools:python.bzl", "python_test")
 load("//tools:stages.bzl", "STAGES", "needs_stage", "stages_with")
@@ -11,7 +12,7 @@ package_files(no_pages = ["missions/*.md", "watch/*.md"])
 
 shared_sources()
 
-# What is the same for each stage.
+# The engine's sources that don't depend on the stage, and so are compiled only once.
 layer(
     name = "parts",
     testonly = True,
@@ -112,7 +113,7 @@ python_test(
     name = "wasm_test",
     size = "large",
     args = _ENGINES,
-    data = code_in(["book", "learn"]) + ["//" + one.replace("/", ":") for one in _ENGINES],
+    data = code_in(["book", "learn"]) + ["//" + path.replace("/", ":") for path in _ENGINES],
     reads_tree = True,
     tags = ["manual"],
 )

@@ -1,3 +1,5 @@
+// Checks and carries out the playground's commands: see actions.h. A Mistake is
+// the reason why a command is rejected.
 #include "learn/playground/actions.h"
 
 #include "common/check.h"
@@ -6,20 +8,20 @@
 namespace raft::playground {
 namespace {
 
-constexpr std::uint64_t kRestMs = 1000;
+constexpr std::uint64_t kSettleMs = 1000;
 
 // --- Mistakes ---------------------------------------------------------------
 
 std::optional<Mistake> mistake_about(const NodeView& node, Verb verb) {
-  const std::string who = subject(node.id);
+  const std::string name = subject(node.id);
   const bool must_run = verb == Verb::kNominate || verb == Verb::kKill ||
                         verb == Verb::kHangDisk || verb == Verb::kSnapshot;
   if (must_run && !node.is_running) {
-    return Mistake{who + " does not run. To start it: restart " +
+    return Mistake{name + " does not run. To start it: restart " +
                    text_of(node.id)};
   }
   if (verb == Verb::kSnapshot && node.is_disk_hung) {
-    return Mistake{who + " can't write a snapshot, because its disk hangs."};
+    return Mistake{name + " can't write a snapshot, because its disk hangs."};
   }
   return std::nullopt;
 }
@@ -27,15 +29,15 @@ std::optional<Mistake> mistake_about(const NodeView& node, Verb verb) {
 #if RAFT_HAS_ELECTIONS
 std::optional<Mistake> mistake_in_nomination(const NodeView& node,
                                              const Cluster& cluster) {
-  const std::string who = subject(node.id);
+  const std::string name = subject(node.id);
   if (cluster.has_timers()) {
     return Mistake{"This cluster's nodes time out by themselves. Try: wait 1s"};
   }
   if (node.role == "leader") {
-    return Mistake{who + " leads, and a leader has no election timer."};
+    return Mistake{name + " leads, and a leader has no election timer."};
   }
   if (cluster.waits_for_disk(node.id)) {
-    return Mistake{who + " waits for its disk, so its timer stands still."};
+    return Mistake{name + " waits for its disk, so its timer stands still."};
   }
   return std::nullopt;
 }
@@ -62,15 +64,17 @@ std::optional<Mistake> mistake_in_change(const Action& action,
 #if RAFT_HAS_ELECTIONS
 void nominate(NodeId id, Cluster& cluster) {
   constexpr std::uint64_t kTimeoutMs = 300;
-  // A timeout takes time, in which the voters stop trusting a silent leader.
+  // A real timeout takes time, in which the voters stop trusting a silent
+  // leader.
   cluster.wait(kTimeoutMs);
   cluster.time_out(id);
-  cluster.wait(kRestMs);
-  // Voters check a process that they don't know before they vote for it, so it
-  // needs a second timeout. That is the guard's rule, and not Raft's.
-  if (cluster.role_story().forget_doubted_attempt(id)) {
+  cluster.wait(kSettleMs);
+  // In stage 8, a voter checks the identity of a process that it doesn't know
+  // before it votes for it. So the candidate needs a second timeout. That check
+  // protects against duplicate node ids, and is not part of Raft.
+  if (cluster.role_story().forget_attempt_with_identity_check(id)) {
     cluster.time_out(id);
-    cluster.wait(kRestMs);
+    cluster.wait(kSettleMs);
   }
   if (cluster.is_running(id) && !cluster.role_story().has_tried(id)) {
     cluster.role_story().add(subject(id) + " starts no election.");
@@ -112,7 +116,8 @@ void change_members(const Action& action,
 }
 #endif
 
-// Also those of nodes that are added later.
+// Returns the directed links that a "cut", "heal" or "delay" names. They
+// include the links of nodes that may be added later.
 std::vector<Link> links_of(const Action& action) {
   const std::vector<NodeId>& ids = action.nodes;
   const auto is_named = [&](NodeId from, NodeId to) {
@@ -145,7 +150,7 @@ std::optional<Mistake> mistake_in(const Action& action,
       if (action.verb == Verb::kAdd) continue;
       return Mistake{"There is no node " + text_of(id) + "."};
     }
-    if (auto one = mistake_about(*node, action.verb)) return one;
+    if (auto mistake = mistake_about(*node, action.verb)) return mistake;
   }
 #if RAFT_HAS_ELECTIONS
   if (action.verb == Verb::kNominate) {
@@ -218,7 +223,7 @@ void carry_out(const Action& action,
     default:
       CHECK(false);
   }
-  cluster.wait(kRestMs);
+  cluster.wait(kSettleMs);
 }
 
 }  // namespace raft::playground

@@ -1,8 +1,10 @@
-// What each command does to a cluster.
+// Checks and carries out the playground's commands on a simulated cluster. An
+// Action is a parsed command: see language.h.
 //
-// A command that only breaks something (kill, cut, hang, delay) takes no time,
-// so several of them happen at the same moment. After each other one, a second
-// passes, in which the cluster comes to rest unless its network is slow.
+// A command that only injects a fault (kill, cut, hang, delay) takes no
+// simulated time, so several of them happen at the same moment. After each
+// other command except "wait", one second passes. That is enough for the
+// cluster to settle, unless its network is slow.
 #pragma once
 
 #include <optional>
@@ -16,13 +18,14 @@
 
 namespace raft::playground {
 
-// Why the action can't be done now. `view` is from the cluster's last report.
+// Returns why the action is impossible now, or std::nullopt if it is possible.
+// `view` is from the cluster's last report.
 std::optional<Mistake> mistake_in(const Action& action,
                                   const Cluster& cluster,
                                   const ClusterView& view);
 
-// REQUIRES: the action has no mistake, and is no "show", "undo", "help" or
-// "judge".
+// Performs the action. `command` is its text. REQUIRES: mistake_in() finds no
+// mistake, and the action is not "show", "undo", "help" or "judge".
 void carry_out(const Action& action,
                const std::string& command,
                Cluster& cluster,

@@ -1,4 +1,7 @@
-"""Builds a stage's engine with a learner's functions in it."""
+"""Builds the playground's engine, a C++ program, with the functions that a learner has written.
+
+Bazel builds the course's objects once, as a "kit". The learner's functions are then compiled and
+linked with that kit."""
 import concurrent.futures
 import pathlib
 
@@ -13,14 +16,14 @@ _POLL_SECONDS = 0.05
 
 
 def prepare(builds: Builds, stage: str) -> concurrent.futures.Future[Kits]:
-    """Has Bazel build the course's part, in its turn."""
+    """Queues the Bazel build of the stage's kit, and returns its future."""
     return builds.other(f"{stage}:playground", lambda: builds.kits(stage, "playground"))
 
 
 def build(builds: Builds, mine: Mine, terminal: Terminal, exercises: list[Exercise],
           program: pathlib.Path) -> list[Exercise]:
-    """Returns those of the exercises whose functions are in the engine. `program` is in a
-    directory with the stage's name."""
+    """Builds `program`, and shows the progress. Returns the exercises whose functions it contains.
+    The directory of `program` must have the stage's name."""
     kits = prepare(builds, program.parent.name)
     builds.put_first([kits])
     try:
@@ -37,12 +40,14 @@ def build(builds: Builds, mine: Mine, terminal: Terminal, exercises: list[Exerci
 
 def link(mine: Mine, kits: Kits, exercises: list[Exercise],
          program: pathlib.Path) -> list[Exercise]:
-    """The same, from what Bazel has built."""
+    """Links `program` from a kit that is already built. Returns the exercises whose functions it
+    contains."""
     kit, = kits.kits
     bench = Workbench(mine.course, mine.build)
-    used = [one for one in exercises if kit.has_source(one.file)]
+    used = [exercise for exercise in exercises if kit.has_source(exercise.file)]
     program.parent.mkdir(parents=True, exist_ok=True)
-    with Workbench(mine.course, program.parent).alone():  # A check may go on meanwhile.
+    # This locks only the program's directory, so an exercise can be checked meanwhile.
+    with Workbench(mine.course, program.parent).alone():
         objects = play.compile_functions(bench, mine, kits, used, program.parent)
         bench.link(kits, kit, objects, program)
     return used
@@ -50,8 +55,9 @@ def link(mine: Mine, kits: Kits, exercises: list[Exercise],
 
 def with_finished(builds: Builds, mine: Mine, terminal: Terminal,
                   stage: str) -> tuple[pathlib.Path, str]:
-    """An engine with the exercises that are done, and a phrase that says which those are."""
+    """Builds an engine with all finished exercises. Returns its path, and a phrase that names them,
+    such as "your 6.4, 6.5"."""
     program = mine.build / "playground" / stage / "playground"
     used = build(builds, mine, terminal, play.finished(mine, stage), program)
-    ids = ", ".join(one.id for one in used)
+    ids = ", ".join(exercise.id for exercise in used)
     return program, f"your {ids}" if used else "none of your functions yet"

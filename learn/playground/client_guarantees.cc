@@ -1,3 +1,5 @@
+// Finds stale reads and duplicate writes in the playground's reports: see
+// client_guarantees.h. A "breach" is a violation of a guarantee.
 #include "learn/playground/client_guarantees.h"
 
 #include "learn/playground/english.h"
@@ -5,7 +7,7 @@
 namespace raft::playground {
 namespace {
 
-// What a read finds after this write.
+// Returns the text that a read gets after this write.
 std::string value_after(const Action& write) {
   return write.verb == Verb::kDelete ? kNoSuchKey : write.value;
 }
@@ -18,7 +20,8 @@ std::string ClientGuarantees::breach_in(const Action& action,
   const std::size_t now = moves_.size();
   moves_.push_back({action});
   for (const Answer& answer : report.answers) {
-    if (answer.age > now) continue;  // It was asked before the judging began.
+    // The request was made before these checks began.
+    if (answer.age > now) continue;
     Move& move = moves_[now - answer.age];
     move.answer = answer;
     if (answer.outcome != Outcome::kDone) continue;
@@ -32,21 +35,22 @@ std::string ClientGuarantees::breach_in(const Action& action,
   return breach_by_retry(before, report.cluster);
 }
 
-// A read is stale if a write was done before it began, and neither that write
-// nor one that may have followed it has left the value.
+// A read is stale if a write was acknowledged before the read began, and the
+// value that was read comes neither from that write nor from a write that may
+// have followed it.
 std::string ClientGuarantees::breach_by_read(std::size_t read) const {
   const Move& get = moves_[read];
-  const auto is_of_key = [&](std::size_t i) {
+  const auto writes_same_key = [&](std::size_t i) {
     return is_write(moves_[i].action.verb) &&
            moves_[i].action.key == get.action.key;
   };
   for (std::size_t write = read; write-- > 0;) {
-    if (!is_of_key(write) || !is_surely_applied(write)) continue;
+    if (!writes_same_key(write) || !is_surely_applied(write)) continue;
     if (*moves_[write].done_at >= read) continue;
     bool is_explained = false;
     for (std::size_t other = 0; other < moves_.size(); ++other) {
       is_explained = is_explained ||
-                     (is_of_key(other) && may_follow(other, write) &&
+                     (writes_same_key(other) && may_follow(other, write) &&
                       value_after(moves_[other].action) == get.answer.text);
     }
     if (is_explained) continue;
@@ -57,13 +61,15 @@ std::string ClientGuarantees::breach_by_read(std::size_t read) const {
   return "";
 }
 
-// A retry gets ok too, without being applied again.
+// A write in a session is never sure, because a retry also gets "ok" without
+// being applied again.
 bool ClientGuarantees::is_surely_applied(std::size_t write) const {
   const Move& move = moves_[write];
   return move.answer.text == "ok" && move.action.client.empty();
 }
 
-// A write counts as following itself.
+// Returns whether `write` may have taken effect after the move `earlier`. A
+// write counts as following itself.
 bool ClientGuarantees::may_follow(std::size_t write,
                                   std::size_t earlier) const {
   const Move& move = moves_[write];
@@ -71,6 +77,8 @@ bool ClientGuarantees::may_follow(std::size_t write,
   return !move.done_at || *move.done_at >= earlier;
 }
 
+// If the last move repeats a write of a session, checks that the store has not
+// changed, and that the answer is the same as the first time.
 std::string ClientGuarantees::breach_by_retry(const ClusterView& before,
                                               const ClusterView& after) const {
   const Move& retry = moves_.back();
@@ -79,7 +87,8 @@ std::string ClientGuarantees::breach_by_retry(const ClusterView& before,
   for (const Move& move : moves_) {
     if (&move == &retry || !is_write(move.action.verb)) continue;
     if (move.answer.outcome == Outcome::kFailed) continue;
-    if (!move.done_at || move.done_at == retry.done_at) return "";  // in doubt
+    // Another write may have changed the store meanwhile, so nothing is proved.
+    if (!move.done_at || move.done_at == retry.done_at) return "";
     if (first == nullptr && move.action.client == retry.action.client &&
         move.action.serial == retry.action.serial) {
       first = &move;

@@ -1,5 +1,6 @@
-// What Raft guarantees to its clients (§8): a read sees each write that was
-// acknowledged before, and a retry in a session changes nothing.
+// Checks the playground's reports against Raft's guarantees to clients (§8): a
+// read sees each write that was acknowledged before it, and a retry in a
+// session changes nothing. See guarantees.h.
 #pragma once
 
 #include <cstddef>
@@ -13,17 +14,19 @@ namespace raft::playground {
 
 class ClientGuarantees {
  public:
-  // Call it after each move. Says which guarantee is broken, if one is.
+  // Call this after each move: a command that acts on the cluster. Returns a
+  // sentence that names a violated guarantee, or "" if there is none.
   std::string breach_in(const Action& action,
                         const ClusterView& before,
                         const Report& report);
 
  private:
-  // Times are indexes of moves_.
+  // A move and its result. Time is counted in moves: a time is an index of
+  // moves_.
   struct Move {
     Action action = {};
-    Answer answer = {};  // the latest one, if a client has asked
-    std::optional<std::size_t> done_at = {};  // when that became kDone
+    Answer answer = {};  // the latest answer, if the move is a client's request
+    std::optional<std::size_t> done_at = {};  // when the outcome became kDone
   };
 
   std::string breach_by_read(std::size_t read) const;

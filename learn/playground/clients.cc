@@ -1,3 +1,5 @@
+// The playground's simulated clients: see clients.h. An Ending (writes.h) is
+// the result of a request, in words for the learner.
 #include "learn/playground/clients.h"
 
 #include <utility>
@@ -58,8 +60,12 @@ void Clients::read(const std::string& command,
       .client = add({.command = command, .node = server.id(), .is_read = true}),
       .is_read = true,
       .command = key};
-  // Before there are elections, a server looks into its store at once.
-  kHasReads ? server.push(request) : note_answer(server, {.request = request});
+  // In the stages without elections, a server answers from its store at once.
+  if (kHasReads) {
+    server.push(request);
+  } else {
+    note_answer(server, {.request = request});
+  }
 }
 
 void Clients::write(const std::string& command,
@@ -95,6 +101,7 @@ void Clients::note_answer(const SimServer& server, const ClientAnswer& answer) {
 }
 
 void Clients::note_death(NodeId id) {
+  // Iterate over a copy, because end() erases from waiting_.
   for (const auto& [client_id, client] : std::map(waiting_)) {
     if (client.node != id) continue;
     end(client_id,
@@ -120,7 +127,8 @@ ClientId Clients::add(Client client) {
 
 void Clients::end(ClientId id, const Ending& ending) {
   const auto client = waiting_.extract(id);
-  if (client.empty()) return;  // a wrong function has answered twice
+  // A learner's faulty function has answered twice.
+  if (client.empty()) return;
   answers_.push_back(answer_to(client.mapped().command, ending));
   answers_.back().age = client.mapped().age;
 }

@@ -1,5 +1,6 @@
-// The cluster's clients and its operator. Each asks one node, once, and waits
-// until that node answers or dies. Nobody retries or follows a redirect.
+// The simulated clients of the playground's cluster, including the operator who
+// changes its members. Each client sends one request to one node, and waits
+// until that node answers or dies. No client retries or follows a redirect.
 #pragma once
 
 #include <map>
@@ -16,7 +17,8 @@ inline constexpr char kChangeUnderWay[] = "another change is under way";
 
 class Clients {
  public:
-  // `command` is the text that asks. REQUIRES: the server runs.
+  // These send a request to the server. `command` is the text that the learner
+  // has typed. REQUIRES: the server is running.
   void read(const std::string& command,
             SimServer& server,
             const std::string& key);
@@ -29,13 +31,16 @@ class Clients {
                       const std::set<NodeId>& members);
 #endif
 
-  // For a client that finds no node to ask.
+  // Records a request that fails at once, because there is no node to ask.
   void fail(const std::string& command, const std::string& why);
 
+  // These end the requests that a node has answered, or that wait at a node
+  // that has died.
   void note_answer(const SimServer& server, const ClientAnswer& answer);
   void note_death(NodeId id);
 
-  // The answers since the last call, and then that a new client still waits.
+  // Returns the answers since the last call, followed by a "no answer yet" for
+  // each new request that still waits.
   std::vector<Answer> take_answers();
 
  private:

@@ -1,3 +1,6 @@
+// The playground's simulated cluster from stage 3 on: see cluster.h. crashes.h
+// explains "steps", and a "story" is the sentences that describe the effects of
+// a command.
 #include "learn/playground/cluster.h"
 
 #include <algorithm>
@@ -8,20 +11,24 @@
 namespace raft::playground {
 namespace {
 
-constexpr Microseconds kMs = 1000;
-constexpr int kExchangeMsMax = 20;  // for a heartbeat and all that it causes
+constexpr Microseconds kMicrosecondsPerMs = 1000;
+// The time for a heartbeat and all messages that it causes.
+constexpr int kExchangeMsMax = 20;
 
 constexpr int kTimeoutTicksMax = 30;  // as on a real server
 
-// A leader's patience with silent followers is the longest election timeout.
-// While the learner chooses the candidates, that is ten minutes, so that a
-// leader which is cut off still takes writes a few commands later.
+// A leader gives up on silent followers after the longest election timeout.
+// When the learner starts the elections by hand, that timeout is ten minutes,
+// so that a leader that is cut off still accepts writes a few commands later.
 constexpr int kHeldTimeoutTicksMax = 60'000;
 
-// Iterations and messages between two ticks. A correct node has under 200.
+// A node is taken to be in an endless loop if it has more iterations and
+// messages than this between two ticks. A correct node has under 200.
 constexpr std::size_t kWorkMax = 10'000;
 
-// All nodes begin in the latest term of any log, and have not voted in it.
+// Returns the initial disk of node `id`, with its log from the "cluster"
+// command. All nodes begin in the latest term of any log, and have not voted in
+// it.
 Durable disk_of(const std::vector<GivenLog>& logs, NodeId id) {
   Durable disk;
   if (id > logs.size()) return disk;
@@ -44,8 +51,9 @@ Durable disk_of(const std::vector<GivenLog>& logs, NodeId id) {
   return disk;
 }
 
-// A server's reason goes on with advice for operators.
-std::string stop_for(const std::string& reason) {
+// Describes why a server has stopped itself. Uses only the first sentence of
+// its reason, because the rest is advice for operators.
+std::string stop_sentence(const std::string& reason) {
   return "stops itself: " + reason.substr(0, reason.find(". ")) + ".";
 }
 
@@ -74,7 +82,7 @@ void Cluster::restart(NodeId id) {
 
 void Cluster::wipe(NodeId id) {
   kill(id);
-  steps_.leave_nodes();
+  steps_.begin_engine_work();
   nodes.at(id).server->replace_disk({});
   start(id);
 }
@@ -116,18 +124,18 @@ void Cluster::use_store(const Action& action,
 }
 
 void Cluster::wait(std::uint64_t ms) {
-  schedule.run_until(schedule.now() + ms * kMs);
-  // What the next command does must not depend on whether it meets a heartbeat
-  // on its way. On a slow network, there is always one.
+  schedule.run_until(schedule.now() + ms * kMicrosecondsPerMs);
+  // Let a heartbeat that is under way finish, so that the next command's effect
+  // does not depend on it. On a slow network, a heartbeat is always under way.
   if (links_.is_any_slow()) return;
   for (int i = 0; i < kExchangeMsMax && last_sent_at_ == schedule.now(); ++i) {
-    schedule.run_until(schedule.now() + kMs);
+    schedule.run_until(schedule.now() + kMicrosecondsPerMs);
   }
 }
 
 std::unique_ptr<SimServer> Cluster::make_server(NodeId id) {
-  steps_.leave_nodes();
-  const NodeId size = founding_.logs.size();
+  steps_.begin_engine_work();
+  const NodeId size = setup_.logs.size();
   SimServer::Spec spec{
       .core = {.id = id,
                .nodes = id <= size ? size : 0,
@@ -143,10 +151,10 @@ std::unique_ptr<SimServer> Cluster::make_server(NodeId id) {
             role_story_.note_run(id, node);
             log_story_.note_run(id, node);
           },
-      // A log keeps as little as it may, so that a snapshot has an effect.
+      // A snapshot discards as much of the log as it may, so its effect is
+      // visible.
       .adjust = [](CoreSpec& core) { core.kept_bytes_max = 0; }};
-  return std::make_unique<SimServer>(std::move(spec),
-                                     disk_of(founding_.logs, id));
+  return std::make_unique<SimServer>(std::move(spec), disk_of(setup_.logs, id));
 }
 
 std::optional<LiveCluster::Trip> Cluster::trip_of(Letter& letter) {
@@ -161,7 +169,7 @@ std::optional<LiveCluster::Trip> Cluster::trip_of(Letter& letter) {
     take_step(arrived.to);  // A node that crashes on a message has read it.
   };
   last_sent_at_ = schedule.now();
-  return Trip{.time = links_.delay_ms_of(link) * kMs,
+  return Trip{.time = links_.delay_ms_of(link) * kMicrosecondsPerMs,
               .receipt = receipt,
               .is_lost = [this, link, before = links_.breaks_of(link)] {
                 return links_.breaks_of(link) > before;
@@ -174,7 +182,7 @@ void Cluster::boot(SimServer& server) {
   if (!take_step(id)) return;
   server.start();
   if (!server.refusal().empty()) {
-    return end_with_story(id, "stopped", stop_for(server.refusal()));
+    return end_with_story(id, "stopped", stop_sentence(server.refusal()));
   }
   role_story_.note_start(id, server.node());
   log_story_.note_start(id, server.node());
@@ -197,7 +205,7 @@ void Cluster::before_run(SimServer& server) {
 void Cluster::after_iteration(SimServer& server, const SimServer::Done& done) {
   const NodeId id = server.id();
   if (!server.is_running()) {
-    return end_with_story(id, "stopped", stop_for(server.end()));
+    return end_with_story(id, "stopped", stop_sentence(server.end()));
   }
   for (const ClientAnswer& answer : done.answers) {
     clients_.note_answer(server, answer);
@@ -206,10 +214,12 @@ void Cluster::after_iteration(SimServer& server, const SimServer::Done& done) {
   if (work_[id] > kWorkMax) {
     return end_with_story(id, "crashed", "is stopped: it never comes to rest.");
   }
-  take_step(id);  // the next iteration, if there is one
+  // The server's next iteration, if there is one, is a new step.
+  take_step(id);
 }
 
-// A server does not show its files, so this notes what goes into them.
+// A SimServer does not expose its snapshot files, so this records the values
+// that go into each snapshot.
 void Cluster::note_snapshots([[maybe_unused]] NodeId id,
                              [[maybe_unused]] const RaftNode& node,
                              [[maybe_unused]] const ReplicaOutput& output) {
@@ -253,14 +263,16 @@ void Cluster::end_with_story(NodeId id,
 ClusterView Cluster::view() {
   ClusterView view{.has_logs = true, .has_elections = RAFT_HAS_ELECTIONS};
   for (const auto& [id, node] : nodes) {
-    // A view calls functions of the node's log and store.
-    if (!is_running(id) || !take_step(id)) steps_.leave_nodes();
-    NodeView& one = view.nodes.emplace_back(view_of(*node.server, keys_));
-    if (!one.is_running) one.role = roles_when_down_.at(id);
-    one.snapshot = snapshots_[{id, one.snapshot_index}];
-    one.is_disk_hung = node.is_disk_held;
+    // A view calls functions of the node's log and store, which may be a
+    // learner's. So the view of a running node is a step in which that node may
+    // crash.
+    if (!is_running(id) || !take_step(id)) steps_.begin_engine_work();
+    NodeView& node_view = view.nodes.emplace_back(view_of(*node.server, keys_));
+    if (!node_view.is_running) node_view.role = roles_when_down_.at(id);
+    node_view.snapshot = snapshots_[{id, node_view.snapshot_index}];
+    node_view.is_disk_hung = node.is_disk_held;
   }
-  steps_.leave_nodes();
+  steps_.begin_engine_work();
   links_.add_to(view);
   return view;
 }

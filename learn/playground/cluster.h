@@ -1,5 +1,6 @@
-// The playground's live cluster: its network, its timers, and the deaths of its
-// nodes. It shows all that happens to the stories and to the clients.
+// The playground's simulated cluster from stage 3 on: its network, its timers,
+// and the crashes of its nodes. It passes all events to the clients, and to
+// RoleStory and LogStory, which describe them in sentences.
 //
 // The same calls always give the same reports. Not thread-safe.
 #pragma once
@@ -22,14 +23,17 @@ namespace raft::playground {
 
 class Cluster : private LiveCluster {
  public:
-  // No node runs yet. REQUIRES: `founding` is a "cluster" command.
-  explicit Cluster(Action founding) : founding_(std::move(founding)) {}
+  // Makes a cluster in which no node runs yet. REQUIRES: `setup` is a "cluster"
+  // command.
+  explicit Cluster(Action setup) : setup_(std::move(setup)) {}
 
-  // All calls below stand between these two.
+  // Each command begins and ends with these two calls, and all calls below must
+  // come between them. crashes.h explains the parameters.
   void begin_command(Crashes crashes, StepWatcher watcher);
   Report end_command();
 
-  // Nodes. Each may be down, and restart() also starts a new one.
+  // These four also accept a node that is down. restart() also accepts a new
+  // id, and creates that node.
   void restart(NodeId id);
   void wipe(NodeId id);
   void kill(NodeId id) { end(id, "down"); }
@@ -40,14 +44,15 @@ class Cluster : private LiveCluster {
   // REQUIRES: !has_timers()
   void time_out(NodeId id);
 
-  // Calls `push` with the node's server, and lets it do what that has brought.
-  // False, without that call, if the node does not run.
+  // Calls `push` with the node's server, and then lets the server process the
+  // events that `push` has given it. Returns false, and does not call `push`,
+  // if the node is not running.
   bool ask(NodeId id, const std::function<void(SimServer&)>& push);
 
   // A client asks this node to read or write. `command` is the action's text.
   void use_store(const Action& action, const std::string& command, NodeId id);
 
-  // For a client that finds no node to ask.
+  // Records a request that fails at once, because there is no node to ask.
   void fail(const std::string& command, const std::string& why) {
     clients_.fail(command, why);
   }
@@ -55,7 +60,7 @@ class Cluster : private LiveCluster {
   Links& links() { return links_; }
   void wait(std::uint64_t ms);
 
-  bool has_timers() const { return founding_.has_timers; }
+  bool has_timers() const { return setup_.has_timers; }
   bool is_running(NodeId id) const { return nodes.at(id).server->is_running(); }
   bool waits_for_disk(NodeId id) const {
     return nodes.at(id).server->is_writing();
@@ -64,7 +69,7 @@ class Cluster : private LiveCluster {
   RoleStory& role_story() { return role_story_; }
 
  private:
-  // As LiveCluster describes them.
+  // live_cluster.h documents these overrides.
   std::unique_ptr<SimServer> make_server(NodeId id) override;
   std::optional<Trip> trip_of(Letter& letter) override;
   void boot(SimServer& server) override;
@@ -76,27 +81,31 @@ class Cluster : private LiveCluster {
                       const RaftNode& node,
                       const ReplicaOutput& output);
 
-  // Call it before a node's code runs. False if the node has crashed instead.
+  // Call this before a node's code runs. If that code is known to crash (see
+  // crashes.h), kills the node instead, and returns false.
   bool take_step(NodeId id);
+  // These kill a node. `role` is what the table shows for it from then on.
+  // `how` continues a sentence that begins with the node's name.
   void end(NodeId id, const std::string& role);
   void end_with_story(NodeId id,
                       const std::string& role,
                       const std::string& how);
   ClusterView view();
 
-  const Action founding_;
+  const Action setup_;
   Links links_;
   Microseconds last_sent_at_ = 0;
-  std::set<std::string> keys_ = {kGivenKey};  // that a view looks up
+  std::set<std::string> keys_ = {kGivenKey};  // all keys that clients have used
   std::map<NodeId, std::string> roles_when_down_;
-  std::map<NodeId, std::size_t> work_;  // since the node's last tick
+  // The iterations and messages of each node since its last tick.
+  std::map<NodeId, std::size_t> work_;
   // The values in each snapshot, by its node and its last index.
   std::map<std::pair<NodeId, Index>, std::map<std::string, std::string>>
       snapshots_;
   Clients clients_;
   RoleStory role_story_;
   LogStory log_story_;
-  Steps steps_;  // of the present command
+  Steps steps_;  // of the current command
 };
 
 }  // namespace raft::playground

@@ -1,3 +1,4 @@
+// Runs lines of playground commands, and returns JSON: see conversation.h.
 #include "learn/playground/conversation.h"
 
 namespace raft::playground {
@@ -17,6 +18,8 @@ std::string Conversation::answer(std::string_view line) {
   return "[" + reports + "]";
 }
 
+// Repeats a dry run of the command until all steps that crash are known, and
+// then runs the command for real: see crashes.h.
 Report Conversation::run(const std::string& command) {
   Crashes crashes;
   const auto work = [&] { playground_.run(command, crashes); };

@@ -1,6 +1,9 @@
-// The engine as a terminal or a page sees it: lines of commands go in, and JSON
-// comes out. Each command is rehearsed first. So the engine itself takes only
-// steps that are known to end well, and no crash leaves it half changed.
+// The interface of the playground's engine for a terminal or a web page: lines
+// of commands go in, and JSON comes out.
+//
+// A learner's function may crash, so each command is first "rehearsed": run as
+// a dry run on a copy of the engine (see crashes.h). The real engine then runs
+// only code that is known to return, and no crash leaves it half changed.
 #pragma once
 
 #include <string>
@@ -13,9 +16,9 @@ namespace raft::playground {
 
 class Conversation {
  public:
-  // One line of JSON: an array with a report for each command of the line, up
-  // to the first mistake. A mission's own moves follow the command that causes
-  // them.
+  // Runs the commands of the line, up to the first invalid one. Returns one
+  // line of JSON: an array with a report for each. If a command makes a mission
+  // issue commands of its own, their reports follow that command's.
   std::string answer(std::string_view line);
 
  private:

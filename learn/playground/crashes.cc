@@ -1,3 +1,4 @@
+// Counts a command's steps, and words a node's crash: see crashes.h.
 #include "learn/playground/crashes.h"
 
 #include <string_view>
@@ -13,7 +14,8 @@ std::optional<std::string> Steps::take() {
 
 std::string crash_after(const std::string& last_line) {
   std::string_view text = last_line;
-  // The library's messages, and those of CHECK(), begin with a long path.
+  // The standard library's messages, and those of CHECK(), begin with a long
+  // path. Keep only the file's name.
   const std::string_view first_word = text.substr(0, text.find(' '));
   const std::size_t slash = first_word.rfind('/');
   if (slash != first_word.npos) text.remove_prefix(slash + 1);

@@ -1,10 +1,12 @@
-// How one node crashes, although all nodes share a process.
+// Lets a single node of the playground crash, although all nodes share a
+// process. A node may crash because it runs a learner's faulty function.
 //
-// A command's run is a sequence of *steps*, in each of which one node's code
-// runs. The engine catches no crash. Its host does, by a rehearsal: it runs the
-// command where a crash does no harm, notes in which step that run has ended,
-// and tries again with this step among the known Crashes. The engine is
-// deterministic, so it comes to the same step, and kills the node in its place.
+// A command runs as a sequence of *steps*, in each of which one node's code
+// runs. The engine catches no crash. The program or web page around it does,
+// with a dry run (rehearsal.h): it runs the command where a crash does no harm,
+// notes the step that has crashed, and tries again with this step among the
+// known Crashes. The engine is deterministic, so it reaches the same step, and
+// kills the node instead of running its code.
 #pragma once
 
 #include <cstdint>
@@ -18,14 +20,16 @@ namespace raft::playground {
 
 using Step = std::uint64_t;  // 1, 2, … within one command
 
-// The engine's own work. It may call a learner's function too, for example to
-// prepare a disk. A crash in it is no node's, so the command can't be run.
+// Stands for the engine's own work between steps. That work may also call a
+// learner's function, for example to prepare a disk. A crash there belongs to
+// no node, so the command can't be run.
 inline constexpr Step kNoStep = 0;
 
-// What the story says after "Node 2", by the step that must not be taken.
+// The steps that are known to crash. Each has the text that follows the node's
+// name in the report, such as "crashes: it divides by zero."
 using Crashes = std::map<Step, std::string>;
 
-// Hears of each step before it is taken.
+// Is called before each step.
 using StepWatcher = std::function<void(Step)>;
 
 // Counts the steps of one command.
@@ -35,12 +39,13 @@ class Steps {
   Steps(Crashes crashes, StepWatcher watcher)
       : crashes_(std::move(crashes)), watcher_(std::move(watcher)) {}
 
-  // Call it before a node's code runs. If it returns a crash, that code must
-  // not run.
+  // Call this before a node's code runs. If the step is known to crash, returns
+  // its text from Crashes, and the node's code must not run.
   std::optional<std::string> take();
 
-  // Call it before the engine's own work.
-  void leave_nodes() const { watcher_(kNoStep); }
+  // Call this before the engine's own work, so that a crash is blamed on no
+  // node.
+  void begin_engine_work() const { watcher_(kNoStep); }
 
  private:
   Crashes crashes_;
@@ -48,8 +53,8 @@ class Steps {
   Step last_ = kNoStep;
 };
 
-// For a node that has ended by CHECK(), fatal() or an exception, and has
-// written `last_line` to its standard error.
+// Returns the text in Crashes for a node that has ended by CHECK(), fatal() or
+// an exception. `last_line` is the last line of its standard error.
 std::string crash_after(const std::string& last_line);
 
 }  // namespace raft::playground

@@ -1,4 +1,6 @@
-// The missions of the stages that have elections.
+// Judges the playground's missions for the stages that have elections. A
+// mission is a puzzle that the learner solves with commands: missions/NAME.md
+// states its goal and rules, and mission.h describes the base class.
 #include <algorithm>
 #include <map>
 
@@ -8,6 +10,7 @@
 namespace raft::playground {
 namespace {
 
+// The goal: three nodes are leaders at the same time.
 class ThreeLeaders : public Mission {
  public:
   ThreeLeaders() : Mission({Verb::kNominate, Verb::kCut, Verb::kHeal}) {}
@@ -35,6 +38,7 @@ class ThreeLeaders : public Mission {
   }
 };
 
+// The goal: an acknowledged write is lost, with the help of one wiped disk.
 class LostWrite : public Mission {
  public:
   LostWrite()
@@ -79,13 +83,15 @@ class LostWrite : public Mission {
           "Your wipe is used up, and a majority still stores blue. So each "
           "later leader will have it.");
     }
-    return open(standing_in(report.cluster) +
+    return open(status_text(report.cluster) +
                 (has_wiped_ ? " Your wipe is used up." : ""));
   }
 
-  // Two nodes have the same blue entry, and the third can't win their votes
+  // Returns whether the entry with "blue" can no longer be lost: either all
+  // three nodes have it, or two have it and the third can't win their votes
   // without it (§5.4.1).
   static bool is_blue_safe(const ClusterView& view) {
+    // The number of copies of each blue entry, by its term and index.
     std::map<std::pair<std::uint64_t, std::uint64_t>, int> copies;
     std::uint64_t last_term = 0;  // of any log
     for (const NodeView& node : view.nodes) {
@@ -94,13 +100,14 @@ class LostWrite : public Mission {
         last_term = std::max(last_term, entry.term);
       }
     }
-    return std::ranges::any_of(copies, [&](const auto& one) {
-      return one.second == 3 ||
-             (one.second == 2 && one.first.first == last_term);
-    });
+    for (const auto& [term_and_index, count] : copies) {
+      const bool has_last_term = term_and_index.first == last_term;
+      if (count == 3 || (count == 2 && has_last_term)) return true;
+    }
+    return false;
   }
 
-  std::string standing_in(const ClusterView& view) const {
+  std::string status_text(const ClusterView& view) const {
     if (!moves_since_ok_) return "No client has got ok for blue yet.";
     std::set<NodeId> holders;
     for (const NodeView& node : view.nodes) {
@@ -113,10 +120,12 @@ class LostWrite : public Mission {
            " it.";
   }
 
+  // The number of moves since the put was acknowledged; nothing before that.
   std::optional<std::size_t> moves_since_ok_;
   bool has_wiped_ = false;
 };
 
+// The goal: no log and no snapshot contains the password any more.
 class ErasePassword : public Mission {
  public:
   ErasePassword()
@@ -136,42 +145,49 @@ class ErasePassword : public Mission {
     if (action.verb == Verb::kDelete && action.key != kKey) {
       return "The only write here is: delete password";
     }
-    if (action.verb == Verb::kSnapshot && action.nodes.size() > left_) {
+    if (action.verb == Verb::kSnapshot &&
+        action.nodes.size() > snapshots_left_) {
       return "You may order only two snapshots, and each node counts as one.";
     }
     return "";
   }
 
   Verdict judge(const Action& action, const Report& report) override {
-    if (action.verb == Verb::kSnapshot) left_ -= action.nodes.size();
+    if (action.verb == Verb::kSnapshot) snapshots_left_ -= action.nodes.size();
     std::set<NodeId> holders;
-    std::uint64_t clean_index = 0;  // of the latest snapshot without it
+    // The index of the latest snapshot without the password.
+    std::uint64_t clean_index = 0;
     for (const NodeView& node : report.cluster.nodes) {
       const bool is_in_snapshot = node.snapshot.contains(kKey);
-      const bool is_in_log = std::ranges::any_of(node.log, [](const auto& one) {
-        return one.kind == "put" && one.key == kKey;
-      });
+      const bool is_in_log =
+          std::ranges::any_of(node.log, [](const auto& entry) {
+            return entry.kind == "put" && entry.key == kKey;
+          });
       if (is_in_snapshot || is_in_log) holders.insert(node.id);
       if (!is_in_snapshot) {
         clean_index = std::max(clean_index, node.snapshot_index);
       }
     }
     if (holders.empty()) return won("No log and no snapshot has the password.");
-    // A node that has committed an index takes no snapshot of it from a leader.
+    // A node does not install a leader's snapshot if it has already committed
+    // the snapshot's last index.
     for (const NodeId id : holders) {
-      if (left_ == 0 && report.cluster.find(id)->commit_index >= clean_index) {
+      if (snapshots_left_ == 0 &&
+          report.cluster.find(id)->commit_index >= clean_index) {
         return lost("Your snapshots are used up, and " + named({id}) +
                     " will never be sent one without the password.");
       }
     }
-    return open(subject(holders, "store") +
-                " the password. Snapshots left: " + text_of(left_) + ".");
+    return open(subject(holders, "store") + " the password. Snapshots left: " +
+                text_of(snapshots_left_) + ".");
   }
 
-  std::size_t left_ = 2;  // snapshots
+  std::size_t snapshots_left_ = 2;
 };
 
-// After each change an old machine fails, if one is left, and a client writes.
+// The goal: nodes 4, 5 and 6 replace all members, and no write fails. After
+// each change, the mission kills an old node, if one is left to fail, and then
+// makes a client write.
 class NewMachines : public Mission {
  public:
   NewMachines() : Mission({Verb::kAdd, Verb::kRemove}) {}
@@ -203,7 +219,8 @@ class NewMachines : public Mission {
     if (action.verb == Verb::kPut) {
       forced_move_.clear();
       if (!has_outcome(report, Outcome::kDone)) {
-        return lost("The write has got no ok. " + census_in(report.cluster));
+        return lost("The write has got no ok. " +
+                    running_members_text(report.cluster));
       }
       if (members_ == std::set<NodeId>{4, 5, 6}) {
         return won("The members are nodes 4, 5 and 6. Each write got ok.");
@@ -212,21 +229,25 @@ class NewMachines : public Mission {
                (leader != nullptr && note_change(*leader))) {
       forced_move_ = move_after(action, report.cluster);
     }
-    return open(census_in(report.cluster) +
+    return open(running_members_text(report.cluster) +
                 (next_to_fail_ == kNoNode
                      ? ""
                      : " " + subject(next_to_fail_) +
                            " will fail after the next change."));
   }
 
-  // Whether the members differ from those that were noted before.
+  // Saves the leader's members, and returns whether they have changed.
   bool note_change(const NodeView& leader) {
     return std::exchange(members_, leader.members) != leader.members;
   }
 
+  // Returns the mission's next own command: a kill, then a wait if there is no
+  // leader, and then a put.
   std::string move_after(const Action& action, const ClusterView& view) {
     if (forced_move_.empty() && next_to_fail_ != kNoNode) {
-      return "kill " + text_of(next_to_fail_--);
+      const NodeId victim = next_to_fail_;
+      --next_to_fail_;  // After node 1, this is kNoNode.
+      return "kill " + text_of(victim);
     }
     const bool needs_election =
         view.leader() == nullptr && action.verb != Verb::kWait;
@@ -237,10 +258,10 @@ class NewMachines : public Mission {
     return std::ranges::count(report.answers, outcome, &Answer::outcome) > 0;
   }
 
-  std::string census_in(const ClusterView& view) const {
+  std::string running_members_text(const ClusterView& view) const {
     const auto running =
-        std::ranges::count_if(view.nodes, [&](const auto& one) {
-          return one.is_running && members_.contains(one.id);
+        std::ranges::count_if(view.nodes, [&](const auto& node) {
+          return node.is_running && members_.contains(node.id);
         });
     return "Members that run: " + text_of(static_cast<std::size_t>(running)) +
            " of " + text_of(members_.size()) + ".";

@@ -1,3 +1,5 @@
+// Describes an election in the playground in sentences, its "story": see
+// election.h.
 #include "learn/playground/election.h"
 
 namespace raft::playground {
@@ -29,7 +31,7 @@ std::string result_of(const Election& election) {
          (election.news.is_won ? " leads." : " is not elected.");
 }
 
-// Voters whose consent has not reached the candidate.
+// Returns the voters whose granted votes have not reached the candidate.
 std::set<NodeId> unheard_in(const Election& election) {
   std::set<NodeId> unheard;
   for (const NodeId voter : election.news.granted) {

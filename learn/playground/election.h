@@ -1,4 +1,5 @@
-// One node's attempt to become the leader, and the sentences that tell it.
+// Records one node's attempt to become the leader, so that the playground can
+// describe it in sentences (the "story" of a command).
 #pragma once
 
 #include <map>
@@ -11,24 +12,31 @@
 namespace raft::playground {
 
 struct Election {
-  // What no story has told yet. On a slow network, an election goes on while
-  // the learner gives several commands.
+  // The events that no story has described yet. On a slow network, an election
+  // goes on while the learner gives several commands.
   struct News {
     bool has_begun = false;
     std::set<NodeId> granted = {};
-    std::map<NodeId, std::string> refused = {};  // why; empty if not known
+    // Each voter that has refused, with its reason; "" if that is not known.
+    std::map<NodeId, std::string> refused = {};
     bool is_won = false;
   };
 
   NodeId candidate = kNoNode;
   Term term = 0;
-  bool is_pre_vote = false;  // which is won when the real election begins
-  bool starts_term = false;  // only a wrong function asks for votes without
-  std::set<NodeId> asked = {};  // to which a request has left
-  std::set<NodeId> votes = {};  // that have reached it, and its own
+  // A pre-vote counts as won when the real election begins.
+  bool is_pre_vote = false;
+  // Whether the candidate has started a new term. Only a faulty function asks
+  // for real votes without doing so.
+  bool starts_term = false;
+  std::set<NodeId> asked = {};  // the nodes to which it has sent a request
+  // The voters whose votes have reached the candidate, and the candidate
+  // itself.
+  std::set<NodeId> votes = {};
   News news = {};
 };
 
+// Returns the sentences that describe the election's `news`.
 Sentences story_of(const Election& election);
 
 }  // namespace raft::playground

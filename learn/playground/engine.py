@@ -1,4 +1,6 @@
-"""The engine's process, and its reports. report.h describes their fields."""
+"""Runs the playground's engine, a C++ program that simulates a cluster, as a child process.
+
+The engine returns a JSON report for each command. report.h describes the fields of these types."""
 import contextlib
 import json
 import pathlib
@@ -38,9 +40,9 @@ class Node(TypedDict):
 
 class Cluster(TypedDict):
     nodes: list[Node]
-    cuts: list[dict[str, int]]  # from, to
+    cuts: list[dict[str, int]]  # each with the keys "from" and "to"
     delay_ms: int
-    delays: list[dict[str, int]]  # from, to, ms
+    delays: list[dict[str, int]]  # each with the keys "from", "to" and "ms"
     has_logs: bool
     has_elections: bool
 
@@ -60,16 +62,17 @@ class Verdict(TypedDict):
 class Report(TypedDict):
     command: str
     mistake: str
-    story: list[dict[str, str]]  # text
+    story: list[dict[str, str]]  # sentences, each under the key "text"
     answers: list[Answer]
-    help: list[dict[str, str]]  # form, meaning
+    help: list[dict[str, str]]  # each with the keys "form" and "meaning"
     cluster: Cluster
     verdict: Verdict
     is_forced: bool
 
 
 class Engine:
-    """Runs within `with`. What the learner's functions print goes to the file `output`."""
+    """A context manager for the engine's process. The output of the learner's functions goes to the
+    file `output`."""
 
     def __init__(self, program: pathlib.Path, output: pathlib.Path) -> None:
         self._output = output
@@ -82,11 +85,12 @@ class Engine:
 
     def __exit__(self, kind: type[BaseException] | None, error: BaseException | None,
                  trace: TracebackType | None) -> None:
-        with contextlib.suppress(BrokenPipeError), self._process:  # It closes the pipes.
+        # Leaving the `with` of a Popen closes its pipes.
+        with contextlib.suppress(BrokenPipeError), self._process:
             processes.kill(self._process)
 
     def run(self, line: str) -> list[Report]:
-        """A report for each command of the line, up to the first mistake."""
+        """Runs the commands of the line, up to the first invalid one. Returns a report for each."""
         assert self._process.stdin and self._process.stdout
         try:
             self._process.stdin.write(line.replace("\n", " ").encode(errors="replace") + b"\n")

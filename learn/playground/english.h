@@ -1,4 +1,5 @@
-// Nodes and numbers in sentences.
+// Helpers that put node ids and numbers into the playground's English
+// sentences.
 #pragma once
 
 #include <cstdint>
@@ -16,12 +17,12 @@ inline std::string text_of(std::uint64_t number) {
   return std::to_string(number);
 }
 
-// "1 vote", or "2 votes".
+// Returns "1 vote", or "2 votes".
 inline std::string counted(std::size_t count, const std::string& noun) {
   return text_of(count) + " " + noun + (count == 1 ? "" : "s");
 }
 
-// "node 1", or "nodes 1, 2 and 3". REQUIRES: there is at least one.
+// Returns "node 1", or "nodes 1, 2 and 3". REQUIRES: `ids` is not empty.
 inline std::string named(const std::set<NodeId>& ids) {
   std::string text = ids.size() == 1 ? "node " : "nodes ";
   for (const NodeId id : ids) {
@@ -31,22 +32,23 @@ inline std::string named(const std::set<NodeId>& ids) {
   return text;
 }
 
-// "Node 1", to begin a sentence.
+// Returns "Node 1", to begin a sentence.
 inline std::string subject(NodeId id) {
   return "Node " + text_of(id);
 }
 
 inline constexpr char kNoSuchKey[] = "no such key";
 
-// Why nobody answers a client.
+// Phrases that say why a client gets no answer.
 inline constexpr char kHasDied[] = " has died";
 inline constexpr char kNoLeader[] = "no node leads";
 
+// Returns "node 1 does not run".
 inline std::string is_down(NodeId id) {
   return named({id}) + " does not run";
 }
 
-// "Node 1 votes", or "Nodes 1 and 2 vote".
+// Returns "Node 1 votes", or "Nodes 1 and 2 vote".
 inline std::string subject(const std::set<NodeId>& ids,
                            const std::string& verb) {
   return "N" + named(ids).substr(1) + " " + verb + (ids.size() == 1 ? "s" : "");

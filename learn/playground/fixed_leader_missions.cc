@@ -1,4 +1,6 @@
-// The missions of the stages in which node 1 always leads.
+// Judges the playground's missions for the stages in which node 1 always leads.
+// A mission is a puzzle that the learner solves with commands: missions/NAME.md
+// states its goal and rules, and mission.h describes the base class.
 #include <algorithm>
 
 #include "learn/playground/english.h"
@@ -11,6 +13,8 @@ const NodeView& fixed_leader(const Report& report) {
   return report.cluster.nodes.front();
 }
 
+// The goal: two clients win the same lock, and for each of them a follower
+// names it as the owner.
 class TwoOwners : public Mission {
  public:
   TwoOwners()
@@ -68,6 +72,8 @@ class TwoOwners : public Mission {
   bool has_restarted_ = false;
 };
 
+// The goal: a follower has applied the write "color red", while a read at the
+// leader finds no such key.
 class Ahead : public Mission {
  public:
   Ahead() : Mission({Verb::kKill, Verb::kRestart}) {}
@@ -91,7 +97,7 @@ class Ahead : public Mission {
         leader_remembers_victim_ = true;
       }
     }
-    std::size_t followers = 0;  // that run
+    std::size_t followers = 0;  // that are running
     std::set<NodeId> with_red;
     for (const NodeView& node : report.cluster.nodes) {
       if (node.role != "follower") continue;
@@ -125,9 +131,12 @@ class Ahead : public Mission {
   bool leader_remembers_victim_ = false;
 };
 
-// Without "delay", a leader that can't commit an entry refuses the next write.
-// So each entry is the last one when it is committed, and the leader's store
-// shows what it has done.
+// The goal: Alice puts red and gets no answer, Bob puts blue, and Alice's retry
+// also gets no answer, but does not overwrite blue.
+//
+// This mission forbids "delay", so a leader that can't commit an entry refuses
+// the next write. Therefore each entry is the last one when it is committed,
+// and the leader's store shows that entry's effect.
 class TwoUnknowns : public Mission {
  public:
   TwoUnknowns()
@@ -188,7 +197,8 @@ class TwoUnknowns : public Mission {
                     : "Bob's put has taken effect. Alice is next.");
   }
 
-  // A refusal is no result, and neither is the death of the leader.
+  // Returns whether Alice learns the result of her put. A refusal is no result,
+  // and neither is the death of the leader.
   static bool hears_result_of_red(const Action& action, const Report& report) {
     const bool is_death =
         action.verb == Verb::kKill || action.verb == Verb::kRestart;
@@ -200,9 +210,10 @@ class TwoUnknowns : public Mission {
     });
   }
 
-  bool has_session_ = false;  // whether Alice's first put was in one
+  bool has_session_ = false;  // whether Alice's first put used a session
 };
 
+// The goal: all nodes store an entry, and yet it stays uncommitted.
 class NeverCommitted : public Mission {
  public:
   NeverCommitted()
@@ -211,7 +222,8 @@ class NeverCommitted : public Mission {
  private:
   static constexpr std::size_t kCutsMax = 3;
   static constexpr std::uint64_t kDelayMsMax = 2000;
-  static constexpr std::uint64_t kProofMs = 10'000;  // over two round trips
+  // The entry must stay uncommitted this long, which is over two round trips.
+  static constexpr std::uint64_t kRequiredMs = 10'000;
 
   std::string rule_against(const Action& action,
                            const ClusterView& view) const override {
@@ -235,7 +247,7 @@ class NeverCommitted : public Mission {
 
   Verdict judge(const Action& action, const Report& report) override {
     const NodeView& leader = fixed_leader(report);
-    // The time counts only while the position stays as it is.
+    // The time counts only while the player does nothing but wait or read.
     const std::optional<std::uint64_t> before = std::exchange(lasted_ms_, {});
     if (leader.log.empty()) return open("No write is in the log yet.");
     if (leader.log.back().is_committed) {
@@ -255,17 +267,18 @@ class NeverCommitted : public Mission {
     const bool goes_on =
         before && (action.verb == Verb::kWait || action.verb == Verb::kGet);
     lasted_ms_ = goes_on ? *before + action.time_ms : 0;
-    if (*lasted_ms_ >= kProofMs) {
+    if (*lasted_ms_ >= kRequiredMs) {
       return won("All nodes store " + entry + ", and it stays uncommitted.");
     }
-    const std::uint64_t seconds_left = (kProofMs - *lasted_ms_ + 999) / 1000;
+    const std::uint64_t seconds_left = (kRequiredMs - *lasted_ms_ + 999) / 1000;
     return open("All nodes store " + entry +
                 ", but the leader has not heard that from a majority. Will "
                 "that last? Then wait " +
                 text_of(seconds_left) + "s.");
   }
 
-  std::optional<std::uint64_t> lasted_ms_;  // since all nodes store the entry
+  // The time for which all nodes have stored the uncommitted entry.
+  std::optional<std::uint64_t> lasted_ms_;
 };
 
 }  // namespace

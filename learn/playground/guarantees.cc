@@ -1,3 +1,5 @@
+// Combines the playground's three checkers of Raft's guarantees into one Judge:
+// see guarantees.h. A "breach" is a violation of a guarantee.
 #include "learn/playground/guarantees.h"
 
 #include "learn/playground/client_guarantees.h"
@@ -9,7 +11,7 @@ namespace {
 
 class Guarantees : public Judge {
  public:
-  Verdict hear(const Action& action, const Report& report) override {
+  Verdict verdict_after(const Action& action, const Report& report) override {
     if (action.verb == Verb::kCluster) *this = {};
     if (breach_.empty()) breach_ = logs_.breach_in(action, report.cluster);
     if (breach_.empty()) breach_ = clients_.breach_in(action, before_, report);
@@ -23,7 +25,7 @@ class Guarantees : public Judge {
   ClientGuarantees clients_;
   ProgressGuarantees progress_;
   ClusterView before_;
-  std::string breach_;  // the first one
+  std::string breach_;  // describes the first violation; empty if there is none
 };
 
 }  // namespace

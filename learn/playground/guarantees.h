@@ -1,7 +1,8 @@
-// The judge of a cluster that may have a wrong function in it. The play is lost
-// from the moment at which the reports prove that a guarantee is broken. They
-// show the cluster only between two commands, so the judge may miss a breach.
-// With right functions, only "wipe" can cause one.
+// A Judge that checks Raft's guarantees on a playground cluster, which may run
+// a learner's faulty function. Its verdict is "lost" as soon as the reports
+// prove that a guarantee is violated. Reports show the cluster only between two
+// commands, so the judge may miss a violation. With correct functions, only the
+// command "wipe" can cause one.
 #pragma once
 
 #include <memory>

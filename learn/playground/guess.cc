@@ -1,3 +1,4 @@
+// Suggests a playground command for a mistyped word: see guess.h.
 #include "learn/playground/guess.h"
 
 #include <algorithm>
@@ -8,7 +9,7 @@
 namespace raft::playground {
 namespace {
 
-constexpr std::pair<std::string_view, std::string_view> kOtherNames[] = {
+constexpr std::pair<std::string_view, std::string_view> kSynonyms[] = {
     {"?", "help"},
     {"campaign", "nominate"},
     {"crash", "kill"},
@@ -26,7 +27,7 @@ constexpr std::pair<std::string_view, std::string_view> kOtherNames[] = {
 };
 
 // True if one letter is missing, extra or wrong, or two neighbors are swapped.
-bool is_one_slip(std::string_view typed, std::string_view meant) {
+bool is_one_typo(std::string_view typed, std::string_view meant) {
   while (!typed.empty() && meant.starts_with(typed.front())) {
     typed.remove_prefix(1);
     meant.remove_prefix(1);
@@ -44,11 +45,11 @@ bool is_one_slip(std::string_view typed, std::string_view meant) {
 std::string guess(std::string word, const std::vector<std::string>& commands) {
   for (char& letter : word) letter = static_cast<char>(std::tolower(letter));
   if (std::ranges::count(commands, word) > 0) return word;
-  for (const auto& [other_name, command] : kOtherNames) {
-    if (word == other_name) return std::string(command);
+  for (const auto& [synonym, command] : kSynonyms) {
+    if (word == synonym) return std::string(command);
   }
   for (const std::string& command : commands) {
-    if (is_one_slip(word, command)) return command;
+    if (is_one_typo(word, command)) return command;
   }
   return "";
 }

@@ -1,4 +1,4 @@
-// Which command does a learner mean by a word that is none?
+// Suggests a playground command for a word that is no command ("Did you mean").
 #pragma once
 
 #include <string>
@@ -6,8 +6,9 @@
 
 namespace raft::playground {
 
-// The command for which `word` is another name, or the one of `commands` that
-// it misses by one slip of the fingers. Empty if there is none.
+// Returns the command for which `word` is a known synonym, or else the element
+// of `commands` that differs from `word` by one typo. Returns "" if there is
+// none.
 std::string guess(std::string word, const std::vector<std::string>& commands);
 
 }  // namespace raft::playground

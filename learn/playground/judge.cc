@@ -1,3 +1,5 @@
+// Creates the Judge of a mission, or of Raft's guarantees, by name: see
+// judge.h.
 #include "learn/playground/judge.h"
 
 #include "learn/playground/guarantees.h"
@@ -6,7 +8,8 @@
 
 namespace raft::playground {
 
-// The stage is a constant, so a page's engine has only its own missions.
+// kStage is a constant, so the compiler drops the missions of other stages.
+// That keeps the engine small for a web page.
 std::unique_ptr<Judge> judge_named(const std::string& name) {
   if (name == "guarantees") return guarantees();
   if (kStage == 2 && name == "two-owners") return two_owners();

@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-"""./practice at a terminal: a mission, and the key that shows a wrong function.
+"""Runs ./practice in a pseudo-terminal, and tests two ways into the playground: a mission, and the
+key w, which runs a learner's faulty function in a simulated cluster.
 
 keys_test.py stage2_naive_repl/practice_playground.json
 """
@@ -24,39 +25,40 @@ COURSE = Course(ROOT)
 
 class KeysTest(unittest.TestCase):
     def setUp(self):
-        """Bazel has built the kits already, so the one that ./practice finds does nothing."""
+        """Gives ./practice a `bazel` that does nothing, because the objects that it needs (the
+        "kits") are already built."""
         self.home = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         (self.home / "bazel").write_text("#!/bin/sh\n")
         (self.home / "bazel").chmod(0o755)
         self.tree = self.home / "tree"
         self.tree.mkdir()
-        for one in ROOT.iterdir():
-            if one.name != "bazel-bin":
-                (self.tree / one.name).symlink_to(one)
+        for path in ROOT.iterdir():
+            if path.name != "bazel-bin":
+                (self.tree / path.name).symlink_to(path)
         (self.tree / "bazel-bin").symlink_to(KITS.resolve().parents[1])
         self.mine = Mine(self.home / "mine", COURSE)
 
     def start(self, *words):
-        self.terminal, its = pty.openpty()
+        self.terminal, child_end = pty.openpty()
         self.addCleanup(os.close, self.terminal)
         self.process = self.enterContext(subprocess.Popen(
             [sys.executable, "-B", "-m", "learn.path.practice", *words], cwd=ROOT,
-            stdin=its, stdout=its, stderr=its, env=os.environ | {
+            stdin=child_end, stdout=child_end, stderr=child_end, env=os.environ | {
                 "PRACTICE_HOME": str(self.home), "PRACTICE_TREE": str(self.tree), "TERM": "xterm",
                 "PATH": f"{self.home}:{os.environ['PATH']}", "LINES": "24", "COLUMNS": "80",
                 "LANG": "C.UTF-8", "NO_COLOR": "1"}))
         self.addCleanup(self.process.kill)
-        os.close(its)
-        self.said = b""
+        os.close(child_end)
+        self.output = b""
 
     def wait_for(self, text):
-        while text.encode() not in self.said:
-            self.assertTrue(select.select([self.terminal], [], [], 200)[0], self.said[-2000:])
-            self.said += os.read(self.terminal, 1 << 16)
-        self.said = self.said.partition(text.encode())[2]
+        while text.encode() not in self.output:
+            self.assertTrue(select.select([self.terminal], [], [], 200)[0], self.output[-2000:])
+            self.output += os.read(self.terminal, 1 << 16)
+        self.output = self.output.partition(text.encode())[2]
 
     def type_line(self, line):
-        """At the playground's prompt."""
+        """Waits for the playground's prompt, and types the line."""
         self.wait_for("\n\r\n")
         self.wait_for("  > ")
         os.write(self.terminal, f"{line}\n".encode())

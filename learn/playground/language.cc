@@ -1,3 +1,4 @@
+// The parser and the help of the playground's commands: see language.h.
 #include "learn/playground/language.h"
 
 #include <algorithm>
@@ -85,7 +86,7 @@ std::string name_of(const Usage& usage) {
   return split(usage.form, ' ').front();
 }
 
-// The first of the commands with this name; null if there is none.
+// Returns the first row of kUsages for this command; null if there is none.
 const Usage* usage_of(const std::string& name) {
   for (const Usage& usage : kUsages) {
     if (name_of(usage) == name) return &usage;
@@ -97,7 +98,7 @@ std::string needs_stage(const std::string& what, int first_stage) {
   return what + " needs stage " + std::to_string(first_stage) + " or later.";
 }
 
-Mistake unknown(const std::string& word, int stage) {
+Mistake unknown_command(const std::string& word, int stage) {
   std::vector<std::string> names;
   for (const Usage& usage : usages_in(stage)) names.push_back(name_of(usage));
   const std::string text = "There is no command \"" + word + "\". ";
@@ -111,7 +112,7 @@ Mistake unknown(const std::string& word, int stage) {
 void read_node(Words& words, Action& action) {
   const NodeId id = words.number("a node", kNodesMax);
   if (std::ranges::count(action.nodes, id) > 0) {
-    words.complain("Node " + std::to_string(id) + " is named twice.");
+    words.fail("Node " + std::to_string(id) + " is named twice.");
   }
   action.nodes.push_back(id);
 }
@@ -126,19 +127,19 @@ void read_at(Words& words, Action& action) {
   if (words.skip("at")) read_node(words, action);
 }
 
-// "as alice 1" and "at 2", each if it is there, in any order.
+// Reads the optional parts "as alice 1" and "at 2", in either order.
 void read_session_and_node(Words& words, int stage, Action& action) {
   read_at(words, action);
   if (!words.skip("as")) return;
   if (stage < kSessionStage) {
-    words.complain(needs_stage("A session", kSessionStage));
+    words.fail(needs_stage("A session", kSessionStage));
   }
   action.client = words.name("a client's name");
   action.serial = words.number("a serial number", kSerialMax);
   if (action.nodes.empty()) read_at(words, action);
 }
 
-// "1", "1 3" or "1 to 3".
+// Reads "1", "1 3" or "1 to 3".
 void read_link(Words& words, Action& action) {
   read_node(words, action);
   if (words.is_at_end()) return;
@@ -146,14 +147,14 @@ void read_link(Words& words, Action& action) {
   read_node(words, action);
 }
 
-// "1 2:blue]", after its opening bracket.
+// Reads a log after its opening bracket: "1 2:blue]".
 GivenLog read_log(Words& words) {
   GivenLog log;
   while (!words.is_at_end() && !words.is_next("]")) {
     GivenEntry entry{.term = words.number("a term", kGivenTermMax)};
     if (words.skip(":")) entry.value = words.name("a value");
     if (!log.empty() && entry.term < log.back().term) {
-      words.complain("The terms in a log never fall.");
+      words.fail("The terms in a log never fall.");
     }
     log.push_back(entry);
   }
@@ -161,8 +162,9 @@ GivenLog read_log(Words& words) {
   return log;
 }
 
-// Log Matching (Fig. 3). A node ends itself when it meets a violation.
-bool are_matching(const GivenLog& one, const GivenLog& other) {
+// Checks Log Matching (Fig. 3). Initial logs must satisfy it, because a node
+// aborts when it meets a violation.
+bool satisfy_log_matching(const GivenLog& one, const GivenLog& other) {
   bool has_differed = false;
   for (std::size_t i = 0; i < std::min(one.size(), other.size()); ++i) {
     has_differed = has_differed || one[i] != other[i];
@@ -175,15 +177,15 @@ void read_logs(Words& words, Action& action) {
   while (words.skip("[")) {
     const GivenLog log = read_log(words);
     for (const GivenLog& other : action.logs) {
-      if (are_matching(log, other)) continue;
-      words.complain(
+      if (satisfy_log_matching(log, other)) continue;
+      words.fail(
           "Two logs with the same term at an index must be equal up to there.");
     }
     action.logs.push_back(log);
   }
   if (action.logs.size() > kNodesMax) {
-    words.complain("A cluster has at most " + std::to_string(kNodesMax) +
-                   " nodes.");
+    words.fail("A cluster has at most " + std::to_string(kNodesMax) +
+               " nodes.");
   }
 }
 
@@ -191,7 +193,7 @@ void read_cluster(Words& words, int stage, Action& action) {
   const bool has_elections = stage >= kElectionStage;
   if (words.is_next("[")) {
     if (!has_elections) {
-      words.complain(needs_stage("A cluster with given logs", kElectionStage));
+      words.fail(needs_stage("A cluster with given logs", kElectionStage));
     }
     read_logs(words, action);
   } else {
@@ -200,7 +202,7 @@ void read_cluster(Words& words, int stage, Action& action) {
   if (!words.skip("with")) return;
   words.expect("timers");
   if (!has_elections) {
-    words.complain(needs_stage("A cluster with timers", kElectionStage));
+    words.fail(needs_stage("A cluster with timers", kElectionStage));
   }
   action.has_timers = true;
 }
@@ -216,17 +218,17 @@ void read_show(Words& words, int stage, Action& action) {
     }
     names += (names.empty() ? "" : ", ") + std::string(name);
   }
-  words.complain("This stage can show: " + names + ".");
+  words.fail("This stage can show: " + names + ".");
 }
 
 std::variant<Action, Mistake> read_judge(Words& words) {
   const Action action{.verb = Verb::kJudge, .judge = words.any("a name")};
   words.expect_end();
-  if (words.has_failed()) return Mistake{words.complaint()};
+  if (words.has_failed()) return Mistake{words.error()};
   return action;
 }
 
-// All that follows the first word.
+// Reads all words after the command's name into `action`.
 void read_arguments(Words& words, int stage, Action& action) {
   switch (action.verb) {
     case Verb::kCluster:
@@ -312,7 +314,7 @@ std::variant<Action, Mistake> parse(const std::string& command, int stage) {
   const std::string name = words.any("a command");
   if (name == "judge") return read_judge(words);
   const Usage* usage = usage_of(name);
-  if (usage == nullptr) return unknown(name, stage);
+  if (usage == nullptr) return unknown_command(name, stage);
   if (usage->first_stage > stage) {
     return Mistake{needs_stage("The command " + name, usage->first_stage)};
   }
@@ -321,7 +323,7 @@ std::variant<Action, Mistake> parse(const std::string& command, int stage) {
   words.expect_end();
   if (!words.has_failed()) return action;
   const std::string session = action.client.empty() ? "" : " as alice 1";
-  return Mistake{words.complaint() +
+  return Mistake{words.error() +
                  "\nFor example: " + std::string(usage->example) + session};
 }
 

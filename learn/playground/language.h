@@ -1,6 +1,6 @@
-// The playground's language: from the text of a command to what it asks for.
-// docs/playground.md is its manual. This file knows no cluster, so whether a
-// node exists or runs is for actions.h to say.
+// Parses the playground's commands, such as "put color red at 2", into Actions.
+// docs/playground.md is the manual of this language. The parser knows no
+// cluster, so actions.h checks whether a node exists or is running.
 #pragma once
 
 #include <cstdint>
@@ -37,18 +37,19 @@ enum class Verb {
   kShow,
   kUndo,
   kHelp,
-  kJudge,  // for the engine's host, and so not in the help
+  kJudge,  // only sent by the terminal or the page, so not in the help
 };
 
 inline bool is_write(Verb verb) {
   return verb == Verb::kPut || verb == Verb::kDelete || verb == Verb::kCas;
 }
 
-// What a "show" asks for.
+// The facts that the command "show" can print.
 enum class Fact { kLeaders, kStore, kLog, kCommit, kTerm, kMembers };
 
-// An entry that a new cluster finds on a disk. "2:blue" puts blue as the value
-// of kGivenKey, in term 2. A bare "2" is a no-op.
+// An entry of an initial log, as in the command "cluster [1 2:blue] [1]".
+// "2:blue" puts blue as the value of kGivenKey, in term 2. A bare "2" is a
+// no-op.
 struct GivenEntry {
   std::uint64_t term = 0;
   std::string value = {};  // empty for a no-op
@@ -59,25 +60,28 @@ inline constexpr char kGivenKey[] = "color";
 
 using GivenLog = std::vector<GivenEntry>;
 
-// A command that makes sense. A verb uses only the fields that its form has.
+// A parsed command. Each verb uses only the fields that its syntax has.
 struct Action {
   Verb verb = Verb::kHelp;
   std::vector<NodeId> nodes = {};  // distinct, in the order of the text
-  bool is_one_way = false;  // of a link: only from the first node to the second
+  // For a link: only the direction from the first node to the second.
+  bool is_one_way = false;
   std::string key = {};
   std::string value = {};
   std::optional<std::string> expected = {};  // cas: nothing for "absent"
-  std::string client = {};  // whose session has this write; empty for none
-  std::uint64_t serial = 0;  // of the write, in that session
+  // The client whose session has this write; empty without a session.
+  std::string client = {};
+  std::uint64_t serial = 0;  // the write's serial number in that session
   Fact fact = Fact::kLeaders;
   std::uint64_t time_ms = 0;
   std::vector<GivenLog> logs = {};  // cluster: one for each node
   bool has_timers = false;  // cluster: elections begin by themselves
-  std::string judge = {};  // its name
+  std::string judge = {};  // judge: the name of the judge
   bool operator==(const Action&) const = default;
 };
 
-// Why a command is not carried out, in one or more lines for the learner.
+// The reason why a command is not carried out, in one or more lines for the
+// learner.
 struct Mistake {
   std::string text = {};
 };
@@ -93,12 +97,13 @@ struct Usage {
 
 std::vector<Usage> usages_in(int stage);
 
-// The commands of a line: ";" separates them, and "#" begins a comment. Each is
-// printable ASCII, with single spaces. A comma counts as a space, and "?"
-// replaces any other byte.
+// Splits a line into commands: ";" separates them, and "#" begins a comment.
+// Each result is printable ASCII, with single spaces. A comma counts as a
+// space, and "?" replaces each byte that is not printable ASCII.
 std::vector<std::string> commands_in(std::string_view line);
 
-// REQUIRES: `command` is one of commands_in().
+// Parses a command as it is understood in this stage. REQUIRES: `command` is a
+// result of commands_in().
 std::variant<Action, Mistake> parse(const std::string& command, int stage);
 
 }  // namespace raft::playground

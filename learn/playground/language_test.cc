@@ -17,19 +17,20 @@ using Texts = std::vector<std::string>;
 
 constexpr int kLastStage = 8;
 
-// Empty if there is none.
+// Returns the parser's error message; empty if the command is valid.
 std::string mistake_in(const std::string& command, int stage = kLastStage) {
   const auto parsed = parse(command, stage);
   const auto* mistake = std::get_if<Mistake>(&parsed);
   return mistake == nullptr ? "" : mistake->text;
 }
 
-// A right command, and what it means.
+// The text of a valid command, and the Action that it must be parsed into.
 struct Sample {
   std::string text = {};
   Action action = {};
 };
 
+// Generates random valid commands.
 class Sampler {
  public:
   explicit Sampler(std::uint64_t seed) : random_({seed}) {}
@@ -37,17 +38,17 @@ class Sampler {
   Sample draw() {
     switch (random_.below(6)) {
       case 0:
-        return client();
+        return client_command();
       case 1:
-        return of_nodes();
+        return nodes_command();
       case 2:
-        return of_link();
+        return link_command();
       case 3:
-        return of_time();
+        return time_command();
       case 4:
-        return of_logs();
+        return cluster_with_logs();
       default:
-        return of_size();
+        return cluster_with_size();
     }
   }
 
@@ -59,7 +60,7 @@ class Sampler {
     return {text, {.verb = verb}};
   }
 
-  // Words of the language are names, too.
+  // Returns a key, a value or a client's name. Keywords are valid as names.
   std::string name() {
     const Texts names = {"at", "as", "to", "7", "put", "Red_1", "twelve-bytes"};
     return names[random_.below(names.size())];
@@ -72,19 +73,21 @@ class Sampler {
     sample.action.nodes.push_back(id);
   }
 
-  Sample client() {
+  Sample client_command() {
     Sample sample = one_of({{"put", Verb::kPut},
                             {"get", Verb::kGet},
                             {"delete", Verb::kDelete},
                             {"cas", Verb::kCas}});
     Action& action = sample.action;
-    sample.text += " " + (action.key = name());
+    action.key = name();
+    sample.text += " " + action.key;
     if (action.verb == Verb::kCas) {
       if (random_.happens(500)) action.expected = name();
       sample.text += " " + action.expected.value_or("absent");
     }
     if (action.verb == Verb::kPut || action.verb == Verb::kCas) {
-      sample.text += " " + (action.value = name());
+      action.value = name();
+      sample.text += " " + action.value;
     }
     if (action.verb != Verb::kGet && random_.happens(500)) {
       action.client = name();
@@ -98,7 +101,7 @@ class Sampler {
     return sample;
   }
 
-  Sample of_nodes() {
+  Sample nodes_command() {
     Sample sample = one_of({{"kill", Verb::kKill},
                             {"restart", Verb::kRestart},
                             {"wipe", Verb::kWipe},
@@ -118,13 +121,13 @@ class Sampler {
     add_node(sample);
   }
 
-  Sample of_link() {
+  Sample link_command() {
     Sample sample = one_of({{"cut", Verb::kCut}, {"heal", Verb::kHeal}});
     add_link(sample);
     return sample;
   }
 
-  Sample of_time() {
+  Sample time_command() {
     Sample sample = one_of({{"wait", Verb::kWait}, {"delay", Verb::kDelay}});
     const bool is_seconds = random_.happens(500);
     const std::uint64_t count = 1 + random_.below(is_seconds ? 60 : 60'000);
@@ -137,7 +140,7 @@ class Sampler {
     return sample;
   }
 
-  Sample of_size() {
+  Sample cluster_with_size() {
     Sample sample{"cluster ", {.verb = Verb::kCluster}};
     sample.action.logs.resize(1 + random_.below(kNodesMax));
     sample.text += std::to_string(sample.action.logs.size());
@@ -146,8 +149,8 @@ class Sampler {
     return sample;
   }
 
-  // Each log has terms of its own, so that any two match.
-  Sample of_logs() {
+  // No two logs share a term, so they can't violate Log Matching.
+  Sample cluster_with_logs() {
     Sample sample{"cluster", {.verb = Verb::kCluster}};
     std::uint64_t term = 0;
     sample.action.logs.resize(1 + random_.below(kNodesMax));
@@ -156,9 +159,12 @@ class Sampler {
       log.resize(random_.below(4));
       ++term;
       for (GivenEntry& entry : log) {
-        entry.term = term += random_.below(2);
+        term += random_.below(2);
+        entry.term = term;
         sample.text += " " + std::to_string(term);
-        if (random_.happens(500)) sample.text += ":" + (entry.value = name());
+        if (!random_.happens(500)) continue;
+        entry.value = name();
+        sample.text += ":" + entry.value;
       }
       sample.text += "]";
     }
@@ -195,8 +201,8 @@ TEST(a_damaged_command_is_explained_or_keeps_within_the_limits) {
       const auto parsed = parse(command, kLastStage);
       if (const auto* mistake = std::get_if<Mistake>(&parsed)) {
         CPPUNIT_ASSERT(!mistake->text.empty());
-        for (const char one : mistake->text) {
-          CPPUNIT_ASSERT(one == '\n' || (one >= ' ' && one <= '~'));
+        for (const char letter : mistake->text) {
+          CPPUNIT_ASSERT(letter == '\n' || (letter >= ' ' && letter <= '~'));
         }
         continue;
       }
@@ -233,7 +239,7 @@ TEST(a_line_has_commands_and_a_comment) {
   ASSERT_EQUAL(Texts({"get ??"}), commands_in("get ü"));
 }
 
-TEST(a_slip_or_another_name_leads_to_the_command) {
+TEST(a_typo_or_a_synonym_leads_to_the_command) {
   const std::pair<std::string, std::string> guesses[] = {
       {"kil", "kill"},
       {"Kill", "kill"},

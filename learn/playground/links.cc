@@ -1,6 +1,5 @@
+// The cut and slow links of the playground's network: see links.h.
 #include "learn/playground/links.h"
-
-#include <algorithm>
 
 namespace raft::playground {
 
@@ -26,9 +25,10 @@ std::uint64_t Links::delay_ms_of(Link link) const {
 }
 
 bool Links::is_any_slow() const {
-  return delay_ms_ > 1 || std::ranges::any_of(delays_, [](const auto& one) {
-           return one.second > 1;
-         });
+  for (const auto& [link, ms] : delays_) {
+    if (ms > 1) return true;
+  }
+  return delay_ms_ > 1;
 }
 
 void Links::add_to(ClusterView& view) const {

@@ -1,9 +1,11 @@
-// A cluster in virtual time. Its servers are the simulator's: the stage's own
-// Replica on its own Storage, with a simulated disk. Where the simulator has a
-// seed, this has a learner.
+// A cluster in virtual time that a person controls. Its servers are those of
+// the simulator in tests/sim: the stage's own Replica on its own Storage, with
+// a simulated disk. But here a learner chooses the faults, and not a random
+// seed.
 //
-// A subclass makes the servers, and is their network and their clients. There
-// are two: the web site's (book/live/) and the playground's (cluster.h).
+// A subclass creates the servers, and provides their network and their clients.
+// There are two subclasses: the web site's (book/live/) and the playground's
+// (cluster.h). A Letter is a message together with its sender and receiver.
 //
 // Not thread-safe.
 #pragma once
@@ -29,10 +31,12 @@ class LiveCluster {
   // Called when a node reads a message, or when the message finds it down.
   using Receipt = std::function<void(const Letter&, bool is_read)>;
 
+  // How the network carries one message.
   struct Trip {
-    Microseconds time = 0;
+    Microseconds time = 0;  // until the message arrives
     Receipt receipt = {};
-    std::function<bool()> is_lost = {};  // asked at its end, if it is there
+    // If set, it is called at the time of arrival. True drops the message.
+    std::function<bool()> is_lost = {};
   };
 
   struct Arrival {
@@ -43,9 +47,9 @@ class LiveCluster {
   struct Node {
     std::unique_ptr<SimServer> server = {};
     bool is_paused = false;
-    bool is_disk_held = false;  // it stores nothing
-    // A paused node reads these later, as a process does that finds them in
-    // its sockets.
+    bool is_disk_held = false;  // if true, the disk finishes no write
+    // The messages that a paused node reads when it resumes, as a real process
+    // finds them in its sockets.
     std::vector<Arrival> unread = {};
   };
 
@@ -68,7 +72,7 @@ class LiveCluster {
     nodes.at(id).unread.clear();
   }
 
-  // Lets a node do all that there is to do. Its disk takes no time.
+  // Runs a node until it is idle. Its disk takes no time.
   void run(Node& node) {
     if (node.is_paused) return;
     SimServer& server = *node.server;
@@ -83,23 +87,26 @@ class LiveCluster {
     });
   }
 
-  SimSchedule schedule = {};  // its run_until() lets the time go on
+  SimSchedule schedule = {};  // Call its run_until() to advance the time.
   std::map<NodeId, Node> nodes = {};
 
  private:
-  // So few that all they cause can be traced, see trace_pipe.h.
+  // A paused node drops further messages. The limit is low because trace_pipe.h
+  // skips the events of a node that does too much at once.
   static constexpr std::size_t kUnreadMax = 20;
 
   virtual std::unique_ptr<SimServer> make_server(NodeId id) = 0;
 
-  // Nothing if the message is lost. The network may shorten it.
+  // Returns how the message travels, or std::nullopt if it is lost. The
+  // subclass may shorten the message.
   virtual std::optional<Trip> trip_of(Letter& letter) = 0;
 
-  // Starts the server, and lets its clock go on, which runs while it is down.
+  // boot() starts the server. tick() advances its clock, and is also called
+  // while the server is down.
   virtual void boot(SimServer& server) = 0;
   virtual void tick(SimServer& server) { server.tick(); }
 
-  // A subclass sees what a server does, and may kill it at these moments.
+  // These hooks let a subclass observe a server, and kill it.
   virtual void before_run(SimServer&) = 0;
   virtual void after_iteration(SimServer&, const SimServer::Done&) = 0;
 

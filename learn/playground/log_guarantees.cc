@@ -1,3 +1,5 @@
+// Checks the safety properties of Figure 3 on the playground's reports: see
+// log_guarantees.h. A "breach" is a violation of one of them.
 #include "learn/playground/log_guarantees.h"
 
 #include <algorithm>
@@ -13,7 +15,8 @@ bool are_same(const EntryView& one, const EntryView& other) {
          one.value == other.value;
 }
 
-// A snapshot does not show its entries, so it may have any.
+// Returns whether the node may have the entry. A snapshot does not show its
+// entries, so it counts as having every entry up to its index.
 bool may_have(const NodeView& node, const EntryView& entry) {
   return entry.index <= node.snapshot_index ||
          std::ranges::any_of(node.log, [&](const EntryView& own) {
@@ -69,7 +72,8 @@ std::string LogGuarantees::breach_by_commits(const NodeView& node,
     }
     if (!is_new || have_members_changed_) continue;
     const auto copies = static_cast<std::size_t>(std::ranges::count_if(
-        view.nodes, [&](const auto& one) { return may_have(one, entry); }));
+        view.nodes,
+        [&](const auto& holder) { return may_have(holder, entry); }));
     if (2 * copies <= view.nodes.size()) {
       return "Durability is broken: " + named({node.id}) +
              " has committed entry " + text_of(entry.index) +

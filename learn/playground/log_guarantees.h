@@ -1,4 +1,5 @@
-// What Raft guarantees about leaders and committed entries (Fig. 3).
+// Checks the playground's reports against Raft's guarantees about leaders and
+// committed entries (Fig. 3). See guarantees.h.
 #pragma once
 
 #include <cstdint>
@@ -11,15 +12,16 @@ namespace raft::playground {
 
 class LogGuarantees {
  public:
-  // Call it after each move. Says which guarantee is broken, if one is.
+  // Call this after each move: a command that acts on the cluster. Returns a
+  // sentence that names a violated guarantee, or "" if there is none.
   std::string breach_in(const Action& action, const ClusterView& view);
 
  private:
-  // The first node that was seen to have committed an entry.
+  // A committed entry, and the first node that was seen to have committed it.
   struct Commit {
     EntryView entry = {};
     NodeId node = kNoNode;
-    std::uint64_t term = 0;  // of that node, then
+    std::uint64_t term = 0;  // that node's term at the time
   };
 
   std::string breach_by_commits(const NodeView& node, const ClusterView& view);

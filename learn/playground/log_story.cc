@@ -1,3 +1,5 @@
+// Describes the changes to the nodes' logs in sentences, the "story" of a
+// playground command: see log_story.h.
 #include "learn/playground/log_story.h"
 
 #include <algorithm>
@@ -9,7 +11,7 @@
 namespace raft::playground {
 namespace {
 
-// Nodes that have done something with the same entries.
+// Nodes that have stored the same entries, or deleted the same entries.
 struct Group {
   std::vector<Entry> entries = {};
   std::set<NodeId> nodes = {};
@@ -22,8 +24,8 @@ void add_to(std::vector<Group>& groups, NodeId id, std::vector<Entry> entries) {
   same->nodes.insert(id);
 }
 
-// The entries of `disk` from the first one on that `other` lacks. Those that a
-// snapshot replaces on either disk can't be compared.
+// Returns the entries of `disk`, beginning with the first that `other` lacks.
+// Skips the entries that a snapshot replaces on either disk.
 std::vector<Entry> only_on(const Durable& disk, const Durable& other) {
   std::vector<Entry> entries;
   const Index base = std::max(disk.base.index, other.base.index);
@@ -35,7 +37,7 @@ std::vector<Entry> only_on(const Durable& disk, const Durable& other) {
   return entries;
 }
 
-// "entry 3", "entries 3 and 4" or "entries 3 to 5".
+// Returns "entry 3", "entries 3 and 4" or "entries 3 to 5".
 std::string range_of(const std::vector<Entry>& entries) {
   const std::string first = text_of(entries.front().index);
   if (entries.size() == 1) return "entry " + first;

@@ -1,5 +1,6 @@
-// Tells what a command has done to the logs: it compares each disk with what
-// the disk had before, and hears of each commit from the leader that makes it.
+// Describes in sentences what a playground command has done to the logs. It
+// compares each disk with its earlier content, and watches each leader's commit
+// index.
 #pragma once
 
 #include <map>
@@ -12,35 +13,38 @@ namespace raft::playground {
 
 class LogStory {
  public:
-  // Call it before a server starts: what is on its disk then is no news.
+  // Call this before a server starts, so that the content of its disk is not
+  // reported as new.
   void note_disk(const SimServer& server);
 
   // Call these when a node has started, and after each run of its replica.
   void note_start(NodeId id, const RaftNode& node);
   void note_run(NodeId id, const RaftNode& node);
 
-  // What has happened since the last call. `servers` are all, by id.
+  // Returns the sentences for all changes since the last call. `servers` must
+  // be all servers, sorted by id.
   Sentences take(const std::vector<const SimServer*>& servers);
 
  private:
-  // What the story has told of a server so far.
+  // The state of a server that earlier sentences have already described.
   struct Told {
     Durable disk = {};
-    std::uint64_t installs = 0;
+    std::uint64_t installs = 0;  // the number of snapshots from a leader
   };
 
-  // By which a leader has raised its commit index: [first, last].
+  // The entries that a leader has newly committed: [first, last].
   struct Commit {
     Index first = 0;
     Index last = 0;
   };
 
-  // `just_told` is the one entry of the story's last sentence, or 0.
+  // Adds the sentences about commits_ to `story`. If the last sentence is about
+  // a single entry, `just_told` is its index, and otherwise 0.
   void add_commits(Index just_told, Sentences& story);
 
   std::map<NodeId, Told> told_;
   std::map<NodeId, Index> commit_indexes_;
-  std::map<NodeId, Commit> commits_;  // not yet told
+  std::map<NodeId, Commit> commits_;  // by leader; not yet described
 };
 
 }  // namespace raft::playground

@@ -23,13 +23,13 @@ def main(mine: Mine, terminal: Terminal, words: list[str]) -> int:
     stage = stages[words[0]]
     has_elections = features["what_has"](stage)["elections"]
     with contextlib.closing(Builds(mine.course, Workbench(mine.course, mine.build))) as builds:
-        program, whose = building.with_finished(builds, mine, terminal, stage)
+        program, functions_phrase = building.with_finished(builds, mine, terminal, stage)
     terminal.show([terminal.paint("bold", f"Playground · Stage {_number(stage)}"), "",
-                   *terminal.wrap(_welcome(whose, has_elections)), ""])
+                   *terminal.wrap(_welcome(functions_phrase, has_elections)), ""])
     with Engine(program, program.with_name("output.txt")) as engine:
         screen = Screen(terminal, engine)
         screen.run("cluster 3")
-        screen.converse()
+        screen.interact()
     return 0
 
 
@@ -37,8 +37,9 @@ def _number(stage: str) -> str:
     return stage.removeprefix("stage").partition("_")[0]
 
 
-def _welcome(whose: str, has_elections: bool) -> str:
+def _welcome(functions_phrase: str, has_elections: bool) -> str:
+    """`functions_phrase` names the learner's functions in the engine: "your 6.4, 6.5"."""
     first = ("No election begins until you say so: try nominate 1." if has_elections else
              "Node 1 always leads. Try: put color red")
-    return (f"These nodes are simulated. They run the stage's real code, with {whose}. "
+    return (f"These nodes are simulated. They run the stage's real code, with {functions_phrase}. "
             f"Type help for the commands, and quit to leave.\n{first}")

@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-"""The playground as a learner sees it, with right and with wrong functions in its engine.
+"""Tests the playground's screen in a terminal, with correct and with faulty learner's functions in
+its engine.
 
 main_test.py stage6_election/practice_playground.json
 """
@@ -24,7 +25,8 @@ from learn.practice.terminal import Terminal
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 COURSE = Course(ROOT)
 
-# Exercise 6.4. Node 2 fails in another way in each term, and all else is granted.
+# A body for exercise 6.4. Node 2 fails in a different way in each term. Otherwise it grants every
+# vote.
 FAILING_VOTER = """\
   std::cout << "asked by " << from << "\\n";
   if (options_.id == 2) {
@@ -51,7 +53,7 @@ class PlaygroundTest(unittest.TestCase):
         self.terminal.is_ascii = self.terminal.has_colours = self.terminal.clears = False
 
     def start(self, number="", body=""):
-        """With this body as the learner's function of that exercise."""
+        """Starts an engine in which `body` is the learner's function of exercise `number`."""
         done = [COURSE.get(number)] if number else []
         for exercise in done:
             file = self.mine.file(exercise)
@@ -63,11 +65,13 @@ class PlaygroundTest(unittest.TestCase):
         self.screen = Screen(self.terminal, self.enterContext(Engine(program, self.output)))
 
     def shown(self, line):
+        """Runs the line, and returns what the screen prints."""
         with contextlib.redirect_stdout(io.StringIO()) as text:
             self.screen.run(line)
         return text.getvalue()
 
     def said(self, line):
+        """Runs the line, and returns what the screen prints, with all white space collapsed."""
         return " ".join(self.shown(line).split())
 
     def test_the_manuals_example_is_what_the_playground_shows(self):

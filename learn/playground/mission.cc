@@ -1,3 +1,4 @@
+// The rules that all missions of the playground share: see mission.h.
 #include "learn/playground/mission.h"
 
 namespace raft::playground {
@@ -32,8 +33,9 @@ std::optional<Mistake> Mission::objection(const Action& action,
   return Mistake{rule};
 }
 
-Verdict Mission::hear(const Action& action, const Report& report) {
-  // The words of a win describe a position that the player has now left.
+Verdict Mission::verdict_after(const Action& action, const Report& report) {
+  // A win is final. Its text is dropped after the next move, because it
+  // describes a state that the player has left.
   verdict_ = verdict_.state == Standing::kWon ? won("") : judge(action, report);
   return verdict_;
 }

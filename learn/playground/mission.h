@@ -1,8 +1,9 @@
-// The judges of the missions. missions/NAME.md has each one's set-up, and tells
-// the player its goal and its rules.
+// The base class for the judges of the playground's missions. A mission is a
+// puzzle: the player must reach a goal with the permitted commands.
+// missions/NAME.md has its set-up, and tells the player its goal and rules.
 //
-// A play is lost only if the rules say so, or if it provably can't be won. Then
-// the player must undo. After a win, the rules no longer apply.
+// An attempt is lost only if the rules say so, or if it provably can't be won.
+// Then the player must undo. After a win, the rules no longer apply.
 #pragma once
 
 #include <memory>
@@ -20,10 +21,10 @@ class Mission : public Judge {
   bool permits(Verb verb) const final;
   std::optional<Mistake> objection(const Action& action,
                                    const ClusterView& view) const final;
-  Verdict hear(const Action& action, const Report& report) final;
+  Verdict verdict_after(const Action& action, const Report& report) final;
 
  protected:
-  // Besides "get", "wait", "show", "undo" and "help".
+  // Permits `verbs`, and always "get", "wait", "show", "undo" and "help".
   explicit Mission(std::set<Verb> verbs) : verbs_(std::move(verbs)) {}
 
   static Verdict open(std::string text) {
@@ -37,8 +38,9 @@ class Mission : public Judge {
   }
 
  private:
-  // These two are called only while the play is open. The rule that an action
-  // with a permitted verb would break; empty if there is none.
+  // These two are called only while the attempt is neither won nor lost.
+  // rule_against() returns the rule that an action with a permitted verb would
+  // break, or "" if there is none. judge() returns the verdict after a move.
   virtual std::string rule_against(const Action&, const ClusterView&) const {
     return "";
   }

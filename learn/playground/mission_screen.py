@@ -1,4 +1,6 @@
-"""A mission in a terminal: the playground's screen, with the goal and the verdict below it."""
+"""Shows a mission in a terminal: the playground's screen, with the goal and the verdict below it.
+
+A mission is a puzzle that the learner solves with the playground's commands: see missions.py."""
 from collections.abc import Callable
 
 from learn.playground import transcript
@@ -12,52 +14,57 @@ from learn.practice.terminal import Terminal
 
 
 class MissionScreen(Screen):
-    """converse() returns "q", or on the path also "n" or "b". It calls `on_win` at each win."""
+    """Calls `on_win` at each win. interact() returns "q" for quit. If the mission is a step of the
+    course's path (`is_on_path`), it may also return "n" for next, or "b" for back."""
 
     def __init__(self, terminal: Terminal, engine: Engine, mission: Mission,
                  on_win: Callable[[], None], is_on_path: bool) -> None:
         super().__init__(terminal, engine)
         self._mission = mission
         self._on_win = on_win
-        self._hints = 0  # that were shown
-        self._words = ["hint", "undo", "again", "task", "solution", "help", "quit"]
+        self._hints_shown = 0
+        self._extra_commands = ["hint", "undo", "again", "task", "solution", "help", "quit"]
         if is_on_path:
-            self._leaving = self._leaving | {"next": "n", "n": "n", "back": "b", "b": "b"}
-            self._words[-1:-1] = ["next", "back"]
+            self._exit_words = self._exit_words | {"next": "n", "n": "n", "back": "b", "b": "b"}
+            self._extra_commands = [*self._extra_commands[:-1], "next", "back", "quit"]
 
-    def begin(self, whose: str) -> None:
-        """`whose` says which of the learner's functions the engine has."""
+    def begin(self, functions_phrase: str) -> None:
+        """Sets the mission up, and shows its task. `functions_phrase` names the learner's functions
+        in the engine: "your 6.4, 6.5"."""
         for line in self._mission.opening:
             report = self._engine.run(line)[-1]
             if report["mistake"]:
-                raise Failure(f"the mission can't be set up with {whose}: {report['mistake']}")
+                raise Failure(f"the mission can't be set up with {functions_phrase}: "
+                              f"{report['mistake']}")
         self._cluster, self._verdict = report["cluster"], report["verdict"]
         terminal = self._terminal
         terminal.show([terminal.paint("bold", f"Mission · {self._mission.title}"),
                        *(terminal.paint("dim", line) for line in terminal.wrap(
-                           f"Simulated nodes of stage {self._mission.stage}, with {whose}."))])
-        self._draw(self._prose(self._mission.task), self._standing())
+                           f"Simulated nodes of stage {self._mission.stage}, "
+                           f"with {functions_phrase}."))])
+        self._draw(self._prose(self._mission.task), self._table_lines())
 
-    def obey(self, line: str) -> None:
-        answers = {"hint": self._hint, "h": self._hint, "task": self._task,
-                   "solution": self._solution, "again": self._again}
-        if answer := answers.get(line.lower()):
-            told = [self._terminal.paint("blue", transcript.PROMPT + line), *answer()]
-            self._draw(told, self._standing())
+    def handle_line(self, line: str) -> None:
+        handlers = {"hint": self._hint, "h": self._hint, "task": self._task,
+                    "solution": self._solution, "again": self._start_over}
+        if handler := handlers.get(line.lower()):
+            printed = [self._terminal.paint("blue", transcript.PROMPT + line), *handler()]
+            self._draw(printed, self._table_lines())
             return
         reports = self._engine.run(line)
         if reports and reports[-1]["verdict"]["state"] == "won":
             self._on_win()
-            # Only the winning move has the words of the win, and the line may go on after it.
-            wins = [one["verdict"] for one in reports if one["verdict"]["state"] == "won"]
+            # Only the winning move's verdict has a text, and more commands may follow in the line.
+            wins = [report["verdict"] for report in reports
+                    if report["verdict"]["state"] == "won"]
             reports[-1]["verdict"] = wins[0]
-        self._tell(reports)
+        self._show_reports(reports)
 
     def _hint(self) -> list[str]:
-        """After the last one, they begin again."""
+        """Returns the next hint. After the last hint, the first comes again."""
         hints = self._mission.hints
-        at = self._hints % len(hints)
-        self._hints += 1
+        at = self._hints_shown % len(hints)
+        self._hints_shown += 1
         return self._prose(hints[at], f"    Hint {at + 1} of {len(hints)}: ")
 
     def _task(self) -> list[str]:
@@ -66,7 +73,7 @@ class MissionScreen(Screen):
     def _solution(self) -> list[str]:
         return self._prose(f"From the start: `{'; '.join(self._mission.solution)}`", "    ")
 
-    def _again(self) -> list[str]:
+    def _start_over(self) -> list[str]:
         while not (report := self._engine.run("undo")[-1])["mistake"]:
             pass
         self._cluster, self._verdict = report["cluster"], report["verdict"]
@@ -74,14 +81,17 @@ class MissionScreen(Screen):
 
     def _below(self, table: Table) -> list[str]:
         has_lesson = self._verdict["state"] == "won" and self._verdict["text"]
-        legend = [] if has_lesson else table.legend()  # The window has no room for both.
-        # Elsewhere they only take room from the story.
+        # The window has no room for both the lesson and the legend.
+        legend = [] if has_lesson else table.legend()
+        # Show snapshots only if the mission is about them, because they take room.
         snapshots = table.snapshots() if "`snapshot`" in self._mission.rules else []
-        return [*snapshots, *legend, "", *self._status(), self._word_line()]
+        return [*snapshots, *legend, "", *self._status(), self._extra_commands_line()]
 
     def _below_help(self) -> list[str]:
         # After a win, all commands are permitted, and their list fills the window.
-        return [] if self._verdict["state"] == "won" else ["", *self._status(), self._word_line()]
+        if self._verdict["state"] == "won":
+            return []
+        return ["", *self._status(), self._extra_commands_line()]
 
     def _status(self) -> list[str]:
         mission, state, text = self._mission, self._verdict["state"], self._verdict["text"]
@@ -96,8 +106,8 @@ class MissionScreen(Screen):
         return [*goal, *self._prose(mission.rules, "  Rules  "),
                 *self._coloured("yellow", text, "  Now    ")]
 
-    def _word_line(self) -> str:
-        return self._terminal.paint("dim", f"  Also: {' '.join(self._words)}")
+    def _extra_commands_line(self) -> str:
+        return self._terminal.paint("dim", f"  Also: {' '.join(self._extra_commands)}")
 
     def _coloured(self, colour: str, text: str, mark: str) -> list[str]:
         return [self._terminal.paint(colour, line) for line in self._prose(text, mark)]

@@ -1,4 +1,7 @@
-"""The words and scripts of the missions, from missions/NAME.md. The engine judges them."""
+"""Loads the texts and commands of the missions from missions/NAME.md.
+
+A mission is a puzzle that the learner solves with the playground's commands. The C++ engine judges
+whether the goal is met: see mission.h."""
 import dataclasses
 import pathlib
 
@@ -7,7 +10,8 @@ from learn.playground.sections import items, paragraphs, script, sections
 
 @dataclasses.dataclass(frozen=True)
 class Mission:
-    """In its texts, an empty line separates paragraphs, and backticks are the only markup."""
+    """The sections of a mission's file. In the texts, an empty line separates paragraphs, and
+    backticks are the only markup."""
     name: str
     title: str
     stage: int
@@ -21,19 +25,21 @@ class Mission:
 
     @property
     def opening(self) -> list[str]:
-        """The lines that begin it in a new engine."""
+        """Returns the lines of commands that start the mission in a new engine."""
         return [*self.set_up, f"judge {self.name}"]
 
     @property
     def step(self) -> str:
-        """Its name on the path, and in a learner's progress."""
+        """Returns the mission's id as a step of the course's path, and in a learner's progress."""
         return f"mission-{self.name}"
 
 
 def load(root: pathlib.Path) -> dict[str, Mission]:
-    """By name, in the order of their stages. `root` is the course's directory."""
+    """Returns all missions by name, in the order of their stages. `root` is the course's
+    directory."""
     found = map(_read, (root / "learn/playground/missions").glob("*.md"))
-    return {one.name: one for one in sorted(found, key=lambda one: (one.stage, one.name))}
+    in_order = sorted(found, key=lambda mission: (mission.stage, mission.name))
+    return {mission.name: mission for mission in in_order}
 
 
 def _read(file: pathlib.Path) -> Mission:

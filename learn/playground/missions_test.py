@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-"""Are the engine's verdicts fair, and does each screen of a mission fit the window?
+"""Tests the playground's missions, which are puzzles that the learner solves with commands: the
+engine's verdicts must be fair, and each screen must fit the window.
 
 It runs in a directory that has STAGE/playground for stages 2 to 8. SEED=N varies the random plays.
 """
@@ -20,10 +21,12 @@ from learn.practice.terminal import Terminal
 
 MISSIONS = missions.load(pathlib.Path(__file__).resolve().parents[2])
 SEED = int(os.environ.get("SEED", "1"))
+# A put that gets no answer, because the leader restarts. {} takes the session, if any.
 UNANSWERED = "cut 1; put color red{}; restart 1; heal"
 ALICE = UNANSWERED.format(" as alice 1")
 
-# Plays that don't win, how they end, and some words of the verdict or of the refusal.
+# For each mission, attempts that don't win: (commands, the final state or "refused", a phrase of
+# the verdict or of the refusal).
 NEAR_MISSES = {
     "two-owners": [
         ("cas lock absent a; restart 1; cas lock absent b", "lost", "no follower names b"),
@@ -114,7 +117,7 @@ def nodes(report):
 
 
 def answers(reports, start):
-    """With the number of the report that has each."""
+    """Returns (index of the report, answer) for each command that begins with `start`."""
     return [(at, answer) for at, report in enumerate(reports) for answer in report["answers"]
             if answer["command"].startswith(start)]
 
@@ -162,7 +165,8 @@ def is_erased(reports):
     return not any("abc" in str([node["log"], node["snapshot"]]) for node in nodes(reports[-1]))
 
 
-# Each goal once more, from all reports of a play. new-machines has a test of its own.
+# An independent implementation of each mission's goal, as a predicate on all reports of an attempt.
+# new-machines has a test of its own.
 GOALS = {"two-owners": has_two_owners, "ahead": is_ahead, "two-unknowns": has_two_unknowns,
          "never-committed": is_never_committed, "lost-write": has_lost_a_write,
          "erase-password": is_erased,
@@ -170,15 +174,15 @@ GOALS = {"two-owners": has_two_owners, "ahead": is_ahead, "two-unknowns": has_tw
                                               for node in nodes(reports[-1])) == 3}
 
 
-def random_command(dice, size):
-    one, other = dice.sample(range(1, size + 1), 2)
-    value = dice.choice(["red", "blue"])
-    return dice.choice([
+def random_command(rng, size):
+    one, other = rng.sample(range(1, size + 1), 2)
+    value = rng.choice(["red", "blue"])
+    return rng.choice([
         f"kill {one}", f"restart {one}", f"restart {one}", f"cut {one}", f"cut {one} {other}",
         f"cut {one} to {other}", "heal", "heal", f"heal {one} {other}", f"nominate {one}",
         f"nominate {one}", f"snapshot {one}", "wait 1s", "get color", f"get color at {one}",
         f"put color {value}", f"put color {value}", f"put color {value} at {one}", "delete color",
-        f"put color red as alice {dice.randint(1, 2)}", "cas color red blue as bob 1"])
+        f"put color red as alice {rng.randint(1, 2)}", "cas color red blue as bob 1"])
 
 
 class MissionsTest(unittest.TestCase):
@@ -244,14 +248,14 @@ class MissionsTest(unittest.TestCase):
 
     def test_a_play_near_the_solution_wins_exactly_when_it_meets_the_goal(self):
         for name, is_met in GOALS.items():
-            dice, mission, wins = random.Random(SEED), MISSIONS[name], 0
+            rng, mission, wins = random.Random(SEED), MISSIONS[name], 0
             for _ in range(30):
                 with self.begin(name) as engine:
                     reports = engine.run("show leaders")
                     lines = list(mission.solution)
-                    for _ in range(dice.randint(1, 4)):
-                        lines.insert(dice.randrange(len(lines)), dice.choice(
-                            [random_command(dice, len(nodes(reports[0]))), dice.choice(lines)]))
+                    for _ in range(rng.randint(1, 4)):
+                        lines.insert(rng.randrange(len(lines)), rng.choice(
+                            [random_command(rng, len(nodes(reports[0]))), rng.choice(lines)]))
                     for line in lines:
                         reports += [one for one in engine.run(line) if not one["mistake"]]
                         state = reports[-1]["verdict"]["state"]
@@ -262,7 +266,7 @@ class MissionsTest(unittest.TestCase):
             self.assertGreater(wins, 0, name)
 
     def test_a_write_fails_in_new_machines_exactly_when_the_majority_is_gone(self):
-        """All first and second changes. No machine fails after those."""
+        """Tries every first and second change of members. No machine fails after the second."""
         def changes(members):
             for verb, ids in ("add", {4, 5, 6} - members), ("remove", members):
                 for count in range(1, len(ids) + 1):
@@ -287,17 +291,17 @@ class MissionsTest(unittest.TestCase):
             explore(engine, {1, 2, 3}, {3})
 
     def test_the_courses_functions_break_no_guarantee(self):
-        dice = random.Random(SEED)
+        rng = random.Random(SEED)
         rare = ["delay 400ms", "delay 1ms", "delay 2s for 1 to 2", "hang disk 2", "add 4",
                 "remove 1"]
         for stage in range(2, 9):
             with self.engine(stage) as engine:
                 engine.run(scripts.JUDGE)
                 for play in range(16):
-                    size = dice.choice([3, 3, 4, 5])
-                    lines = [random_command(dice, size) for _ in range(25)]
-                    for line in dice.sample(rare, 2 * (play % 2)):
-                        lines.insert(dice.randrange(len(lines)), line)
+                    size = rng.choice([3, 3, 4, 5])
+                    lines = [random_command(rng, size) for _ in range(25)]
+                    for line in rng.sample(rare, 2 * (play % 2)):
+                        lines.insert(rng.randrange(len(lines)), line)
                     lines.insert(0, f"cluster {size}" + " with timers" * (stage > 5 and play < 2))
                     for at, line in enumerate(lines):
                         self.assertEqual({"state": "open", "text": ""},
@@ -323,7 +327,10 @@ class MissionsTest(unittest.TestCase):
                 for line in [None, *["hint"] * len(mission.hints), "task", "solution", "help",
                              NEAR_MISSES[name][0][0].split(";")[0], "again", *mission.solution]:
                     with contextlib.redirect_stdout(io.StringIO()) as text:
-                        screen.begin("your 6.4") if line is None else screen.obey(line)
+                        if line is None:
+                            screen.begin("your 6.4")
+                        else:
+                            screen.handle_line(line)
                     shown = text.getvalue().removeprefix("\n")
                     self.assertLessEqual(len(shown.splitlines()) + len(["prompt"]), 24, shown)
                     self.assertLess(max(map(len, shown.splitlines())), 80, shown)
@@ -345,7 +352,7 @@ class MissionsTest(unittest.TestCase):
         with self.engine(3) as engine, contextlib.redirect_stdout(io.StringIO()) as text:
             screen = MissionScreen(Terminal(), engine, mission, lambda: None, False)
             screen.begin("your 3.5")
-            screen.obey(";".join([*mission.solution, "get color"]))
+            screen.handle_line(";".join([*mission.solution, "get color"]))
 
         self.assertIn(mission.lesson[:40], text.getvalue())
 

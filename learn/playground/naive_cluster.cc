@@ -1,3 +1,6 @@
+// The playground's simulated cluster for stage 2: see naive_cluster.h.
+// crashes.h explains "steps", and a "story" is the sentences that describe the
+// effects of a command.
 #include "learn/playground/naive_cluster.h"
 
 #include <utility>
@@ -10,8 +13,8 @@ constexpr std::uint64_t kCallTimeoutMs = 500;  // as in peers/transport.cc
 
 }  // namespace
 
-Cluster::Cluster(const Action& founding) {
-  for (NodeId id = 1; id <= founding.logs.size(); ++id) members_.push_back(id);
+Cluster::Cluster(const Action& setup) {
+  for (NodeId id = 1; id <= setup.logs.size(); ++id) members_.push_back(id);
 }
 
 void Cluster::begin_command(Crashes crashes, StepWatcher watcher) {
@@ -20,14 +23,14 @@ void Cluster::begin_command(Crashes crashes, StepWatcher watcher) {
 
 Report Cluster::end_command() {
   for (const NodeId id : members_) report_.cluster.nodes.push_back(view_of(id));
-  steps_.leave_nodes();
+  steps_.begin_engine_work();
   links_.add_to(report_.cluster);
   return std::exchange(report_, {});
 }
 
 void Cluster::restart(NodeId id) {
   kill(id);
-  steps_.leave_nodes();
+  steps_.begin_engine_work();
   nodes_[id] = {.core = std::make_unique<RaftNode>(RaftOptions{
                     .id = id, .members = members_, .leader = kLeader}),
                 .store = std::make_unique<KvStore>()};
@@ -57,7 +60,7 @@ void Cluster::wait(std::uint64_t ms) {
   }
 }
 
-// As Server::handle(Proposal) does it.
+// Handles a write at node `id`, as stage 2's Server::handle(Proposal) does.
 Ending Cluster::write(const Action& action,
                       const std::string& command,
                       NodeId id) {
@@ -73,7 +76,7 @@ Ending Cluster::write(const Action& action,
     for (const Envelope& request : output.messages) call(request, command);
   }
   const Progress progress = *std::exchange(progress_, std::nullopt);
-  tell_followers_of(progress);
+  describe_followers(progress);
   if (!take_step(id)) return {Outcome::kUnknown, node + kHasDied};
 
   nodes_.at(id).core->forget(*index);
@@ -100,7 +103,7 @@ void Cluster::call(const Envelope& request, const std::string& write) {
   progress_->called = kNoNode;
 }
 
-void Cluster::tell_followers_of(const Progress& progress) {
+void Cluster::describe_followers(const Progress& progress) {
   const std::set<NodeId>& ids = progress.applied_by;
   if (ids.empty()) return;
   report_.story.push_back(ids.size() == 1
@@ -118,7 +121,8 @@ void Cluster::send(const Envelope& envelope, const std::string& write) {
                  {envelope, write, links_.breaks_of(link)}});
 }
 
-// The time goes on to the next arrival. False if the deadline comes first.
+// Advances the time to the next arrival, and handles that message. If the
+// deadline comes first, advances the time to the deadline, and returns false.
 bool Cluster::deliver_next(std::uint64_t deadline_ms) {
   if (trips_.empty() || trips_.begin()->first > deadline_ms) {
     now_ms_ = deadline_ms;
@@ -165,7 +169,8 @@ void Cluster::deliver_result(const Envelope& result) {
   nodes_.at(result.to).core->receive(result);
 }
 
-// The result of the last entry; nothing if the output has none.
+// Applies the output's committed entries. Returns the status of the last entry,
+// or std::nullopt if there is none.
 std::optional<ApplyStatus> Cluster::apply(NodeId id, const Output& output) {
   std::optional<ApplyStatus> status;
   for (const Entry& entry : output.committed) {

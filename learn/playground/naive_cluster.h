@@ -1,7 +1,7 @@
-// The playground's cluster in stage 2, in place of cluster.h. That stage has no
-// Replica, no disk and no timer. So this class does what its Server does with
-// the core and the store: it calls one follower after the other, and waits for
-// each up to half a second.
+// The playground's simulated cluster for stage 2, in place of cluster.h. That
+// stage has no Replica, no disk and no timer. So this class imitates how stage
+// 2's Server uses its RaftNode and its store: the leader calls one follower
+// after the other, and waits for each up to half a second.
 //
 // The same calls always give the same reports. Not thread-safe.
 #pragma once
@@ -22,8 +22,8 @@ namespace raft::playground {
 
 class Cluster {
  public:
-  // As cluster.h describes them.
-  explicit Cluster(const Action& founding);
+  // cluster.h documents these functions.
+  explicit Cluster(const Action& setup);
   void begin_command(Crashes crashes, StepWatcher watcher);
   Report end_command();
   void restart(NodeId id);
@@ -40,32 +40,34 @@ class Cluster {
     std::string role_when_down = {};
   };
 
+  // A message on its way.
   struct Trip {
     Envelope envelope = {};
-    std::string write = {};  // which the message is about, as it was typed
-    std::uint64_t breaks = 0;  // of its link, when it began
+    std::string write = {};  // the typed command that has caused the message
+    std::uint64_t breaks = 0;  // Links::breaks_of() when it was sent
   };
 
-  // What has become of the write on which the leader works.
+  // The state of the write on which the leader is working.
   struct Progress {
     Index index = 0;
     NodeId called = kNoNode;  // the follower for which the leader waits
     std::set<NodeId> applied_by = {};
-    std::set<NodeId> without_effect = {};
-    std::set<NodeId> heard = {};
-    bool may_have_arrived = false;
+    std::set<NodeId> without_effect = {};  // applied there, but changed nothing
+    std::set<NodeId> heard = {};  // followers whose responses the leader has
+    bool may_have_arrived = false;  // at any follower
   };
 
   Ending write(const Action& action, const std::string& command, NodeId id);
   void call(const Envelope& request, const std::string& write);
-  void tell_followers_of(const Progress& progress);
+  void describe_followers(const Progress& progress);
   void send(const Envelope& envelope, const std::string& write);
   bool deliver_next(std::uint64_t deadline_ms);
   void deliver_request(const Trip& trip);
   void deliver_result(const Envelope& result);
   std::optional<ApplyStatus> apply(NodeId id, const Output& output);
 
-  // Call it before a node's code runs. False if the node does not run.
+  // Call this before a node's code runs. Returns false if the node is down, or
+  // crashes in this step: see crashes.h.
   bool take_step(NodeId id);
   void end(NodeId id, const std::string& role);
   NodeView view_of(NodeId id);
@@ -78,7 +80,7 @@ class Cluster {
   std::set<std::string> keys_;
   std::optional<Progress> progress_;
 
-  // Of the present command.
+  // These belong to the current command.
   Steps steps_;
   Report report_;
 };

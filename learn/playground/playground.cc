@@ -1,3 +1,5 @@
+// Runs the playground's commands, and keeps their history for "undo": see
+// playground.h. A Judge (judge.h) may restrict the commands, and issue its own.
 #include "learn/playground/playground.h"
 
 #include <utility>
@@ -94,7 +96,7 @@ Report Playground::play(const Move& move, const StepWatcher& watcher) {
   }
   report.command = move.command;
   report.is_forced = move.is_forced;
-  if (judge_) verdict_ = judge_->hear(move.action, report);
+  if (judge_) verdict_ = judge_->verdict_after(move.action, report);
   report.verdict = verdict_;
   view_ = report.cluster;
   return report;
@@ -112,8 +114,13 @@ Report Playground::undo(const std::string& command) {
   }
   const std::string undone = history_[last].command;
   history_.resize(last);
-  if (std::exchange(judge_, nullptr)) first = 0;  // It must hear all again.
-  // These steps are those of other commands, whose crashes are known.
+  if (judge_) {
+    // Replay the whole history, which creates the judge again.
+    judge_ = nullptr;
+    first = 0;
+  }
+  // The replayed steps belong to earlier commands, whose crashes are already
+  // known. So they are not reported as steps of this command.
   const StepWatcher watcher = [this](Step) { watcher_(kNoStep); };
   for (std::size_t i = first; i < history_.size(); ++i) {
     play(history_[i], watcher);

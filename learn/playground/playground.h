@@ -24,20 +24,23 @@ class Cluster;
 
 class Playground {
  public:
-  // A host that catches crashes watches the steps: see crashes.h.
+  // A caller that catches crashes passes a `watcher`: see crashes.h.
   explicit Playground(StepWatcher watcher = [](Step) {});
   ~Playground();
 
-  // REQUIRES: `command` is one of commands_in().
+  // Runs one command. A node is killed in each step that `crashes` lists.
+  // REQUIRES: `command` is a result of commands_in().
   Report run(const std::string& command, const Crashes& crashes = {});
 
-  // The command that must be run next; empty if it is the player's turn.
+  // Returns the command that a mission issues next, and that the caller must
+  // run. Returns "" if it is the player's turn.
   std::string forced_move() const;
 
-  // The report of a command that is not run.
+  // Returns the report for a command that is rejected with this mistake.
   Report refuse(const std::string& command, const Mistake& mistake) const;
 
  private:
+  // A command in the history. "show", "help" and "undo" are no moves.
   struct Move {
     std::string command = {};
     Action action = {};
@@ -53,8 +56,8 @@ class Playground {
   Report undo(const std::string& command);
 
   const StepWatcher watcher_;
-  std::vector<Move> history_;  // of all clusters
-  std::unique_ptr<Cluster> cluster_;  // null before the first one
+  std::vector<Move> history_;  // including the moves on earlier clusters
+  std::unique_ptr<Cluster> cluster_;  // null before the first "cluster"
   ClusterView view_;
   std::unique_ptr<Judge> judge_;  // null before a "judge"
   Verdict verdict_;

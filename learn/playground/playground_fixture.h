@@ -1,5 +1,5 @@
-// For the tests of the playground's engine: runs commands, and returns as one
-// text what the learner would read.
+// A fixture for the tests of the playground's engine. It runs commands, and
+// returns the text that the learner would read.
 #pragma once
 
 #include <string>
@@ -12,21 +12,23 @@ namespace raft::playground {
 
 struct PlaygroundFixture : Test {
   Playground playground;
-  Report report;  // the last one
+  Report report;  // of the last command
 
-  // All that the line's last command says. No other one may be a mistake.
+  // Runs the commands of the line, and returns the output of the last command.
+  // Asserts that all earlier commands are valid.
   std::string run(const std::string& line) {
     report = {};
     for (const std::string& command : commands_in(line)) {
       ASSERT_EQUAL("", report.mistake);
       report = playground.run(command);
     }
-    std::string said = report.mistake;
-    for (const std::string& sentence : report.story) said += sentence + "\n";
+    std::string output = report.mistake;
+    for (const std::string& sentence : report.story) output += sentence + "\n";
     for (const Answer& answer : report.answers) {
-      said += (answer.age > 0 ? answer.command + " -> " : "-> ") + answer.text;
+      output +=
+          (answer.age > 0 ? answer.command + " -> " : "-> ") + answer.text;
     }
-    return said;
+    return output;
   }
 
   const NodeView& node(NodeId id) { return report.cluster.nodes.at(id - 1); }

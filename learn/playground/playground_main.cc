@@ -1,6 +1,7 @@
 // The playground's engine as a program, which ./practice playground starts. For
-// each line that it reads, it writes one: see conversation.h. What a learner's
-// function prints goes to the standard error.
+// each line of commands on its standard input, it writes a line of JSON: see
+// conversation.h. The output of a learner's function goes to the standard
+// error.
 #include <cstdio>
 #include <cstdlib>
 #include <fcntl.h>
@@ -10,7 +11,8 @@
 #include "learn/playground/conversation.h"
 
 int main() {
-  // A learner's function must not read or write the conversation.
+  // Move the protocol to private descriptors, so that a learner's function can
+  // neither read the commands nor print into the JSON.
   std::FILE* lines = fdopen(dup(STDIN_FILENO), "r");
   std::FILE* answers = fdopen(dup(STDOUT_FILENO), "w");
   dup2(open("/dev/null", O_RDONLY), STDIN_FILENO);
@@ -19,8 +21,8 @@ int main() {
 
   raft::playground::Conversation conversation;
   char* line = nullptr;
-  std::size_t room = 0;
-  for (ssize_t size = 0; (size = getline(&line, &room, lines)) > 0;) {
+  std::size_t capacity = 0;
+  for (ssize_t size = 0; (size = getline(&line, &capacity, lines)) > 0;) {
     const std::string answer =
         conversation.answer({line, static_cast<std::size_t>(size)});
     std::fprintf(answers, "%s\n", answer.c_str());

@@ -17,53 +17,53 @@ namespace raft::playground_test {
 
 using namespace playground;
 
-// Three nodes, of which node 1 leads.
-const std::string kLed =
+// The commands that start three nodes, of which node 1 leads.
+const std::string kWithLeader =
     RAFT_HAS_ELECTIONS ? "cluster 3; nominate 1; " : "cluster 3; ";
 
 // The index of the first put.
-const std::string kFirst = RAFT_HAS_ELECTIONS ? "2" : "1";
+const std::string kFirstIndex = RAFT_HAS_ELECTIONS ? "2" : "1";
 
 using Fixture = PlaygroundFixture;
 
 TEST(a_put_is_stored_committed_and_acknowledged) {
   ASSERT_EQUAL(
-      "All nodes store entry " + kFirst + ". Node 1 commits it.\n-> ok",
-      run(kLed + "put color red"));
+      "All nodes store entry " + kFirstIndex + ". Node 1 commits it.\n-> ok",
+      run(kWithLeader + "put color red"));
   ASSERT_EQUAL("-> red", run("get color at 3"));
   ASSERT_EQUAL("-> no such key", run("delete color; get color"));
 }
 
 TEST(a_client_waits_until_a_majority_is_back) {
-  ASSERT_EQUAL("Node 1 stores entry " + kFirst + ".\n-> no answer yet",
-               run(kLed + "kill 2 3; put color red"));
+  ASSERT_EQUAL("Node 1 stores entry " + kFirstIndex + ".\n-> no answer yet",
+               run(kWithLeader + "kill 2 3; put color red"));
   CPPUNIT_ASSERT(!node(1).log.back().is_committed);
 
-  ASSERT_EQUAL("Node 2 stores entry " + kFirst +
+  ASSERT_EQUAL("Node 2 stores entry " + kFirstIndex +
                    ". Node 1 commits it.\nput color red -> ok",
                run("restart 2"));
 }
 
 TEST(a_client_whose_node_dies_does_not_know_the_outcome) {
   ASSERT_EQUAL("put color red -> unknown: node 1 has died",
-               run(kLed + "cut 1; put color red; kill 1"));
+               run(kWithLeader + "cut 1; put color red; kill 1"));
 }
 
 TEST(a_client_is_told_why_a_node_does_not_serve_it) {
   ASSERT_EQUAL("-> error: node 2 is not the leader",
-               run(kLed + "put a b at 2"));
+               run(kWithLeader + "put a b at 2"));
   ASSERT_EQUAL("-> error: node 1 does not run", run("kill 1; put a b at 1"));
   ASSERT_EQUAL("-> error: no node leads", run("put a b"));
 }
 
 TEST(a_link_that_is_cut_one_way_carries_the_other_way) {
-  ASSERT_EQUAL("All nodes store entry " + kFirst + ".\n-> no answer yet",
-               run(kLed + "cut 2 to 1; cut 3 to 1; put color red"));
+  ASSERT_EQUAL("All nodes store entry " + kFirstIndex + ".\n-> no answer yet",
+               run(kWithLeader + "cut 2 to 1; cut 3 to 1; put color red"));
 }
 
 TEST(a_message_is_lost_when_its_link_breaks_under_it) {
   const auto arrives = [this](const std::string& fault) {
-    run(kLed + "delay 5s; put color red; " + fault + "; wait 5s");
+    run(kWithLeader + "delay 5s; put color red; " + fault + "; wait 5s");
     return std::ranges::count(node(2).log, "red", &EntryView::value) > 0;
   };
 
@@ -74,10 +74,10 @@ TEST(a_message_is_lost_when_its_link_breaks_under_it) {
 }
 
 TEST(a_slow_link_delays_only_its_own_messages) {
-  ASSERT_EQUAL(
-      "Nodes 1 and 2 store entry " + kFirst + ". Node 1 commits it.\n-> ok",
-      run(kLed + "delay 3s for 1 to 3; put color red"));
-  ASSERT_EQUAL("Node 3 stores entry " + kFirst + ".\n", run("wait 3s"));
+  ASSERT_EQUAL("Nodes 1 and 2 store entry " + kFirstIndex +
+                   ". Node 1 commits it.\n-> ok",
+               run(kWithLeader + "delay 3s for 1 to 3; put color red"));
+  ASSERT_EQUAL("Node 3 stores entry " + kFirstIndex + ".\n", run("wait 3s"));
   ASSERT_EQUAL(1U, report.cluster.delays.size());
 
   run("delay 1ms");
@@ -85,14 +85,14 @@ TEST(a_slow_link_delays_only_its_own_messages) {
 }
 
 TEST(a_cas_succeeds_only_on_the_value_that_it_expects) {
-  CPPUNIT_ASSERT(run(kLed + "cas lock absent alice").ends_with("-> ok"));
+  CPPUNIT_ASSERT(run(kWithLeader + "cas lock absent alice").ends_with("-> ok"));
   CPPUNIT_ASSERT(run("cas lock absent bob").ends_with("-> conflict"));
   CPPUNIT_ASSERT(run("cas lock alice bob").ends_with("-> ok"));
   ASSERT_EQUAL("-> {lock=bob}", run("show store at 2"));
 }
 
 TEST(a_node_that_is_down_shows_only_what_its_disk_has) {
-  run(kLed + "put color red; delete color; kill 2");
+  run(kWithLeader + "put color red; delete color; kill 2");
 
   ASSERT_EQUAL(
       RAFT_HAS_ELECTIONS ? "-> [1:no-op 1:red 1:delete]" : "-> [red delete]",
@@ -104,7 +104,7 @@ TEST(a_node_that_is_down_shows_only_what_its_disk_has) {
 TEST(a_write_that_repeats_its_serial_number_has_its_first_result) {
   const std::string lock = "cas lock absent alice as alice 1";
 
-  CPPUNIT_ASSERT(run(kLed + lock + "; " + lock).ends_with("-> ok"));
+  CPPUNIT_ASSERT(run(kWithLeader + lock + "; " + lock).ends_with("-> ok"));
   CPPUNIT_ASSERT(
       run("delete lock as alice 2; " + lock)
           .ends_with("-> unknown: the session has had a later write"));
@@ -123,14 +123,14 @@ TEST(a_command_that_is_impossible_now_changes_nothing) {
 }
 
 TEST(undo_returns_to_the_cluster_before) {
-  run(kLed + "put color red; cluster 5; show leaders");
+  run(kWithLeader + "put color red; cluster 5; show leaders");
 
   ASSERT_EQUAL("The cluster is as it was before \"cluster 5\".\n", run("undo"));
   ASSERT_EQUAL("-> red", run("get color"));
 }
 
 TEST(a_known_crash_takes_down_one_node_also_in_a_replay) {
-  run(kLed);
+  run(kWithLeader);
 
   report = playground.run("put color red", {{1, "crashes: a test."}});
 
@@ -142,7 +142,7 @@ TEST(a_known_crash_takes_down_one_node_also_in_a_replay) {
 
 #if RAFT_HAS_ELECTIONS
 
-// What a stage with pre-votes says before an election.
+// Returns the sentence that precedes an election in a stage with pre-votes.
 std::string pre_vote_of(const std::string& id) {
   return RAFT_HAS_MEMBERS ? "Node " + id + " asks for pre-votes first.\n" : "";
 }
@@ -157,7 +157,8 @@ TEST(a_nominee_starts_an_election) {
                run("nominate 2"));
 }
 
-// The longest timeout is ten minutes, and a waiting read hides the timer.
+// The test waits longer than the longest election timeout, ten minutes. A
+// pending read must not start an election either.
 TEST(no_election_begins_by_itself) {
   run("cluster 2");
 
@@ -196,7 +197,7 @@ TEST(a_new_leader_overwrites_an_entry_of_a_majority_fig_8) {
 }
 
 TEST(a_leader_that_is_cut_off_leads_until_it_hears_of_a_later_term) {
-  run(kLed + "cut 1; put color blue; nominate 2");
+  run(kWithLeader + "cut 1; put color blue; nominate 2");
 
   ASSERT_EQUAL("-> nodes 1 and 2", run("show leaders"));
   ASSERT_EQUAL("-> error: node 1 can't confirm that it is up to date",
@@ -209,7 +210,7 @@ TEST(a_leader_that_is_cut_off_leads_until_it_hears_of_a_later_term) {
 
 TEST(a_leader_commits_without_its_own_disk) {
   ASSERT_EQUAL("Nodes 2 and 3 store entry 2. Node 1 commits it.\n-> ok",
-               run(kLed + "hang disk 1; put color blue"));
+               run(kWithLeader + "hang disk 1; put color blue"));
   CPPUNIT_ASSERT(!node(1).log.back().is_stored);
 }
 
@@ -262,7 +263,7 @@ TEST(a_voter_remembers_its_vote) {
 
 TEST(a_follower_installs_what_its_leader_has_forgotten) {
   ASSERT_EQUAL("Nodes 1 and 2 take a snapshot, up to entry 2.\n",
-               run(kLed + "kill 3; put color red; snapshot 1 2"));
+               run(kWithLeader + "kill 3; put color red; snapshot 1 2"));
 
   run("restart 1 2; nominate 1");
 
@@ -278,7 +279,7 @@ TEST(a_follower_installs_what_its_leader_has_forgotten) {
 #if RAFT_HAS_MEMBERS
 
 TEST(a_node_that_has_lost_its_disk_stops_itself) {
-  CPPUNIT_ASSERT(run(kLed + "wipe 2")
+  CPPUNIT_ASSERT(run(kWithLeader + "wipe 2")
                      .starts_with("Node 2 stops itself: node 2 has lost data"));
   ASSERT_EQUAL("stopped", node(2).role);
 }
@@ -289,7 +290,7 @@ TEST(voters_that_hear_their_leader_refuse_a_pre_vote) {
       "Node 1 refuses: it still leads.\n"
       "Node 3 refuses: it still hears its leader.\n"
       "Node 2 starts no election.\n",
-      run(kLed + "nominate 2"));
+      run(kWithLeader + "nominate 2"));
 }
 
 TEST(a_change_without_a_majority_stays_joint) {
@@ -311,7 +312,8 @@ TEST(with_timers_all_machines_are_replaced_while_one_is_dead) {
 
 // --- Random scripts ---------------------------------------------------------
 
-// Without "wipe", which ends a node of some stages in a CHECK.
+// Returns random commands. They have no "wipe", because in some stages that
+// makes a node fail a CHECK.
 std::vector<std::string> random_script(std::uint64_t seed) {
   Random random({seed});
   const bool has_timers = RAFT_HAS_ELECTIONS && random.happens(200);
@@ -351,14 +353,15 @@ bool says(const Report& report, const std::string& part) {
   });
 }
 
-// The nodes in a sentence such as "Nodes 1 and 3 store entries 2 to 4.", if it
-// has this verb, each with the first and the last entry.
+// A story's claim that a node has stored or deleted the entries [first, last].
 struct Claim {
   NodeId node = kNoNode;
   std::uint64_t first = 0;
   std::uint64_t last = 0;
 };
 
+// Parses the sentences with this verb, such as "Nodes 1 and 3 store entries 2
+// to 4.", into a Claim for each node.
 std::vector<Claim> claims_of(const Report& report, const std::string& verb) {
   std::vector<Claim> claims;
   for (const std::string& sentence : report.story) {
@@ -382,7 +385,7 @@ bool covers(const std::vector<Claim>& claims, NodeId id, std::uint64_t index) {
   });
 }
 
-// The term of the stored entry at that index.
+// Returns the term of the entry at that index, if it is on the node's disk.
 std::optional<std::uint64_t> term_at(const NodeView& node,
                                      std::uint64_t index) {
   const auto entry = std::ranges::find(node.log, index, &EntryView::index);
@@ -390,25 +393,32 @@ std::optional<std::uint64_t> term_at(const NodeView& node,
   return entry->term;
 }
 
-void check_story(const NodeView& was, const NodeView& is, const Report& told) {
-  const std::string id = text_of(is.id);
-  if (RAFT_HAS_ELECTIONS && !says(told, "The nodes start")) {
+// Checks that the report's story (its sentences) agrees with the change of one
+// node's view.
+void check_story(const NodeView& old_node,
+                 const NodeView& new_node,
+                 const Report& report) {
+  const std::string id = text_of(new_node.id);
+  if (RAFT_HAS_ELECTIONS && !says(report, "The nodes start")) {
     const bool has_won =
-        is.role == "leader" && (was.role != "leader" || was.term != is.term);
-    const bool steps_down = says(told, "Node " + id + " hears of term") ||
-                            says(told, "Node " + id + " steps down");
-    const bool wins = says(told, "node " + id + " leads.");
+        new_node.role == "leader" &&
+        (old_node.role != "leader" || old_node.term != new_node.term);
+    const bool steps_down = says(report, "Node " + id + " hears of term") ||
+                            says(report, "Node " + id + " steps down");
+    const bool wins = says(report, "node " + id + " leads.");
     if (!steps_down) ASSERT_EQUAL(has_won, wins);
-    if (steps_down) CPPUNIT_ASSERT(was.role == "leader" || wins);
+    if (steps_down) CPPUNIT_ASSERT(old_node.role == "leader" || wins);
   }
-  if (was.is_disk_hung) return;  // then its view hides a part of its disk
-  const auto stored = claims_of(told, "store");
-  const auto deleted = claims_of(told, "delete");
-  for (std::uint64_t index = is.snapshot_index + 1; index < 40; ++index) {
-    const auto before = term_at(was, index);
-    const auto after = term_at(is, index);
-    ASSERT_EQUAL(after && after != before, covers(stored, is.id, index));
-    ASSERT_EQUAL(before && after != before, covers(deleted, is.id, index));
+  // The view of a node with a hung disk hides a part of that disk.
+  if (old_node.is_disk_hung) return;
+  const auto stored = claims_of(report, "store");
+  const auto deleted = claims_of(report, "delete");
+  for (std::uint64_t index = new_node.snapshot_index + 1; index < 40; ++index) {
+    const auto before = term_at(old_node, index);
+    const auto after = term_at(new_node, index);
+    ASSERT_EQUAL(after && after != before, covers(stored, new_node.id, index));
+    ASSERT_EQUAL(before && after != before,
+                 covers(deleted, new_node.id, index));
   }
 }
 
@@ -417,27 +427,27 @@ TEST(the_story_of_a_random_script_agrees_with_its_tables) {
     Playground engine;
     ClusterView before;
     for (const std::string& command : random_script(seed)) {
-      const Report told = engine.run(command);
+      const Report latest = engine.run(command);
 
-      CPPUNIT_ASSERT(!says(told, "is stopped"));
+      CPPUNIT_ASSERT(!says(latest, "is stopped"));
       for (std::size_t i = 0; i < before.nodes.size(); ++i) {
-        check_story(before.nodes[i], told.cluster.nodes[i], told);
+        check_story(before.nodes[i], latest.cluster.nodes[i], latest);
       }
-      before = told.cluster;
+      before = latest.cluster;
     }
   });
 }
 
 TEST(a_command_that_is_undone_leaves_no_trace) {
   for_each_seed(6, [](std::uint64_t seed) {
-    Playground straight;
-    Playground wavering;
+    Playground plain;
+    Playground with_undo;
     for (const std::string& command : random_script(seed)) {
-      ASSERT_EQUAL(json_of(straight.run(command)),
-                   json_of(wavering.run(command)));
+      ASSERT_EQUAL(json_of(plain.run(command)),
+                   json_of(with_undo.run(command)));
 
-      wavering.run("restart 1 2");
-      wavering.run("undo");
+      with_undo.run("restart 1 2");
+      with_undo.run("undo");
     }
   });
 }

@@ -1,3 +1,5 @@
+// Checks liveness on the playground's reports. progress_guarantees.h explains a
+// "plain" cluster. A "breach" is a violation of a guarantee.
 #include "learn/playground/progress_guarantees.h"
 
 #include <algorithm>
@@ -15,8 +17,9 @@ bool keeps_it_plain(const Action& action) {
          verb != Verb::kRemove;
 }
 
-// How many running nodes can talk with this one, which is among them.
-std::size_t reach_of(NodeId id, const ClusterView& view) {
+// Returns how many running nodes can exchange messages with node `id`,
+// including itself. Returns 0 if it is down.
+std::size_t reachable_count(NodeId id, const ClusterView& view) {
   if (!view.find(id)->is_running) return 0;
   return static_cast<std::size_t>(
       std::ranges::count_if(view.nodes, [&](const NodeView& other) {
@@ -26,7 +29,7 @@ std::size_t reach_of(NodeId id, const ClusterView& view) {
 }
 
 bool reaches_majority(NodeId id, const ClusterView& view) {
-  return 2 * reach_of(id, view) > view.nodes.size();
+  return 2 * reachable_count(id, view) > view.nodes.size();
 }
 
 bool has_latest_term(const NodeView& node, const ClusterView& view) {
@@ -34,16 +37,18 @@ bool has_latest_term(const NodeView& node, const ClusterView& view) {
       view.nodes, [&](const auto& other) { return other.term <= node.term; });
 }
 
-// False also if a snapshot hides the last entry of a log.
-bool has_best_log(const NodeView& node, const ClusterView& view) {
-  const auto end_of = [](const NodeView& one) {
-    return one.log.empty()
+// Compares the node's log with those of all running nodes (§5.4.1). Returns
+// false if a snapshot hides the last entry of one of these logs.
+bool has_most_up_to_date_log(const NodeView& node, const ClusterView& view) {
+  const auto last_term_and_index = [](const NodeView& owner) {
+    return owner.log.empty()
                ? std::pair<std::uint64_t, std::uint64_t>()
-               : std::pair(one.log.back().term, one.log.back().index);
+               : std::pair(owner.log.back().term, owner.log.back().index);
   };
   return std::ranges::all_of(view.nodes, [&](const NodeView& other) {
     const bool is_hidden = other.log.empty() && other.snapshot_index > 0;
-    return !other.is_running || (!is_hidden && end_of(other) <= end_of(node));
+    return !other.is_running || (!is_hidden && last_term_and_index(other) <=
+                                                   last_term_and_index(node));
   });
 }
 
@@ -55,7 +60,8 @@ std::string breach_by_request(const Action& action,
                            before.addressee_of(action) == leader &&
                            has_latest_term(*leader, before) &&
                            reaches_majority(leader->id, report.cluster);
-  // A store refuses some serial numbers, and a retry is judged elsewhere.
+  // Skip writes in a session: the store may refuse their serial numbers, and
+  // client_guarantees.cc checks their retries.
   if (!must_answer || !action.client.empty()) return "";
   for (const Answer& answer : report.answers) {
     if (answer.age > 0 || answer.outcome == Outcome::kDone) continue;
@@ -72,17 +78,18 @@ std::string breach_by_election(const NodeView& candidate,
   const NodeView* leader = before.leader();
   if (leader == nullptr) {
     const bool must_win = has_latest_term(candidate, before) &&
-                          has_best_log(candidate, before) &&
+                          has_most_up_to_date_log(candidate, before) &&
                           reaches_majority(candidate.id, after);
     if (!must_win || after.find(candidate.id)->role == "leader") return "";
     return "Availability is broken: " + named({candidate.id}) +
            " had the best log and could reach a majority without a leader, "
            "yet it was not elected.";
   }
-  // Voters are loyal only in a stage whose members change (§6).
-  const bool must_stay = !leader->members.empty() &&
-                         has_latest_term(*leader, before) &&
-                         reach_of(leader->id, after) == after.nodes.size();
+  // Only the stage with membership changes has voters that refuse a vote while
+  // they hear from a leader (§6).
+  const bool must_stay =
+      !leader->members.empty() && has_latest_term(*leader, before) &&
+      reachable_count(leader->id, after) == after.nodes.size();
   if (!must_stay || after.find(leader->id)->role == "leader") return "";
   return "Stable leadership is broken: all nodes heard from " +
          named({leader->id}) + ", yet one timeout has deposed it.";

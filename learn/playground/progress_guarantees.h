@@ -1,9 +1,10 @@
-// What Raft guarantees while a majority runs and can communicate (§2): it
-// elects a leader, keeps it, and answers clients.
+// Checks the playground's reports against Raft's liveness (§2): while a
+// majority runs and can communicate, it elects a leader, keeps that leader, and
+// answers clients. See guarantees.h.
 //
-// None of that has a deadline. So this judges only a plain cluster, in which a
-// command's second is enough: one without timers, slow links, hung disks, lost
-// disks or changed members.
+// Liveness has no deadline. So this class checks only a "plain" cluster, for
+// which the simulated second after each command is enough: a cluster without
+// election timers, slow links, hung disks, wiped disks or changed members.
 #pragma once
 
 #include <string>
@@ -14,7 +15,8 @@ namespace raft::playground {
 
 class ProgressGuarantees {
  public:
-  // Call it after each move. Says which guarantee is broken, if one is.
+  // Call this after each move: a command that acts on the cluster. Returns a
+  // sentence that names a violated guarantee, or "" if there is none.
   std::string breach_in(const Action& action,
                         const ClusterView& before,
                         const Report& report);

@@ -1,4 +1,4 @@
-"""A run of the playground, as a page of the course shows it:
+"""Reads and produces recordings: runs of the playground as a page of the course shows them.
 
     ```playground 6
     > cluster 3; nominate 1; cut 1
@@ -8,8 +8,9 @@
       …
     ```
 
-The number is the stage. A line with one command has its story. A line with several commands only
-sets the scene, and has none. A comment stands behind two spaces and a "#".
+The number is the stage. A line with one command is followed by its "story": the sentences that
+describe its effects. A line with several commands is only set-up, and has no story. A comment
+follows two spaces and a "#".
 """
 import dataclasses
 import re
@@ -22,29 +23,30 @@ from learn.practice.course import Failure
 
 BLOCK = r"```playground \d\n> .*\n(?:(?!```).*\n)*```"
 
-_WIDTH = 77  # A terminal of 80 columns indents it.
+_WIDTH = 77  # so that a recording still fits 80 columns when it is indented
 _WORDS = r"\S+(?: \S+)*"
 _SCRIPT_LINE = re.compile(rf"> ({_WORDS}(?:  # {_WORDS})?)")
 
 
 @dataclasses.dataclass(frozen=True)
 class Recording:
-    line: int  # of its opening fence, from 1
+    line: int  # the line number of its opening fence in the page, from 1
     stage: int
     lines: list[str]
 
     @property
     def script(self) -> list[str]:
-        """What is typed: lines of commands, with their comments."""
+        """Returns the lines of commands, with their comments but without their output."""
         return [typed[1] for line in self.lines if (typed := _SCRIPT_LINE.match(line))]
 
     def said_after(self, comment: str) -> list[str]:
-        """The story of each command that has this comment."""
+        """Returns the output of each command that has this comment."""
         return re.findall(rf"(?m)^> .*  {re.escape(comment)}(.*\n(?: .*\n)*)",
                           "\n".join(self.lines) + "\n")
 
 
 def find(text: str) -> Iterator[Recording]:
+    """Yields the recordings in the Markdown of a page."""
     for block in re.finditer(f"(?m)^{BLOCK}$", text):
         fence, *lines, _ = block[0].split("\n")
         yield Recording(text.count("\n", 0, block.start()) + 1, int(fence[-1]), lines)
@@ -52,22 +54,23 @@ def find(text: str) -> Iterator[Recording]:
 
 @dataclasses.dataclass(frozen=True)
 class Take:
-    """What an engine has made of a script."""
-    told: list[Report]  # for each line of the script
-    before: Cluster | None = None  # if it continues another take
+    """The result of running a script (lines of commands) in an engine."""
+    told: list[Report]  # a report for each line of the script
+    before: Cluster | None = None  # the cluster at the start, if this script continues another
 
     @property
     def cluster(self) -> Cluster:
         return self.told[-1]["cluster"]
 
     def as_on_a_page(self) -> list[str]:
+        """Returns the lines of the recording: the commands with their stories, and the table."""
         stories = [line.removeprefix("  ") for report in self.told
                    for line in transcript.lines_of(report, _WIDTH + 2, lambda _, text: text)]
         return [*stories, "", *Table(self.cluster, _WIDTH).rows(self.before)]
 
 
 def play(engine: Engine, script: list[str], before: Take | None = None) -> Take:
-    """Raises Failure if the script has a mistake."""
+    """Runs the script, and returns its reports. Raises Failure if a line is invalid or too long."""
     told = []
     for line in script:
         if len(f"> {line}") > _WIDTH:

@@ -1,5 +1,6 @@
-// Runs code where its crash does no harm: see crashes.h. A program has these
-// functions from rehearsal_process.cc, and a page from book/live/playground/.
+// A rehearsal is a dry run: it runs code where a crash does no harm. crashes.h
+// explains why the playground needs that. rehearsal_process.cc implements these
+// functions for a native program, and book/live/playground/ for a web page.
 #pragma once
 
 #include <functional>
@@ -10,15 +11,18 @@
 
 namespace raft::playground {
 
+// Where and how a rehearsal has crashed.
 struct Death {
-  Step step = kNoStep;  // the last one that was noted
-  std::string how = {};  // in the words of Crashes
+  Step step = kNoStep;  // the last step that was passed to note_step()
+  std::string how = {};  // the text for Crashes
 };
 
+// Records that the rehearsed code begins this step.
 void note_step(Step step);
 
-// Runs `work` on a copy of all memory, and so changes nothing. Returns nothing
-// if `work` has returned. REQUIRES: there is only one thread.
+// Runs `work` on a copy of all memory, so it changes nothing. Returns how it
+// has crashed or hung, or std::nullopt if it has returned. REQUIRES: there is
+// only one thread.
 std::optional<Death> rehearse(const std::function<void()>& work);
 
 }  // namespace raft::playground

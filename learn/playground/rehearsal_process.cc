@@ -1,4 +1,5 @@
-// A rehearsal in a child process, which is ended if a step takes forever.
+// Implements rehearsal.h with fork(): the dry run happens in a child process,
+// which is ended if one of its steps does not finish.
 #include <array>
 #include <atomic>
 #include <csignal>
@@ -17,19 +18,20 @@
 namespace raft::playground {
 namespace {
 
-// A step takes milliseconds. One that computes through a whole period of the
-// first timer is a loop. That timer counts the child's own CPU time, so a busy
-// machine can't trip it. The second one is for a function that waits forever.
+// A step takes milliseconds, so a step that lasts a whole period of either
+// timer is stuck. The first timer detects an endless loop. It counts the
+// child's own CPU time, so a busy machine can't trip it. The second timer
+// detects a function that blocks forever.
 constexpr timeval kComputingPeriod = {.tv_sec = 0, .tv_usec = 500'000};
 constexpr timeval kWaitingPeriod = {.tv_sec = 10, .tv_usec = 0};
 
 constexpr char kEndlessLoop[] =
     "is stopped: one of its functions does not return.";
 
-constexpr int kLoopStatus = 124;
+constexpr int kLoopStatus = 124;  // the exit status of a child that is stuck
 constexpr std::size_t kLastLineBytesMax = 400;
 
-// In memory that a child shares with its parent.
+// The child's progress, in memory that it shares with its parent.
 struct Progress {
   std::atomic<Step> step = kNoStep;
   std::atomic<std::uint64_t> count = 0;  // of all steps, also of kNoStep
@@ -48,6 +50,7 @@ Progress& progress() {
   return *shared;
 }
 
+// Handles both timers. Exits if no step has begun since this timer last fired.
 void end_if_stuck(int signal) {
   static std::array<std::uint64_t, 2> counts_before = {};
   std::uint64_t& before = counts_before[signal == SIGPROF ? 0 : 1];
@@ -55,12 +58,13 @@ void end_if_stuck(int signal) {
   before = progress().count;
 }
 
-// `errors` takes the place of the standard error.
-void become_child(int errors) {
+// Prepares the child: redirects its standard error to the descriptor `errors`,
+// turns core dumps off, and starts the timers.
+void prepare_child(int errors) {
   dup2(errors, STDERR_FILENO);
   dup2(open("/dev/null", O_WRONLY), STDOUT_FILENO);
-  const rlimit no_core = {};
-  setrlimit(RLIMIT_CORE, &no_core);
+  const rlimit no_core_dump = {};
+  setrlimit(RLIMIT_CORE, &no_core_dump);
   std::signal(SIGPROF, end_if_stuck);
   std::signal(SIGALRM, end_if_stuck);
   const itimerval computing = {kComputingPeriod, kComputingPeriod};
@@ -85,8 +89,8 @@ std::string last_line_of(int descriptor) {
   return line;
 }
 
-// `status` is from waitpid().
-std::string death_of(int status, const std::string& last_line) {
+// Returns the text for Crashes. `status` is from waitpid().
+std::string describe_death(int status, const std::string& last_line) {
   if (WIFEXITED(status)) {
     const bool is_loop = WEXITSTATUS(status) == kLoopStatus;
     return is_loop ? kEndlessLoop : crash_after(last_line);
@@ -119,7 +123,7 @@ std::optional<Death> rehearse(const std::function<void()>& work) {
   if (child < 0) fatal("can't start a process");
   if (child == 0) {
     close(errors[0]);
-    become_child(errors[1]);
+    prepare_child(errors[1]);
     work();
     progress().is_done = true;
     std::_Exit(0);
@@ -130,7 +134,8 @@ std::optional<Death> rehearse(const std::function<void()>& work) {
   int status = 0;
   CHECK(waitpid(child, &status, 0) == child);
   if (progress().is_done) return std::nullopt;
-  return Death{.step = progress().step, .how = death_of(status, last_line)};
+  return Death{.step = progress().step,
+               .how = describe_death(status, last_line)};
 }
 
 }  // namespace raft::playground

@@ -1,3 +1,5 @@
+// Looks up nodes in the playground's reports, and writes reports as JSON: see
+// report.h.
 #include "learn/playground/report.h"
 
 #include <algorithm>
@@ -13,6 +15,7 @@ constexpr const char* kOutcomes[] = {"done", "waiting", "failed", "unknown"};
 // In the order of Standing.
 constexpr const char* kStandings[] = {"none", "open", "won", "lost"};
 
+// Converts each of `values` to a JSON object, with the function `object_of`.
 std::vector<JsonWriter> objects_of(const auto& values, const auto& object_of) {
   std::vector<JsonWriter> objects;
   for (const auto& value : values) objects.push_back(object_of(value));

@@ -1,5 +1,6 @@
-// What the playground says after a command: plain values, the same in each
-// stage. A terminal or a page draws them, and C++ can judge a goal by them.
+// The Report that the playground's engine returns after each command. It
+// consists of plain values, whose types are the same in each stage. A terminal
+// or a page draws them, and a Judge (judge.h) checks a goal against them.
 #pragma once
 
 #include <cstdint>
@@ -26,13 +27,13 @@ struct EntryView {
   bool operator==(const EntryView&) const = default;
 };
 
-// A node that does not run shows what its disk has.
+// A node's state. For a node that is not running, it is the state on its disk.
 struct NodeView {
   NodeId id = kNoNode;
   bool is_running = false;
-  // If it runs: "leader", "follower", "candidate", "pre-candidate", or
-  // "outside" if it is no member. If not: "down", "crashed", or "stopped" by
-  // its own decision.
+  // For a running node: "leader", "follower", "candidate", "pre-candidate", or
+  // "outside" if it is no member. Otherwise: "down", "crashed", or "stopped" if
+  // it has stopped itself.
   std::string role = {};
   std::uint64_t term = 0;
   NodeId vote = kNoNode;
@@ -59,16 +60,16 @@ using Link = std::pair<NodeId, NodeId>;  // from the first node to the second
 struct ClusterView {
   std::vector<NodeView> nodes = {};  // by id; none before the first cluster
   std::set<Link> cuts = {};
-  std::uint64_t delay_ms = 0;  // of a message
-  std::map<Link, std::uint64_t> delays = {};  // of the links that have another
-  bool has_logs = false;  // whether the stage has them
+  std::uint64_t delay_ms = 0;  // the time that a message takes
+  std::map<Link, std::uint64_t> delays = {};  // overrides for single links
+  bool has_logs = false;  // whether the stage's nodes have logs
   bool has_elections = false;
 
-  // Each is null if there is no such node.
+  // Each of these returns null if there is no such node.
   const NodeView* find(NodeId id) const;
-  const NodeView* leader() const;  // of the latest term
-  const NodeView* addressee_of(
-      const Action& action) const;  // "at N", or leader
+  const NodeView* leader() const;  // the leader with the highest term
+  // Returns the node that the action names with "at N", or else the leader.
+  const NodeView* addressee_of(const Action& action) const;
 
   bool operator==(const ClusterView&) const = default;
 };
@@ -80,35 +81,39 @@ enum class Outcome {
   kUnknown,  // it may have taken effect, or may still
 };
 
-// What a client, an operator or a "show" is told.
+// The result of a client's request, of a change of members, or of a "show".
 struct Answer {
-  std::string command = {};  // that has asked
-  std::size_t age = 0;  // That was so many moves before the report's.
+  std::string command = {};  // the command that has made the request
+  // How many commands ago the request was made; 0 for the report's own command.
+  std::size_t age = 0;
   Outcome outcome = Outcome::kDone;
   std::string text = {};
   bool operator==(const Answer&) const = default;
 };
 
-enum class Standing { kNone, kOpen, kWon, kLost };  // kNone: nobody judges
+// The state of a Verdict. kNone means that there is no Judge, and kOpen that
+// the attempt is neither won nor lost.
+enum class Standing { kNone, kOpen, kWon, kLost };
 
 struct Verdict {
   Standing state = Standing::kNone;
-  std::string text = {};  // where the player stands, or why the play has ended
+  std::string text = {};  // the player's progress, or why the attempt has ended
 };
 
 struct Report {
   std::string command = {};
-  std::string mistake = {};  // if there is one, nothing has changed
+  // Why the command is rejected, in which case nothing has changed; or empty.
+  std::string mistake = {};
   std::vector<std::string> story = {};  // what has happened, in sentences
   std::vector<Answer> answers = {};
   std::vector<Usage> help = {};
-  ClusterView cluster = {};  // afterwards
-  Verdict verdict = {};  // afterwards
-  bool is_forced = false;  // The command is a mission's own move.
+  ClusterView cluster = {};  // after the command
+  Verdict verdict = {};  // after the command
+  bool is_forced = false;  // whether a mission has issued the command
 };
 
-// One line of JSON, whose fields have the names of the members above. In place
-// of its age, an answer has is_late.
+// Returns one line of JSON, whose fields have the names of the members above.
+// An answer has the field is_late (age > 0) in place of its age.
 std::string json_of(const Report& report);
 
 }  // namespace raft::playground

@@ -1,3 +1,5 @@
+// Describes elections and changes of role in sentences, the "story" of a
+// playground command: see role_story.h. A Letter is a message between nodes.
 #include "learn/playground/role_story.h"
 
 #include <algorithm>
@@ -9,7 +11,7 @@
 namespace raft::playground {
 namespace {
 
-// Of more elections and pre-votes, the story tells only a summary.
+// With more elections and pre-votes than this, the story is only a summary.
 constexpr std::ptrdiff_t kToldElectionsMax = 3;
 
 }  // namespace
@@ -55,7 +57,7 @@ Election* RoleStory::note_sent(const Letter& letter, const RaftNode& sender) {
   Election* election = observed.answered;
   if (election == nullptr || election->candidate != letter.to) return nullptr;
   if (is_identity_check(letter)) {
-    doubted_.insert(election);
+    identity_checked_.insert(election);
     observed.objection = "it must first check who is asking";
   }
   const std::optional<bool> is_granted = is_granted_in(letter);
@@ -101,18 +103,20 @@ bool RoleStory::has_tried(NodeId id) const {
   });
 }
 
-bool RoleStory::forget_doubted_attempt(NodeId id) {
+bool RoleStory::forget_attempt_with_identity_check(NodeId id) {
   Election* own = nodes_.at(id).own;
-  if (!doubted_.contains(own) || !own->is_pre_vote) return false;
-  std::erase_if(episodes_,
-                [own](const Episode& one) { return one.election == own; });
+  if (!identity_checked_.contains(own) || !own->is_pre_vote) return false;
+  std::erase_if(episodes_, [own](const Episode& episode) {
+    return episode.election == own;
+  });
   own->news = {};
   return true;
 }
 
 Sentences RoleStory::take() {
   const auto elections = std::ranges::count_if(
-      episodes_, [](const Episode& one) { return one.election != nullptr; });
+      episodes_,
+      [](const Episode& episode) { return episode.election != nullptr; });
   const bool is_summary = elections > kToldElectionsMax;
   Sentences story = is_summary ? summary() : Sentences();
   for (const Episode& episode : std::exchange(episodes_, {})) {
@@ -167,7 +171,8 @@ Sentences RoleStory::summary() const {
   for (const Episode& episode : episodes_) {
     const Election* election = episode.election;
     if (election == nullptr) continue;
-    if (election->news.has_begun) ++(election->is_pre_vote ? pre_votes : begun);
+    if (election->news.has_begun && election->is_pre_vote) ++pre_votes;
+    if (election->news.has_begun && !election->is_pre_vote) ++begun;
     if (election->is_pre_vote || !election->news.is_won) continue;
     ++won;
     if (last_won == nullptr || election->term >= last_won->term) {

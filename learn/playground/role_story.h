@@ -1,8 +1,8 @@
-// Tells who has tried to lead, who has stepped down, and who has died, in the
-// order in which it happened.
+// Describes in sentences (the "story" of a playground command) which nodes have
+// stood for election, stepped down or died, in the order of these events.
 //
 // The story follows from the nodes' states and from their messages, and not
-// from the rules of Raft. So it is also true of a learner's wrong function.
+// from the rules of Raft. So it is also true if a learner's function is faulty.
 #pragma once
 
 #include <deque>
@@ -26,38 +26,43 @@ class RoleStory {
   void note_start(NodeId id, const RaftNode& node);
   void note_run(NodeId id, const RaftNode& node);
 
-  // Call this when a message leaves. It returns the election that the message
-  // is part of, or null, which note_read() wants before the receiver reads it.
+  // Call note_sent() when a node sends a message. It returns the election that
+  // the message belongs to, or null. Pass that to note_read() just before the
+  // receiver reads the message.
   Election* note_sent(const Letter& letter, const RaftNode& sender);
   void note_read(const Letter& letter,
                  Election* election,
                  const RaftNode& receiver,
                  Microseconds now);
 
-  // Adds a sentence that even the shortest story has.
+  // Adds a sentence that is kept even if the story is shortened to a summary.
   void add(std::string sentence);
 
-  // Whether the node has tried to lead, since the last take().
+  // Returns whether the node has begun or won an election since the last
+  // take().
   bool has_tried(NodeId id) const;
 
-  // True if the node's last attempt has failed, and a voter has checked its
-  // identity. Then the story leaves that attempt out.
-  bool forget_doubted_attempt(NodeId id);
+  // If the node's last attempt is a pre-vote, and a voter has reacted by
+  // checking the node's identity, removes the attempt from the story and
+  // returns true.
+  bool forget_attempt_with_identity_check(NodeId id);
 
-  // What has happened since the last call.
+  // Returns the sentences for all events since the last call.
   Sentences take();
 
  private:
+  // The last known state of a node.
   struct Observed {
     bool is_leader = false;
     Term term = 0;
     Microseconds hears_leader_until = 0;
-    Election* own = nullptr;  // its latest attempt
-    Election* answered = nullptr;  // whose request it has read last
-    std::string objection = {};  // to that request
+    Election* own = nullptr;  // its latest attempt to be elected
+    Election* answered = nullptr;  // the election whose request it read last
+    std::string objection = {};  // a reason to refuse that request, if any
   };
 
-  // An election with news, or else a sentence.
+  // A part of the story: an election with new events or, if that is null, a
+  // sentence. An essential sentence is also kept in a summary.
   struct Episode {
     Election* election = nullptr;
     std::string sentence = {};
@@ -66,12 +71,13 @@ class RoleStory {
 
   void begin(Election election, const RaftNode& candidate);
   void note_win(NodeId id, Term term);
+  // Returns the election's news, and adds the election to episodes_ if needed.
   Election::News& news_of(Election& election);
   Sentences summary() const;
 
   std::map<NodeId, Observed> nodes_;
   std::deque<Election> elections_;  // it only grows, so pointers stay valid
-  std::set<const Election*> doubted_;
+  std::set<const Election*> identity_checked_;
   std::vector<Episode> episodes_;
 };
 

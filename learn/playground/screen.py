@@ -1,6 +1,7 @@
-"""The playground in a terminal: commands and their stories scroll by, and one table stays below.
+"""The playground in a terminal. Commands and their "stories" (the sentences that describe their
+effects) scroll by, and one table of the nodes stays below them.
 
-Where the input or the output is no terminal, nothing is erased, and each line has its table.
+If the input or the output is not a terminal, nothing is erased, and a table follows each line.
 """
 import contextlib
 import importlib
@@ -15,10 +16,10 @@ from learn.practice.terminal import Terminal
 
 
 class Screen:
-    """A subclass may know more words, and may show more below the table."""
+    """A subclass may handle more commands, and may show more lines below the table."""
 
-    # The words that end converse(), and what it then returns.
-    _leaving = {"quit": "q", "q": "q", "exit": "q"}
+    # The words that end interact(), each with the value that interact() then returns.
+    _exit_words = {"quit": "q", "q": "q", "exit": "q"}
 
     def __init__(self, terminal: Terminal, engine: Engine) -> None:
         self._terminal = terminal
@@ -27,46 +28,50 @@ class Screen:
         self._verdict: Verdict = {"state": "none", "text": ""}
         self._rows_to_erase = 0  # of that table, and of the prompt below it
 
-    def converse(self) -> str:
-        """Takes lines of commands until the learner leaves."""
+    def interact(self) -> str:
+        """Reads and runs lines of commands until the learner leaves. Returns a value of
+        _exit_words."""
         if isinstance(sys.stdin, io.TextIOWrapper):
-            with contextlib.suppress(io.UnsupportedOperation):  # It has been read from.
+            # reconfigure() fails if stdin has already been read from.
+            with contextlib.suppress(io.UnsupportedOperation):
                 sys.stdin.reconfigure(errors="replace")
-        while (line := self._read_line()).lower() not in self._leaving:
-            self.obey(line)
-        return self._leaving[line.lower()]
+        while (line := self._read_line()).lower() not in self._exit_words:
+            self.handle_line(line)
+        return self._exit_words[line.lower()]
 
     def take_over(self, cluster: Cluster) -> None:
         """Lets the learner go on from where a script has left the engine."""
         self._cluster = cluster
         self._terminal.write("\n")
         self.run("")
-        self.converse()
+        self.interact()
 
-    def obey(self, line: str) -> None:
-        """Does what the learner has typed."""
+    def handle_line(self, line: str) -> None:
+        """Handles a line that the learner has typed. A subclass may intercept its own commands
+        here."""
         self.run(line)
 
     def run(self, line: str) -> None:
         """Carries out the commands of a line, and shows what they have caused."""
-        self._tell(self._engine.run(line))
+        self._show_reports(self._engine.run(line))
 
-    def _tell(self, reports: list[Report]) -> None:
+    def _show_reports(self, reports: list[Report]) -> None:
         terminal = self._terminal
         if not reports and not terminal.clears:
             return
-        told = [text for report in reports
+        permanent = [text for report in reports
                 for text in transcript.lines_of(report, terminal.width, terminal.paint)]
         before = self._cluster
         if reports:
             self._cluster, self._verdict = reports[-1]["cluster"], reports[-1]["verdict"]
-        if any(report["help"] for report in reports):  # It needs the whole window.
-            self._draw(told, self._below_help())
+        # The help needs the whole window, so it has no table.
+        if any(report["help"] for report in reports):
+            self._draw(permanent, self._below_help())
         else:
-            self._draw(told, self._standing(before))
+            self._draw(permanent, self._table_lines(before))
 
-    def _standing(self, before: Cluster | None = None) -> list[str]:
-        """The table, and what belongs to it."""
+    def _table_lines(self, before: Cluster | None = None) -> list[str]:
+        """Returns the table and the lines below it. Rows that differ from `before` are marked."""
         if not self._cluster:
             return []
         terminal = self._terminal
@@ -80,18 +85,18 @@ class Screen:
     def _below_help(self) -> list[str]:
         return []
 
-    def _draw(self, told: list[str], standing: list[str]) -> None:
-        """`told` stays in the window, and `standing` until the next call."""
+    def _draw(self, permanent: list[str], temporary: list[str]) -> None:
+        """Erases the previous call's `temporary` lines, and prints both lists."""
         erase = f"\r\x1b[{self._rows_to_erase}A\x1b[J" if self._rows_to_erase else ""
-        self._terminal.write(erase + "".join(f"{text}\n" for text in told + standing))
-        self._rows_to_erase = len(standing) if self._terminal.clears else 0
+        self._terminal.write(erase + "".join(f"{text}\n" for text in permanent + temporary))
+        self._rows_to_erase = len(temporary) if self._terminal.clears else 0
 
     def _read_line(self) -> str:
-        """At the end of the input, that is "quit"."""
+        """Returns the next line, or "quit" at the end of the input."""
         if not self._terminal.is_interactive:
             return (sys.stdin.readline() or "quit").strip()
         with contextlib.suppress(ImportError):
-            importlib.import_module("readline")  # It gives input() a history and the arrow keys.
+            importlib.import_module("readline")  # This gives input() a history and the arrow keys.
         try:
             line = input(transcript.PROMPT)
         except EOFError:

@@ -1,4 +1,5 @@
-"""The scripts that put an exercise's function to the test, from watch/EXERCISE.md."""
+"""Loads the playground scripts of watch/EXERCISE.md. A script is a list of commands that exposes
+typical mistakes in the function that a learner writes for that exercise."""
 import dataclasses
 import pathlib
 import re
@@ -6,22 +7,23 @@ import re
 from learn.playground.engine import Engine
 from learn.playground.sections import paragraphs, script, sections
 
-JUDGE = "judge guarantees"  # A new engine gets this before a script.
-STARTER = "start.cc"  # as the name of a mistake
+JUDGE = "judge guarantees"  # the command that makes a new engine check Raft's guarantees
+STARTER = "start.cc"  # in Script.mistakes, stands for the exercise's starting code
 
 
 @dataclasses.dataclass(frozen=True)
 class Script:
     title: str
-    text: str  # what it tries; it claims no outcome
-    lines: list[str]  # The first one founds a cluster.
+    text: str  # describes what the script tries, but claims no outcome
+    lines: list[str]  # The first command creates a cluster.
     # Names of the exercise's known mistakes, and the guarantee that each breaks in this script.
     # That is empty if the mistake only crashes a node.
     mistakes: dict[str, str]
 
 
 def load(root: pathlib.Path, exercise: str) -> list[Script]:
-    """None, for most exercises. `root` is the course's directory."""
+    """Returns the exercise's scripts; most exercises have none. `root` is the course's
+    directory."""
     file = root / f"learn/playground/watch/{exercise}.md"
     if not file.exists():
         return []
@@ -32,8 +34,8 @@ def load(root: pathlib.Path, exercise: str) -> list[Script]:
 
 
 def breach_in(engine: Engine, lines: list[str]) -> str:
-    """Plays the lines, up to a mistake. Says which guarantee they break, if any.
-    REQUIRES: the engine has got JUDGE."""
+    """Runs the lines, up to the first invalid one. Returns a sentence that names the guarantee that
+    they break, or "". REQUIRES: the engine has run the command JUDGE."""
     for line in lines:
         report = engine.run(line)[-1]
         if report["mistake"]:

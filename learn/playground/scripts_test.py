@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
-"""Does each script of watch/ show its known mistakes, and nothing in the course's functions?
+"""Tests the playground scripts of watch/. Each must expose the known mistakes that it lists for its
+exercise, and must find nothing wrong with the course's own functions.
 
 scripts_test.py stage2_naive_repl/practice_playground.json [unittest's options]
-The kits of the other stages lie beside that one.
+That file describes a "kit": a stage's prebuilt objects. The other stages' folders have theirs.
 """
 import contextlib
 import io
@@ -32,7 +33,7 @@ class ScriptsTest(unittest.TestCase):
         self.terminal.is_ascii = self.terminal.has_colours = self.terminal.clears = False
 
     def program_with(self, exercise, mistake=""):
-        """An engine with this known mistake; by default with the course's functions."""
+        """Builds an engine with this known mistake, or by default with the course's functions."""
         if mistake:
             known = {one.name: one.bodies for one in mistakes.of(COURSE, exercise)}
             known[scripts.STARTER] = COURSE.start(exercise)
@@ -50,12 +51,15 @@ class ScriptsTest(unittest.TestCase):
         return self.enterContext(Engine(program, self.mine.build / "output.txt"))
 
     def screens(self, program, script, typed):
-        """What the learner sees at first, and after each line."""
+        """Returns what the screen prints at first, and after each of the `typed` lines."""
         screen = watching.WatchScreen(self.terminal, self.engine(program), script)
         shown = []
         for line in [None, *typed]:
             with contextlib.redirect_stdout(io.StringIO()) as text:
-                screen.begin(EXERCISES[0]) if line is None else screen.obey(line)
+                if line is None:
+                    screen.begin(EXERCISES[0])
+                else:
+                    screen.handle_line(line)
             shown.append(text.getvalue().strip("\n"))
         return shown
 
@@ -84,7 +88,7 @@ class ScriptsTest(unittest.TestCase):
         known = scripts.load(ROOT, "6.4")
         wrong = self.program_with(COURSE.get("6.4"), "vote_for_an_older_log")
 
-        self.assertIs(known[1], watching.most_telling(self.engine(wrong), known))
+        self.assertIs(known[1], watching.choose_script(self.engine(wrong), known))
 
     def test_a_move_of_the_learner_ends_the_script_but_a_question_does_not(self):
         script = scripts.load(ROOT, "2.1")[0]
@@ -96,6 +100,7 @@ class ScriptsTest(unittest.TestCase):
         self.assertIn("The cluster is yours", moved)
 
 
+# Add a test method for each exercise that has scripts.
 for _exercise in EXERCISES:
     setattr(ScriptsTest, f"test_exercise_{_exercise.id.replace('.', '_')}",
             lambda self, exercise=_exercise: self.check_exercise(exercise))

@@ -1,25 +1,26 @@
-"""Reads the Markdown of missions/ and watch/. README.md describes those files."""
+"""Parses the Markdown files in missions/ and watch/. README.md describes their format."""
 import re
 
 _SCRIPT = re.compile(r"^```text\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 
 
 def sections(markdown: str) -> dict[str, str]:
-    """The text below each heading, beginning with the title."""
+    """Maps each heading to the text below it. The first key is the file's title."""
     _, *parts = re.split(r"^##? (.*)\n", markdown, flags=re.MULTILINE)
     return dict(zip(parts[::2], parts[1::2]))
 
 
 def paragraphs(section: str) -> list[str]:
-    """Each in one line. The section's script is not among them."""
-    return [" ".join(one.split()) for one in _SCRIPT.sub("", section).strip().split("\n\n")]
+    """Returns the section's paragraphs, each as one line, without its ```text blocks."""
+    prose = _SCRIPT.sub("", section).strip()
+    return [" ".join(paragraph.split()) for paragraph in prose.split("\n\n")]
 
 
 def items(section: str) -> list[str]:
-    """Of a numbered list."""
-    return [" ".join(one.split()) for one in re.split(r"(?m)^\d+\. ", section)[1:]]
+    """Returns the items of the section's numbered list, each as one line."""
+    return [" ".join(item.split()) for item in re.split(r"(?m)^\d+\. ", section)[1:]]
 
 
 def script(section: str) -> list[str]:
-    """Its lines of commands."""
+    """Returns the lines of commands in the section's ```text blocks."""
     return [line for block in _SCRIPT.findall(section) for line in block.splitlines()]

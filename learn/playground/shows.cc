@@ -1,3 +1,4 @@
+// Answers the playground's command "show": see shows.h.
 #include "learn/playground/shows.h"
 
 #include "learn/playground/english.h"
@@ -21,7 +22,8 @@ std::string leaders_in(const ClusterView& view) {
   return ids.empty() ? "nobody" : named(ids);
 }
 
-// "[snapshot 2:no-op 2:red]", or "[red blue]" if there is only one term.
+// Returns "[snapshot 2:no-op 2:red]", or "[red blue]" in a stage without
+// elections, where all entries have the same term.
 std::string log_of(const NodeView& node, bool has_elections) {
   std::vector<std::string> words;
   if (node.snapshot_index > 0) words.emplace_back("snapshot");

@@ -1,4 +1,5 @@
-// The answers to "show": facts that the table has too, each in a few words.
+// Answers the playground's command "show", which prints one fact from the table
+// of nodes in a few words.
 #pragma once
 
 #include "learn/playground/report.h"

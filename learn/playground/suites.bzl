@@ -1,4 +1,6 @@
-"""Which stages have the playground's engine: see //tests:suites.bzl."""
+"""Declares the playground's engine and its tests in each stage's package, from stage 2 on.
+
+//tests:suites.bzl calls playground_suites() for each stage. README.md describes the engine."""
 
 load("//tools:cc.bzl", "combined_library", "each_stage", "has", "raft_cc_binary", "raft_cc_library")
 load("//tools:suites.bzl", "suite", "test_program")
@@ -6,7 +8,7 @@ load("//tools:suites.bzl", "suite", "test_program")
 _FOR_ALL_STAGES = ["actions.cc", "conversation.cc", "judge.cc", "playground.cc", "writes.cc"]
 
 def playground_suites():
-    """A simulated cluster that a learner commands."""
+    """Declares the playground's targets. Stage 2 has its own cluster, because it has no log."""
     _each_stage(
         name = "playground_lib",
         srcs = _FOR_ALL_STAGES + ["naive_cluster.cc"],
@@ -56,8 +58,14 @@ def playground_suites():
     )
 
 def _each_stage(since = 2, **kwargs):
-    each_stage(folder = "//learn/playground", of = _top_folder(), since = since, testonly = True, **kwargs)
+    each_stage(
+        folder = "//learn/playground",
+        of = _top_folder(),
+        since = since,
+        testonly = True,
+        **kwargs
+    )
 
 def _top_folder():
-    """Of those that the engine needs."""
+    """Returns the highest of the stage's layers (its folders) that the engine depends on."""
     return "replica" if has("log") else "store"

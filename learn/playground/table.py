@@ -1,7 +1,7 @@
-"""The nodes as a table, with their logs side by side as in the paper's figures.
+"""Draws the playground's nodes as a table, with their logs side by side as in the paper's figures.
 
-Brackets say how far an entry has come, so the table is clear without colour. With colours, a
-committed entry is filled with the colour of its term.
+Brackets show an entry's state, so the table is clear without colour: [committed], (only stored) or
+<only in memory>. With colours, a committed entry is filled with the colour of its term.
 """
 import dataclasses
 import textwrap
@@ -15,17 +15,19 @@ Paint = Callable[[str, str], str]  # as Terminal.paint()
 _ROLE_COLOURS = {"leader": "green", "candidate": "yellow", "pre-candidate": "yellow",
                  "crashed": "red", "stopped": "red"}
 _MARGIN = 2
-_ROOMY = 90  # In a narrower window, the columns move together.
-_LABEL_MAX = 14
-_SIDE_MAX = 24  # of a column to the right of the log
-_ENTRIES_WANTED, _STORE_MIN = 3, 11  # To show so many entries, the store shrinks so far.
+_WIDE_WINDOW = 90  # In a narrower window, the gaps between columns are smaller.
+_LABEL_MAX = 14  # the width of an entry's text
+_SIDE_MAX = 24  # the width of a column to the right of the log
+# To make room for _ENTRIES_WANTED log entries, the store's column shrinks down to _STORE_MIN.
+_ENTRIES_WANTED = 3
+_STORE_MIN = 11
 
 
 @dataclasses.dataclass
 class Cell:
     text: str = ""
     colour: str = ""
-    brackets: str = ""  # of an entry
+    brackets: str = ""  # the two characters around a log entry; empty for other cells
 
 
 @dataclasses.dataclass
@@ -37,7 +39,7 @@ class Column:
 
     @property
     def width(self) -> int:
-        return max(len(self.title), *(len(one.text + one.brackets) for one in self.cells))
+        return max(len(self.title), *(len(cell.text + cell.brackets) for cell in self.cells))
 
 
 @dataclasses.dataclass
@@ -47,27 +49,32 @@ class Table:
     paint: Paint | None = None  # None: no colours
 
     def lines(self, before: Cluster | None = None) -> list[str]:
-        """The table, its faults and its legend."""
+        """Returns the table, the injected faults and the legend."""
         return [*self.rows(before), "", *self.legend()]
 
     def snapshots(self) -> list[str]:
-        """What the snapshots hold: a line for the nodes whose snapshots have the same values."""
+        """Returns lines with the values in the snapshots. Nodes with the same values share a
+        line."""
         owners: dict[str, list[int]] = {}
         for node in self.cluster["nodes"]:
             if node["snapshot_index"]:
-                owners.setdefault(_pairs(node["snapshot"]) or "no values", []).append(node["id"])
-        return [_cut(f"  snapshot of node{'s' * (len(ids) > 1)} {', '.join(map(str, ids))}: "
-                     f"{values}", self.width) for values, ids in owners.items()]
+                values = _values_text(node["snapshot"]) or "no values"
+                owners.setdefault(values, []).append(node["id"])
+        return [_truncate(f"  snapshot of node{'s' * (len(ids) > 1)} {', '.join(map(str, ids))}: "
+                          f"{values}", self.width) for values, ids in owners.items()]
 
     def rows(self, before: Cluster | None = None) -> list[str]:
-        """The table and its faults. A row that differs from `before` has a star."""
+        """Returns the table and the injected faults. A row that differs from `before` has a
+        star."""
         columns = self._columns()
-        titles = "".join(f"{one.title:{one.align}{one.width}}" + " " * one.gap for one in columns)
+        titles = "".join(f"{column.title:{column.align}{column.width}}" + " " * column.gap
+                         for column in columns)
         rule = "─" * (_width_of(columns) - columns[-1].gap)
         lines = ["  " + self._paint("dim", titles.rstrip()), "  " + self._paint("dim", rule)]
         for row, node in enumerate(self.cluster["nodes"]):
             margin = "* " if before and node not in before["nodes"] else "  "
-            lines.append((margin + "".join(self._cell(one, row) for one in columns)).rstrip())
+            cells = "".join(self._cell(column, row) for column in columns)
+            lines.append((margin + cells).rstrip())
         if faults := _faults(self.cluster):
             lines += [self._paint("red", line) for line in textwrap.wrap(
                 "✗ " + ", ".join(faults), self.width, initial_indent="  ", subsequent_indent="    ",
@@ -75,10 +82,13 @@ class Table:
         return lines
 
     def _columns(self) -> list[Column]:
+        """Returns the columns that fit the window. To make room, it first narrows the store's
+        column, and then drops old log entries. Columns on the right go only if no entry fits."""
         left, log, right = self._left_columns(), self._log_columns(), self._right_columns()
         room = self.width - _MARGIN - _width_of(left)
         if not self.cluster["has_logs"]:
-            right[0].cells = [Cell(_cut(one.text, room - 2), one.colour) for one in right[0].cells]
+            right[0].cells = [Cell(_truncate(cell.text, room - 2), cell.colour)
+                              for cell in right[0].cells]
             return left + right
         dots = Column("", [Cell("…", "dim")] * len(self.cluster["nodes"]), gap=1)
 
@@ -87,7 +97,7 @@ class Table:
 
         store = right[0]
         for width in range(_SIDE_MAX, _STORE_MIN - 1, -1):
-            store.cells = [Cell(_cut(one.text, width), one.colour) for one in store.cells]
+            store.cells = [Cell(_truncate(cell.text, width), cell.colour) for cell in store.cells]
             if _width_of(newest(_ENTRIES_WANTED) + right) <= room:
                 break
         while right and _width_of(newest(1) + right) > room:
@@ -111,19 +121,20 @@ class Table:
             columns += [self._column("term", lambda node: node["term"], "^"),
                         self._column("vote", lambda node: node["vote"] or "-", "^")]
         for column in columns:
-            column.gap = 2 if self.width >= _ROOMY else 1
+            column.gap = 2 if self.width >= _WIDE_WINDOW else 1
         return columns
 
     def _right_columns(self) -> list[Column]:
         nodes = self.cluster["nodes"]
-        columns = [self._column("store", lambda node: _pairs(node["store"]))]
+        columns = [self._column("store", lambda node: _values_text(node["store"]))]
         everybody = [node["id"] for node in nodes]
         have_changed = any(entry["kind"] == "joint" for entry in _entries(self.cluster)) or any(
             node["members"] not in ([], everybody) for node in nodes)
         return columns + [self._column("members", _members)] if have_changed else columns
 
     def _log_columns(self) -> list[Column]:
-        """A column for each index, from the first one at which a node has something."""
+        """Returns a column for each log index, from the lowest that any node's log or snapshot
+        has."""
         nodes = self.cluster["nodes"]
         indexes = {entry["index"] for entry in _entries(self.cluster)}
         indexes |= {node["snapshot_index"] for node in nodes} - {0}
@@ -132,8 +143,8 @@ class Table:
         has_one_key = len({entry["key"] for entry in _entries(self.cluster)} - {""}) <= 1
         columns = [Column(str(index), [self._entry(node, index, has_one_key) for node in nodes],
                           align="^") for index in range(min(indexes), max(indexes) + 1)]
-        for column in columns:  # Only brackets keep two columns apart.
-            column.gap = 0 if any(one.brackets for one in column.cells) else 1
+        for column in columns:  # Brackets already separate two columns, so these need no gap.
+            column.gap = 0 if any(cell.brackets for cell in column.cells) else 1
         columns[0].title = f"entry {columns[0].title}"
         columns[-1].gap = 2
         return columns
@@ -145,8 +156,11 @@ class Table:
         if position >= len(node["log"]):
             return Cell()
         entry = node["log"][position]
-        text = _cut(_label(entry, has_one_key), _LABEL_MAX)
-        brackets = "<>" if not entry["is_stored"] else "[]" if entry["is_committed"] else "()"
+        text = _truncate(_label(entry, has_one_key), _LABEL_MAX)
+        if not entry["is_stored"]:
+            brackets = "<>"
+        else:
+            brackets = "[]" if entry["is_committed"] else "()"
         colour = _colour(brackets, entry["term"]) if node["is_running"] else "dim"
         term = f"{entry['term']} " if self.cluster["has_elections"] else ""
         return Cell(term + text, colour, brackets)
@@ -173,7 +187,7 @@ class Table:
         meanings = {"[]": "committed", "()": "only stored"}
         if not self.cluster["has_logs"]:
             meanings = {}
-        if not all(one["is_stored"] for one in _entries(self.cluster)):
+        if not all(entry["is_stored"] for entry in _entries(self.cluster)):
             meanings["<>"] = "only in memory"
         items = [(self._bracketed(Cell(entry, _colour(marks, 1), marks)), len(entry + marks), text)
                  for marks, text in meanings.items()] + [("*", 1, "changed")]
@@ -195,7 +209,7 @@ class Table:
 
 
 def _width_of(columns: list[Column]) -> int:
-    return sum(one.width + one.gap for one in columns)
+    return sum(column.width + column.gap for column in columns)
 
 
 def _entries(cluster: Cluster) -> list[Entry]:
@@ -203,11 +217,13 @@ def _entries(cluster: Cluster) -> list[Entry]:
 
 
 def _colour(brackets: str, term: int) -> str:
+    """Returns the name of a Terminal colour: the term's as a background if the entry is committed,
+    and otherwise as the colour of the text."""
     return f"{'filling' if brackets == '[]' else 'ink'}{term % len(TERM_COLOURS)}"
 
 
 def _label(entry: Entry, has_one_key: bool) -> str:
-    """As long as the logs have only one key, they leave it out."""
+    """Returns an entry's text. It leaves the key out as long as the logs have only one key."""
     if entry["kind"] == "put":
         return entry["value"] if has_one_key else f"{entry['key']}={entry['value']}"
     if entry["kind"] == "cas":
@@ -215,22 +231,26 @@ def _label(entry: Entry, has_one_key: bool) -> str:
     return entry["kind"] if has_one_key else f"{entry['kind']} {entry['key']}".rstrip()
 
 
-def _pairs(values: dict[str, str]) -> str:
+def _values_text(values: dict[str, str]) -> str:
     return " ".join(f"{key}={value}" for key, value in values.items())
 
 
 def _members(node: Node) -> str:
-    return _cut(" ".join(f"[{','.join(map(str, ids))}]"
-                         for ids in (node["members"], node["new_members"]) if ids), _SIDE_MAX)
+    return _truncate(" ".join(f"[{','.join(map(str, ids))}]"
+                              for ids in (node["members"], node["new_members"]) if ids), _SIDE_MAX)
 
 
 def _faults(cluster: Cluster) -> list[str]:
+    """Returns a phrase for each injected fault: cut links, hung disks and delays."""
     ids = [node["id"] for node in cluster["nodes"]]
     cuts = {(link["from"], link["to"]) for link in cluster["cuts"]}
-    alone = [one for one in ids if cuts and all(
+    isolated = [one for one in ids if cuts and all(
         {(one, other), (other, one)} <= cuts for other in ids if other != one)]
-    faults = ["all links are cut"] if alone == ids else [f"node {one} is cut off" for one in alone]
-    for one, other in sorted(link for link in cuts if not set(link) & set(alone)):
+    if isolated == ids:
+        faults = ["all links are cut"]
+    else:
+        faults = [f"node {node_id} is cut off" for node_id in isolated]
+    for one, other in sorted(link for link in cuts if not set(link) & set(isolated)):
         if (other, one) not in cuts:
             faults.append(f"link {one} to {other} is cut one way")
         elif one < other:
@@ -252,5 +272,5 @@ def _slow_links(cluster: Cluster) -> list[str]:
     return slow
 
 
-def _cut(text: str, width: int) -> str:
+def _truncate(text: str, width: int) -> str:
     return text if len(text) <= width else text[:width - 1] + "…"

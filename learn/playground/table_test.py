@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-"""The table and the transcript show what a report says, in any window and without colour."""
+"""Tests that table.py and transcript.py show a playground report in a window of any width, with and
+without colour."""
 import random
 import re
 import unittest
@@ -13,11 +14,12 @@ def paint(colour, text):
 
 
 def plain(line):
+    """Removes the colours, and replaces the half blocks around a committed entry with brackets."""
     return re.sub("\x1b\\[\\d+m", "", line).translate(str.maketrans("▐▌", "[]"))
 
 
 def node(number, role, log, commit=0, snapshot=0, **more):
-    """An entry of `log` is a term and a value, or a term alone for a no-op."""
+    """Returns a node of a report. An entry of `log` is (term, value), or (term,) for a no-op."""
     entries = [{"index": index, "term": term, "kind": "put" if value else "no-op",
                 "key": "color" if value else "", "value": "".join(value), "is_stored": True,
                 "is_committed": index <= commit}
@@ -32,23 +34,24 @@ def cluster(*nodes, cuts=(), delay_ms=1, **more):
             "delay_ms": delay_ms, "delays": [], "has_logs": True, "has_elections": True, **more}
 
 
-def random_cluster(chance):
-    ids = range(1, chance.randint(1, 9) + 1)
+def random_cluster(rng):
+    ids = range(1, rng.randint(1, 9) + 1)
 
     def word():
-        return "x" * chance.choice([1, 4, 12])
+        return "x" * rng.choice([1, 4, 12])
 
-    def some():
-        return sorted(chance.sample(ids, chance.randint(0, len(ids))))
+    def random_ids():
+        return sorted(rng.sample(ids, rng.randint(0, len(ids))))
 
-    nodes = [node(one, chance.choice(["leader", "pre-candidate", "down"]),
-                  [(chance.choice([1, 123]), word()) for _ in range(chance.randint(0, 12))],
-                  commit=chance.randint(0, 9), snapshot=chance.choice([0, 0, 5]), members=some(),
-                  new_members=some(), store={word(): word(), "k": word()},
-                  is_disk_hung=chance.random() < 0.2) for one in ids]
+    nodes = [node(one, rng.choice(["leader", "pre-candidate", "down"]),
+                  [(rng.choice([1, 123]), word()) for _ in range(rng.randint(0, 12))],
+                  commit=rng.randint(0, 9), snapshot=rng.choice([0, 0, 5]), members=random_ids(),
+                  new_members=random_ids(), store={word(): word(), "k": word()},
+                  is_disk_hung=rng.random() < 0.2) for one in ids]
     for entry in nodes[0]["log"][-1:]:
         entry.update(is_stored=False, key=word())
-    return cluster(*nodes, cuts=[(a, b) for a in some() for b in some() if a != b], delay_ms=400)
+    cuts = [(a, b) for a in random_ids() for b in random_ids() if a != b]
+    return cluster(*nodes, cuts=cuts, delay_ms=400)
 
 
 class TableTest(unittest.TestCase):
@@ -114,8 +117,8 @@ class TableTest(unittest.TestCase):
 
     def test_any_cluster_fits_the_window_and_reads_the_same_with_colours(self):
         for seed in range(100):
-            chance = random.Random(seed)
-            shown, width = random_cluster(chance), chance.choice([39, 59, 79, 79, 110])
+            rng = random.Random(seed)
+            shown, width = random_cluster(rng), rng.choice([39, 59, 79, 79, 110])
             with self.subTest(seed=seed):
                 lines = Table(shown, width).lines()
 

@@ -1,11 +1,12 @@
-"""A report as text in two columns: the command, and what it has caused."""
+"""Formats a report of the playground in two columns: the command, and the "story" of its
+effects."""
 import textwrap
 
 from learn.playground.engine import Answer, Report
 from learn.playground.table import Paint
 
 PROMPT = "  > "
-_FORCED = "  ! "  # in place of the prompt, for a mission's own move
+_FORCED_PROMPT = "  ! "  # in place of the prompt, for a command that a mission has issued
 _STORY_COLUMN = 22
 _NARROW = 60  # In a narrower window, the story stands below its command.
 _OUTCOME_COLOURS = {"done": "green", "waiting": "yellow", "unknown": "yellow", "failed": "red"}
@@ -13,9 +14,9 @@ _OUTCOME_COLOURS = {"done": "green", "waiting": "yellow", "unknown": "yellow", "
 
 def lines_of(report: Report, width: int, paint: Paint) -> list[str]:
     indent = _STORY_COLUMN if width >= _NARROW else len(PROMPT)
-    right = _said(report, width - indent, paint)
+    right = _effects_of(report, width - indent, paint)
     typed = textwrap.wrap(report["command"], width - len(PROMPT))
-    prompt = _FORCED if report["is_forced"] else PROMPT
+    prompt = _FORCED_PROMPT if report["is_forced"] else PROMPT
     left = [(paint("dim", prompt) if row == 0 else " " * len(PROMPT)) + paint("blue", text)
             for row, text in enumerate(typed)]
     gap = indent - len(PROMPT + report["command"])
@@ -24,16 +25,18 @@ def lines_of(report: Report, width: int, paint: Paint) -> list[str]:
     return left + [" " * indent + line for line in right] + _help(report, width, paint)
 
 
-def _said(report: Report, room: int, paint: Paint) -> list[str]:
+def _effects_of(report: Report, columns: int, paint: Paint) -> list[str]:
+    """Returns the right column: the error message, or else the story and the clients' answers."""
     if report["mistake"]:
         return [paint("red", line) for part in report["mistake"].splitlines()
-                for line in textwrap.wrap(part, room)]
-    story = [] if report["is_forced"] else report["story"]  # That leaves room for the player's.
-    lines = [line for sentence in story for line in textwrap.wrap(sentence["text"], room)]
+                for line in textwrap.wrap(part, columns)]
+    # A mission's own command gets no story, which leaves room for that of the player's command.
+    story = [] if report["is_forced"] else report["story"]
+    lines = [line for sentence in story for line in textwrap.wrap(sentence["text"], columns)]
     answers = [paint(_OUTCOME_COLOURS[answer["outcome"]], line) for answer in report["answers"]
-               for line in textwrap.wrap(_text_of(answer), room, subsequent_indent="  ")]
+               for line in textwrap.wrap(_text_of(answer), columns, subsequent_indent="  ")]
     if len(lines) == len(answers) == 1:
-        if len(f"{lines[0]}  {_text_of(report['answers'][0])}") <= room:
+        if len(f"{lines[0]}  {_text_of(report['answers'][0])}") <= columns:
             return [f"{lines[0]}  {answers[0]}"]
     return lines + answers
 

@@ -1,3 +1,4 @@
+// Converts a simulated server's state to the playground's NodeView: see view.h.
 #include "learn/playground/view.h"
 
 #include "tests/sim/sim_members.h"
@@ -33,9 +34,9 @@ std::vector<EntryView> log_of(const SimServer& server, Index commit_index) {
   return log;
 }
 
-void add_memory(const SimServer& server,
-                const std::set<std::string>& keys,
-                NodeView& view) {
+void add_volatile_state(const SimServer& server,
+                        const std::set<std::string>& keys,
+                        NodeView& view) {
   const RaftNode& node = server.node();
   view.role = role_of(node);
   view.term = node.current_term();
@@ -74,7 +75,7 @@ NodeView view_of(const SimServer& server, const std::set<std::string>& keys) {
                 .term = disk.ballot.current_term,
                 .vote = disk.ballot.voted_for,
                 .snapshot_index = disk.base.index};
-  if (server.is_running()) add_memory(server, keys, view);
+  if (server.is_running()) add_volatile_state(server, keys, view);
   view.log = log_of(server, view.commit_index);
   return view;
 }

@@ -1,4 +1,5 @@
-// What the table shows of one server.
+// Converts a simulated server's state to the plain values of report.h, which
+// the playground shows as a table.
 #pragma once
 
 #include <set>
@@ -9,11 +10,13 @@
 
 namespace raft::playground {
 
-// The index, term and content of an entry, without what a node knows of it.
+// Returns the entry's index, term and content. Leaves is_stored and
+// is_committed false, because they depend on the node.
 EntryView view_of(const Entry& entry);
 
-// A store can't list its keys, so `keys` are all that were ever written. The
-// role of a server that does not run is "down".
+// Returns the server's state. A store can't list its keys, so `keys` must have
+// all that were ever written. A server that is not running gets the role
+// "down".
 NodeView view_of(const SimServer& server, const std::set<std::string>& keys);
 
 }  // namespace raft::playground

@@ -1,3 +1,4 @@
+// Reads votes from messages (Letters), and explains refusals: see votes.h.
 #include "learn/playground/votes.h"
 
 #include "learn/playground/english.h"
@@ -53,7 +54,7 @@ bool is_candidate(const RaftNode&) {
 
 #endif
 
-// In the order in which a voter checks them.
+// The reasons are in the order in which a voter checks them.
 std::string objection_to(const VoteRequest& request,
                          NodeId candidate,
                          const RaftNode& voter,

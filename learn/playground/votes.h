@@ -1,5 +1,6 @@
-// Requests for votes and their results, in one shape for all stages. A stage
-// without elections has none.
+// Reads vote requests and their results from messages (Letters), in the same
+// way for all stages, so that the playground can describe elections. A stage
+// without elections has no such messages.
 #pragma once
 
 #include <optional>
@@ -13,23 +14,25 @@ struct VoteRequest {
   Term term = 0;
   EntryId last = {};  // of the candidate's log
   bool is_pre_vote = false;
-  bool heeds_leader = false;  // a voter that hears its leader refuses (§6)
+  // Whether a voter that still hears from its leader refuses this request (§6).
+  bool heeds_leader = false;
 };
 
-// Nothing if the letter is another message.
+// These return std::nullopt if the letter is another kind of message.
 std::optional<VoteRequest> vote_request_in(const Letter& letter);
 std::optional<bool> is_granted_in(const Letter& letter);
 
-// True for the question by which a voter checks that a candidate's process
-// runs at the member's address, and for its result: see raft_namesake.cc. Both
-// look like a pre-vote, but the two functions above ignore them.
+// Returns true for the request and the response with which a voter checks that
+// a candidate's process really runs at the member's address. That check detects
+// two processes with the same node id. Both messages look like a pre-vote, but
+// the two functions above ignore them.
 bool is_identity_check(const Letter& letter);
 
-bool is_candidate(const RaftNode& node);  // for votes, and not for pre-votes
+bool is_candidate(const RaftNode& node);  // false for a pre-candidate
 
-// A fact that speaks against the request, in the state in which the voter reads
-// it: "it is already in term 3". Empty if there is none, although a wrong
-// function may refuse all the same.
+// Returns a reason for `voter` to refuse the request in its current state, such
+// as "it is already in term 3". Returns "" if there is none, although a
+// learner's faulty function may still refuse.
 std::string objection_to(const VoteRequest& request,
                          NodeId candidate,
                          const RaftNode& voter,

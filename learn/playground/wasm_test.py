@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-"""The engine says the same as WebAssembly as it does as a program, byte for byte.
+"""Tests that the playground's engine gives the same reports as WebAssembly and as a native program,
+byte for byte.
 
 wasm_test.py stage6_election/playground ...
 """
@@ -18,7 +19,7 @@ from learn.web.builder import ROOT, STAGES, Builder, run
 
 GZIP_BYTES_MAX = 150_000
 
-# Does what playground_main.cc does.
+# A Node.js program that does for the WebAssembly module what playground_main.cc does natively.
 MAIN = """\
 import {readFileSync} from "node:fs";
 import {loadEngine} from "./engine.js";
@@ -26,10 +27,11 @@ const answer = await loadEngine(readFileSync(process.argv[2]));
 for (const line of readFileSync(0, "utf-8").trimEnd().split("\\n")) console.log(answer(line));
 """
 
-# Before stage 8, nodes end in a CHECK, and in fatal().
+# Before stage 8, these scripts crash nodes: by a failed CHECK, and by fatal().
 CRASHES = ["cluster 3; put a 1; wipe 1; put a 2; undo; put a 3",
            "cluster 3; cut 3; nominate 1; cut 1; wipe 2; heal 2 3; nominate 3; heal"]
 
+# Templates for random commands. {} becomes a number from 1 to 4.
 FORMS = ["nominate {}"] * 3 + ["put a {}", "put b c at {}", "get a at {}", "delete a", "kill {}",
                                "restart {}", "restart {}", "wipe {}", "hang disk {}", "cut {}",
                                "cut 1 to {}", "heal", "delay {}00ms", "delay 1ms", "wait {}s",
@@ -37,10 +39,10 @@ FORMS = ["nominate {}"] * 3 + ["put a {}", "put b c at {}", "get a at {}", "dele
 
 
 def script(seed):
-    chance = random.Random(seed)
-    first = chance.choice(["cluster 3 with timers", "cluster [1 2:b] [1] [1 3]", "help"])
+    rng = random.Random(seed)
+    first = rng.choice(["cluster 3 with timers", "cluster [1 2:b] [1] [1 3]", "help"])
     return ["cluster 4", first,
-            *(chance.choice(FORMS).format(chance.randint(1, 4)) for _ in range(20))]
+            *(rng.choice(FORMS).format(rng.randint(1, 4)) for _ in range(20))]
 
 
 class WasmTest(unittest.TestCase):
@@ -72,7 +74,7 @@ class WasmTest(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    # It prints a line if a package is missing.
+    # skip_without prints a line if a package is missing. Then the test is skipped.
     if skip := subprocess.check_output(
             ["bash", "-c",
              'source tools/setup.sh; skip_without "${wasm_packages[@]}" binaryen nodejs'],

@@ -1,4 +1,5 @@
-"""After a failed check: the playground with that function in it, and a script that tries it."""
+"""The key w of ./practice: after an exercise's check has failed, the learner can watch the faulty
+function run in the playground, with a script that tries to expose the bug (see scripts.py)."""
 import contextlib
 
 from learn.playground import building, scripts
@@ -16,30 +17,30 @@ _NO_SCRIPT = Script("Your own experiment", "No script is stored for this exercis
                     ["cluster 3"], {})
 _CRASH = "A node has crashed, and the story above says why. No breach of a guarantee was seen."
 _FIRST_STAGE = 2
-# The engine has a stage's core and store, and from stage 3 on its replica.
+# The engine contains these folders of a stage; "replica" exists from stage 3 on.
 _FOLDERS = ("raft", "store", "replica")
 
 
 class Watching:
-    """The Playground of learn/practice/session.py."""
+    """Implements the interface Playground of learn/practice/session.py."""
 
     def __init__(self, mine: Mine, terminal: Terminal) -> None:
         self._mine = mine
         self._terminal = terminal
 
     def runs(self, exercise: Exercise) -> bool:
-        """Whether the engine has the exercise's functions."""
+        """Returns whether the engine contains the exercise's functions."""
         course = self._mine.course
         return (course.stages.index(exercise.stage) >= _FIRST_STAGE
                 and course.path(exercise.stage, exercise.file).parent.name in _FOLDERS)
 
     def prepare(self, builds: Builds, exercise: Exercise) -> None:
-        """While the learner reads the verdict."""
+        """Starts to build the engine in the background, while the learner reads the verdict."""
         building.prepare(builds, exercise.stage)
 
     def watch(self, builds: Builds, exercise: Exercise) -> None:
-        """Until the learner leaves. All other functions are the course's, so that whatever
-        goes wrong is due to this exercise."""
+        """Runs the playground until the learner leaves. All functions outside this exercise are the
+        course's, so that any failure is due to this exercise."""
         mine, terminal = self._mine, self._terminal
         program = mine.build / "watch" / exercise.stage / "playground"
         building.build(builds, mine, terminal, [exercise], program)
@@ -47,30 +48,35 @@ class Watching:
                  for script in scripts.load(mine.course.root, part.id)]
         output = program.with_name("output.txt")
         with Engine(program, output) as engine:
-            script = most_telling(engine, known or [_NO_SCRIPT])
+            script = choose_script(engine, known or [_NO_SCRIPT])
         terminal.restore()
         try:
             with Engine(program, output) as engine, contextlib.suppress(KeyboardInterrupt):
                 screen = WatchScreen(terminal, engine, script)
                 screen.begin(exercise)
-                screen.converse()
+                screen.interact()
         finally:
             terminal.resume()
 
 
-def most_telling(engine: Engine, known: list[Script]) -> Script:
-    """The first that breaks a guarantee in this new engine; or else the first."""
+def choose_script(engine: Engine, known: list[Script]) -> Script:
+    """Returns the first script that breaks a guarantee, or else the first script. The engine must
+    be new."""
     engine.run(scripts.JUDGE)
-    return next((one for one in known if scripts.breach_in(engine, one.lines)), known[0])
+    for script in known:
+        if scripts.breach_in(engine, script.lines):
+            return script
+    return known[0]
 
 
 class WatchScreen(Screen):
-    """Enter runs the script's next line. A move of the learner's own ends the script."""
+    """A screen on which Enter runs the script's next line. If the learner types a command that acts
+    on the cluster, the rest of the script is dropped."""
 
     def __init__(self, terminal: Terminal, engine: Engine, script: Script) -> None:
         super().__init__(terminal, engine)
         self._script = script
-        self._ahead = list(script.lines)
+        self._remaining_lines = list(script.lines)
 
     def begin(self, exercise: Exercise) -> None:
         terminal = self._terminal
@@ -78,31 +84,32 @@ class WatchScreen(Screen):
         terminal.show([terminal.paint("bold", f"Playground · {self._script.title}"), *terminal.wrap(
             f"These simulated nodes run your {exercise.id} as you have saved it. All other "
             f"functions are the course's. {self._script.text}"), ""])
-        self.obey("")
+        self.handle_line("")
 
-    def obey(self, line: str) -> None:
-        is_scripted = not line and bool(self._ahead)
-        reports = self._engine.run(self._ahead.pop(0) if is_scripted else line)
+    def handle_line(self, line: str) -> None:
+        is_scripted = not line and bool(self._remaining_lines)
+        reports = self._engine.run(self._remaining_lines.pop(0) if is_scripted else line)
         if is_scripted:
             has_left_script = bool(reports[-1]["mistake"])  # For example, its node has crashed.
         else:
             has_left_script = any(_is_move(report) for report in reports)
         if has_left_script:
-            self._ahead.clear()
-        self._tell(reports)
+            self._remaining_lines.clear()
+        self._show_reports(reports)
 
     def _below(self, table: Table) -> list[str]:
         terminal = self._terminal
         lines = [*table.snapshots(), *table.legend(), ""]
         has_crash = any(node["role"] == "crashed" for node in table.cluster["nodes"])
-        if fault := self._verdict["text"] or has_crash and _CRASH:
+        fault = self._verdict["text"] or (_CRASH if has_crash else "")
+        if fault:
             lines += [terminal.paint("red", line) for line in wrapped(fault, terminal, "  ✗ ")]
-        elif not self._ahead:
+        elif not self._remaining_lines:
             lines += terminal.wrap("No guarantee has been seen to break in this run. That does "
                                    "not make your function right: its check still fails.")
-        if self._ahead:
-            return lines + wrapped(f"Enter runs `{self._ahead[0]}`. Or type a command of your "
-                                   "own, or quit.", terminal, "  ")
+        if self._remaining_lines:
+            return lines + wrapped(f"Enter runs `{self._remaining_lines[0]}`. Or type a command "
+                                   "of your own, or quit.", terminal, "  ")
         return lines + terminal.wrap("The cluster is yours. Type help, undo, or quit to go back "
                                      "to the exercise.")
 

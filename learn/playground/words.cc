@@ -1,3 +1,4 @@
+// The tokenizer of the playground's commands: see words.h.
 #include "learn/playground/words.h"
 
 #include <algorithm>
@@ -11,15 +12,16 @@ namespace {
 constexpr std::size_t kNameBytesMax = 12;  // so that a table stays readable
 constexpr std::uint64_t kTimeMsMax = 60'000;
 
-// 0 if the text is no number from 1 to `max`.
+// Parses a number from 1 to `max`. Returns 0 for any other text.
 std::uint64_t number_in(std::string_view text, std::uint64_t max) {
   const char* end = text.data() + text.size();
   std::uint64_t number = 0;
-  const bool is_all = std::from_chars(text.data(), end, number).ptr == end;
-  return is_all && number <= max ? number : 0;
+  const bool is_whole_text =
+      std::from_chars(text.data(), end, number).ptr == end;
+  return is_whole_text && number <= max ? number : 0;
 }
 
-bool is_of_name(unsigned char letter) {
+bool is_name_character(unsigned char letter) {
   return std::isalnum(letter) != 0 || letter == '-' || letter == '_';
 }
 
@@ -62,13 +64,14 @@ void Words::expect_end() {
 
 std::string Words::any(const std::string& what) {
   if (!is_at_end()) return words_[next_++];
-  complain("Expected " + what + " after \"" + words_.back() + "\".");
+  fail("Expected " + what + " after \"" + words_.back() + "\".");
   return "";
 }
 
 std::string Words::name(const std::string& what) {
   std::string word = any(what);
-  if (word.size() > kNameBytesMax || !std::ranges::all_of(word, is_of_name)) {
+  if (word.size() > kNameBytesMax ||
+      !std::ranges::all_of(word, is_name_character)) {
     reject(word,
            what + " of up to " + std::to_string(kNameBytesMax) +
                " letters and digits");
@@ -96,12 +99,12 @@ std::uint64_t Words::time_ms() {
   return time_ms;
 }
 
-void Words::complain(std::string complaint) {
-  if (!has_failed()) complaint_ = std::move(complaint);
+void Words::fail(std::string message) {
+  if (!has_failed()) error_ = std::move(message);
 }
 
 void Words::reject(const std::string& word, const std::string& expected) {
-  complain("Expected " + expected + ", not \"" + word + "\".");
+  fail("Expected " + expected + ", not \"" + word + "\".");
 }
 
 }  // namespace raft::playground

@@ -1,6 +1,7 @@
-// Reads the words of a command, from left to right. After the first word that
-// is not as expected, complaint() says what is wrong with it, and the results
-// of all calls mean nothing. So a caller checks only once, at the end.
+// A tokenizer for the playground's commands, which reads words from left to
+// right. After the first unexpected word, error() says what is wrong with it,
+// and the results of all other calls are meaningless. So a caller checks only
+// once, at the end.
 #pragma once
 
 #include <cstdint>
@@ -10,7 +11,7 @@
 
 namespace raft::playground {
 
-// The parts between the separators that are not empty.
+// Splits the text at each separator, and returns the parts that are not empty.
 std::vector<std::string> split(std::string_view text, char separator);
 
 class Words {
@@ -19,34 +20,36 @@ class Words {
   explicit Words(std::string_view command);
 
   bool is_at_end() const { return next_ == words_.size() || has_failed(); }
-  bool has_failed() const { return !complaint_.empty(); }
-  const std::string& complaint() const { return complaint_; }
+  bool has_failed() const { return !error_.empty(); }
+  const std::string& error() const { return error_; }
 
   bool is_next(std::string_view word) const {
     return !is_at_end() && words_[next_] == word;
   }
 
-  // Takes the next word if it is this one.
+  // Consumes the next word if it is `word`, and returns whether it was.
   bool skip(std::string_view word);
 
   void expect(std::string_view word);
   void expect_end();
 
-  // `what` is a noun with its article, for the complaint.
+  // These consume and return the next word. `what` describes the expected word
+  // for the error message, such as "a key".
   std::string any(const std::string& what);
   std::string name(const std::string& what);  // a key or a value
-  std::uint64_t number(const std::string& what, std::uint64_t max);  // from 1
-  std::uint64_t time_ms();
+  // Accepts a number in [1, max].
+  std::uint64_t number(const std::string& what, std::uint64_t max);
+  std::uint64_t time_ms();  // accepts a time with its unit: "300ms" or "3s"
 
-  // Does nothing if there is a complaint already.
-  void complain(std::string complaint);
+  // Records an error, unless there is one already.
+  void fail(std::string message);
 
  private:
   void reject(const std::string& word, const std::string& expected);
 
   std::vector<std::string> words_;
   std::size_t next_ = 0;
-  std::string complaint_;
+  std::string error_;
 };
 
 }  // namespace raft::playground

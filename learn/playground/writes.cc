@@ -1,3 +1,5 @@
+// Converts the playground's writes to commands of the store, and their results
+// to text: see writes.h.
 #include "learn/playground/writes.h"
 
 namespace raft::playground {
@@ -29,12 +31,12 @@ Ending ending_of(ApplyStatus status) {
 }
 
 Answer answer_to(const std::string& command, const Ending& ending) {
-  const char* start = ending.outcome == Outcome::kFailed    ? "error: "
-                      : ending.outcome == Outcome::kUnknown ? "unknown: "
-                                                            : "";
+  const char* prefix = ending.outcome == Outcome::kFailed    ? "error: "
+                       : ending.outcome == Outcome::kUnknown ? "unknown: "
+                                                             : "";
   return {.command = command,
           .outcome = ending.outcome,
-          .text = start + ending.text};
+          .text = prefix + ending.text};
 }
 
 }  // namespace raft::playground

@@ -1,4 +1,5 @@
-// A client's write as a command of the stage's store, and its result in words.
+// Converts a write in the playground to a Command of the stage's store, and the
+// store's result to the text that the learner sees.
 #pragma once
 
 #include <string>
@@ -18,9 +19,10 @@ struct Ending {
 // REQUIRES: the action is a "put", a "delete" or a "cas".
 Command command_of(const Action& action);
 
-// Of a write that the store has applied.
+// Returns the result of a write that the store has applied with this status.
 Ending ending_of(ApplyStatus status);
 
+// Returns the answer for a report. Prefixes "error: " or "unknown: " if needed.
 Answer answer_to(const std::string& command, const Ending& ending);
 
 }  // namespace raft::playground
