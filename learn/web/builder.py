@@ -1,7 +1,8 @@
-"""Compiles the course's C++ for browsers: for ./play levels, and for the web site.
+"""Compiles the course's C++ to WebAssembly: for ./play levels, and for the web site.
 
-Each result has a name, under which it stays in a cache until its recipe changes, or a C++ file
-that it was made of. Processes may share a cache: one builds, and the others wait for it.
+Each result is cached under a name. It is rebuilt when its "recipe" (its options and generated
+source) changes, or a C++ file that it depends on. Processes may share a cache: one builds a result,
+and the others wait for it.
 """
 import fcntl
 import functools
@@ -21,24 +22,27 @@ COURSE = runpy.run_path(str(ROOT / "tools/stages.bzl"))
 STAGES: list[str] = COURSE["STAGES"]
 _MUTANTS = runpy.run_path(str(ROOT / "tests/sim/mutants.py"))
 
+# The sources of the simulator's server, as a pattern for files().
 SERVER = "tests/sim/sim_{content,core,core_log,disk,keys,members,server,snapshots,store}.cc"
+# Patterns for a stage's sources that need threads, sockets or files, which a browser lacks.
 _NEEDS_A_SYSTEM = ("*/client/*", "*/peers/*", "*/server/*", "api_*", "client_*", "server_*",
                    "cli_*", "data_directory*", "log_writer*")
 
+# A file that is being built in the background.
 Object = Future[pathlib.Path]
 
 
 class Mutant(NamedTuple):
-    """A source file without one rule: see tests/sim/mutants.bzl."""
-    path: str
-    text: str
+    """A source file with a deliberate change, usually a bug: see tests/sim/mutants.bzl."""
+    path: str  # of the original file, relative to ROOT
+    text: str  # the changed content
 
 
 def mutant_of(stage: str, name: str) -> Mutant:
-    [one] = [one for one in _MUTANTS["mutants_of"](ROOT / "tests/sim/mutants.bzl", stage)
-             if one["name"] == name]
-    [path] = ROOT.glob(f"{stage}/*/{one['file']}")
-    return Mutant(str(path.relative_to(ROOT)), _MUTANTS["mutate"](one, path.read_text("utf-8")))
+    [row] = [row for row in _MUTANTS["mutants_of"](ROOT / "tests/sim/mutants.bzl", stage)
+             if row["name"] == name]
+    [path] = ROOT.glob(f"{stage}/*/{row['file']}")
+    return Mutant(str(path.relative_to(ROOT)), _MUTANTS["mutate"](row, path.read_text("utf-8")))
 
 
 def run(*command: object, text: str = "") -> str:
@@ -48,12 +52,13 @@ def run(*command: object, text: str = "") -> str:
 
 
 def files(*patterns: str) -> list[str]:
-    """The files that match, sorted. A pattern may have bash's * and {a,b}."""
+    """Returns the files that match, sorted. A pattern may have bash's * and {a,b}."""
     return sorted(run("bash", "-c", "ls -d " + " ".join(patterns)).split())
 
 
 def core_of(stage: str) -> list[str]:
-    """The sources of a stage that need no thread, socket or file, and what they use."""
+    """Returns the stage's sources that need no thread, socket or file, and the shared sources that
+    they use."""
     # The stage's guard/ only forwards to operations/.
     sources = [one for one in files(f"{stage}/*/*.cc") if not one.startswith(f"{stage}/guard/")]
     if COURSE["what_has"](stage)["operations"]:
@@ -66,7 +71,7 @@ def core_of(stage: str) -> list[str]:
 
 
 def digest(root: pathlib.Path, paths: Iterable[pathlib.Path]) -> str:
-    """Of the files' contents, and of their names below `root`."""
+    """Returns a hash of the files' contents, and of their paths relative to `root`."""
     result = hashlib.sha256()
     for path in sorted(filter(pathlib.Path.is_file, paths)):
         result.update(bytes(path.relative_to(root)) + b"\0" + path.read_bytes())
@@ -74,14 +79,16 @@ def digest(root: pathlib.Path, paths: Iterable[pathlib.Path]) -> str:
 
 
 def _sources_in(root: pathlib.Path) -> dict[str, str]:
-    """The digest of each C++ file, by the path that it has or replaces in the course."""
+    """Returns the hash of each C++ file below `root`, by the path that it has or replaces in the
+    course."""
     return {str(ROOT / path.relative_to(root)): digest(root, [path]) for pattern in ("*.cc", "*.h")
             for path in root.rglob(pattern) if not path.is_relative_to(root / "mine")}
 
 
 @functools.cache
 def llvm() -> pathlib.Path:
-    """Any clang of the distribution whose library for browsers has C++20's ranges."""
+    """Returns the directory of an installed LLVM whose libc++ for WebAssembly has C++20's
+    ranges."""
     header = "llvm-*/include/wasm32-wasi/c++/v1/__algorithm/ranges_stable_sort.h"
     for found in pathlib.Path("/usr/lib").glob(header):
         return found.parents[5]
@@ -89,7 +96,7 @@ def llvm() -> pathlib.Path:
 
 
 class Builder:
-    """Works in the background, in the order of the calls."""
+    """Compiles and links in background threads, which start the jobs in the order of the calls."""
 
     def __init__(self, cache: pathlib.Path = ROOT / ".cache") -> None:
         self._cache = cache
@@ -99,13 +106,14 @@ class Builder:
         self._sources = _sources_in(ROOT)
 
     def close(self) -> None:
-        """Waits for what has begun, and begins nothing else."""
+        """Waits for the jobs that have started, and cancels the others."""
         self._compilers.shutdown(cancel_futures=True)
         self._linker.shutdown(cancel_futures=True)
 
     def cached(self, name: str, recipe: list[str], make: Callable[[pathlib.Path], object],
                overlay: pathlib.Path | None = None) -> pathlib.Path:
-        """The path that `make` has written. `recipe` is all else that the result depends on."""
+        """Returns the path of the result `name` in the cache. If it is missing or out of date,
+        first calls `make` to write it. `recipe` lists all its inputs other than the C++ files."""
         sources = self._sources | (_sources_in(overlay) if overlay else {})
         path = self._cache / name
         path.parent.mkdir(parents=True, exist_ok=True)
@@ -119,7 +127,8 @@ class Builder:
         return path
 
     def _key(self, path: pathlib.Path, recipe: list[str], sources: dict[str, str]) -> str:
-        """The compiler lists an object's sources. Any other result depends on all sources."""
+        """Returns a hash of all inputs of a result. The file PATH.d, if it exists, lists the
+        sources that the result depends on. Without that file, it depends on all sources."""
         listed = pathlib.Path(f"{path}.d")
         used = listed.read_text("utf-8").split() if listed.exists() else sources
         digests = sorted(sources.get(os.path.abspath(ROOT / one), "") for one in used)
@@ -150,21 +159,23 @@ class Builder:
         return self._compilers.submit(self.cached, name, [unit, *flags], make, overlay)
 
     def link(self, program: pathlib.Path, objects: list[Object], *options: str) -> Future[str]:
-        """Writes a program whose functions a page calls."""
+        """Links a WebAssembly module without a main(), whose functions a page calls."""
         return self._linker.submit(lambda: run(
             llvm() / "bin/clang", "--target=wasm32-wasi", "-mexec-model=reactor", "-Wl,--strip-all",
             *options, *(one.result() for one in objects), f"-L{llvm()}/lib/wasm32-wasi",
             "-lc++", "-lc++abi", "-o", program))
 
     def shrink(self, program: pathlib.Path, linked: Future[str]) -> Object:
-        """Makes a program a tenth smaller, when link() has written it. That takes seconds."""
-        # A function that is inlined into its only caller packs worse.
+        """Optimizes the program in place once link() has written it. That takes seconds, and makes
+        it a tenth smaller."""
+        # The program compresses worse if a function is inlined into its only caller.
         flags = ["-Oz", "--one-caller-inline-max-function-size=0", "--enable-mutable-globals",
                  "--enable-sign-ext"]
 
         def make(path: pathlib.Path) -> None:
             run("wasm-opt", *flags, program, "-o", path)
-            pathlib.Path(f"{path}.d").write_text("", "utf-8")  # The recipe has all.
+            # The result depends on no source, because the recipe has the program's hash.
+            pathlib.Path(f"{path}.d").write_text("", "utf-8")
 
         def replace() -> pathlib.Path:
             linked.result()

@@ -1,23 +1,31 @@
-// A visitor's progress in a link, for another browser. Later releases read such links.
+// Exports a visitor's progress on the web site as a link, and imports it in another browser. Later
+// releases must still read these links.
 //
-// Behind its "#" stands, packed:
-// {next: a step, levels: {...}, wins: {...}, steps: {...}, written: {...}}.
+// The part after the link's "#" is a JSON object, compressed by packed.js, with these fields:
+//   next     the step of the course at which to continue
+//   levels   the state of each level
+//   wins     the saved win of each level
+//   steps    "passed" or "skipped" for each step: see path.js
+//   written  the code that the visitor has written for each exercise or hunt
 import {pack, unpack} from "./packed.js";
 import {pass, store, stored} from "./path.js";
 
-const LEVELS = "raft-levels";
-const objectOr = (value) => value?.constructor === Object ? value : {};
+const LEVELS_KEY = "raft-levels";
+const asObject = (value) => value?.constructor === Object ? value : {};
 
-/** The object that the browser keeps under a key; an empty one if there is none. */
+/** Returns the JSON object under a key of localStorage, or an empty object if there is none. */
 export function parsed(key) {
   try {
-    return objectOr(JSON.parse(stored(key)));
+    return asObject(JSON.parse(stored(key)));
   } catch {
     return {};
   }
 }
 
-/** The rest of each key that begins so. After "#" stands a friend's link. */
+/**
+ * Returns the keys of localStorage that begin with `prefix`, without that prefix. Skips keys with a
+ * "#", which hold work that was opened from somebody else's link.
+ */
 export function namesAfter(prefix) {
   try {
     return Object.keys(localStorage).filter((key) => key.startsWith(prefix))
@@ -27,44 +35,56 @@ export function namesAfter(prefix) {
   }
 }
 
-/** `top` leads to the site's root. The other browser continues at the step `next`. */
+/**
+ * Returns a link with this browser's progress. `top` is the relative URL of the site's root. The
+ * other browser continues at the step `next`.
+ */
 export async function carryLink(top, next) {
-  const each = (prefix, read) => Object.fromEntries(
+  const readAll = (prefix, read) => Object.fromEntries(
     namesAfter(prefix).map((name) => [name, read(prefix + name)]));
-  const written = each("write ", (key) => ({...parsed(key), former: undefined}));
-  const progress = {next, levels: parsed(LEVELS), wins: each("win ", parsed),
-    steps: each("path ", stored), written};
+  const written = readAll("write ", (key) => ({...parsed(key), former: undefined}));
+  const progress = {next, levels: parsed(LEVELS_KEY), wins: readAll("win ", parsed),
+    steps: readAll("path ", stored), written};
   return new URL(`${top}continue.html#${await pack(JSON.stringify(progress))}`, location.href).href;
 }
 
-/** What a link carries. Fails if it is damaged. */
+/** Returns the progress in a link's hash. Rejects if the link is damaged. */
 export async function carriedBy(hash) {
   const {next, levels, wins, steps, written} = JSON.parse(await unpack(hash.slice(1)));
-  return {next, levels: objectOr(levels), wins: objectOr(wins), steps: objectOr(steps),
-    written: objectOr(written)};
+  return {next, levels: asObject(levels), wins: asObject(wins), steps: asObject(steps),
+    written: asObject(written)};
 }
 
-const textOr = (value) => typeof value === "string" ? value : undefined;
+const asText = (value) => typeof value === "string" ? value : undefined;
 
-/** Adds it to this browser's progress, of which nothing is lost. False if it can't be kept. */
+/**
+ * Merges imported progress into this browser's, of which nothing is lost. Returns false if the
+ * browser can't store the result.
+ */
 export function bring({levels, wins, steps, written}) {
-  const own = parsed(LEVELS), movesOf = (game) => game?.best || Infinity;
+  const localLevels = parsed(LEVELS_KEY), bestMoves = (game) => game?.best || Infinity;
   for (const [id, game] of Object.entries(levels)) {
-    if (!Object.hasOwn(own, id) || movesOf(game) < movesOf(own[id])) own[id] = objectOr(game);
+    if (!Object.hasOwn(localLevels, id) || bestMoves(game) < bestMoves(localLevels[id])) {
+      localLevels[id] = asObject(game);
+    }
   }
   for (const [id, win] of Object.entries(wins)) {
     if (stored(`win ${id}`) === null) store(`win ${id}`, JSON.stringify(win));
   }
   for (const [step, how] of Object.entries(steps)) pass(step, how === "passed" ? how : "skipped");
-  const areKept = Object.entries(written).map(([id, work]) => {
-    const here = parsed(`write ${id}`), text = textOr(work?.text) ?? here.text;
-    // The editor offers the text that gives way as an earlier version.
-    const [stays, gives] = here.isDone ? [here.text ?? text, text] : [text, here.text];
-    const former = [...gives && gives !== stays ? [{text: gives, at: Date.now()}] : [],
-      ...here.former ?? []];
-    const {isDone, passed} = here.isDone ? here : objectOr(work);
+  const areStored = Object.entries(written).map(([id, work]) => {
+    const local = parsed(`write ${id}`), text = asText(work?.text) ?? local.text;
+    // The imported text wins, unless the exercise is already done here. The editor offers the other
+    // text as an earlier version.
+    const keptText = local.isDone ? local.text ?? text : text;
+    const replacedText = local.isDone ? text : local.text;
+    const former = [...local.former ?? []];
+    if (replacedText && replacedText !== keptText) {
+      former.unshift({text: replacedText, at: Date.now()});
+    }
+    const {isDone, passed} = local.isDone ? local : asObject(work);
     return store(`write ${id}`,
-      JSON.stringify({text: stays, isDone: isDone === true, passed: textOr(passed), former}));
+      JSON.stringify({text: keptText, isDone: isDone === true, passed: asText(passed), former}));
   });
-  return store(LEVELS, JSON.stringify(own)) && areKept.every(Boolean);
+  return store(LEVELS_KEY, JSON.stringify(localLevels)) && areStored.every(Boolean);
 }

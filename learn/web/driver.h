@@ -1,5 +1,6 @@
-// Drives a SimServer in a page, where disks take no time. The live cluster and
-// the levels share it.
+// Runs a SimServer, the simulator's server, with a disk that takes no time. The
+// interactive clusters (learn/playground/live_cluster.h) and the levels
+// (learn/levels) share this loop.
 #pragma once
 
 #include <utility>
@@ -8,12 +9,12 @@
 
 namespace raft {
 
-// Lets the server do all that it can. `take` gets a SimServer::Done for each
-// iteration, which includes the messages that had to wait for the disk. A disk
-// that is held stores nothing.
+// Runs the server until it is idle. Calls `on_iteration` with the
+// SimServer::Done of each iteration, which includes the messages that had to
+// wait for the disk. If `is_disk_held`, the disk finishes no write of the log.
 inline void run_until_idle(SimServer& server,
                            bool is_disk_held,
-                           const auto& take) {
+                           const auto& on_iteration) {
   bool is_idle = false;
   while (server.is_running() && !is_idle) {
     SimServer::Done done = server.iterate();
@@ -27,10 +28,10 @@ inline void run_until_idle(SimServer& server,
       is_idle = false;
     }
     while (server.has_snapshot_work()) {
-      server.work_on_snapshot(false);
+      server.work_on_snapshot(/*is_damaged=*/false);
       is_idle = false;
     }
-    take(std::move(done));
+    on_iteration(std::move(done));
   }
 }
 

@@ -1,5 +1,6 @@
-// What the standard library lacks for a web page, which has one thread. Each
-// source is compiled with this header before it.
+// Single-threaded stand-ins for std::mutex, its guards, std::future and
+// std::promise, which the standard library for WebAssembly lacks. builder.py
+// includes this header before each source that it compiles for a web page.
 #pragma once
 
 #include <chrono>
@@ -12,12 +13,14 @@
 
 #include "common/check.h"
 
-// These refuse to be included.
+// <csignal>, <future> and <thread> don't compile for WebAssembly. Defining
+// their include guards makes them empty.
 #define _LIBCPP_CSIGNAL
 #define _LIBCPP_FUTURE
 #define _LIBCPP_THREAD
 
-// One guard serves for all. Some versions have their own, but no mutex for it.
+// One class replaces all lock guards. It has another name, because some
+// versions of libc++ define their own guards, although they have no mutex.
 #define lock_guard one_thread_guard
 #define scoped_lock lock_guard
 #define unique_lock lock_guard
@@ -35,6 +38,7 @@ struct mutex {
   void unlock() { is_held = false; }
 };
 
+// Replaces std::defer_lock_t.
 struct one_thread_later {};
 
 template <typename Mutex>
@@ -75,6 +79,7 @@ struct promise {
 
 }  // namespace std
 
+// Replaces a function of glibc that WebAssembly's C library lacks.
 inline int malloc_trim(std::size_t) {
   return 0;
 }

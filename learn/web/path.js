@@ -1,7 +1,8 @@
-// The way from one step of the path to the next, in each page of the site. The browser
-// remembers the steps that a learner has left by their "Next". Later releases read that.
+// Navigation along the course's path, its ordered list of steps, for each page of the web site. The
+// browser's localStorage records each step that a visitor has left by its "Next" link. Later
+// releases must still read these records.
 
-/** What the browser keeps under a key; null if it keeps nothing. */
+/** Returns the text under a key of localStorage; null if it is absent, or storage is blocked. */
 export function stored(key) {
   try {
     return localStorage.getItem(key);
@@ -10,7 +11,7 @@ export function stored(key) {
   }
 }
 
-/** Keeps a text, unless the browser's store is blocked or full. Links lead on all the same. */
+/** Saves a text in localStorage. Returns false if the storage is blocked or full. */
 export function store(key, text) {
   try {
     localStorage.setItem(key, text);
@@ -20,27 +21,41 @@ export function store(key, text) {
   }
 }
 
+/** Returns whether the visitor has gone past the step, either finishing or skipping it. */
 export const isPassed = (step) => stored(`path ${step}`) !== null;
 
-/** Whether a step is done that has no editor, and is no level. */
+/**
+ * Returns whether the visitor has finished the step. Not for levels or steps with an editor, which
+ * save their own state.
+ */
 export const isFinished = (step) => stored(`path ${step}`) === "passed";
 
-/** `how` is "skipped" for a step that is still open. One that is done stays so. */
+/**
+ * Records that the visitor has left a step. `how` is "skipped" if the step is not finished. A step
+ * that was finished before stays finished.
+ */
 export function pass(step, how = "passed") {
   if (!isFinished(step)) store(`path ${step}`, how);
 }
 
-/** After the evening, a visitor follows the "whole" course, or only its "more" of Raft. */
+/**
+ * After the short introductory path ("one evening"), a visitor chooses a way: "whole" for the whole
+ * course, or "more" for only its further steps about Raft.
+ */
 export const chooseWay = (way) => store("way", way);
 export const wantsMoreRaft = () => stored("way") === "more";
 
-/** What next_of() of learn/path/site.py has made, for the way that this visitor has chosen. */
+/**
+ * Returns the link data for the visitor's way. `next` comes from next_of() in learn/path/site.py.
+ */
 export const onWay = (next) => wantsMoreRaft() && next.more || next;
 
-/** A step's counter. The shorter way counts only its own steps. */
+/**
+ * Returns a step's counter, such as "More Raft: 3 of 12". The way "more" counts only its own steps.
+ */
 export const placeOf = ({place, next}) => onWay(next).place ?? place;
 
-/** A link for what next_of() has made. `how` is as for pass(). */
+/** Returns a "Next" link for a result of next_of(). A click calls pass() with `how`. */
 export function nextLink(next, how = "passed") {
   const {from, title, href} = onWay(next);
   const link = Object.assign(document.createElement("a"),

@@ -18,6 +18,9 @@ export function copyOnClick(button, textOf) {
   };
 }
 
-/** A challenge to win a level in so many moves. `levels` is the address of the levels' page. */
+/**
+ * Returns a message that challenges a friend to win a level in `moves` moves. `feat` is the level's
+ * phrase for a win, and `levels` is the URL of the levels' page.
+ */
 export const challengeOf = ({id, feat}, moves, levels) =>
   `I ${feat} in ${moves} moves. Can you? ${new URL(`?beat=${id}:${moves}#${id}`, levels)}`;

@@ -1,18 +1,20 @@
-// The operating system of C++ in a page. It has no files, but it can print.
-const BAD_FILE = 8;
+// The WASI imports (system calls) for C++ that runs as WebAssembly in a page. Only fd_write is
+// implemented, so the code can print. All other calls fail.
+const BAD_FILE = 8;  // WASI's errno EBADF
+const IOVEC_BYTES = 8;  // a 32-bit address, followed by a 32-bit size
 
 /** @type {(memory: () => WebAssembly.Memory, print: (text: string) => void) => any} */
 export const systemOf = (memory, print) => new Proxy({}, {
-  get: (_, name) => (_file, parts, count, written) => {
+  get: (_, name) => (_file, iovecs, count, writtenAddress) => {
     if (name !== "fd_write") return BAD_FILE;
     const {buffer} = memory(), view = new DataView(buffer);
     let bytes = 0;
-    for (let at = parts; at < parts + 8 * count; at += 8) {
+    for (let at = iovecs; at < iovecs + IOVEC_BYTES * count; at += IOVEC_BYTES) {
       const size = view.getUint32(at + 4, true);
       print(new TextDecoder().decode(new Uint8Array(buffer, view.getUint32(at, true), size)));
       bytes += size;
     }
-    view.setUint32(written, bytes, true);
+    view.setUint32(writtenAddress, bytes, true);
     return 0;
   },
 });

@@ -1,12 +1,13 @@
-// What the course's sources miss in a page: an operating system, and
-// exceptions.
+// Stand-ins for functions that the course's sources need, but that are missing
+// when they run as WebAssembly in a page: those that use Poco or the operating
+// system, and the runtime for C++ exceptions.
 #include <cstdlib>
 #include <string>
 
 #include "common/files/files.h"
 #include "common/logging.h"
 
-// What common/logging.cc and common/files/files.cc have from Poco.
+// In a native build, common/logging.cc and common/files/files.cc define these.
 namespace raft {
 
 void log_error(const std::string&) {}
@@ -14,14 +15,15 @@ void log_warning(const std::string&) {}
 void log_information(const std::string&) {}
 void log_debug(const std::string&) {}
 std::uint32_t crc32(std::string_view data) {
-  std::uint32_t rest = ~0U;
+  constexpr std::uint32_t kPolynomial = 0xEDB88320;  // CRC-32, bits reversed
+  std::uint32_t crc = ~0U;
   for (const char byte : data) {
-    rest ^= static_cast<std::uint8_t>(byte);
+    crc ^= static_cast<std::uint8_t>(byte);
     for (int bit = 0; bit < 8; ++bit) {
-      rest = rest >> 1 ^ (rest & 1 ? 0xEDB88320 : 0);
+      crc = (crc >> 1) ^ (crc & 1 ? kPolynomial : 0);
     }
   }
-  return ~rest;
+  return ~crc;
 }
 std::string readable_part_of(const std::string&) {
   return "";
@@ -29,8 +31,8 @@ std::string readable_part_of(const std::string&) {
 
 }  // namespace raft
 
-// Nothing is thrown in a cluster: only a simulated disk would, and it has no
-// faults.
+// Throwing an exception aborts. In a page's cluster, only a simulated disk with
+// faults could throw, and these disks have no faults.
 extern "C" [[gnu::weak]] void* __cxa_allocate_exception(std::size_t) noexcept {
   std::abort();
 }
