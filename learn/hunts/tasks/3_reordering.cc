@@ -5,7 +5,8 @@
 // go on, and deliver it late, or twice. Two bugs are in elections, two in
 // replication.
 //
-// learn/hunts/hunt.h describes the Cluster. cluster.show() prints it.
+// The header hunt.h lists all that a test can call. cluster.show() prints the
+// nodes and their messages.
 #include "learn/hunts/hunt.h"
 
 namespace raft::hunt {

@@ -1,5 +1,10 @@
 // Hunt C: exactly once.
 //
+// A client numbers its writes 1, 2, 3, and a retry repeats its serial number.
+// Each node keeps a table with a session for each client: the number and the
+// result of its latest write, so that a retry is not applied again. If the
+// table is full, the node evicts (forgets) the least recently used session.
+//
 // A session table can be right, and the server around it wrong. Four buggy
 // implementations handle an ordinary retry well, and yet each breaks one of
 // these promises:
@@ -10,7 +15,7 @@
 //   3. All nodes end up with the same values, whoever has asked them what.
 //
 // Node 1 of three leads. Each node has room for only two sessions, so a third
-// client evicts the least recently used one. You can call:
+// client evicts one of them. You can call:
 //
 //   - call(node, put) sends a write, and returns the Response: kDone, kRefused,
 //     kStale or kExpired.
