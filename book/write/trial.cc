@@ -24,7 +24,7 @@ inline void signal(int, void (*)(int)) {}
 }  // namespace std
 #define SIGABRT 0
 #define fopen(name, mode) open_tape()
-#include "learn/practice/tape.cc"
+#include "learn/practice/trace_recorder.cc"
 #include "tests/sim/node_calls.cc"
 
 extern "C" __attribute__((export_name("calls"))) unsigned calls_so_far() {

@@ -1,4 +1,8 @@
-"""What Bazel builds while the learner reads and writes."""
+"""Runs builds in the background while the learner reads and writes.
+
+Most builds produce kits: a program's objects, ready to be linked with the learner's code (see
+kit.bzl). Each build has a key, and its result is cached under that key.
+"""
 import concurrent.futures
 import functools
 import threading
@@ -13,75 +17,78 @@ _CORE = "core"
 _POLL_SECONDS = 0.05
 _CLOSE_SECONDS = 0.3
 _Built = TypeVar("_Built")
-_Future = concurrent.futures.Future[Kits]
+_KitsFuture = concurrent.futures.Future[Kits]
 
 
 class Builds:
-    """One build after the other, in the order in which they are asked for."""
+    """A queue of builds, which one worker thread runs in order."""
 
     def __init__(self, course: Course, bench: Workbench) -> None:
         self.course = course
         self.bench = bench
         self.bazel = Bazel(course.root)
-        self.progress = ""  # of the build that runs
-        self._present: Exercise | None = None  # the learner is there
+        self.progress = ""  # describes how far the running build is
+        self._open_exercise: Exercise | None = None  # the exercise that the learner has open
         self._worker = concurrent.futures.ThreadPoolExecutor(1)
-        self._wanted: dict[str, concurrent.futures.Future[Any]] = {}
-        self._changed: dict[str, float] = {}  # when a stage's files did last
+        self._futures: dict[str, concurrent.futures.Future[Any]] = {}
+        self._source_mtimes: dict[str, float] = {}  # by stage: the latest mtime of its sources
         self._is_closed = threading.Event()
-        self._stops = 0
-        # For a `build` of other(): the kits of a stage's program, with one call of Bazel.
+        self._stops = 0  # counts the calls of _stop()
+        # kits(stage, name) builds practice_NAME, and caches the result. It blocks, so it is meant
+        # for the functions that are passed to other().
         self.kits = functools.cache(self._build)
 
-    def exercise(self, exercise: Exercise) -> _Future:
-        """The exercise's own programs, and its precompiled header."""
+    def exercise(self, exercise: Exercise) -> _KitsFuture:
+        """Queues the build of the exercise's test programs and of its precompiled header."""
         return self._get(exercise.stage, exercise.id, exercise.file)
 
-    def hurry(self, exercise: Exercise) -> None:
-        self._present = exercise
+    def prioritize(self, exercise: Exercise) -> None:
+        """Records that the learner has opened the exercise, and builds it first."""
+        self._open_exercise = exercise
         self.put_first([self.exercise(exercise)])
 
     def put_first(self, wanted: list[concurrent.futures.Future[Any]]) -> None:
-        """The learner waits for these: what else is being built comes later."""
+        """Makes way for the builds that the learner waits for: cancels all other unfinished builds.
+        A cancelled build starts again when it is next requested."""
         if all(future.done() for future in wanted):
             return
-        others = [key for key, future in self._wanted.items()
+        others = [key for key, future in self._futures.items()
                   if future not in wanted and not future.done()]
-        is_running = [key for key in others if not self._wanted[key].cancel()]
+        running = [key for key in others if not self._futures[key].cancel()]
         for key in others:
-            del self._wanted[key]
-        if is_running:
+            del self._futures[key]
+        if running:
             self._stop()
 
-    def core(self, stage: str) -> _Future:
-        """What must pass, too, before an exercise is done."""
+    def core(self, stage: str) -> _KitsFuture:
+        """Queues the build of the stage's regression suites (see regression.py)."""
         return self._get(stage, _CORE)
 
     def forget(self) -> None:
-        """All is built again, when it is asked for."""
-        self._wanted.clear()
+        """Clears the cache, so that each build runs again when it is next requested."""
+        self._futures.clear()
         self.kits.cache_clear()
 
     def is_current(self, kits: Kits) -> bool:
-        """False if `bazel clean` has deleted the kits, or if the stage has
-        changed since, as after `git pull`. Then all is built again."""
+        """Returns False, and clears the cache, if `bazel clean` has deleted the kits, or if the
+        stage's sources have changed since the last call, as after `git pull`."""
         changed = max(path.stat().st_mtime for folder in (kits.stage, "operations")
                       for path in self.course.root.glob(f"{folder}/**/*.*")
                       if path.suffix in (".h", ".cc", ".proto") and path.exists())
-        is_there = all(kit.link.exists() for kit in kits.kits)
-        if is_there and self._changed.setdefault(kits.stage, changed) == changed:
+        kits_exist = all(kit.link.exists() for kit in kits.kits)
+        if kits_exist and self._source_mtimes.setdefault(kits.stage, changed) == changed:
             return True
-        self._changed[kits.stage] = changed
+        self._source_mtimes[kits.stage] = changed
         self.forget()
         return False
 
     def close(self) -> None:
-        """Ends the build that runs: it goes on there next time. Bazel may need some
-        seconds for that, and nobody waits for them."""
+        """Interrupts the running build, which Bazel will resume next time. Bazel may need some
+        seconds to stop, and this method does not wait that long."""
         self._is_closed.set()
         deadline = time.monotonic() + _CLOSE_SECONDS
-        # It may have been about to start something.
-        while (not all(future.done() for future in self._wanted.values())
+        # Stop repeatedly, because the worker may have been about to start a process.
+        while (not all(future.done() for future in self._futures.values())
                and time.monotonic() < deadline):
             self._stop()
             time.sleep(_POLL_SECONDS)
@@ -91,35 +98,36 @@ class Builds:
         self.bazel.stop()
         self.bench.stop()
 
-    def _get(self, stage: str, name: str, file: str = "") -> _Future:
+    def _get(self, stage: str, name: str, file: str = "") -> _KitsFuture:
         return self.other(f"{stage}:{name}", lambda: self._build(stage, name, file))
 
     def other(self, key: str, build: Callable[[], _Built]) -> concurrent.futures.Future[_Built]:
-        """Calls `build` in its turn, once for each key."""
-        if key not in self._wanted:
-            self._wanted[key] = self._worker.submit(lambda: self._build_wanted(key, build))
-        return self._wanted[key]
+        """Queues a call of `build`, unless `key` is already queued or built. Returns its future."""
+        if key not in self._futures:
+            self._futures[key] = self._worker.submit(lambda: self._run_build(key, build))
+        return self._futures[key]
 
-    def _build_wanted(self, key: str, build: Callable[[], _Built]) -> _Built:
+    def _run_build(self, key: str, build: Callable[[], _Built]) -> _Built:
+        """Runs `build` in the worker thread. Retries it if it was interrupted by mistake."""
         while not self._is_closed.is_set():
             stops = self._stops
             try:
                 return build()
             except BuildError:
-                # Was another one to be stopped, which had just ended?
-                if stops == self._stops or key not in self._wanted:
+                # A _stop() that was meant for the previous build may have hit this one instead.
+                if stops == self._stops or key not in self._futures:
                     raise
         raise BuildError("closed")
 
     def _build(self, stage: str, name: str, file: str = "") -> Kits:
         self.progress = "Bazel starts"
-        kits = self.bazel.build(stage, name, self._say)
+        kits = self.bazel.build(stage, name, self._set_progress)
         if file:
             self.progress = "the header"
-            present = self._present
+            current = self._open_exercise
             self.bench.precompile(kits, file, self.bench.head(
-                present.stage, present.file) if present else None)
+                current.stage, current.file) if current else None)
         return kits
 
-    def _say(self, text: str) -> None:
+    def _set_progress(self, text: str) -> None:
         self.progress = text

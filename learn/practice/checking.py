@@ -1,8 +1,9 @@
-"""Checks what was saved, beside the learner's keys.
+"""Checks a saved exercise in the background, so that the terminal keeps responding to keys.
 
-A Check works in a thread of its own, and says what it has found as soon as that is
-known: the first claim that fails, and then its picture. Or that the exercise's tests
-pass; then the others run, and a question is prepared, while the learner reads.
+A Check runs in its own thread, and publishes each result as soon as it has it. After a failure, it
+publishes the first failing test, and then the first difference from the course's trace (traces.py).
+If the exercise's tests pass, it publishes that, runs the regression suites (regression.py), and
+prepares the closing question (questions.py).
 """
 import contextlib
 import dataclasses
@@ -13,13 +14,13 @@ import threading
 import time
 from collections.abc import Iterator
 
-from learn.practice import editor, limits, questions, tapes
+from learn.practice import editor, limits, questions, traces
 from learn.practice.builds import Builds
 from learn.practice.course import Course, Exercise, Failure
 from learn.practice.kits import BuildError, Workbench
 from learn.practice.mine import Mine, stamp
 from learn.practice.progress import Progress
-from learn.practice.rest import Rest
+from learn.practice.regression import RegressionSuites
 from learn.practice.verdicts import Checker, Verdict
 
 _POLL_SECONDS = 0.05
@@ -27,20 +28,20 @@ _END_SECONDS = 2.0
 
 
 class Stopped(Exception):
-    """Nobody waits for the verdict any more."""
+    """Ends the check's thread after stop() has been called."""
 
 
 @dataclasses.dataclass(frozen=True)
-class News:
-    """`note` is for the learner, below the verdict."""
+class CheckUpdate:
+    """The results of a check so far. `note` is shown to the learner, below the verdict."""
     verdict: Verdict
-    difference: tapes.Difference | None = None
+    difference: traces.Difference | None = None
     question: questions.Question | None = None
     note: str = ""
 
 
 class Check:
-    """Of an exercise, as it is saved now. REQUIRES: its kits are built."""
+    """One check of an exercise, as it is saved now. REQUIRES: Builds.exercise() has finished."""
 
     def __init__(self, course: Course, mine: Mine, progress: Progress, builds: Builds,
                  exercise: Exercise) -> None:
@@ -52,7 +53,7 @@ class Check:
         self.status = "Checking"
         self.is_over = False
         self._bench = Workbench(course, mine.build)
-        self._news: queue.SimpleQueue[News] = queue.SimpleQueue()
+        self._updates: queue.SimpleQueue[CheckUpdate] = queue.SimpleQueue()
         self._is_stopped = False
         self._began = time.monotonic()
         self._thread = threading.Thread(target=self._run, daemon=True)
@@ -61,35 +62,35 @@ class Check:
         self._thread.start()
 
     def stop(self) -> None:
-        """It is over soon."""
+        """Asks the check to end, and returns without waiting for it."""
         self._is_stopped = True
         self._bench.stop()
 
     def wait(self) -> None:
-        """After stop(): what it runs has ended, too."""
+        """After stop(), waits for the thread and its child processes, for at most _END_SECONDS."""
         self._thread.join(_END_SECONDS)
 
-    def take(self) -> list[News]:
-        """What it has found since the last call."""
-        return [self._news.get() for _ in range(self._news.qsize())]
+    def take_updates(self) -> list[CheckUpdate]:
+        """Returns the updates that have arrived since the last call."""
+        return [self._updates.get() for _ in range(self._updates.qsize())]
 
-    def _watch(self) -> None:
+    def _raise_if_stopped(self) -> None:
         if self._is_stopped:
             raise Stopped
 
     def _run(self) -> None:
-        limits.watch = self._watch
+        limits.watch = self._raise_if_stopped
         try:
-            for news in self.results(with_question=True):
-                self._watch()
-                self._news.put(news)
+            for update in self.results(with_question=True):
+                self._raise_if_stopped()
+                self._updates.put(update)
         except Stopped:
             pass
         finally:
             self.is_over = True
 
-    def results(self, with_question: bool) -> Iterator[News]:
-        """Works in the caller's thread."""
+    def results(self, with_question: bool) -> Iterator[CheckUpdate]:
+        """Runs the check in the caller's thread, and yields each update."""
         try:
             kits = self.builds.exercise(self.exercise).result()
             checker = Checker(self.course, self.exercise, kits, self._bench)
@@ -97,65 +98,66 @@ class Check:
                 yield from self._judge(checker, with_question)
                 editor.write_compile_commands(self.mine, self._bench, kits)
         except (BuildError, Failure, OSError) as problem:
-            self._watch()  # stop() ends compilers, too
+            self._raise_if_stopped()  # The error may come from stop(), which kills compilers.
             if stamp(self.mine.file(self.exercise)) is None:
-                return  # an editor replaces it just now
-            # A disk that is full, a Bazel that fails: the next save tries again.
+                return  # An editor is replacing the file right now.
+            # After a full disk or a failure of Bazel, the next save builds again.
             if not isinstance(problem, Failure):
                 self.builds.forget()
-            yield self._news_of(Verdict("broken", said=words_of(problem)))
+            yield self._update_for(Verdict("broken", message=describe_error(problem)))
 
-    def _judge(self, checker: Checker, with_question: bool) -> Iterator[News]:
+    def _judge(self, checker: Checker, with_question: bool) -> Iterator[CheckUpdate]:
         verdict = checker.check(self.mine.file(self.exercise))
         if verdict.state == "done":
             verdict.state = "passed"
-            yield self._news_of(verdict)
-            verdict = self._check_rest(checker, verdict)
+            yield self._update_for(verdict)
+            verdict = self._check_regressions(checker, verdict)
         if verdict.state == "done":
             self.progress.mark_done(self.exercise, checker.written)
         elif verdict.state == "failed":
             self.progress.mark_wrong(self.exercise, checker.written)
-        news = self._news_of(verdict)
-        yield news
+        update = self._update_for(verdict)
+        yield update
         self.status = ""
         if not self.mine.commit(f"{self.exercise.id}: {verdict.state}"):
-            yield dataclasses.replace(news, note=(
+            yield dataclasses.replace(update, note=(
                 "git can't commit in mine/. Your file is there, but not its history: "
                 "`git -C mine status` says why."))
         if verdict.failed and self.exercise.is_drawn:
             self.status = "Looking for the first difference to the course's node"
-            difference = tapes.compare(checker, verdict.failed)
+            difference = traces.compare(checker, verdict.failed)
             if difference:
-                yield dataclasses.replace(news, difference=difference)
+                yield dataclasses.replace(update, difference=difference)
         if verdict.state == "done" and with_question:
             self.status = "A question is being prepared. Or press n."
             with contextlib.suppress(BuildError, Failure, OSError):
                 question = questions.ask(checker, time.time_ns())
                 if question:
-                    yield dataclasses.replace(news, question=question)
+                    yield dataclasses.replace(update, question=question)
 
-    def _news_of(self, verdict: Verdict) -> News:
-        """As it is now: the learner's thread reads it."""
+    def _update_for(self, verdict: Verdict) -> CheckUpdate:
+        """Wraps a copy of the verdict, because the terminal's thread will read it."""
         is_fine = verdict.state in ("done", "passed", "unwritten")
-        return News(dataclasses.replace(verdict, seconds=time.monotonic() - self._began),
+        return CheckUpdate(dataclasses.replace(verdict, seconds=time.monotonic() - self._began),
                     note="" if is_fine else self.course.blame(self.exercise.stage))
 
-    def _check_rest(self, checker: Checker, own: Verdict) -> Verdict:
-        def say(what: str) -> None:
-            self.status = f"Your tests pass. Now the rest: {what}"
+    def _check_regressions(self, checker: Checker, own: Verdict) -> Verdict:
+        """Runs the regression suites. `own` is the verdict of the exercise's own tests."""
+        def show_progress(running: str) -> None:
+            self.status = f"Your tests pass. Now the rest: {running}"
 
         while not (core := self.builds.core(self.exercise.stage)).done():
             self.status = ("Your tests pass. The others are being prepared: "
                            + self.builds.progress)
             time.sleep(_POLL_SECONDS)
-            self._watch()
-        verdict = Rest(checker).check(core.result(), say)
+            self._raise_if_stopped()
+        verdict = RegressionSuites(checker).check(core.result(), show_progress)
         return dataclasses.replace(verdict, passed=own.passed, unjudged=own.unjudged)
 
 
-def words_of(problem: Exception) -> str:
-    """Without the number that Python puts before the system's errors."""
-    said = getattr(problem, "strerror", None) or str(problem)
-    if os.strerror(errno.ENOSPC) in said:  # Bazel's words are many
+def describe_error(problem: Exception) -> str:
+    """Returns the error's message for the learner, without Python's prefix "[Errno N]"."""
+    message = getattr(problem, "strerror", None) or str(problem)
+    if os.strerror(errno.ENOSPC) in message:  # Bazel's message about it is long.
         return "The disk is full. Make room, and save again."
-    return said
+    return message

@@ -1,20 +1,27 @@
-"""A test as its reader sees it: the claim, and the lines that prove it."""
+"""Prepares a C++ test and its failure for display to the learner.
+
+A test's *claim* is its name, written as a sentence. This module derives the claim, finds the test's
+source, and parses the output of a failed test.
+"""
 import dataclasses
 import pathlib
 import re
 
 from learn.practice import functions
 
+# The id of a row of tests/SCENARIOS.md, such as "E_07", which a test's name may contain.
 _SCENARIO = re.compile(r"(^|_)[A-Zk]_\d\d(?=_|$)")
+# A test's name may end with a figure or a section of the paper: "_fig_8", "_5_2".
 _FIGURE = re.compile(r"_fig_(\d+)(_.*)?$")
 _SECTION = re.compile(r"_((?:[2-9]|\d\d)(?:_\d+)*)$")  # §1 has no rules
-# A test's name has no apostrophe.
-_OWNER = re.compile(r"\b(leader|follower|term)s (?=(copy|entry|last|later|read|"
+# Finds possessives such as "leaders entry", because a test's name has no apostrophe.
+_POSSESSIVE = re.compile(r"\b(leader|follower|term)s (?=(copy|entry|last|later|read|"
                     r"snapshot)\b)")
-_PLACE = re.compile(r"^(\S+?):(\d+):", re.MULTILINE)
-# Where a test begins to say why it fails: see tests/support/test_main.cc.
+_FILE_AND_LINE = re.compile(r"^(\S+?):(\d+):", re.MULTILINE)
+# The line with which CppUnit begins to report a failure: see tests/support/test_main.cc.
 _ASSERTION = re.compile(r"(?:\S+:\d+:|##.*## : )(?:Assertion|Error)$", re.MULTILINE)
-# What a function prints need not end with a newline.
+# The start of any report of a failure. It may be in the middle of a line, because the output of the
+# learner's function need not end with a newline.
 _REPORT = re.compile(
     r"^(?:\S+:\d+:|##.*## : )(?:Assertion|Error)$|^terminate called "
     r"|(?:\.?/.*?)?(?:common|tests|stage\d\w*)/\S+?:\d+: CHECK failed: "
@@ -22,14 +29,16 @@ _REPORT = re.compile(
 _ENDED = re.compile(r"^raft::\S+: its process ended ")
 _CHECK = re.compile(r"CHECK failed: (.*)")
 _SIGNAL = re.compile(r"its process ended by a signal: (.*)")
-# What CppUnit says of a failed assertion.
+# One detail in CppUnit's report of a failed assertion, such as "- Expected: 1".
 _PART = re.compile(r"- (Expected|Actual|Expression) *:? ?(.*)")
 _REPORT_LINES_MAX = 8
-_LINE_MAX = 300
+_LINE_MAX = 300  # characters
+_CROSS = "\u2717"
 
 
 def claim(test: str) -> str:
-    """`one vote a term (§5.2)` for election_paper_test.one_vote_a_term_5_2."""
+    """Turns a test's name into a sentence: `one vote a term (§5.2)` for
+    election_paper_test.one_vote_a_term_5_2."""
     name = _SCENARIO.sub("", test.split(".")[-1]).strip("_")
     place = ""
     figure, section = _FIGURE.search(name), _SECTION.search(name)
@@ -41,23 +50,23 @@ def claim(test: str) -> str:
     elif section:
         place = f" (\u00a7{section[1].replace('_', '.')})"
         name = name[:section.start()]
-    name = _OWNER.sub(r"\1's ", name.replace("_", " "))
+    name = _POSSESSIVE.sub(r"\1's ", name.replace("_", " "))
     name = re.sub(r"\bc old new\b", "C_old,new", name)
     return re.sub(r"\bc new\b", "C_new", name) + place
 
 
 @dataclasses.dataclass(frozen=True)
 class Source:
-    """A test's function: its first line's number, its text, and its file's."""
-    path: str
-    line: int
-    comment: str
-    text: str
-    file: str = ""
+    """The source code of one test."""
+    path: str       # from the course's root
+    line: int       # of its TEST(...), from 1
+    comment: str    # above it, on one line
+    text: str       # of the test alone
+    file: str = ""  # the text of the whole file
 
 
 def source(root: pathlib.Path, test: str) -> Source | None:
-    """Where the test is written."""
+    """Finds the source of the test "suite.case". Returns None if there is no such test."""
     suite, _, case = test.partition(".")
     for path in (root / "tests").glob(f"*/{suite}.cc"):
         text = path.read_text(encoding="utf-8")
@@ -71,112 +80,118 @@ def source(root: pathlib.Path, test: str) -> Source | None:
     return None
 
 
-def failing_line(said: str, suite: str) -> int | None:
-    """The line in the suite's file that a failure names."""
-    for path, line in _PLACE.findall(said):
+def failing_line(failure: str, suite: str) -> int | None:
+    """Returns the first line of the suite's file that the failure names, or None."""
+    for path, line in _FILE_AND_LINE.findall(failure):
         if path.endswith(f"/{suite}.cc"):
             return int(line)
     return None
 
 
 def report(errors: str) -> tuple[str, str]:
-    """What the function has printed on stderr, and what the test says then."""
+    """Splits a test's stderr into the learner's own output and the report of the failure."""
     found = _REPORT.search(errors)
     start = found.start() if found else len(errors)
     return errors[:start].strip(), errors[start:].strip()
 
 
-def message(said: str) -> str:
-    """What a failed assertion says, without where and in which test."""
-    lines = [line for line in said.split("\n")
+def message(failure: str) -> str:
+    """Returns the failure's message, shortened, and without the location and the test's name."""
+    lines = [line for line in failure.split("\n")
              if line.strip() and not _ASSERTION.match(line)
              and not line.startswith("Test name:")]
     text = short([_ENDED.sub("The test's process ended ", line)
                   for line in lines[:_REPORT_LINES_MAX]])
-    # The trap of -fsanitize=bounds (see kits.py), on x86-64 and on ARM.
-    text = re.sub("Illegal instruction|Trace/breakpoint trap", r"\g<0>: is an index outside its array?", text)
+    # -fsanitize=bounds (see kits.py) ends the process with one of these signals: the first
+    # on x86-64, the second on ARM.
+    text = re.sub("Illegal instruction|Trace/breakpoint trap",
+                  r"\g<0>: is an index outside its array?", text)
     return text.replace("CPU time limit exceeded", "CPU time limit exceeded: an "
                         "endless loop, or too many steps?")
 
 
-def finding(said: str) -> str:
-    """How a test has failed. Its own words, if it has any, say more than its condition."""
-    if not is_wrong_answer(said):
-        return message(said)
-    words, parts = [], {}
-    for line in message(said).split("\n")[1:]:
+def finding(failure: str) -> str:
+    """Describes the failure for the learner. For an assertion, shows its message and the expected
+    and actual values. Shows the bare condition only if there is neither."""
+    if not is_wrong_answer(failure):
+        return message(failure)
+    message_lines, parts = [], {}
+    for line in message(failure).split("\n")[1:]:
         if part := _PART.fullmatch(line):
             parts[part[1]] = part[2]
         else:
-            words.append(line.removeprefix("- "))
-    lines = [" ".join(words)] if words else []
+            message_lines.append(line.removeprefix("- "))
+    lines = [" ".join(message_lines)] if message_lines else []
     if "Actual" in parts:
         lines += [f"The test expects: {parts.get('Expected') or '(nothing)'}",
                   f"But it finds:     {parts['Actual'] or '(nothing)'}"]
-    elif not words:
+    elif not message_lines:
         lines.append(f"The test expects this to be true: {parts.get('Expression', '')}")
     return "\n".join(["It fails here:", *lines])
 
 
 def is_trial(test: str) -> bool:
-    """Whether the simulated kernel judges it: see tests/kernel/trial.h."""
+    """Whether the test is a *trial*: a randomized test of socket code against the simulated kernel.
+    See tests/kernel/trial.h."""
     return test.split(".")[0].endswith("_trial_test")
 
 
-def broken_rule(said: str) -> list[str]:
-    """What a trial reports: the rule, the system calls, and why; or the calls, and the crash."""
-    calls, crashes, crash = said.partition("\nYour function gets no further:\n")
+def broken_rule(failure: str) -> list[str]:
+    """Returns the lines of a trial's report: the broken rule, the system calls and an explanation;
+    or the system calls and the crash. Returns [] for any other failure."""
+    calls, crashes, crash = failure.partition("\nYour function gets no further:\n")
     if crashes:
         return f"{calls.removeprefix('error: ')}{crashes}{message(crash)}".split("\n")
-    report = _ASSERTION.split(said)[0].strip()
+    report = _ASSERTION.split(failure)[0].strip()
     if not report.startswith("error: This rule is broken"):
         return []
     return report.removeprefix("error: ").split("\n")
 
 
-def end_of_process(said: str) -> str:
-    """Why a process has ended before its test did: the last CHECK that failed, or
-    a signal. Nothing if it has not."""
-    checks = [f"CHECK({condition})" for condition in _CHECK.findall(said)]
-    return (checks or _SIGNAL.findall(said) or [""])[-1]
+def end_of_process(failure: str) -> str:
+    """Returns why a process ended before its test did: the last failed CHECK, or else a signal.
+    Returns "" if the output names neither."""
+    checks = [f"CHECK({condition})" for condition in _CHECK.findall(failure)]
+    return (checks or _SIGNAL.findall(failure) or [""])[-1]
 
 
-def errors(said: str) -> list[str]:
-    """The lines of a build that name its errors; all lines if none does."""
-    lines = [line for line in said.split("\n") if line.strip()]
+def errors(output: str) -> list[str]:
+    """Returns the lines of a build's output that name errors; all lines if none does."""
+    lines = [line for line in output.split("\n") if line.strip()]
     return [line for line in lines if "ERROR: " in line or "error: " in line] or lines
 
 
-def is_wrong_answer(said: str) -> bool:
-    """Or did the test end before it could compare anything?"""
-    return said.split("\n")[0].endswith(":Assertion")
+def is_wrong_answer(failure: str) -> bool:
+    """Whether an assertion failed, as opposed to a crash, an exception or a limit."""
+    return failure.split("\n")[0].endswith(":Assertion")
 
 
 def short(lines: list[str]) -> str:
-    """A function may print a megabyte without a newline."""
+    """Joins the lines and truncates long ones: a function may print a megabyte in one line."""
     return "\n".join(line if len(line) <= _LINE_MAX else line[:_LINE_MAX] + "\u2026"
                      for line in lines)
 
 
 def _marked(test: Source, failing: int) -> set[int]:
-    """The failing line; or those that call the function in which it is."""
+    """Returns the numbers of the test's lines to mark: the failing line, or, if that line is in a
+    helper function, the lines that call the helper."""
     lines = list(enumerate(test.text.split("\n"), test.line))
     if test.line <= failing <= lines[-1][0]:
         return {failing}
-    for one in functions.find(test.file):
-        first, last = (test.file.count("\n", 0, at) + 1 for at in (one.start, one.end))
+    for helper in functions.find(test.file):
+        first, last = (test.file.count("\n", 0, at) + 1 for at in (helper.start, helper.end))
         if first <= failing <= last:
-            call = re.compile(rf"\b{functions.name_of(one.signature)}\(")
+            call = re.compile(rf"\b{functions.name_of(helper.signature)}\(")
             return {number for number, line in lines if call.search(line)}
     return set()
 
 
 def marked_lines(test: Source, failing: int | None,
                  lines_max: int) -> list[str]:
-    """The test's lines, with a mark at the failing one."""
+    """Returns up to `lines_max` numbered lines of the test, with a cross at the failing line."""
     marked = _marked(test, failing) if failing else set()
     failing = min(marked, default=None)
-    lines = [f"{chr(0x2717) if number in marked else ' '} {number:4}  {line}"
+    lines = [f"{_CROSS if number in marked else ' '} {number:4}  {line}"
              for number, line in enumerate(test.text.split("\n"), test.line)]
     if len(lines) > lines_max and failing:
         at = failing - test.line

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Is what a failed test says told apart from what the function has printed?"""
+"""Tests how claims.py parses a failed test's output, and how it turns names into sentences."""
 import unittest
 
 from learn.practice import claims
@@ -11,7 +11,7 @@ ENDED = ("raft::a_test::one_vote: its process ended by a signal: "
 class ClaimsTest(unittest.TestCase):
     def test_a_report_begins_behind_what_was_printed(self):
         for printed in "", "one\ntwo\n", "without a newline", "a_test.cc:3: mine\n":
-            for said, message in [
+            for failure, message in [
                     ("tests/paper/a_test.cc:3:Assertion\nTest name: a\n"
                      "equality assertion failed\n- Expected: 1",
                      "equality assertion failed\n- Expected: 1"),
@@ -23,27 +23,28 @@ class ClaimsTest(unittest.TestCase):
                      None),
                     (ENDED, "The test's process ended by a signal: "
                             "Segmentation fault")]:
-                # test_main.cc begins a line for the first two.
-                between = "\n" if message and message[0] in "eu" else ""
-                with self.subTest(printed=printed, said=said):
-                    self.assertEqual((printed.strip(), said), claims.report(
-                        printed + between + said + "\n"))
-                    self.assertIn(message or "CHECK failed: a", claims.message(said))
+                # test_main.cc prints a newline before CppUnit's reports, the first two cases.
+                is_from_cppunit = message and message.startswith(("equality", "uncaught"))
+                between = "\n" if is_from_cppunit else ""
+                with self.subTest(printed=printed, message=failure):
+                    self.assertEqual((printed.strip(), failure), claims.report(
+                        printed + between + failure + "\n"))
+                    self.assertIn(message or "CHECK failed: a", claims.message(failure))
 
     def test_a_finding_has_the_tests_own_words_and_values_or_else_its_condition(self):
-        for said, found in [
+        for failure, found in [
                 ("- Expected: 0\n- Actual  : 2\n- Two of four.",
                  "Two of four.\nThe test expects: 0\nBut it finds:     2"),
                 ("- Expression: !a\n- It votes twice.", "It votes twice."),
                 ("- Expression: !a", "The test expects this to be true: !a")]:
             self.assertEqual(f"It fails here:\n{found}", claims.finding(
-                f"a_test.cc:3:Assertion\nTest name: a\nassertion failed\n{said}"))
+                f"a_test.cc:3:Assertion\nTest name: a\nassertion failed\n{failure}"))
 
     def test_a_claim_is_written_as_the_paper_writes(self):
-        for name, said in [("an_older_terms_entry", "an older term's entry"),
+        for name, claim in [("an_older_terms_entry", "an older term's entry"),
                            ("c_new_follows_c_old_new_6",
                             "C_new follows C_old,new (\u00a76)")]:
-            self.assertEqual(said, claims.claim(f"a_test.{name}"))
+            self.assertEqual(claim, claims.claim(f"a_test.{name}"))
 
     def test_a_line_that_calls_the_failing_function_is_marked(self):
         helper = "int one(int a) {\n  ASSERT(a);\n}\n"
@@ -54,7 +55,7 @@ class ClaimsTest(unittest.TestCase):
             next(line for line in lines if line[0] == "\u2717").split()[-1]
             for lines in marked])
 
-    def test_a_number_at_the_end_need_not_be_a_place(self):
+    def test_a_number_at_the_end_need_not_be_a_section(self):
         self.assertEqual("one vote a term (\u00a75.2)", claims.claim("a.one_vote_a_term_5_2"))
         self.assertEqual("it begins with serial 1", claims.claim("a.it_begins_with_serial_1"))
 

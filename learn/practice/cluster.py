@@ -1,7 +1,7 @@
-"""Three real nodes for an experiment of ./practice break or the finale, and a client for them.
+"""Runs a cluster of three real server processes, for ./practice break and for the finale.
 
-A cluster has a loopback address of its own, 127.x.y.z. So `ss` can show its sockets
-alone, and no other program takes the port of a node that is down.
+A cluster has a loopback address of its own, 127.x.y.z. So `ss` can list only this cluster's
+sockets, and no other program takes the port of a node that is down.
 """
 import contextlib
 import json
@@ -18,8 +18,8 @@ from learn.practice.course import Failure
 from learn.practice.link import Address, Link, ethernet_socket
 
 NODES = (1, 2, 3)
-LONGEST_SECONDS = 60  # A healthy cluster needs far less, also on a busy machine.
-_TIME_WAIT = "06"  # in /proc/net/tcp
+LONGEST_SECONDS = 60  # the time limit of any wait; far more than a healthy cluster needs
+_TIME_WAIT = "06"  # the code of this TCP state in /proc/net/tcp
 
 
 def text_of(address: Address) -> str:
@@ -28,6 +28,7 @@ def text_of(address: Address) -> str:
 
 def comes_true(condition: Callable[[], object], seconds: float = LONGEST_SECONDS,
                pause_seconds: float = 0.2) -> bool:
+    """Polls the condition. Returns True once it holds, or False after `seconds`."""
     deadline = time.monotonic() + seconds
     while not condition():
         if time.monotonic() > deadline:
@@ -37,9 +38,12 @@ def comes_true(condition: Callable[[], object], seconds: float = LONGEST_SECONDS
 
 
 class Cluster(contextlib.ExitStack):
-    """Runs within `with`. `server` has the stage's client beside it. With a speed, the
-    nodes reach each other through links. The `spares` are further nodes, which start
-    without members, and wait to be added."""
+    """A context manager that kills all its nodes on exit.
+
+    `server` is the server program; the stage's client must be in the same directory. Unless
+    `megabits_per_second` is 0, the nodes reach each other through a Link of that speed. The
+    `spares` are the ids of further nodes, which start without members and wait to be added.
+    """
 
     def __init__(self, server: pathlib.Path, options: Sequence[str],
                  megabits_per_second: float, spares: Sequence[int] = ()) -> None:
@@ -48,8 +52,8 @@ class Cluster(contextlib.ExitStack):
         self.host = "127." + ".".join(str(random.randint(1, 254)) for _ in range(3))
         self.directory = pathlib.Path(self.enter_context(
             tempfile.TemporaryDirectory(prefix="raft-break-")))
-        self.timeout_seconds: float = LONGEST_SECONDS  # of the client
-        self.slowest_seconds = 0.0  # of its requests so far
+        self.timeout_seconds: float = LONGEST_SECONDS  # the client's timeout
+        self.slowest_seconds = 0.0  # the duration of the slowest request so far
         self._options = ["--request-timeout-ms", f"{LONGEST_SECONDS}000", *options]
         self._processes: dict[int, subprocess.Popen[bytes]] = {}
         with contextlib.ExitStack() as reserved:
@@ -57,6 +61,7 @@ class Cluster(contextlib.ExitStack):
                 port = reserved.enter_context(socket.create_server((self.host, 0)))
                 return self.host, port.getsockname()[1]
 
+            # Each node's address for clients, and its address for other nodes.
             self.clients = {node: free_port() for node in (*NODES, *spares)}
             self.peers = {node: free_port() for node in self.clients}
             self.links = {
@@ -65,10 +70,10 @@ class Cluster(contextlib.ExitStack):
                 for node in NODES if megabits_per_second}
 
     def start_all(self) -> int:
-        """Returns the leader, once it has committed color = red."""
+        """Starts the three nodes. Returns the leader's id, once it has committed color = red."""
         for node in NODES:
             if not self.start(node):
-                raise Failure(f"node {node} does not start: {self.last_words(node)}")
+                raise Failure(f"node {node} does not start: {self.last_log_line(node)}")
 
         def leads(node: int) -> bool:
             return (self.status(node).get("role") == "leader"
@@ -82,17 +87,19 @@ class Cluster(contextlib.ExitStack):
         return leader
 
     def start(self, node: int) -> bool:
-        """False if the node exits instead of serving clients."""
-        peers = {one: link.address for one, link in self.links.items() if one != node}
+        """Starts the node, and waits until it serves clients. Returns False if it never does."""
+        # The node reaches the other nodes through their links, if they have any.
+        peers = {other: link.address for other, link in self.links.items() if other != node}
+        members = [{"id": member, "client": text_of(self.clients[member]),
+                    "peer": text_of(peers.get(member, self.peers[member]))}
+                   for member in sorted({*NODES, node})]
         file = self.directory / f"cluster-{node}.json"
-        file.write_text(json.dumps({"cluster_id": "experiment", "nodes": [
-            {"id": one, "client": text_of(self.clients[one]),
-             "peer": text_of(peers.get(one, self.peers[one]))} for one in sorted({*NODES, node})]}))
+        file.write_text(json.dumps({"cluster_id": "experiment", "nodes": members}))
+        join = [] if node in NODES else ["--join"]
         with open(self.log(node), "ab") as log:
             process = self._processes[node] = subprocess.Popen(
                 [str(self.server), "--id", str(node), "--cluster", str(file),
-                 "--data-dir", str(self.directory), *self._options,
-                 *["--join"] * (node not in NODES)],
+                 "--data-dir", str(self.directory), *self._options, *join],
                 stdin=subprocess.DEVNULL, stdout=log, stderr=log)
         self.callback(process.wait)
         self.callback(process.kill)
@@ -111,23 +118,24 @@ class Cluster(contextlib.ExitStack):
                 "--server", text_of(self.clients[node])]
 
     def put(self, node: int, key: str, value: str) -> str:
-        """"ok", or the first part of the client's error message."""
+        """Puts the value. Returns "ok", or the first part of the client's error message."""
         return self.ask(node, ["put", key, "--file", "-"], value) or "ok"
 
     def get(self, node: int, key: str) -> str:
-        """The value, or the first part of the client's error message."""
+        """Returns the key's value, or the first part of the client's error message."""
         return self.ask(node, ["get", key])
 
     def status(self, node: int) -> dict[str, Any]:
-        """Empty if the node is down."""
+        """Returns the node's status; {} if the node is down."""
         with socket.socket() as probe:
             if probe.connect_ex(self.clients[node]) != 0:
                 return {}
-        said = self.ask(node, ["--json", "status"])
-        return dict(json.loads(said)) if said.startswith("{") else {}
+        output = self.ask(node, ["--json", "status"])
+        return dict(json.loads(output)) if output.startswith("{") else {}
 
     def connect(self, node: int, by_ethernet: bool = False) -> socket.socket:
-        """A client's connection, which stays open."""
+        """Opens a client's connection to the node, which stays open until the cluster ends. With
+        `by_ethernet`, it has Ethernet's small segments: see link.ethernet_socket()."""
         connection = self.enter_context(ethernet_socket() if by_ethernet else socket.socket())
         connection.settimeout(LONGEST_SECONDS)
         connection.connect(self.clients[node])
@@ -141,23 +149,25 @@ class Cluster(contextlib.ExitStack):
         return int(status.partition("VmRSS:")[2].split()[0]) // 1000
 
     def peer_sockets_in_time_wait(self) -> int:
+        """Counts the sockets in TIME-WAIT whose remote end is a node's peer address."""
         host = socket.inet_aton(self.host)[::-1].hex().upper()
         peers = {f"{host}:{port:04X}" for _, port in self.peers.values()}
         rows = map(str.split, pathlib.Path("/proc/net/tcp").read_text().splitlines())
-        return sum(row[2] in peers and row[3] == _TIME_WAIT for row in rows)
+        return sum(remote in peers and state == _TIME_WAIT for _, _, remote, state, *_ in rows)
 
     def log(self, node: int) -> pathlib.Path:
         return self.directory / f"node-{node}.log"
 
-    def last_words(self, node: int) -> str:
+    def last_log_line(self, node: int) -> str:
         return self.log(node).read_text("utf-8", "replace").strip().rpartition("\n")[2]
 
-    def ask(self, node: int, words: list[str], given: str = "") -> str:
-        """What the client prints, or the first part of its error message."""
+    def ask(self, node: int, arguments: list[str], stdin: str = "") -> str:
+        """Runs the client against the node, with `stdin` as its input. Returns the client's output,
+        or the first part of its error message."""
         began = time.monotonic()
         timeout = ["--timeout-ms", f"{1000 * self.timeout_seconds:.0f}"]
-        done = subprocess.run([*self.client_command(node), *timeout, *words],
-                              input=given, capture_output=True, text=True, check=False)
+        done = subprocess.run([*self.client_command(node), *timeout, *arguments],
+                              input=stdin, capture_output=True, text=True, check=False)
         self.slowest_seconds = max(self.slowest_seconds, time.monotonic() - began)
         return done.stdout.strip() if done.returncode == 0 else (
             done.stderr.strip().partition(";")[0] or "error")

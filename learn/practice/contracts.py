@@ -1,8 +1,7 @@
-"""What the course says of a function, without showing it.
+"""Extracts what the learner may know about a function of the course without seeing its code.
 
-The contract is the comment at its declaration, or above it in its source. The
-hints are parts of the course's function: the names that it uses, then its
-comments.
+A function's *contract* is the comment at its declaration, and the comment above its definition. The
+later hints also come from the course's function: first the names that it uses, then its comments.
 """
 import dataclasses
 import pathlib
@@ -11,7 +10,8 @@ import re
 from learn.practice import functions
 from learn.practice.course import Course, Exercise, Shipped
 
-_HEADING = re.compile(r"\w+\.cc: ")  # above a group of declarations
+_HEADING = re.compile(r"\w+\.cc: ")  # begins a comment on a whole group of declarations
+# Names that are too common to be a hint.
 _KEYWORDS = set("""auto bool break case char const constexpr continue default
     double else enum false float for if int long new nullptr return short size_t
     sizeof static static_cast string struct switch true unsigned using void
@@ -20,14 +20,17 @@ _KEYWORDS = set("""auto bool break case char const constexpr continue default
 
 @dataclasses.dataclass(frozen=True)
 class Declaration:
+    """The place where a header declares a function, and the comment above that place."""
     header: str
     line: int
     comment: str
 
 
 def declaration(course: Course, stage: str, signature: str) -> Declaration | None:
-    """Where a header of the stage, or of what it uses, declares the function."""
+    """Finds the function's declaration in the headers of the stage, common/journal or common/net.
+    Returns None if it has none."""
     owner = functions.owner_of(signature)
+    # A declaration inside a class lacks the prefix "Class::".
     wanted = functions.key_of(re.sub(r"\b\w+::(?=\w+\()", "", signature, count=1))
     for header in sorted([*course.root.glob(f"{stage}/**/*.h"),
                           *course.root.glob(f"operations/{stage}/**/*.h"),
@@ -46,6 +49,7 @@ def declaration(course: Course, stage: str, signature: str) -> Declaration | Non
 
 
 def _find_declaration(text: str, name: str, wanted: str) -> int | None:
+    """Returns the offset of the declaration whose functions.key_of() is `wanted`, or None."""
     for found in re.finditer(rf"^ *[\w:<>,&* ]*\b{name}\((?:{{}}|[^;{{])*",
                              text, re.MULTILINE):
         if functions.key_of(found[0]) == wanted:
@@ -54,7 +58,7 @@ def _find_declaration(text: str, name: str, wanted: str) -> int | None:
 
 
 def contract(course: Course, exercise: Exercise, signature: str) -> str:
-    """The lines of comment that say what the function must do."""
+    """Returns the comment lines that say what the function must do."""
     declared = declaration(course, exercise.stage, signature)
     shipped = course.solution(exercise)[signature]
     parts = [declared.comment if declared else "", shipped.comment]
@@ -62,7 +66,8 @@ def contract(course: Course, exercise: Exercise, signature: str) -> str:
 
 
 def places(course: Course, exercise: Exercise) -> list[str]:
-    """The headers to have open: `stage6_election/raft/raft_node.h:173`."""
+    """Returns where the exercise's functions are declared, each as
+    `stage6_election/raft/raft_node.h:173`."""
     found = [declaration(course, exercise.stage, signature)
              for signature in exercise.functions]
     return list(dict.fromkeys(f"{place.header}:{place.line}"
@@ -70,8 +75,8 @@ def places(course: Course, exercise: Exercise) -> list[str]:
 
 
 def helpers(course: Course, exercise: Exercise) -> list[Shipped]:
-    """Functions of the course's file that no header has, and that its own
-    solution calls. The learner can call them, too."""
+    """Returns the file-local functions that the course's solution calls, without their bodies. No
+    header declares them, but the learner can call them too."""
     text = course.read(exercise.stage, exercise.file)
     called = {token.text for shipped in course.solution(exercise).values()
               for token in functions.tokens(shipped.body)}
@@ -84,7 +89,7 @@ def helpers(course: Course, exercise: Exercise) -> list[Shipped]:
 
 
 def names_used(shipped: Shipped) -> list[str]:
-    """What the course's function is built of: members, functions, constants."""
+    """Returns the members, functions, types and constants that the course's function uses."""
     code = re.sub(r'"[^"]*"', "", functions.code_of(shipped.body))
     own = {token.text for token in functions.tokens(shipped.signature)}
     own |= set(re.findall(r"constexpr [\w: ]+ (k\w+) =", code))
@@ -94,8 +99,7 @@ def names_used(shipped: Shipped) -> list[str]:
 
 
 def comments_of(shipped: Shipped) -> str:
-    """The function without its code: its comments, and braces for an idea of its
-    shape."""
+    """Returns the function's body with only its comments; "..." replaces each run of code."""
     kept: list[str] = []
     for line in shipped.body.splitlines():
         code, slashes, comment = line.partition("//")
@@ -107,4 +111,5 @@ def comments_of(shipped: Shipped) -> str:
 
 
 def relative(path: pathlib.Path, root: pathlib.Path) -> str:
+    """Returns the path relative to `root`, or unchanged if it is outside `root`."""
     return str(path.relative_to(root) if path.is_relative_to(root) else path)

@@ -1,8 +1,8 @@
-"""The exercises, and what the course's code says of each.
+"""Loads the exercises, and looks up their solutions in the course's sources.
 
-An exercise's folder has what only a person can say: its task, hints and tests.
-The rest is in the shipped sources: the solution, and what the learner's file needs
-before it compiles.
+An exercise's folder holds its task, hints and list of tests (see exercises/README.md). Its
+solution, and the declarations that the learner's file needs, come from the stage's own code, which
+is called the *shipped* code.
 """
 import dataclasses
 import pathlib
@@ -15,55 +15,60 @@ from typing import Any
 from learn.practice import claims, folders, functions
 
 TABLE = pathlib.Path(__file__).resolve().parent / "exercises.bzl"
-WHOLE = "all"  # 3.all is all of a file
+WHOLE = "all"  # In exercise 3.all, the learner writes a whole file.
 
-# What a function begins with that is not written.
+# The body with which an unwritten function starts.
 BLANK = "  practice::not_written_yet();\n"
 
 
 class Failure(Exception):
-    """Something the learner must see to; its text says what."""
+    """An error that the learner has to deal with. Its message is shown as it is."""
 
 
-@dataclasses.dataclass(frozen=True, eq=False)  # Each is a key.
+@dataclasses.dataclass(frozen=True, eq=False)  # hashed by identity, so it can be a dict's key
 class Exercise:
-    """See exercises/README.md. `stage` is the directory."""
-    id: str
-    stage: str
-    file: str
+    """One exercise. exercises/README.md describes the files that its fields come from."""
+    id: str                   # such as "6.4"
+    stage: str                # the stage's directory
+    file: str                 # the name of the source file that has the functions
     title: str
-    functions: Sequence[str]
-    tests: Sequence[str]
-    sentences: Mapping[str, str] = dataclasses.field(default_factory=dict)  # of the tests
-    stories: Mapping[str, str] = dataclasses.field(default_factory=dict)    # of their failures
+    functions: Sequence[str]  # the signatures of the functions to write
+    tests: Sequence[str]      # as "suite.case", in the order in which they run
+    # By test: a sentence that says what the test checks.
+    sentences: Mapping[str, str] = dataclasses.field(default_factory=dict)
+    # By test: its *story*, a paragraph that explains a failure of the test.
+    stories: Mapping[str, str] = dataclasses.field(default_factory=dict)
     task: str = ""
-    rules: Sequence[str] = ()
-    paper: str = ""
-    without: str = ""                 # the symptom that shows where `about` fails
+    rules: Sequence[str] = ()  # the list below the task
+    paper: str = ""            # the section of the paper, manual page or RFC to read
+    symptom: str = ""          # what a cluster shows if `question_test` fails
     hint: str = ""
-    about: str = ""                   # one of the tests
-    # Other tests, and their symptoms.
-    stay_true: Mapping[str, str] = dataclasses.field(default_factory=dict)
-    wrong: Sequence[folders.Answer] = ()
-    right: Sequence[folders.Answer] = ()
-    equal: Sequence[list[str]] = ()   # the reason, the course's code, and what is as right
-    one_way: Sequence[str] = ()       # tests that are not required
-    start: Sequence[str] = ()         # a body for each function
-    home: str = ""                    # of the course's file, if no stage has it
-    is_drawn: bool = True
-    evening: bool = False
-    detour: str = ""                  # its page
-    plan: Sequence[str] = ()
-    servers: Sequence[int] = ()
-    replaces: Sequence[str] = ()      # exercises that have left the path for this one
+    question_test: str = ""    # the test that the mistake in the closing question fails
+    # The closing question's wrong options: symptoms that the mistake can't cause, each by the
+    # test that would detect it. Without them, the exercise has no closing question.
+    impossible_symptoms: Mapping[str, str] = dataclasses.field(default_factory=dict)
+    wrong: Sequence[folders.Answer] = ()  # answers that the tests must reject
+    right: Sequence[folders.Answer] = ()  # further answers that the tests must accept
+    # Mutants that are as right as the solution, each as [reason, old code, new code].
+    equivalent_mutants: Sequence[list[str]] = ()
+    not_required: Sequence[str] = ()  # tests of the stage that a right answer may fail
+    start: Sequence[str] = ()         # the starting body of each function
+    home: str = ""                    # the path of the course's file, unless it is STAGE/**/`file`
+    is_drawn: bool = True             # whether a failure shows a diagram (drawing.py)
+    evening: bool = False             # whether `./practice evening` includes the exercise
+    detour: str = ""                  # for an exercise on sockets: the page that teaches it
+    plan: Sequence[str] = ()          # the last hint: the steps of the solution
+    servers: Sequence[int] = ()       # with `detour`: the stages whose servers get the functions
+    replaces: Sequence[str] = ()      # the ids of the exercises that it replaces on the path
 
     def claim(self, test: str) -> str:
-        """What a test checks. One that the exercise doesn't list has only its name."""
+        """Returns a sentence that says what the test checks. For a test that the exercise doesn't
+        list, the sentence is derived from the test's name."""
         return self.sentences.get(test) or claims.claim(test)
 
     def is_for(self, stage: str) -> bool:
-        """Whether the functions can take their places in this stage's server."""
-        return _number(stage) in self.servers if self.detour else stage == self.stage
+        """Whether the learner's functions can be linked into this stage's server."""
+        return _stage_number(stage) in self.servers if self.detour else stage == self.stage
 
     @property
     def is_whole_file(self) -> bool:
@@ -71,8 +76,8 @@ class Exercise:
 
     @property
     def source(self) -> str:
-        """The learner's file, below mine/. An exercise whose functions other exercises
-        have too is written apart from those, so that neither overwrites the other."""
+        """The path of the learner's file, relative to mine/. An exercise that shares functions with
+        other exercises gets a folder of its own, so that neither overwrites the other."""
         folder = self.stage
         if self.is_whole_file:
             folder += f"/{WHOLE}"
@@ -82,8 +87,8 @@ class Exercise:
 
 
 def in_one_program(exercises: Sequence[Exercise]) -> list[Exercise]:
-    """A program can have only one version of a function. Where two of the exercises have the
-    same function, the one that replaces others stays."""
+    """Returns those of the exercises that can be linked together. A program can have only one
+    version of a function, so an exercise with `replaces` displaces those that share one."""
     taken = {(one.stage, name) for one in exercises if one.replaces for name in one.functions}
     return [one for one in exercises
             if one.replaces or not any((one.stage, name) in taken for name in one.functions)]
@@ -91,7 +96,7 @@ def in_one_program(exercises: Sequence[Exercise]) -> list[Exercise]:
 
 @dataclasses.dataclass(frozen=True)
 class Shipped:
-    """A function of the course."""
+    """A function as the course's own source has it, with the comment above it."""
     comment: str
     signature: str
     body: str
@@ -102,27 +107,28 @@ class Shipped:
 
 
 class Course:
-    """The source tree at `root`. A tag of an early stage has fewer exercises."""
+    """The source tree at `root`, and its exercises. A checkout of an early stage's git tag lacks
+    the later stages, and so their exercises."""
 
     def __init__(self, root: pathlib.Path, table: pathlib.Path = TABLE) -> None:
         self.root = root
         self.stages = sorted((path.name for path in root.glob("stage*_*")
-                              if (path / "BUILD").exists()), key=_number)
-        names: dict[str, Any] = {}
-        exec(table.read_text(encoding="utf-8"), names)  # literals only
-        numbers = {str(_number(stage)): stage for stage in self.stages}
-        self.exercises = [
-            _exercise(folder, numbers[folder.name.split(".")[0]], folder.name in names["EVENING"])
-            for folder in sorted(table.parent.glob("exercises/*.*"), key=folders.numbers)
-            if folder.name.split(".")[0] in numbers]
-        self.whole_files = [
-            self._whole(name, numbers[name.split(".")[0]], file)
-            for name, file in names["WHOLE_FILES"].items()
-            if name.split(".")[0] in numbers]
+                              if (path / "BUILD").exists()), key=_stage_number)
+        lists: dict[str, Any] = {}
+        exec(table.read_text(encoding="utf-8"), lists)  # The file holds only literals.
+        stage_by_number = {str(_stage_number(stage)): stage for stage in self.stages}
+        self.exercises: list[Exercise] = []
+        for folder in sorted(table.parent.glob("exercises/*.*"), key=folders.numbers):
+            if stage := stage_by_number.get(folder.name.split(".")[0]):
+                self.exercises.append(_exercise(folder, stage, folder.name in lists["EVENING"]))
+        self.whole_files: list[Exercise] = []
+        for name, file in lists["WHOLE_FILES"].items():
+            if stage := stage_by_number.get(name.split(".")[0]):
+                self.whole_files.append(self._whole_file_exercise(name, stage, file))
 
-    def _whole(self, name: str, stage: str, file: str) -> Exercise:
-        """All functions of a file, but for constructors and templates."""
-        parts = self._of_file(stage, file)
+    def _whole_file_exercise(self, name: str, stage: str, file: str) -> Exercise:
+        """Makes the exercise for all functions of a file, except constructors and templates."""
+        parts = self._exercises_in_file(stage, file)
         names = [signature for signature in self.shipped(stage, file)
                  if not re.search(r"\b(\w+)::\1\(|^template\b", signature)]
         return Exercise(
@@ -132,18 +138,18 @@ class Course:
             tests=tuple(test for part in parts for test in part.tests),
             sentences={test: part.claim(test) for part in parts for test in part.tests},
             stories={test: story for part in parts for test, story in part.stories.items()},
-            one_way=tuple(test for part in parts for test in part.one_way),
+            not_required=tuple(test for part in parts for test in part.not_required),
             hint="Which of these functions do the others need?")
 
-    def _of_file(self, stage: str, file: str) -> list[Exercise]:
+    def _exercises_in_file(self, stage: str, file: str) -> list[Exercise]:
         return [one for one in self.exercises
                 if (one.stage, one.file) == (stage, file) and not one.replaces]
 
     def parts(self, exercise: Exercise) -> list[Exercise]:
-        """The exercises that a whole file consists of; else the exercise itself."""
+        """Returns the exercises that a whole-file exercise consists of; else [exercise]."""
         if not exercise.is_whole_file:
             return [exercise]
-        return self._of_file(exercise.stage, exercise.file)
+        return self._exercises_in_file(exercise.stage, exercise.file)
 
     def get(self, name: str) -> Exercise:
         for exercise in self.exercises + self.whole_files:
@@ -152,7 +158,7 @@ class Course:
         raise Failure(f"there is no exercise {name}; `./practice list` shows all")
 
     def pick(self, text: str) -> list[Exercise]:
-        """What `3.1-3.12`, `6.4`, `6`, `evening` or `all` stand for."""
+        """Returns the exercises that `3.1-3.12`, `6.4`, `6`, `evening` or `all` selects."""
         text = text.lower()
         first, dash, last = text.partition("-")
         if not dash:
@@ -167,20 +173,22 @@ class Course:
         return self.exercises[places[0]:places[1] + 1]
 
     def path(self, stage: str, file: str) -> pathlib.Path:
-        """Where the stage has a file of this name; or what its exercises are about
-        in place of it."""
-        for one in self._of_file(stage, file):
+        """Returns the path of the course's file that the stage's exercises call `file`. If there is
+        no such file, the path does not exist."""
+        for one in self._exercises_in_file(stage, file):
             if one.home:
                 return self.root / one.home
-        there = self.root / stage
-        return next(there.glob(f"**/{file}"), there / file)  # which is not there
+        directory = self.root / stage
+        return next(directory.glob(f"**/{file}"), directory / file)
 
     def blame(self, *stages: str) -> str:
-        """What a failure must add if the programs are not built of the course's own files."""
+        """Returns a warning to add to a failure if files of these stages, or shared files, differ
+        from git's HEAD. Returns "" if none does."""
         changed = subprocess.run(
             ["git", "diff", "--name-only", "--relative", "--diff-filter=MDT", "-z", "HEAD", "--",
              *stages, "common", "operations", "tests", "learn/hunts", ":!*.md"],
-            cwd=(self.root / "common").resolve().parent,  # The root may hold only links.
+            # The root may be a tree of links to the repository.
+            cwd=(self.root / "common").resolve().parent,
             capture_output=True, text=True, errors="replace", check=False)
         files = shlex.join(changed.stdout.split("\0")[:-1])
         return files and ("Files of the course have been changed, and that may be the cause. To "
@@ -190,7 +198,8 @@ class Course:
         return self.path(stage, file).read_text(encoding="utf-8")
 
     def shipped(self, stage: str, file: str) -> dict[str, Shipped]:
-        """The file's functions by signature, in their order."""
+        """Returns the file's functions by signature, in order, except those in an unnamed
+        namespace."""
         text = self.read(stage, file)
         return {one.signature: Shipped(
                     functions.comment_above(text, one.start), one.signature,
@@ -198,7 +207,8 @@ class Course:
                 for one in functions.find(text) if not one.is_hidden}
 
     def solution(self, exercise: Exercise, stage: str = "") -> dict[str, Shipped]:
-        """The course's functions, by signature; those of another stage."""
+        """Returns the course's version of the exercise's functions, by signature. They come from
+        `stage`, by default the exercise's own."""
         stage = stage or exercise.stage
         shipped = self.shipped(stage, exercise.file)
         for name in exercise.functions:
@@ -209,18 +219,20 @@ class Course:
         return {name: shipped[name] for name in exercise.functions}
 
     def bodies(self, exercise: Exercise, stage: str = "") -> dict[str, str]:
-        """Of the solution."""
+        """Returns the bodies of solution(), by signature."""
         return {name: one.body for name, one in self.solution(exercise, stage).items()}
 
     def start(self, exercise: Exercise) -> dict[str, str]:
-        """The bodies that the learner begins with."""
+        """Returns the bodies that the learner starts with, by signature."""
         bodies = exercise.start or (BLANK,) * len(exercise.functions)
         return dict(zip(exercise.functions, bodies, strict=True))
 
     def head(self, stage: str, file: str) -> str:
-        """The header that the learner's file includes: the course's file without
-        its functions. So its includes and its own helpers are there. As a system
-        header, it causes no warnings."""
+        """Returns the text of the *head*, the generated header that the learner's file includes.
+
+        The head is the course's file without the functions that a learner may write, so it keeps
+        the includes and the local helpers. As a system header, it causes no warnings.
+        """
         text = self.read(stage, file)
         for function in reversed(functions.find(text)):
             if not (function.is_hidden
@@ -241,6 +253,7 @@ def _exercise(folder: pathlib.Path, stage: str, is_evening: bool) -> Exercise:
         raise Failure(f"{folder} does not have the form of an exercise: {error}") from None
 
 
-def _number(stage: str) -> int:
+def _stage_number(stage: str) -> int:
+    """Returns 6 for "stage6_election", and -1 for a name that is not a stage's."""
     match = re.match(r"stage(\d+)", stage)
     return int(match[1]) if match else -1

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""Do the exercises fit the course as it is?
+"""Checks that the exercises match the course's current sources.
 
-Reads sources of all stages, and builds nothing. prove.py runs the exercises.
+This test reads the sources of all stages, and builds nothing. prove.py runs the exercises.
 """
 import os
 import pathlib
@@ -12,7 +12,7 @@ import tempfile
 import unittest
 from unittest import mock
 
-from learn.practice import claims, contracts, functions, given, made_up_course, mistakes, written
+from learn.practice import claims, contracts, functions, given, fake_course, mistakes, written
 from learn.practice.course import TABLE, Course, Failure, in_one_program
 from learn.practice.mine import Mine
 from learn.practice.session import Session
@@ -20,15 +20,20 @@ from learn.practice.terminal import Terminal
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
 COURSE = Course(ROOT)
-# In code with a space around each token: texts, and names of the system and its libraries.
-NOT_OURS = re.compile(r'"(?:\\.|[^"\\])*"|\'\\?.\'|\b(?:std|tl)(?: :: \w+)+|(?<!\w) :: \w+|\b[A-Z_]{2,}\b')
-LOCAL = re.compile(r"(?:(?<=[\w>&*] )(?<!return )(?<!case )(?<!else )\w+(?= [=:;({,)])|(?<=auto )[& ]*\[[^]]*)")
-# Of the language, its library and the system; and what protobuf makes of a .proto file.
+# These patterns apply to the result of functions.code_of(), which has spaces between all tokens.
+# NOT_OURS matches literals, names of the standard library and of the system, and macros.
+NOT_OURS = re.compile(
+    r'"(?:\\.|[^"\\])*"|\'\\?.\'|\b(?:std|tl)(?: :: \w+)+|(?<!\w) :: \w+|\b[A-Z_]{2,}\b')
+# LOCAL matches the names that a declaration or a structured binding introduces.
+LOCAL = re.compile(r"(?:(?<=[\w>&*] )(?<!return )(?<!case )(?<!else )\w+(?= [=:;({,)])"
+                   r"|(?<=auto )[& ]*\[[^]]*)")
+# Names that need no declaration in a task: keywords, members of the standard library, names of the
+# system, and accessors that protoc generates.
 KNOWN = set("""auto bool break case char const constexpr continue default else false for if int
     nullptr return sizeof static_cast switch this true void while
-    append at back begin clear contains data empty end erase error extract find first front has_value
-    insert insert_or_assign mapped max now pop_back pop_front push_back remove_prefix reserve reset
-    resize second shrink_to_fit size splice substr
+    append at back begin clear contains data empty end erase error extract find first front
+    has_value insert insert_or_assign mapped max now pop_back pop_front push_back remove_prefix
+    reserve reset resize second shrink_to_fit size splice substr
     bind errno fd pollfd revents ssize_t
     entries_size mutable_command mutable_entries""".split())
 
@@ -42,7 +47,7 @@ class CourseTest(unittest.TestCase):
 
     def test_each_test_is_in_its_suite(self):
         for exercise in COURSE.exercises:
-            for test in (*exercise.tests, exercise.about, *exercise.stay_true):
+            for test in (*exercise.tests, exercise.question_test, *exercise.impossible_symptoms):
                 self.assertIsNotNone(claims.source(ROOT, test),
                                      f"{exercise.id}: {test}")
 
@@ -76,7 +81,7 @@ class CourseTest(unittest.TestCase):
         for file, old, new in (("task.md", "paper:", "papr:"), ("task.md", "Hint", "Hints"),
                                ("tests.md", "B.", "B.\n## Symptoms\n- a_test.b")):
             with self.subTest(new), tempfile.TemporaryDirectory() as folder:
-                root = made_up_course.make(pathlib.Path(folder)).root
+                root = fake_course.make(pathlib.Path(folder)).root
                 path = root / "exercises/0.1" / file
                 path.write_text(path.read_text().replace(old, new))
 
@@ -85,7 +90,7 @@ class CourseTest(unittest.TestCase):
 
     def test_a_number_at_the_start_of_a_line_stays_in_the_task(self):
         with tempfile.TemporaryDirectory() as folder:
-            root = made_up_course.make(pathlib.Path(folder)).root
+            root = fake_course.make(pathlib.Path(folder)).root
             path = root / "exercises/0.1/task.md"
             path.write_text(re.sub(r"(?m)^# .*\n+", r"\g<0>See Figure\n2. ", path.read_text()))
 
@@ -109,35 +114,36 @@ class CourseTest(unittest.TestCase):
                 self.assertTrue(session.exercise.rules, session.exercise.id)
                 self.assertLessEqual(len(session.page()), 38, session.exercise.id)
 
-    def test_you_have_each_name_that_the_solution_uses(self):
+    def test_the_task_declares_each_name_that_the_solution_uses(self):
         for exercise in COURSE.exercises:
             helpers = [one.signature for one in contracts.helpers(COURSE, exercise)]
-            have = " ".join([*exercise.functions, *helpers,
+            declared = " ".join([*exercise.functions, *helpers,
                              *map(" ".join, given.types_of(COURSE, exercise))])
             code = functions.code_of(" ".join(COURSE.bodies(exercise).values()))
             names = set(re.findall(r"\b[A-Za-z_]\w*", NOT_OURS.sub(" ", code)))
             with self.subTest(exercise.id):
-                self.assertEqual(set(), names - set(re.findall(r"\w+", have)) - KNOWN
+                self.assertEqual(set(), names - set(re.findall(r"\w+", declared)) - KNOWN
                                  - set(re.findall(r"\w+", " ".join(LOCAL.findall(code)))))
 
-    def test_you_have_all_overloads_with_their_default_arguments(self):
-        have = dict(given.types_of(COURSE, COURSE.get("8.6")))["RaftNode"]
-        self.assertEqual(2, have.count(" append("))
-        self.assertRegex(str(given.types_of(COURSE, COURSE.get("6.13"))), r"confirm\([^;]* = [^;]*\)")
+    def test_the_task_declares_all_overloads_with_their_default_arguments(self):
+        declared = dict(given.types_of(COURSE, COURSE.get("8.6")))["RaftNode"]
+        self.assertEqual(2, declared.count(" append("))
+        self.assertRegex(str(given.types_of(COURSE, COURSE.get("6.13"))),
+                         r"confirm\([^;]* = [^;]*\)")
 
-    def test_you_have_constructors_and_what_the_rules_name_but_no_namesakes(self):
-        def have(name):
+    def test_the_task_declares_constructors_and_names_in_rules_but_no_unused_member(self):
+        def declared(name):
             return dict(given.types_of(COURSE, COURSE.get(name)))
 
-        self.assertRegex(have("8.1")["Quorum"], r"Quorum\(.*, .* = {}\)$")
-        self.assertIn("term_at(", have("6.9")["RaftLog"])
-        self.assertIn("voted_for", have("6.6")["HardState"])
-        self.assertNotIn("append(", have("6.8")["RaftLog"])
+        self.assertRegex(declared("8.1")["Quorum"], r"Quorum\(.*, .* = {}\)$")
+        self.assertIn("term_at(", declared("6.9")["RaftLog"])
+        self.assertIn("voted_for", declared("6.6")["HardState"])
+        self.assertNotIn("append(", declared("6.8")["RaftLog"])
 
     def test_a_failure_names_the_changed_files_with_the_command_that_restores_them(self):
         with tempfile.TemporaryDirectory() as folder:
-            course = made_up_course.make(pathlib.Path(folder))
-            self.assertEqual("", course.blame("stage0_small"))  # It is no clone.
+            course = fake_course.make(pathlib.Path(folder))
+            self.assertEqual("", course.blame("stage0_small"))  # It is not a repository yet.
             subprocess.run("git init -q && git add . && git -c user.name=a -c user.email=a commit "
                            "-qm a && echo >>stage0_small/raft/node.h && git add . && "
                            "rm stage0_small/raft/node.cc", shell=True, cwd=folder, check=True)
@@ -149,12 +155,12 @@ class CourseTest(unittest.TestCase):
             self.assertRegex(command, "node.cc .*node.h$")
             self.assertEqual("", course.blame("stage0_small"))
 
-    def test_an_exercise_can_be_a_key(self):
+    def test_an_exercise_is_hashable(self):
         self.assertEqual(len(COURSE.exercises), len({*COURSE.exercises}))
 
-    def test_known_answers_are_the_courses_but_for_some_code(self):
+    def test_each_known_answer_applies_to_the_courses_code(self):
         for exercise in COURSE.exercises:
-            if exercise.stay_true:
+            if exercise.impossible_symptoms:
                 mistakes.asked_about(COURSE, exercise)
             mistakes.answers(COURSE, exercise, [*exercise.wrong, *exercise.right])
 
@@ -164,7 +170,7 @@ class CourseTest(unittest.TestCase):
         self.assertTrue(names)
         self.assertNotIn("snapshot_contradicts_a_committed_entry", names)
 
-    # Otherwise its digest would change, and the exercise would be open again.
+    # Otherwise the digest in progress.txt would change, and the exercise would be open again.
     def test_a_function_that_has_moved_to_another_class_is_no_helper(self):
         text = "void Replica::count_seconds() { own(); }"
 

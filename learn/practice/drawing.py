@@ -1,36 +1,41 @@
-"""Draws the end of a tape, up to the first difference, for the terminal.
+"""Draws a sequence diagram for the terminal: a trace's last events before its first difference
+from the course's trace (see traces.py). Each node has a column:
 
      S1                            S2                            S3
       |<------------------ RequestVote, term 4 -------------------|
       * stores term 4, vote for S3  |                             |
 
-In a window that is too narrow for columns, each event is a line of words.
+In a window that is too narrow for columns, each event becomes a line of text.
 """
 import textwrap
 from typing import Any
 
-from learn.practice.tapes import Difference, Event
+from learn.practice.traces import Difference, Event
 from learn.timeline import timeline_words
 
-BEFORE = 6         # events that are shown before the difference
-_COLUMN_MAX = 30
+BEFORE = 6         # the number of events that are shown before the difference
+_COLUMN_MAX = 30   # All widths are in characters.
 _COLUMN_MIN = 20
 _MARGIN = 4
-_LAST = 24         # what happens at the last node has this room, or is cut
+_LAST_COLUMN = 24         # the room for the labels of the last node
+# The fields of an event that the line "the difference: ..." never names.
 _HIDDEN = {"event", "node", "clock", "from", "to", "type", "ticks"}
+_LIFELINE, _SHAFT, _BOX = "\u2502", "\u2500", "\u25a0"
+_LEFT_ARROWHEAD, _RIGHT_ARROWHEAD = "\u25c0", "\u25b6"
+_CROSS, _ELLIPSIS = "\u2717", "\u2026"
 
 
-def words(event: Event) -> str:
-    """A few words for an event."""
-    return timeline_words.one_line(_words(event))
+def label_of(event: Event) -> str:
+    """Returns a short label for the event, on one line."""
+    return timeline_words.one_line(_label(event))
 
 
-def _words(event: Event) -> str:
+def _label(event: Event) -> str:
     kind, index = event["event"], event.get("index")
     if kind in ("send", "receive"):
-        return _message_words(event)
+        return _message_label(event)
     if kind == "append":
-        return _stored_words(event)
+        return _append_label(event)
     if kind == "delete":
         return f"deletes its old {timeline_words.span(event['first_index'], event['last_index'])}"
     if kind == "compact":
@@ -55,18 +60,18 @@ def _words(event: Event) -> str:
     return f"{kind} {index or ''}".strip()
 
 
-def _stored_words(event: Event) -> str:
+def _append_label(event: Event) -> str:
     first, last = event["first_index"], event["last_index"]
-    said = "entry" if first == last else "entries"
-    said = f"stores {said} {timeline_words.span(first, last)}"
+    label = "entry" if first == last else "entries"
+    label = f"stores {label} {timeline_words.span(first, last)}"
     if "command" in event:
-        said += f": {timeline_words.brief(event['command'])}"
+        label += f": {timeline_words.brief(event['command'])}"
     if "deleted_to" in event:
-        said += f", deletes its old {timeline_words.span(first, event['deleted_to'])}"
-    return said
+        label += f", deletes its old {timeline_words.span(first, event['deleted_to'])}"
+    return label
 
 
-def _message_words(event: Event) -> str:
+def _message_label(event: Event) -> str:
     name = timeline_words.title(timeline_words.type_of(event))
     label = timeline_words.message_label(event)
     if event["type"] == "read_index_result":
@@ -91,7 +96,7 @@ def _message_words(event: Event) -> str:
 
 
 def _differing_fields(mine: Event, course: Event) -> str:
-    """What two messages, or two writes, of one kind differ in."""
+    """Lists the fields in which two events of the same kind differ; "" for different kinds."""
     if any(mine.get(name) != course.get(name) for name in ("event", "type")):
         return ""
     # A write of several entries names no command.
@@ -103,7 +108,7 @@ def _differing_fields(mine: Event, course: Event) -> str:
 
 
 def _plain(value: Any) -> str:
-    """Of entries, the terms and what they say."""
+    """Formats a field's value. A list of entries becomes their commands and terms."""
     if isinstance(value, list):
         return ", ".join(f"{timeline_words.brief(entry['command'])} (term "
                          f"{entry['term']})" for entry in value) or "none"
@@ -111,7 +116,7 @@ def _plain(value: Any) -> str:
 
 
 def _ends(event: Event) -> tuple[int, int] | None:
-    """Where an arrow begins and ends; nothing if the event is at one node."""
+    """Returns a message's sender and receiver, or None if the event is not a message."""
     if event["event"] == "send":
         return event["node"], event["to"]
     if event["event"] == "receive":
@@ -120,60 +125,66 @@ def _ends(event: Event) -> tuple[int, int] | None:
 
 
 class Columns:
-    """A column for each node, as wide as the window allows."""
+    """The diagram's layout: a column for each node, as wide as the window allows."""
 
     def __init__(self, nodes: list[int], width: int) -> None:
         self.nodes = nodes
-        room = (width - _MARGIN - _LAST) // max(1, len(nodes) - 1)
+        room = (width - _MARGIN - _LAST_COLUMN) // max(1, len(nodes) - 1)
         self.width = min(_COLUMN_MAX, room)
         self.fits = self.width >= _COLUMN_MIN or len(nodes) == 1
 
     def at(self, node: int) -> int:
+        """Returns the position of the node's vertical line."""
         return _MARGIN + 1 + self.nodes.index(node) * self.width
 
-    def heads(self) -> str:
+    def header_row(self) -> str:
+        """Returns the row with the nodes' names."""
         return " " * _MARGIN + "".join(
             f"S{node}".ljust(self.width) for node in self.nodes).rstrip()
 
-    def line(self, event: Event, said: str) -> str:
+    def line(self, event: Event, label: str) -> str:
+        """Returns the event's row: an arrow for a message between two nodes, else a box."""
         cells = [" "] * (self.at(self.nodes[-1]) + 1)
         for node in self.nodes:
-            cells[self.at(node)] = "\u2502"
+            cells[self.at(node)] = _LIFELINE
         ends = _ends(event)
         if ends is None or ends[0] == ends[1]:
             at = self.at(event["node"])
-            cells += [" "] * len(said)
-            cells[at:at + len(said) + 2] = "\u25a0 " + said
+            cells += [" "] * len(label)
+            cells[at:at + len(label) + 2] = f"{_BOX} {label}"
             return "".join(cells).rstrip()
         start, end = self.at(ends[0]), self.at(ends[1])
         left, right = min(start, end), max(start, end)
-        cells[left + 1:right] = "\u2500" * (right - left - 1)
-        cells[left + 1 if end < start else right - 1] = (
-            "\u25c0" if end < start else "\u25b6")
-        room = right - left - 5  # beside two spaces, the head and some line
-        if len(said) > room:
-            said = said.removeprefix("AppendEntries ")
-        text = f" {said if len(said) <= room else said[:room - 1] + chr(8230)} "
+        cells[left + 1:right] = _SHAFT * (right - left - 1)
+        if end < start:
+            cells[left + 1] = _LEFT_ARROWHEAD
+        else:
+            cells[right - 1] = _RIGHT_ARROWHEAD
+        room = right - left - 5  # leaves two spaces, the arrowhead and some of the shaft
+        if len(label) > room:
+            label = label.removeprefix("AppendEntries ")
+        text = f" {label if len(label) <= room else label[:room - 1] + _ELLIPSIS} "
         at = (left + right - len(text)) // 2 + 1
         cells[at:at + len(text)] = text
         return "".join(cells).rstrip()
 
 
-def _in_words(event: Event, said: str) -> str:
+def _text_row(event: Event, label: str) -> str:
+    """Returns the event's row for a window that is too narrow for columns."""
     ends = _ends(event)
     if ends is None:
-        return f"    S{event['node']} {said}"
-    return f"    S{ends[0]} \u25b6 S{ends[1]}  {said}"
+        return f"    S{event['node']} {label}"
+    return f"    S{ends[0]} {_RIGHT_ARROWHEAD} S{ends[1]}  {label}"
 
 
-def _later(event: Event | None) -> list[str]:
-    """How long after the event before; nothing if it follows at once."""
+def _delay_rows(event: Event | None) -> list[str]:
+    """Returns a row with the number of ticks since the previous event; no row if that is 0."""
     ticks = event.get("ticks", 0) if event else 0
     return [f"    ({ticks} tick{'' if ticks == 1 else 's'} later)"] if ticks else []
 
 
 def _log_ends(event: Event) -> list[str]:
-    """What decides a vote."""
+    """For a received vote request, returns a row that compares the ends of the two logs."""
     if "own_last_index" not in event:
         return []
     return [f"    (S{event['from']}'s log ends with entry {event['last_log_index']} of "
@@ -181,8 +192,9 @@ def _log_ends(event: Event) -> list[str]:
             f"{event['own_last_index']} of term {event['own_last_term']})"]
 
 
-def _end(event: Event | None, why: str) -> str:
-    """Behind the last event of a tape."""
+def _end_label(event: Event | None, why: str) -> str:
+    """Returns the text for a trace that has no next event, or whose next `event` is "end". `why`
+    says why its process ended, if that is known."""
     if event and not why:
         why = "a CHECK fails"
     return f"(its process ends: {why})" if why else "(does nothing here)"
@@ -190,27 +202,28 @@ def _end(event: Event | None, why: str) -> str:
 
 def draw(difference: Difference, width: int, mine_is: str = "your node next:",
          course_is: str = "the course's node instead:") -> list[str]:
-    """The lines: some events, the learner's next one, and the course's."""
+    """Returns the diagram's lines: the last events that both traces share, the learner's next event
+    below the caption `mine_is`, and the course's below the caption `course_is`."""
     at = difference.at
     shown = difference.mine[max(0, at - BEFORE):at]
-    next_ones = [tape[at] if at < len(tape) else None
-                 for tape in (difference.mine, difference.course)]
+    next_events = [trace[at] if at < len(trace) else None
+                 for trace in (difference.mine, difference.course)]
     mine, course = [None if event and event["event"] == "end" else event
-                    for event in next_ones]
+                    for event in next_events]
     events = shown + [event for event in (mine, course) if event]
     nodes = sorted({node for event in events
                     for node in (_ends(event) or [event["node"]])})
     columns = Columns(nodes, width)
-    line = columns.line if columns.fits else _in_words
-    lines = [columns.heads()] if columns.fits else []
+    line = columns.line if columns.fits else _text_row
+    lines = [columns.header_row()] if columns.fits else []
     for event in shown:
-        lines += [*_later(event), line(event, words(event)), *_log_ends(event)]
-    lines += [mine_is, *_later(mine)]
-    lines.append("\u2717" + line(mine, words(mine))[1:]
-                 if mine else "\u2717   " + _end(next_ones[0], difference.mine_end))
-    lines += [course_is, *_later(course)]
-    lines.append(line(course, words(course))
-                 if course else "    " + _end(next_ones[1], difference.course_end))
+        lines += [*_delay_rows(event), line(event, label_of(event)), *_log_ends(event)]
+    lines += [mine_is, *_delay_rows(mine)]
+    lines.append(_CROSS + line(mine, label_of(mine))[1:]
+                 if mine else f"{_CROSS}   " + _end_label(next_events[0], difference.mine_end))
+    lines += [course_is, *_delay_rows(course)]
+    lines.append(line(course, label_of(course))
+                 if course else "    " + _end_label(next_events[1], difference.course_end))
     drawn = [piece for one in lines for piece in _fit(one, width, columns.fits)]
     fields = _differing_fields(mine, course) if mine and course else ""
     return drawn + (textwrap.wrap(f"the difference: {timeline_words.one_line(fields)}", width)
@@ -218,9 +231,10 @@ def draw(difference: Difference, width: int, mine_is: str = "your node next:",
 
 
 def _fit(line: str, width: int, is_drawn: bool) -> list[str]:
-    """A drawing that wraps can't be read, so it is cut; words go on below."""
+    """Fits a line into the width. Truncates a diagram's row, which would be unreadable if it
+    wrapped, and wraps plain text."""
     if len(line) <= width:
         return [line]
     if is_drawn:
-        return [line[:width - 1] + "\u2026"]
+        return [line[:width - 1] + _ELLIPSIS]
     return textwrap.wrap(line, width, subsequent_indent=" " * 8)

@@ -1,12 +1,12 @@
 #!/usr/bin/env python3
-"""Is the first difference drawn, whatever the nodes do and however wide?"""
+"""Tests that the first difference of two traces is found and drawn, for any events and width."""
 import pathlib
 import random
 import tempfile
 import types
 import unittest
 
-from learn.practice import drawing, limits, tapes
+from learn.practice import drawing, limits, traces
 
 EVENTS = [
     {"event": "send", "to": 2, "term": 7, "type": "append_entries",
@@ -31,74 +31,75 @@ EVENTS = [
 
 
 class DrawingTest(unittest.TestCase):
-    def test_any_tapes_fit_into_any_window(self):
+    def test_any_traces_fit_into_any_window(self):
         for seed in range(200):
             with self.subTest(seed=seed):
-                chosen = random.Random(seed)
-                mine, course = ([{"node": chosen.randrange(1, 8), "clock": 1,
-                                  **chosen.choice(EVENTS)} for _ in range(length)]
-                                for length in (9, chosen.randrange(9)))
-                shared = chosen.randrange(len(course) + 1)
+                rng = random.Random(seed)
+                mine, course = ([{"node": rng.randrange(1, 8), "clock": 1,
+                                  **rng.choice(EVENTS)} for _ in range(length)]
+                                for length in (9, rng.randrange(9)))
+                shared = rng.randrange(len(course) + 1)
                 mine[:shared] = course[:shared]
-                at = tapes.first_difference(mine, course)
+                at = traces.first_difference(mine, course)
                 self.assertGreaterEqual(at, shared)
-                width = chosen.randrange(30, 140)
-                lines = drawing.draw(tapes.Difference(mine, course, at), width)
+                width = rng.randrange(30, 140)
+                lines = drawing.draw(traces.Difference(mine, course, at), width)
                 self.assertLessEqual(max(map(len, lines)), width)
                 self.assertEqual(1, sum(line[0] == "\u2717" for line in lines))
-                self.assertIsNone(tapes.first_difference(mine, list(mine)))
+                self.assertIsNone(traces.first_difference(mine, list(mine)))
 
     def test_a_command_does_not_act_on_the_terminal(self):
         mine, course = ([{"node": 1, "event": "apply", "index": 1, "command": command}]
                         for command in ("a\0\x1b[2J", "b"))
-        lines = drawing.draw(tapes.Difference(mine, course, 0), 100)
+        lines = drawing.draw(traces.Difference(mine, course, 0), 100)
         self.assertEqual([], [line for line in lines if not line.isprintable()])
 
     def test_the_fields_that_differ_are_named(self):
         mine, course = ([{"node": 1, **EVENTS[0], "prev_log_term": term}]
                         for term in (1, 2))
         self.assertIn("prev_log_term 1 instead of 2", drawing.draw(
-            tapes.Difference(mine, course, 0), 100)[-1])
+            traces.Difference(mine, course, 0), 100)[-1])
 
     def test_a_rejection_shows_the_entry_that_it_names(self):
         mine, course = ([{"node": 1, **EVENTS[1], "match_index": index}] for index in (2, 3))
-        drawn = "".join(drawing.draw(tapes.Difference(mine, course, 0), 80))
+        drawn = "".join(drawing.draw(traces.Difference(mine, course, 0), 80))
         self.assertRegex(drawn, "refused, try 2, term 7.*refused, try 3, term 7")
 
     def test_a_write_of_too_few_entries_differs_only_in_their_number(self):
         write = {"node": 1, "event": "append", "first_index": 1}
         mine, course = {**write, "last_index": 1, "command": "x"}, {**write, "last_index": 3}
         self.assertEqual("the difference: last_index 1 instead of 3",
-                         drawing.draw(tapes.Difference([mine], [course], 0), 100)[-1])
+                         drawing.draw(traces.Difference([mine], [course], 0), 100)[-1])
 
     def test_what_follows_a_failed_assertion_is_no_difference(self):
         self.assertIsNone(self.compare(
             '{"node": 1}\n{"calls": 3}\n',
-            'echo \'{"node": 1}\' >"$PRACTICE_TAPE"\n'
-            '[ "$PRACTICE_CALLS" = 3 ] || echo \'{"node": 2}\' >>"$PRACTICE_TAPE"\n'))
+            'echo \'{"node": 1}\' >"$PRACTICE_TRACE"\n'
+            '[ "$PRACTICE_CALLS" = 3 ] || echo \'{"node": 2}\' >>"$PRACTICE_TRACE"\n'))
 
-    def test_a_tape_that_a_busy_machine_cuts_short_is_no_difference(self):
+    def test_a_trace_that_a_busy_machine_cuts_short_is_no_difference(self):
         self.assertIsNone(self.compare(
             '{"node": 1}\n{"node": 2}\n',
-            'echo \'{"node": 1}\' >"$PRACTICE_TAPE"\nexec sleep 60\n'))
+            'echo \'{"node": 1}\' >"$PRACTICE_TRACE"\nexec sleep 60\n'))
 
-    def compare(self, tape, script):
-        """A learner's tape with that of a program."""
+    def compare(self, trace, script):
+        """Compares the learner's `trace` with the one that `script` writes in the course's
+        place."""
         with tempfile.TemporaryDirectory() as folder:
             work = pathlib.Path(folder)
             (work / "course").mkdir()
-            (work / "mine.jsonl").write_text(tape)
+            (work / "mine.jsonl").write_text(trace)
             program = work / "course" / "program"
             program.write_text(f"#!/bin/sh\n{script}")
             program.chmod(0o755)
             bench = types.SimpleNamespace(link=lambda *_: None)
-            checker = types.SimpleNamespace(work=work, tape=work / "mine.jsonl",
+            checker = types.SimpleNamespace(work=work, trace=work / "mine.jsonl",
                                             bench=bench, kits=None)
             failed = types.SimpleNamespace(
-                arguments=(), said="", kit=types.SimpleNamespace(program="program"))
-            usual, tapes._LIMITS = tapes._LIMITS, limits.Limits(seconds=2.0)
-            self.addCleanup(setattr, tapes, "_LIMITS", usual)
-            return tapes.compare(checker, failed)
+                arguments=(), message="", kit=types.SimpleNamespace(program="program"))
+            usual, traces._LIMITS = traces._LIMITS, limits.Limits(seconds=2.0)
+            self.addCleanup(setattr, traces, "_LIMITS", usual)
+            return traces.compare(checker, failed)
 
 
 if __name__ == "__main__":

@@ -1,16 +1,17 @@
-"""Names that the course had in earlier releases: what a learner has written with
-them compiles as it is.
+"""Translates names from earlier releases of the course, so that old solutions still compile.
 
-When you rename what a function of an exercise may call, or such a function itself,
-add the old name here. prove.py fails without it.
+The translation applies only to the text that the compiler gets; the learner's file is not changed.
+When you rename an exercise's function, or anything that such a function may call, add the old name
+here. Otherwise prove.py fails.
 """
 import re
 
 from learn.practice import functions
 
-# Functions of exercises: today's head, by the earlier one. The code says what the
-# body could use then: PARAMETER stands for the name of its last parameter, and ALL
-# for its parameters.
+# The exercises' functions whose signatures have changed. Each old signature maps to the current
+# one, and to a statement that is put at the start of the body to restore a name that the body may
+# use. PARAMETER stands for the learner's name of the last parameter, and ALL for the whole
+# parameter list.
 _HEADS = {
     "bool RaftNode::needs_snapshot(const Progress& progress) const": (
         "bool Progress::needs_snapshot(const RaftLog& log_) const",
@@ -27,18 +28,18 @@ _HEADS = {
     "void Replica::count_seconds()": ("void Extras::count_seconds()", ""),
 }
 
-# What a member of Replica could use of its own object. A member of Extras finds it
-# in replica_.
+# The members of Replica that count_seconds() could use while it was a member itself. As a member of
+# Extras, it reaches them through replica_.
 _OF_REPLICA = [
     "answer", "batch_time", "handle", "is_handing_over", "is_ready", "is_removed",
     "node", "store", "held_proposals_", "idle_ticks_", "is_removed_", "is_stopping_",
     "lacks_quorum_", "next_batch_", "next_tick_", "options_", "pending_reads_",
     "pending_transfers_", "write_began_"]
 
-# Functions of a file, and of no class, that are elsewhere today.
+# Free functions that have moved out of an exercise's file.
 _MOVED = ["bool is_result(const Message& message)"]
 
-# What any function could write, and what it is today.
+# Plain text replacements, from old to current, which apply to the whole file.
 _NAMES = {"store_.leases()": "store_.keys_with_ttl()"}
 
 # Headers that have moved.
@@ -97,7 +98,7 @@ _NAMES |= {
     "common/trace.h": "common/trace/trace.h",
 }
 
-# What members of RaftNode could call, and what it is today.
+# Former members of RaftNode, each with a lambda that does the same with the current code.
 _CALLS = {
     "must_ignore": "[&](const RequestVote& args) { return must_reject(args); }",
     "needs_read_index":
@@ -120,50 +121,55 @@ _CALLS = {
     "can_succeed": "[&](NodeId id) { return contains(successors_of(*this), id); }",
 }
 
+# Maps the functions.key_of() of each old signature to that of the current one.
 _KEYS = {functions.key_of(head): functions.key_of(
              today.replace("ALL", functions.parameters_of(head)))
          for head, (today, _) in _HEADS.items()}
 
-
+# The keys of the functions in _MOVED.
 GONE = {functions.key_of(head) for head in _MOVED}
 
 
 def today(key: str) -> str:
-    """The key of a function that had another name."""
+    """Returns the current key of a function whose signature has changed; else `key` itself."""
     return _KEYS.get(key, key)
 
 
 def _through_replica(body: str) -> str:
-    """The body of a member of Replica as that of a member of Extras."""
+    """Rewrites the body of a member of Replica so that it works as a member of Extras."""
+    # A method counts only where it is called, and not if the learner has a lambda of its name.
     names = "|".join(name if name.endswith("_") else rf"{name}(?=\s*\()"
-                     for name in _OF_REPLICA  # but for the learner's lambdas
+                     for name in _OF_REPLICA
                      if not re.search(rf"\b{name}\s*=\s*\[", body))
+    # Spell each explicit access to the own object as "this->".
     body = re.sub(r"\b(raft::)?Replica::|\bthis *-> *|\(\*this\)\.", "this->", body)
+    # Redirect the members, whether they follow "this->" or stand alone.
     body = re.sub(rf"(this->|(?<![\w.])(?<!->)(?<!::))({names})\b", r"replica_.\2", body)
+    # Redirect *this where it is used as a value.
     return re.sub(r"\*this(?=\s*[,);])", "replica_", body)
 
 
 def with_todays_names(text: str) -> str:
-    """A learner's text for the compiler. Its lines stay where they are."""
-    for name, now in _NAMES.items():
-        text = text.replace(name, now)
+    """Translates a learner's text for the compiler. Line numbers stay the same."""
+    for name, current in _NAMES.items():
+        text = text.replace(name, current)
     found = functions.find(text)
-    own = {functions.name_of(one.signature) for one in found if one.key not in _KEYS}
+    own = {functions.name_of(function.signature) for function in found if function.key not in _KEYS}
     calls = {name: code for name, code in _CALLS.items() if name not in own}
-    for one in reversed(found):
-        head = text[one.start:one.body_start]
-        for earlier, (now, first) in _HEADS.items():
-            if functions.key_of(earlier) == one.key:
-                name = functions.tokens(one.signature.rsplit(")", 1)[0])[-1].text
-                head = (f"{now} {{{first}".replace("PARAMETER", name)
-                        .replace("ALL", functions.parameters_of(one.signature))
+    for function in reversed(found):
+        head = text[function.start:function.body_start]
+        for earlier, (current, prologue) in _HEADS.items():
+            if functions.key_of(earlier) == function.key:
+                name = functions.tokens(function.signature.rsplit(")", 1)[0])[-1].text
+                head = (f"{current} {{{prologue}".replace("PARAMETER", name)
+                        .replace("ALL", functions.parameters_of(function.signature))
                         + "\n" * head.count("\n"))
-        body = text[one.body_start:one.body_end]
-        if functions.owner_of(one.signature) == "RaftNode":
-            # What is called as a member of the function's own object.
+        body = text[function.body_start:function.body_end]
+        if functions.owner_of(function.signature) == "RaftNode":
+            # Replace calls on the function's own object, but not those on other objects.
             body = re.sub(rf"(?<![\w.:>])({'|'.join(calls)})(?=\s*\()",
                           lambda call: f"({calls[call[1]]})", body)
-        if one.key in _KEYS and " Replica :: " in one.key:
+        if function.key in _KEYS and " Replica :: " in function.key:
             body = _through_replica(body)
-        text = text[:one.start] + head + body + text[one.body_end:]
+        text = text[:function.start] + head + body + text[function.body_end:]
     return text

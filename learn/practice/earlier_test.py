@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""What was written with an earlier release is read as if it had today's names."""
+"""Tests that a solution for an earlier release is translated to the current names."""
 import unittest
 
 from learn.practice import earlier, functions, written
@@ -9,14 +9,14 @@ TODAY = "void RaftNode::store_chunk(const InstallSnapshot& args)"
 
 
 class EarlierTest(unittest.TestCase):
-    def test_a_function_with_todays_name_comes_first(self):
+    def test_a_function_with_todays_name_is_preferred(self):
         text = f"{HEAD} {{ old(); }}\n{TODAY} {{ present(); }}\n"
 
         found = written.find_named(text, [TODAY])
 
         self.assertEqual(TODAY, found[TODAY].signature)
 
-    def test_the_head_changes_and_the_lines_stay(self):
+    def test_the_signature_changes_and_line_numbers_stay(self):
         text = ("void RaftNode::receive(\n    const InstallSnapshot& chunk) {\n"
                 "  use(chunk);\n}\n")
 
@@ -31,7 +31,7 @@ class EarlierTest(unittest.TestCase):
         self.assertEqual(text.replace(")", ", std::uint64_t)"),
                          earlier.with_todays_names(text))
 
-    def test_a_call_is_what_it_means_today(self):
+    def test_a_call_of_a_former_member_is_translated(self):
         text = "void RaftNode::f() {\n  receive(args);\n  other.receive(args);\n}\n"
 
         today = earlier.with_todays_names(text)
@@ -45,6 +45,7 @@ class EarlierTest(unittest.TestCase):
         self.assertEqual(text, earlier.with_todays_names(text))
 
     def test_count_seconds_still_reaches_the_replica(self):
+        # Each old body, and its translation; None if it stays the same.
         rows = {"node_.role() && this->next_second_": None,
                 "auto& node = node_; node.store(); that->is_ready()": None,
                 "auto is_ready = [this] {}; is_ready()": None,

@@ -1,4 +1,4 @@
-"""The learner's editor: the compile commands that it reads, and starting it."""
+"""Starts the learner's editor, and writes the compile_commands.json that editors read."""
 import json
 import os
 import pathlib
@@ -10,25 +10,27 @@ import subprocess
 from learn.practice.kits import Kits, Workbench
 from learn.practice.mine import Mine, write_atomically
 
-_PLACES = {"code": ["--goto", "{file}:{line}"], "codium": ["--goto", "{file}:{line}"],
+# The arguments that open a file at a line, for editors that don't take "+LINE FILE".
+_OPEN_AT_LINE = {"code": ["--goto", "{file}:{line}"], "codium": ["--goto", "{file}:{line}"],
            "subl": ["{file}:{line}"], "zed": ["{file}:{line}"],
            "hx": ["{file}:{line}"]}
 
 
 def write_compile_commands(mine: Mine, bench: Workbench, kits: Kits) -> None:
-    """For clangd, and every editor that uses it: definitions are found, and
-    errors are marked, in all files of mine/."""
+    """Updates the stage's entries in mine/compile_commands.json. With that file, clangd finds
+    definitions and marks errors in the learner's files."""
     path = mine.path / "compile_commands.json"
     try:
         kept = [entry for entry in json.loads(path.read_text(encoding="utf-8"))
                 if f"/{kits.stage}/" not in entry["file"]
-                and entry["directory"] == str(bench.course.root)]  # no copy's
+                # The course may have been copied.
+                and entry["directory"] == str(bench.course.root)]
     except (OSError, ValueError, KeyError, TypeError):
         kept = []
-    there = mine.path / kits.stage
+    directory = mine.path / kits.stage
     sources = {mine.file(one) for one in mine.course.exercises + mine.course.whole_files}
-    for file in sorted(there.glob("**/*.cc")):
-        if file not in sources:  # Editors and shared folders leave copies and links there.
+    for file in sorted(directory.glob("**/*.cc")):
+        if file not in sources:  # Skip the backups and lock files that editors leave.
             continue
         bench.write_head(kits.stage, file.name)
         kept.append({
@@ -38,32 +40,32 @@ def write_compile_commands(mine: Mine, bench: Workbench, kits: Kits) -> None:
 
 
 def command(file: pathlib.Path, line: int) -> list[str]:
-    """What starts the user's editor at that line; nothing if there is none."""
-    there = [name for name in ("nano", "vim", "vi") if shutil.which(name)]
-    chosen = [os.environ.get("VISUAL"), os.environ.get("EDITOR"), *there]
-    wanted = next((name for name in chosen if name), "")
+    """Returns the command that opens the user's editor at the line; [] if there is no editor."""
+    installed = [name for name in ("nano", "vim", "vi") if shutil.which(name)]
+    candidates = [os.environ.get("VISUAL"), os.environ.get("EDITOR"), *installed]
+    wanted = next((name for name in candidates if name), "")
     try:
         words = shlex.split(wanted)
     except ValueError:  # a path with a quote in it
         words = [wanted]
     if not words:
         return []
-    place = _PLACES.get(os.path.basename(words[0]), ["+{line}", "{file}"])
+    place = _OPEN_AT_LINE.get(os.path.basename(words[0]), ["+{line}", "{file}"])
     return words + [part.format(file=file, line=line) for part in place]
 
 
 def edit(file: pathlib.Path, line: int) -> bool:
-    """Returns when the editor ends; False if there is none."""
+    """Runs the editor, and waits until it exits. Returns False if none could be started."""
     words = command(file, line)
     if not words:
         return False
-    # Ctrl-C is the editor's, or that of a command that it runs.
-    before = signal.signal(signal.SIGINT, lambda *_: None)
+    # Ignore Ctrl-C here: it is meant for the editor, or for a command that the editor runs.
+    previous_handler = signal.signal(signal.SIGINT, lambda *_: None)
     try:
-        # Not run(): that kills the editor when this process is told to end.
+        # subprocess.run() would kill the editor when this process is told to end.
         subprocess.Popen(words).wait()
     except OSError:
         return False
     finally:
-        signal.signal(signal.SIGINT, before)
+        signal.signal(signal.SIGINT, previous_handler)
     return True

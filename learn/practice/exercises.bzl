@@ -3,8 +3,8 @@
 course.py reads this file too, so it holds literals only.
 """
 
-# `./practice 3.all`: all functions of a file, from nothing. The tests are those of
-# the exercises that are about the file.
+# In `./practice 3.all`, the learner writes all functions of one file from scratch. The
+# tests are those of the ordinary exercises in that file.
 WHOLE_FILES = {
     "0.all": "kv_store.cc",
     "1.all": "client.cc",
@@ -17,11 +17,11 @@ WHOLE_FILES = {
     "8.all": "raft_membership.cc",
 }
 
-# `./practice evening`: the central ones.
+# The central exercises, which `./practice evening` goes through.
 EVENING = ["0.1", "2.2", "3.1", "3.2", "3.3", "3.6", "6.2", "6.3", "6.4", "6.5", "6.6", "6.9"]
 
 # The suites that each exercise's tests.md names. Bazel builds them, and can't read that
-# file. course_test.py says what is missing here.
+# file. course_test.py fails if a suite is missing here.
 SUITES = {
     "0.1": ["kv_store_test", "kv_store_race_test"],
     "0.2": ["client_test", "client_once_test"],

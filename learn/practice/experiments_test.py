@@ -3,7 +3,7 @@
 
 experiments_test.py stage3_log_repl/practice_server.json
 
-The kit of stage 6 lies in the same way beside that of stage 3.
+The argument names stage 3's kit (see kit.bzl). The test finds stage 6's kit next to it.
 """
 import dataclasses
 import json
@@ -17,17 +17,20 @@ from learn.practice.course import Course
 from learn.practice.experiments import EXPERIMENTS, Effect
 
 COURSE = Course(pathlib.Path(__file__).resolve().parent.parent.parent)
-# What the web site shows: the notes of the healthy run, and of the broken one. It leaves out
-# a note whose words differ from run to run.
-RECORDED = json.loads(pathlib.Path(__file__).resolve().with_name("recorded_runs.json").read_bytes())
+# The runs that the web site shows: for each experiment, the notes of the healthy run and of the
+# broken run. A note whose text differs from run to run is left out.
+RECORDED = json.loads(
+    pathlib.Path(__file__).resolve().with_name("recorded_runs.json").read_bytes())
 NUMBER = re.compile(r"\d+(?:\.\d+)?")
 
 
 class Notes(list):
+    """Implements experiments.Report by collecting [step, result] pairs."""
+
     def note(self, step, result):
         self.append([step, str(result)])
 
-    def look(self, command, remark):
+    def suggest_command(self, command, remark):
         pass
 
 
@@ -35,9 +38,16 @@ def without_numbers(notes):
     return [[step, NUMBER.sub("N", result)] for step, result in notes]
 
 
-def rises(runs):
-    usual, broken = (float(["0", *NUMBER.findall(notes[-1][1])][-1]) for notes in runs)
-    return broken > usual
+def last_number(notes):
+    """Returns the last number in the result of the last note, or 0 if it has none."""
+    _, result = notes[-1]
+    numbers = NUMBER.findall(result)
+    return float(numbers[-1]) if numbers else 0.0
+
+
+def last_number_rises(runs):
+    usual, broken = runs
+    return last_number(broken) > last_number(usual)
 
 
 def experiment_named(name):
@@ -47,6 +57,7 @@ def experiment_named(name):
 class ExperimentsTest(unittest.TestCase):
 
     def expect(self, effect, experiment, changes, healthy=None):
+        """Runs the experiment with `changes`, and asserts its effect. Returns cluster and notes."""
         stage = play.stage_of(COURSE, str(experiment.stage))
         built = kits.load_kits((KITS.parent.parent / stage / KITS.name).resolve(), stage)
         files = breaking.changed_files(COURSE, changes)
@@ -59,11 +70,13 @@ class ExperimentsTest(unittest.TestCase):
         return cluster, notes
 
     def expect_as_recorded(self, recorded, runs):
-        """But for measured numbers. Those of the last notes decide, and must be in the same order."""
+        """Compares the healthy and the broken run with their recordings. Measured numbers may
+        differ, but the last number must rise with the mistake exactly if it does in the
+        recording."""
         for shown, notes in zip(recorded, runs, strict=True):
             kept = [note for note in notes if note[0] in dict(shown)]
             self.assertEqual(without_numbers(shown), without_numbers(kept), json.dumps(notes))
-        self.assertEqual(rises(recorded), rises(runs), runs)
+        self.assertEqual(last_number_rises(recorded), last_number_rises(runs), runs)
 
     def test_each_mistake_harms_a_cluster_that_is_healthy_without_it(self):
         for experiment in EXPERIMENTS:

@@ -1,5 +1,6 @@
-// Says where a learner's function has ended its process, by a crash or by a
-// call that fails a CHECK: each kit links it, and faults.py reads its line.
+// Prints a backtrace when a learner's function crashes or makes a CHECK fail.
+// Each program with a learner's code links this file (see kit.bzl), and
+// faults.py turns the backtrace into a line of the learner's file.
 #include <array>
 #include <csignal>
 #include <cstdio>
@@ -11,37 +12,39 @@ namespace {
 
 constexpr int kFramesMax = 32;
 
-// tape.cc has a handler of its own.
-void (*earlier_on_abort)(int) = SIG_DFL;
+// The previous handler of SIGABRT: trace_recorder.cc installs one.
+void (*previous_abort_handler)(int) = SIG_DFL;
 
-// The places of the calls, the last one first.
-void say_where(int number) {
+// The signal handler. Prints the backtrace, the innermost call first.
+void print_backtrace(int signal_number) {
   std::array<void*, kFramesMax> frames{};
   std::fputs("practice: fault at\n", stderr);
   backtrace_symbols_fd(
       frames.data(), backtrace(frames.data(), kFramesMax), STDERR_FILENO);
-  if (number == SIGABRT && earlier_on_abort != SIG_DFL) {
-    earlier_on_abort(number);
+  if (signal_number == SIGABRT && previous_abort_handler != SIG_DFL) {
+    previous_abort_handler(signal_number);
   }
-  // The same signal follows, and ends the process.
-  std::signal(number, SIG_DFL);
+  // The signal is raised again after the return, and then ends the process.
+  std::signal(signal_number, SIG_DFL);
 }
 
-// A function that calls itself for ever leaves no room on the usual stack.
-const bool is_watched = [] {
-  static std::array<char, 1 << 16> room;
+// Installs the handler before main() begins. The handler gets a stack of its
+// own, because endless recursion leaves no room on the usual one.
+const bool is_handler_installed = [] {
+  static std::array<char, 1 << 16> memory;
   const stack_t stack{
-      .ss_sp = room.data(), .ss_flags = 0, .ss_size = room.size()};
+      .ss_sp = memory.data(), .ss_flags = 0, .ss_size = memory.size()};
   sigaltstack(&stack, nullptr);
   struct sigaction action = {};
-  action.sa_handler = say_where;
+  action.sa_handler = print_backtrace;
   action.sa_flags = SA_ONSTACK;
   sigaction(SIGSEGV, &action, nullptr);
-  // Only tests ask for this. A server must end with the words of its CHECK.
+  // Only tests set this variable. In a server, the message of a failed CHECK
+  // must stay the last output.
   if (std::getenv("PRACTICE_ALL_FAULTS") != nullptr) {
-    earlier_on_abort = std::signal(SIGABRT, say_where);
-    for (const int number : {SIGILL, SIGTRAP, SIGFPE}) {
-      std::signal(number, say_where);
+    previous_abort_handler = std::signal(SIGABRT, print_backtrace);
+    for (const int signal_number : {SIGILL, SIGTRAP, SIGFPE}) {
+      std::signal(signal_number, print_backtrace);
     }
   }
   return true;

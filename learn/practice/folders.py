@@ -1,4 +1,4 @@
-"""Reads an exercise's folder. exercises/README.md describes its files."""
+"""Parses the files in an exercise's folder. exercises/README.md describes their formats."""
 import pathlib
 import re
 from collections.abc import Sequence
@@ -14,24 +14,24 @@ _SETTINGS = {"file", "home", "paper", "detour", "servers", "diagram", "replaces"
 
 
 class Answer(NamedTuple):
-    """One that we know, right or wrong: the course's functions, but for these differences."""
-    rule: str
-    changes: Sequence[tuple[str, str]]  # lines of the course, and what stands there instead
-    bodies: dict[str, str]              # of whole functions, by signature
+    """A known right or wrong answer, stored as its differences from the course's functions."""
+    rule: str  # names the rule that it breaks, or its other approach
+    changes: Sequence[tuple[str, str]]  # pairs of the course's lines and their replacement
+    bodies: dict[str, str]  # replaces whole functions, by signature
 
 
 def read(folder: pathlib.Path) -> dict[str, Any]:
-    """The fields of course.Exercise that the folder has. Raises ValueError if a file does not
-    have its form."""
+    """Returns the fields of course.Exercise that the folder defines. Raises ValueError if a file is
+    malformed."""
     start = _bodies(_text(folder / "start.cc"))
     return {"id": folder.name, "functions": list(start), "start": list(start.values()),
             **_task(_text(folder / "task.md")), **_tests(_text(folder / "tests.md")),
             "wrong": _answers(folder / "wrong"), "right": _answers(folder / "right"),
-            "equal": _equal(folder / "equal.md")}
+            "equivalent_mutants": _equal(folder / "equal.md")}
 
 
 def numbers(path: pathlib.Path) -> list[int]:
-    """To sort by: 6.9 comes before 6.10."""
+    """Returns a sort key made of the numbers in a file's name: 6.9 comes before 6.10."""
     return [int(one) for one in re.findall(r"\d+", path.name.partition("_")[0])]
 
 
@@ -44,16 +44,18 @@ def _unwrapped(text: str) -> str:
 
 
 def _sections(text: str) -> dict[str, str]:
-    """The text below each heading of a Markdown file."""
+    """Maps each heading of a Markdown text to the text below it."""
     _, *parts = re.split(r"^##? (.*)\n", text, flags=re.MULTILINE)
     return dict(zip(parts[::2], parts[1::2]))
 
 
 def _items(text: str) -> list[str]:
+    """Returns the items of a Markdown list, each on one line."""
     return [_unwrapped(one) for one in _ITEM.split(text)[1:]]
 
 
 def _parts(form: re.Pattern[str], item: str) -> tuple[str, ...]:
+    """Returns the groups of `form`, which must match the whole item."""
     found = form.fullmatch(item)
     if not found:
         raise ValueError(f"this item does not have its list's form: {item}")
@@ -66,6 +68,7 @@ def _bodies(code: str) -> dict[str, str]:
 
 
 def _task(text: str) -> dict[str, Any]:
+    """Parses task.md."""
     _, head, text = text.split("---\n", 2)
     settings: dict[str, Any] = dict(line.split(": ", 1) for line in head.splitlines())
     (title, task), *others = _sections(text).items()
@@ -82,19 +85,29 @@ def _task(text: str) -> dict[str, Any]:
 
 
 def _tests(text: str) -> dict[str, Any]:
-    checks = _sections(text)
-    one_way = _items(checks.pop(_NOT_REQUIRED, ""))
-    symptoms = [_parts(_SYMPTOM, item) for item in _items(checks.pop(_SYMPTOMS, ""))]
-    about, without = next(((test, symptom) for mark, test, symptom in symptoms if mark == "x"),
-                          (next(iter(checks)), ""))
-    said = {test: below.strip().partition("\n\n") for test, below in checks.items()}
-    return {"tests": list(checks), "one_way": one_way, "about": about, "without": without,
-            "sentences": {test: _unwrapped(first) for test, (first, _, _) in said.items()},
-            "stories": {test: _unwrapped(rest) for test, (_, _, rest) in said.items() if rest},
-            "stay_true": {test: symptom for mark, test, symptom in symptoms if mark == " "}}
+    """Parses tests.md."""
+    sections = _sections(text)
+    not_required = _items(sections.pop(_NOT_REQUIRED, ""))
+    symptoms = [_parts(_SYMPTOM, item) for item in _items(sections.pop(_SYMPTOMS, ""))]
+    # Each remaining section is a test. If no symptom is marked [x], the first test stands in.
+    question_test, right_symptom = next(
+        ((test, symptom) for mark, test, symptom in symptoms if mark == "x"),
+        (next(iter(sections)), ""))
+    sentences, stories = {}, {}
+    for test, section in sections.items():
+        sentence, _, story = section.strip().partition("\n\n")
+        sentences[test] = _unwrapped(sentence)
+        if story:
+            stories[test] = _unwrapped(story)
+    return {"tests": list(sections), "not_required": not_required,
+            "question_test": question_test, "symptom": right_symptom,
+            "sentences": sentences, "stories": stories,
+            "impossible_symptoms": {test: symptom for mark, test, symptom in symptoms
+                                    if mark == " "}}
 
 
 def _answers(folder: pathlib.Path) -> list[Answer]:
+    """Parses the files in wrong/ or right/."""
     found = []
     for file in sorted([*folder.glob("*.cc"), *folder.glob("*.diff")], key=numbers):
         text = _text(file)
@@ -109,10 +122,12 @@ def _answers(folder: pathlib.Path) -> list[Answer]:
 
 
 def _without(sign: str, hunk: str) -> str:
-    """One side of a hunk."""
+    """Returns the hunk's text without the lines that begin with `sign`: the old text for "+", and
+    the new text for "-"."""
     return "".join(f"{line[1:]}\n" for line in hunk.splitlines() if not line.startswith(sign))
 
 
 def _equal(file: pathlib.Path) -> list[list[str]]:
+    """Parses equal.md into [reason, old code, new code] for each mutant."""
     reasons = _sections(_text(file)) if file.exists() else {}
     return [[why, *_parts(_EQUAL, item)] for why, text in reasons.items() for item in _items(text)]

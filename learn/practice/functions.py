@@ -3,10 +3,21 @@
     for function in functions.find(text):
         text[function.start:function.end]    # from its first word to its "}"
 
-A learner's file need not look like ours, or be finished. So this reads tokens,
-not lines, and where braces don't match, it finds what stands before that place.
-It knows what it needs: namespaces, types, variables and functions, but no
-macros.
+A learner's file may have any layout, and may be unfinished. So this module works on tokens,
+not on lines. If a brace is never closed, it still finds the functions before that brace.
+
+It is not a full parser. The subset of C++ that it understands:
+
+- Tokens: comments, string and character literals (also raw strings), numbers, identifiers and
+  punctuation. Preprocessor directives are skipped, so macros are not expanded, and both
+  branches of an #if are read.
+- Function definitions at file scope, in a namespace, or in `extern "C" { }`. That includes
+  templates, operators, constructors with initializer lists, trailing return types and
+  function try blocks.
+- Everything else in braces is skipped whole: classes, enums and initializers. So a method
+  that is defined inside its class is not found, and neither is a lambda.
+
+Types are compared as tokens: an alias differs from the type that it names.
 """
 import dataclasses
 import functools
@@ -28,7 +39,7 @@ _TOKEN = re.compile(
 
 _TYPES = {"class", "struct", "union", "enum"}
 _PAIRS = {"{": "}", "(": ")", "[": "]"}
-# Behind one of these, a word belongs to a type, and is no parameter's name.
+# A word that follows one of these tokens is part of a type, and not a parameter's name.
 _NO_TYPE_YET = {"const", "volatile", "struct", "class", "enum", "typename", "::",
                 ",", "(", "<"}
 _TYPE_WORDS = {"unsigned", "signed", "long", "short", "int", "char", "bool",
@@ -47,12 +58,13 @@ class Token:
 
 @dataclasses.dataclass(frozen=True)
 class Function:
-    """Offsets into the text. The body is what stands between the braces."""
+    """A function definition. The numbers are offsets into the text, and the body is the text
+    between the braces."""
     start: int
-    signature: str  # on one line, in our layout
+    signature: str  # on one line, with single spaces
     body_start: int
     body_end: int
-    is_hidden: bool  # in an unnamed namespace
+    is_hidden: bool  # whether it is in an unnamed namespace
 
     @property
     def end(self) -> int:
@@ -60,26 +72,25 @@ class Function:
 
     @property
     def key(self) -> str:
+        """Identifies the function however its signature is written: see key_of()."""
         return key_of(self.signature)
 
 
 def tokens(text: str) -> list[Token]:
-    """What the compiler sees: no spaces, comments and directives."""
+    """Splits the text into tokens, without spaces, comments and preprocessor directives."""
     found = []
     at = 0
     while at < len(text):
         match = _TOKEN.match(text, at)
-        assert match is not None  # any character is a sign
-        if match.lastgroup == "directive" or match["directive"] is not None:
-            pass
-        elif match["space"] is None and match["comment"] is None:
+        assert match is not None  # The group "sign" matches any character.
+        if all(match[ignored] is None for ignored in ("space", "comment", "directive")):
             found.append(Token(match[0], at))
         at = match.end()
     return found
 
 
 def code_of(text: str) -> str:
-    """The text without its layout and comments."""
+    """Returns the text's tokens, separated by single spaces."""
     return " ".join(token.text for token in tokens(text))
 
 
@@ -89,29 +100,28 @@ def is_same_code(one: str, other: str) -> bool:
 
 
 def end_of_group(found: list[Token], at: int) -> int:
-    """The place of the bracket that closes the one at `at`; the length if none
-    does."""
-    open_ones: list[str] = []
-    for place in range(at, len(found)):
-        text = found[place].text
+    """Returns the index of the bracket that closes found[at], or len(found) if none does."""
+    expected_closers: list[str] = []
+    for index in range(at, len(found)):
+        text = found[index].text
         if text in _PAIRS:
-            open_ones.append(_PAIRS[text])
-        elif open_ones and text == open_ones[-1]:
-            open_ones.pop()
-            if not open_ones:
-                return place
+            expected_closers.append(_PAIRS[text])
+        elif expected_closers and text == expected_closers[-1]:
+            expected_closers.pop()
+            if not expected_closers:
+                return index
     return len(found)
 
 
 @functools.lru_cache(maxsize=64)  # A page asks for the same file many times.
 def find(text: str) -> tuple[Function, ...]:
-    """The functions with a body, in their order, of all namespaces."""
+    """Returns the text's function definitions, in order, from all namespaces."""
     return tuple(_find(text, tokens(text)))
 
 
 def is_unfinished(text: str, signature: str) -> bool:
-    """Whether the text names the function, and has a bracket without its other
-    half. So the function may be there, though find() can't see where it ends."""
+    """Whether the text has the function's name before a "(", and has unbalanced brackets. The
+    function may then be there, although find() can't see where it ends."""
     found = tokens(text)
     words = [token.text for token in found]
     depths = [words.count(opened) - words.count(closed)
@@ -122,8 +132,8 @@ def is_unfinished(text: str, signature: str) -> bool:
 
 
 def _find(text: str, found: list[Token]) -> Iterator[Function]:
-    hidden: list[bool] = []  # for each namespace that is open
-    at = first = 0
+    hidden: list[bool] = []  # for each open namespace: whether it is unnamed
+    at = first = 0  # the current token, and the first token of the current declaration
     while at < len(found):
         word = found[at].text
         if word == "}":
@@ -146,36 +156,39 @@ def _find(text: str, found: list[Token]) -> Iterator[Function]:
                 hidden.append(words[-1:] == ["namespace"])
                 at = first = at + 1
             elif not _is_function(words):
-                at = end + 1  # goes on to its ";"
+                at = end + 1  # Skip a type's or an initializer's braces.
             elif end == len(found):
-                return  # not finished
+                return  # The body is never closed.
             else:
+                signature_end = at - 1 if has_try else at
                 yield Function(found[first].start,
-                               _signature(text, found[first:at - has_try]),
+                               _signature(text, found[first:signature_end]),
                                found[at].end, found[end].start, any(hidden))
                 at = first = end + 1
 
 
 def _opens_scope(words: list[str]) -> bool:
+    """Whether `words {` opens a namespace or an extern "C" block."""
     return (words[:1] == ["namespace"] or words[:2] == ["inline", "namespace"]
             or (words[:1] == ["extern"] and len(words) == 2))
 
 
 def _is_function(words: list[str]) -> bool:
-    """Whether `words {` begins a function's body, and no type or variable."""
+    """Whether `words {` begins a function's body, rather than a type or an initializer."""
     outside = _outside_brackets(words)
     if "(" not in outside or "operator" in outside:
         return "operator" in outside and "(" in outside
     if "=" in outside[:outside.index("(")] or _TYPES & set(outside[:1]):
         return False
-    # Of a constructor: `: member{` is no body yet, `: member{}, other() {` is.
+    # In a constructor, the brace in `: member{` initializes a member. The last brace in `:
+    # member{}, other() {` begins the body.
     if ":" in outside:
         return words[-1] in (")", "}")
     return True
 
 
 def _outside_brackets(words: list[str]) -> list[str]:
-    """The words, without what stands between brackets."""
+    """Returns the words that are not inside brackets, and the outermost brackets themselves."""
     outside, depth = [], 0
     for word in words:
         if word in (")", "]", "}"):
@@ -188,16 +201,15 @@ def _outside_brackets(words: list[str]) -> list[str]:
 
 
 def _signature(text: str, found: list[Token]) -> str:
-    """The words before a body, on one line; a constructor's without what it
-    initialises."""
-    outside, depth = len(found), 0
-    for place, token in enumerate(found):
+    """Joins the tokens before a body into one line, without a constructor's initializer list."""
+    end, depth = len(found), 0
+    for index, token in enumerate(found):
         depth += (token.text in _PAIRS) - (token.text in _PAIRS.values())
         if token.text == ":" and depth == 0:
-            outside = place
+            end = index
             break
     parts = []
-    for before, token in zip([None, *found[:outside]], found[:outside]):
+    for before, token in zip([None, *found[:end]], found[:end]):
         if before and text[before.end:token.start] and before.text != "(":
             parts.append(" ")
         parts.append(token.text)
@@ -205,8 +217,8 @@ def _signature(text: str, found: list[Token]) -> str:
 
 
 def key_of(signature: str) -> str:
-    """The same for all ways to write a function's head: without spaces, the
-    parameters' names, and a const that says nothing to the caller."""
+    """Normalizes a signature, so that all ways to write it give the same key. Drops the layout,
+    parameter names, default arguments, and any const that doesn't affect the caller."""
     words = [token.text for token in tokens(signature)]
     if "(" not in words:
         return " ".join(words)
@@ -228,31 +240,33 @@ def key_of(signature: str) -> str:
 
 
 def _type_of(parameter: list[str]) -> list[str]:
-    """`const T &` for both `const T& name` and `T const& name = other`."""
+    """Returns a parameter's type in normal form: `const T &` for both `const T& name` and `T const&
+    name = other`."""
     depth = 0
-    outside = []  # the places that are in no brackets
-    for place, word in enumerate(parameter):
+    outside = []  # the indexes of the tokens that are not inside brackets
+    for index, word in enumerate(parameter):
         depth -= word in ")]}>"
         if depth == 0:
-            outside.append(place)
+            outside.append(index)
             if word == "=":  # only a declaration has a default argument
-                return _type_of(parameter[:place])
+                return _type_of(parameter[:index])
         depth += word in "([{<"
-    signs = [place for place in outside if parameter[place] in ("*", "&", "&&")]
-    # Behind the last sign, const is the parameter's own. Before the first, it may
-    # stand on either side of the type.
-    consts = {place for place in outside if parameter[place] == "const"
-              and not (signs and signs[0] < place < signs[-1])}
-    is_const = bool(signs) and min(consts, default=signs[0]) < signs[0]
-    kept = [word for place, word in enumerate(parameter) if place not in consts]
+    pointers = [index for index in outside if parameter[index] in ("*", "&", "&&")]
+    # A const after the last * or & applies only to the parameter, and is dropped. A const before
+    # the first may stand on either side of the type, and is moved to the front.
+    consts = {index for index in outside if parameter[index] == "const"
+              and not (pointers and pointers[0] < index < pointers[-1])}
+    is_const = bool(pointers) and min(consts, default=pointers[0]) < pointers[0]
+    kept = [word for index, word in enumerate(parameter) if index not in consts]
     if (len(kept) > 1 and re.match(r"[A-Za-z_]", kept[-1])
             and kept[-1] not in _TYPE_WORDS and kept[-2] not in _NO_TYPE_YET):
-        kept.pop()
-    return ["const"] * is_const + kept
+        kept.pop()  # the parameter's name
+    return ["const", *kept] if is_const else kept
 
 
 def start_of_comment(text: str, start: int) -> int:
-    """Where the lines of comment directly above a line begin; else its start."""
+    """Returns the offset of the // comment directly above the line that contains `start`. If there
+    is no comment, returns the offset of that line."""
     start = text.rfind("\n", 0, start) + 1
     while True:
         before = text.rfind("\n", 0, max(0, start - 1)) + 1
@@ -262,24 +276,24 @@ def start_of_comment(text: str, start: int) -> int:
 
 
 def comment_above(text: str, start: int) -> str:
-    """The text of the lines of comment directly above a line."""
+    """Returns the // comment directly above the line that contains `start`, without slashes."""
     end = text.rfind("\n", 0, start) + 1
     return "\n".join(line.strip()[2:].strip() for line in
                      text[start_of_comment(text, start):end].splitlines())
 
 
 def name_of(signature: str) -> str:
-    """`handle` for void RaftNode::handle(NodeId from, ...)."""
+    """Returns `handle` for void RaftNode::handle(NodeId from, ...)."""
     before = signature.split("(")[0]
     return re.split(r"[\s:&*]+", before.strip())[-1]
 
 
 def parameters_of(signature: str) -> str:
-    """`int a, bool b` for void f(int a, bool b)."""
+    """Returns `int a, bool b` for void f(int a, bool b)."""
     return signature.partition("(")[2].rpartition(")")[0]
 
 
 def owner_of(signature: str) -> str:
-    """`RaftNode` for void RaftNode::handle(...), and "" for a free function."""
+    """Returns `RaftNode` for void RaftNode::handle(...), and "" for a free function."""
     match = re.search(r"(\w+)::~?\w+\(", signature)
     return match[1] if match else ""

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Are functions found, however they are written?"""
+"""Tests that functions.py finds C++ functions however they are written, on random sources."""
 import random
 import unittest
 
@@ -7,14 +7,15 @@ from learn.practice import functions
 
 SEEDS = 300
 
-# Whatever may stand in a body, or between functions, and confuse a reader.
+# Code that could confuse a parser: STATEMENTS for bodies, and OTHERS for between functions.
 STATEMENTS = [
     "x = 1;", "if (a) { b(); }", "// } not the end", "/* } { */", 'f("}");',
     'g(R"(}")");', 'g(R"mark({{ )" )mark");', "c = '}';", "c = '\\'';",
     "auto f = [&](int i) { return i; };", "S s{.a = {1, 2}};", 'h("\\"}");',
     "n = 1'000'000;", "while (true) {\n    }", "const char* s = \"\\\\\";"]
 OTHERS = [
-    "", "// a comment, with { in it\n", "/* void f() { */\n", "struct S {\n  int f() { return 1; }\n};\n",
+    "", "// a comment, with { in it\n", "/* void f() { */\n",
+    "struct S {\n  int f() { return 1; }\n};\n",
     "constexpr int kA = 1;\n", "const std::vector<int> kB = {1, 2};\n",
     "enum class E { kA, kB };\n", "using T = int;\n", "int declared(int a);\n",
     "#define M(x) { x\n", "const auto f = [](int) { return 2; };\n",
@@ -27,8 +28,8 @@ HEADS = [
     "std::map<int, std::string> f{}(const std::map<int, int>& a, int b)"]
 
 
-class Text:
-    """A source made up of functions that are known, and of other things."""
+class RandomSource:
+    """A random source file. `heads` and `bodies` list the functions that it contains."""
 
     def __init__(self, seed):
         self.random = random.Random(seed)
@@ -42,15 +43,15 @@ class Text:
                            for _ in range(self.random.randrange(5))) + "\n"
             self.heads.append(head)
             self.bodies.append(body)
-            parts.append(self.spread(head) + self.random.choice(
+            parts.append(self.with_random_layout(head) + self.random.choice(
                 [" {", "\n{", "{", " // why {\n{"]) + body + "}\n")
         self.text = "".join(parts) + self.random.choice(OTHERS) + "}\n"
         if self.random.random() < 0.3:
             self.text = self.text.replace("\n", "\r\n")
             self.bodies = [body.replace("\n", "\r\n") for body in self.bodies]
 
-    def spread(self, head):
-        """The same head in another layout."""
+    def with_random_layout(self, head):
+        """Returns the signature with random spaces and line breaks."""
         return "".join(self.random.choice([sign, sign + "\n    ", sign + " "])
                        if sign in "(,)" else sign for sign in head)
 
@@ -59,22 +60,22 @@ class FunctionsTest(unittest.TestCase):
     def test_each_function_is_found_whatever_stands_around_it(self):
         for seed in range(SEEDS):
             with self.subTest(seed=seed):
-                made = Text(seed)
-                found = functions.find(made.text)
-                self.assertEqual([functions.key_of(head) for head in made.heads],
+                source = RandomSource(seed)
+                found = functions.find(source.text)
+                self.assertEqual([functions.key_of(head) for head in source.heads],
                                  [one.key for one in found])
-                self.assertEqual(made.bodies,
-                                 [made.text[one.body_start:one.body_end]
+                self.assertEqual(source.bodies,
+                                 [source.text[one.body_start:one.body_end]
                                   for one in found])
 
     def test_any_text_is_read_to_its_end(self):
-        signs = ["{", "}", "(", ")", "[", "]", '"', "'", "//", "/*", "*/", "\n",
+        fragments = ["{", "}", "(", ")", "[", "]", '"', "'", "//", "/*", "*/", "\n",
                  "#", 'R"(', ')"', "\\", "namespace ", "void f", ";", ":", "=",
                  "\udc80", "\u00e4", "\0", "operator", " ", "1'", ","]
         for seed in range(SEEDS):
             with self.subTest(seed=seed):
-                chosen = random.Random(seed)
-                text = "".join(chosen.choices(signs, k=chosen.randrange(200)))
+                rng = random.Random(seed)
+                text = "".join(rng.choices(fragments, k=rng.randrange(200)))
                 end = 0
                 for one in functions.find(text):
                     self.assertLessEqual(end, one.start)
@@ -86,12 +87,12 @@ class FunctionsTest(unittest.TestCase):
     def test_a_function_that_is_cut_off_hides_none_before_it(self):
         for seed in range(SEEDS):
             with self.subTest(seed=seed):
-                made = Text(seed)
-                whole = functions.find(made.text)
-                cut = random.Random(seed).randrange(len(made.text))
-                there = functions.find(made.text[:cut])
+                source = RandomSource(seed)
+                whole = functions.find(source.text)
+                cut = random.Random(seed).randrange(len(source.text))
+                found = functions.find(source.text[:cut])
                 self.assertEqual([one for one in whole if one.end <= cut],
-                                 [*there[:sum(one.end <= cut for one in whole)]])
+                                 [*found[:sum(one.end <= cut for one in whole)]])
 
     def test_parameters_may_have_other_names(self):
         course = "void RaftNode::handle(NodeId from, const RequestVote& args)"
@@ -115,7 +116,8 @@ class FunctionsTest(unittest.TestCase):
             self.assertNotEqual(functions.key_of(course), functions.key_of(other))
 
     def test_a_function_try_block_is_one_function(self):
-        found = functions.find("int f() try { return 1; } catch (int) { return 2; } catch (...) {}\nint g() {}")
+        found = functions.find("int f() try { return 1; } catch (int) { return 2; } "
+                               "catch (...) {}\nint g() {}")
         self.assertEqual(["int f()", "int g()"], [one.signature for one in found])
 
     def test_an_unnamed_namespace_hides_its_functions(self):

@@ -1,4 +1,17 @@
-"""The declarations that an exercise needs, so that a learner need not search the headers."""
+"""Selects the declarations that an exercise's task lists under "You have:", so that the learner
+need not search the headers.
+
+This module has a small parser for the course's own sources, which rely on STYLE.md: types are
+CamelCase, and constants are kConstant. It never reads a learner's code. It understands:
+
+- namespaces, and classes and structs with at most one base, also nested ones;
+- enums, constexpr constants, and aliases with `using`;
+- declarations and definitions of functions, and fields and variables, one per statement.
+
+It skips // comments, preprocessor directives, friends, operators, destructors, deleted functions,
+and members that are defined outside their class. It does not know /* */ comments, raw strings or
+macros. course_test.py checks that each name in a solution gets its declaration.
+"""
 import functools
 import itertools
 import pathlib
@@ -9,26 +22,31 @@ from typing import NamedTuple
 from learn.practice import contracts, functions
 from learn.practice.course import Course, Exercise
 
-FREE = "namespace raft"  # owns what is no member
+FREE = "namespace raft"  # the owner of each declaration that is not a member
+# Matches directives, comments and access specifiers. Group 1 matches a string, which is kept.
 _NO_CODE = re.compile(r'^#(?:.*\\\n)*.*|//.*|^ *(?:public|protected|private):'
                       r'|("(?:\\.|[^"\\\n])*")', re.M)
+# Matches the text before the opening brace of a namespace, struct or class.
 _SCOPE = re.compile(r"(?:template <.*> )?(?P<kind>namespace|struct|class)\b ?(?P<name>[\w:]*)"
                     r"(?: final)?(?: : (?:\w+ )?(?P<base>\w+).*)?")
-_BASE = ":"  # in place of a member's name
-_SMALL = 8  # A struct with so many members is shown whole, if the code names it.
-_TINY = 4  # Or with so many, if the code uses one of them.
+_BASE = ":"  # the name of the pseudo-member that stands for a class's base
+# All fields of a struct are shown if the exercise names the struct and it has at most
+# _SMALL members, or if the exercise uses one member and it has at most _TINY.
+_SMALL = 8
+_TINY = 4
 
 
 class Declaration(NamedTuple):
-    owner: str
+    owner: str  # its class, or FREE
     name: str
-    text: str
+    text: str  # as the task shows it
     is_function: bool = False
-    is_field: bool = False  # of a struct
+    is_field: bool = False  # whether it is a data member of a struct
 
 
 def _statements(code: str) -> Iterator[tuple[str, str]]:
-    """What stands before each `;` or `{` outside all brackets, and what the braces hold."""
+    """Splits the code at each top-level `;` and `{...}`. Yields the text before it, on one line,
+    and the text inside the braces ("" for a `;`)."""
     start = opened = depth = 0
     for sign in re.finditer(r"""[;(){}]|"(?:\\.|[^"\\\n])*"|'\\?.'""", code):
         if sign[0] == "{" and not depth:
@@ -41,11 +59,15 @@ def _statements(code: str) -> Iterator[tuple[str, str]]:
 
 
 def _declarations(code: str, owner: str = FREE, kind: str = "") -> Iterator[Declaration]:
+    """Yields the declarations in `code`, which is the inside of the scope `owner`. `kind` is that
+    scope's keyword."""
     for head, inner in _statements(code):
+        # Drop a space after "(", attributes, "inline", and a constructor's initializer list.
         head = re.sub(r"(?<=\() |\[\[\w+]] |^inline |(?<=\)) : .*", "", head)
-        plain = head
+        plain = head  # becomes the head without template arguments
         while (shorter := re.sub("<[^<>]*>", "", plain)) != plain:
             plain = shorter
+        # The declared name is the first word that is followed by "(", "=", "[" or the end.
         name = re.search(r"(\w+) ?(\(|=|\[|$)", plain)
         if scope := _SCOPE.fullmatch(head):
             inside = owner if scope["kind"] == "namespace" else scope["name"]
@@ -70,61 +92,76 @@ def _declarations(code: str, owner: str = FREE, kind: str = "") -> Iterator[Decl
 
 @functools.cache
 def _read(file: pathlib.Path) -> tuple[list[str], list[Declaration]]:
+    """Returns the names that the file includes with quotes, and its declarations."""
     text = file.read_text(encoding="utf-8")
     return (re.findall(r'^#include "(.*)"', text, re.M),
             list(_declarations(_NO_CODE.sub(r"\1", text))))
 
 
 def _visible(course: Course, exercise: Exercise) -> list[Declaration]:
-    """In the exercise's file, and in all that it includes."""
+    """Returns the declarations in the exercise's file, and in all files that it includes."""
     files = [course.path(exercise.stage, exercise.file)]
-    for file in files:  # which grows
-        for name in _read(file)[0]:
-            places = (folder / name
-                      for folder in (file.parent, course.root / exercise.stage, course.root))
-            files += [place for place in places if place.exists() and place not in files]
-    return [one for file in files for one in _read(file)[1]]
+    declarations = []
+    for file in files:  # The loop appends to the list that it iterates over.
+        includes, own_declarations = _read(file)
+        declarations += own_declarations
+        for name in includes:
+            paths = (folder / name
+                     for folder in (file.parent, course.root / exercise.stage, course.root))
+            files += [path for path in paths if path.exists() and path not in files]
+    return declarations
 
 
 def types_of(course: Course, exercise: Exercise) -> list[tuple[str, str]]:
-    """The types that solution, starter and rules reach, and the members that they use."""
-    bodies = [*course.bodies(exercise).values(), *course.start(exercise).values(),
-              *re.findall("`(.*?)`", " ".join(exercise.rules))]
-    words = [one.text for one in functions.tokens(";\n".join(bodies))]
+    """Returns each type that the solution, the starting code and the task's rules reach, with
+    the declarations of the members that they use, joined by "; "."""
+    snippets = [*course.bodies(exercise).values(), *course.start(exercise).values(),
+                *re.findall("`(.*?)`", " ".join(exercise.rules))]
+    words = [token.text for token in functions.tokens(";\n".join(snippets))]
+    # The names in the snippets, by how they are used: name(, x.name, plain name, {.name = ...}.
     called = {name for name, after in itertools.pairwise(words) if after == "("}
     selected = {name for before, name in itertools.pairwise(words) if before in (".", "->", "::")}
     bare = {name for before, name in itertools.pairwise(["", *words]) if before not in (".", "->")}
-    own = set(map(functions.owner_of, exercise.functions))
-    set_by_name = set(re.findall(r"[{,] \. (\w+)", " ".join(words)))
+    designated = set(re.findall(r"[{,] \. (\w+)", " ".join(words)))
     named = [*re.findall(r"\w+", " ".join(exercise.functions)), *words]
-    told = [*exercise.functions, *(one.signature for one in contracts.helpers(course, exercise))]
+    # The classes whose members the functions can use without naming an object.
+    own_classes = set(map(functions.owner_of, exercise.functions))
+    # The task already shows these signatures, so they are left out here.
+    in_task = [*exercise.functions,
+               *(helper.signature for helper in contracts.helpers(course, exercise))]
     visible = [one for one in _visible(course, exercise)
-               if one.text not in (name.replace(f"{one.owner}::", "") for name in told)]
+               if one.text not in (name.replace(f"{one.owner}::", "") for name in in_task)]
 
-    def is_used(one: Declaration) -> bool:
-        is_call = one.is_function and one.name != one.owner and "template" not in one.text
-        if one.name == _BASE or one.name not in (called if is_call else words):
-            return one.name == _BASE
-        if one.owner == FREE or one.name == one.owner:
-            return one.name in bare
-        return one.owner in own or one.name in selected
+    def is_used(member: Declaration) -> bool:
+        if member.name == _BASE:
+            return True
+        is_constructor = member.name == member.owner
+        needs_call = member.is_function and not is_constructor and "template" not in member.text
+        if member.name not in (called if needs_call else words):
+            return False
+        if member.owner == FREE or is_constructor:
+            return member.name in bare
+        return member.owner in own_classes or member.name in selected
 
-    shown: dict[str, dict[str, None]] = {}
+    # A breadth-first search over types, from those that the snippets and signatures name.
+    shown: dict[str, list[str]] = {}
     reached = [*(name for name in named if name[0].isupper()), FREE]
-    for name in reached:  # which grows
+    for name in reached:  # The loop appends to the list that it iterates over.
         if name in shown:
             continue
         members = [one for one in visible if one.owner == name]
-        is_whole = (len(members) <= _SMALL if name in named
-                    else len(members) <= _TINY and any(map(is_used, members)))
-        some = [one for one in members if is_used(one) or is_whole and one.is_field]
-        shown[name] = dict.fromkeys(one.text for one in some)
-        for one in some + [one for one in visible if (one.owner, one.name) == (FREE, name)]:
-            result, _, parameters = one.text.partition("(")
+        shows_all_fields = (len(members) <= _SMALL if name in named
+                            else len(members) <= _TINY and any(map(is_used, members)))
+        needed = [one for one in members if is_used(one) or (shows_all_fields and one.is_field)]
+        shown[name] = list(dict.fromkeys(one.text for one in needed))
+        aliases = [one for one in visible if (one.owner, one.name) == (FREE, name)]
+        for declaration in needed + aliases:
+            result, _, parameters = declaration.text.partition("(")
             types = re.findall(r"\b[A-Z]\w+", result)
             reached += types
-            if one.name == _BASE and name in own:
-                own.update(types)
-            reached += [field.owner for field in visible if field.name in set_by_name
+            if declaration.name == _BASE and name in own_classes:
+                own_classes.update(types)
+            # A parameter's type is reached only if a snippet initializes one of its fields.
+            reached += [field.owner for field in visible if field.name in designated
                         and field.owner in re.findall(r"\w+", parameters)]
-    return [(name, "; ".join(some)) for name, some in shown.items() if some]
+    return [(name, "; ".join(texts)) for name, texts in shown.items() if texts]

@@ -1,11 +1,17 @@
-"""The kits that Bazel gives to a test."""
+"""Reads the argument with which Bazel passes kits to a test.
+
+A kit is a program's compiled objects, ready to be linked with a learner's code: see kit.bzl.
+"""
 import pathlib
 import sys
 
 
 def take(why_not_sanitized: str) -> pathlib.Path:
-    """Takes their file's name from the command line. Ends a test of sanitized
-    kits, and says why."""
+    """Removes the first argument, the path of a practice_NAME.json, from sys.argv and returns it.
+
+    If the kits were built with a sanitizer, skips the whole test: prints `why_not_sanitized`, and
+    exits with status 0.
+    """
     path = pathlib.Path(sys.argv.pop(1))
     if "sanitize" in path.read_text(encoding="utf-8"):
         print(f"SKIPPED: {why_not_sanitized}")

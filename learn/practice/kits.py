@@ -1,7 +1,8 @@
 """Builds a stage's programs with the learner's functions in them.
 
-Bazel builds a kit once, see kit.bzl. From then on a save costs one small
-compilation, with a precompiled header, and one link.
+A *kit* is a program's compiled objects and the arguments that link them (see kit.bzl). Bazel builds
+it once. From then on, checking a saved file costs one small compilation, with a precompiled header,
+and one link.
 """
 import contextlib
 import dataclasses
@@ -22,29 +23,34 @@ from learn.practice.course import Course
 from learn.practice.mine import write_atomically
 from learn.practice.written import head_name
 
-# As tools/cc.bzl has them, but for -Werror: an unused variable stops nobody.
+# The warnings of tools/cc.bzl, but without -Werror: an unused variable must not stop a learner.
 WARNINGS = ["-Wall", "-Wextra", "-Wno-unused-parameter", "-Wno-unused-function",
             "-Werror=return-type"]
 _POLL_SECONDS = 0.05
 _PROGRESS = re.compile(r"^\[([\d,]+) / ([\d,]+)\]")
 
 
-# A learner need not include these: to see what a function does, and for views.
-_USEFUL = "#include <cassert>\n#include <iostream>\n#include <ranges>\n"
+# Each learner's file gets these includes, for debugging and for std::views.
+_EXTRA_INCLUDES = "#include <cassert>\n#include <iostream>\n#include <ranges>\n"
 
 
 class BuildError(Exception):
-    """What the compiler or the linker says."""
+    """A build has failed. The message is the output of Bazel, the compiler or the linker."""
 
 
 @dataclasses.dataclass(frozen=True)
 class Kit:
-    program: str
-    link: pathlib.Path
-    suites: tuple[str, ...]
+    """One program, ready to be linked."""
+    program: str             # its name
+    link: pathlib.Path       # the file with the linker's arguments
+    suites: tuple[str, ...]  # the test suites in the program
 
     def has_source(self, file: str) -> bool:
-        """Whether the program has a file of this name: in a layer, as a rule."""
+        """Whether the program contains a source file of this name.
+
+        Most sources are part of a layer (tools/cc.bzl), which is compiled from one generated
+        file, NAME_source.cc, that includes them all.
+        """
         file = pathlib.Path(file).name
         for line in self.link.read_text().splitlines():
             name = pathlib.Path(line).name.removesuffix(".pic.o")
@@ -59,11 +65,11 @@ class Kit:
 
 @dataclasses.dataclass(frozen=True)
 class Kits:
-    """What Bazel has built for an exercise."""
+    """The kits of one target practice_NAME, such as all that an exercise needs."""
     stage: str
-    copts: tuple[str, ...]
+    copts: tuple[str, ...]  # the compiler's options with which Bazel built them
     kits: tuple[Kit, ...]
-    root: pathlib.Path  # where their paths begin
+    root: pathlib.Path  # Bazel's execution root, to which the paths in a kit are relative
 
 
 class Bazel:
@@ -74,9 +80,9 @@ class Bazel:
         self._process: subprocess.Popen[str] | None = None
 
     def build(self, stage: str, name: str,
-              say: Callable[[str], None] = lambda text: None) -> Kits:
-        """Builds practice_NAME; `say` hears how far it is."""
-        # In a session of its own: Ctrl-C is for the one who pressed it.
+              on_progress: Callable[[str], None] = lambda text: None) -> Kits:
+        """Builds and loads //STAGE:practice_NAME. Calls `on_progress` with each status line."""
+        # Bazel gets a session of its own, so that Ctrl-C reaches only ./practice.
         process = self._process = subprocess.Popen(
             ["bazel", "build", "--color=no", "--curses=no",
              "--show_progress_rate_limit=1", f"//{stage}:practice_{name}"],
@@ -90,9 +96,9 @@ class Bazel:
                 lines.append(line)
                 done = _PROGRESS.match(line)
                 if done:
-                    say(f"{done[1]} of {done[2]}")
+                    on_progress(f"{done[1]} of {done[2]}")
                 elif "Another command" in line:
-                    say("waiting for another Bazel command")
+                    on_progress("waiting for another Bazel command")
             if process.wait() != 0:
                 raise BuildError("".join(
                     line for line in lines if not _PROGRESS.match(line)))
@@ -102,8 +108,8 @@ class Bazel:
         return self.load(stage, name)
 
     def stop(self) -> None:
-        """Bazel's client ends the build when it is interrupted. Three times, and it
-        ends Bazel."""
+        """Interrupts the running build, at most once: three interrupts would kill Bazel's
+        server."""
         process, self._process = self._process, None
         if process is not None and process.poll() is None:
             process.send_signal(signal.SIGINT)
@@ -111,14 +117,14 @@ class Bazel:
     def load(self, stage: str, name: str) -> Kits:
         output = self.root / "bazel-bin"
         if not output.exists():  # ./play or ./check has just removed the link
-            said = subprocess.run(["bazel", "info", "bazel-bin"], cwd=self.root,
+            info = subprocess.run(["bazel", "info", "bazel-bin"], cwd=self.root,
                                   capture_output=True, text=True, check=False)
-            output = pathlib.Path(said.stdout.strip())
+            output = pathlib.Path(info.stdout.strip())
         return load_kits((output / stage / f"practice_{name}.json").resolve(), stage)
 
 
 def load_kits(table: pathlib.Path, stage: str) -> Kits:
-    """Reads practice_NAME.json, whose paths begin where Bazel works."""
+    """Reads practice_NAME.json, whose paths are relative to Bazel's execution root."""
     try:
         content = json.loads(table.read_text(encoding="utf-8"))
     except FileNotFoundError:
@@ -130,7 +136,7 @@ def load_kits(table: pathlib.Path, stage: str) -> Kits:
 
 
 class Workbench:
-    """Compiles and links in `work`; nothing there is worth keeping."""
+    """Runs the compiler and the linker. `work` is a directory for files that can be rebuilt."""
 
     def __init__(self, course: Course, work: pathlib.Path) -> None:
         self.course = course
@@ -139,7 +145,7 @@ class Workbench:
 
     @contextlib.contextmanager
     def alone(self) -> Iterator[None]:
-        """Meanwhile another ./practice, in a second terminal, checks nothing."""
+        """Holds a lock on `work`, so that a second ./practice can't run a check meanwhile."""
         with open(self.work / "lock", "w", encoding="ascii") as file:
             while True:
                 try:
@@ -151,7 +157,7 @@ class Workbench:
             yield
 
     def stop(self) -> None:
-        """Ends the compilers that run, in another thread."""
+        """Terminates the running compilers and linkers. Another thread may call it."""
         for process in list(self._running):
             process.terminate()
 
@@ -160,8 +166,8 @@ class Workbench:
         root = self.course.root
         tops = [root / "operations" / kits.stage, root / kits.stage]
         folders = [path for top in tops for path in sorted(top.glob("*")) if path.is_dir()]
-        # The learner's file is in none of the stage's folders, and includes what
-        # is beside the course's.
+        # The learner's file is outside the stage, but must find the headers that are next to the
+        # course's file. So each folder of the stage is on the include path.
         places = [self._headers(kits.stage), root, out, *tops, *folders, kits.root]
         return [*(word for place in places for word in ("-iquote", str(place))),
                 "-isystem", f"{out}/{kits.stage}", f'-DRAFT_STAGE="{kits.stage}"']
@@ -170,9 +176,9 @@ class Workbench:
         return ["-std=c++20", *kits.copts, "-fPIC", "-O0", *WARNINGS,
                 # With DWARF 5, addr2line 2.40 misses the file's name in a #line.
                 "-gdwarf-4", "-g1",
-                # What back() of an empty vector finds may be right by luck.
+                # Undefined behaviour, such as back() of an empty vector, could pass by luck.
                 "-D_GLIBCXX_ASSERTIONS",
-                # So may an index after an array's end.
+                # So could an index beyond an array's end.
                 "-fsanitize=bounds", "-fsanitize-undefined-trap-on-error",
                 *self.include_flags(kits)]
 
@@ -180,28 +186,33 @@ class Workbench:
         return self.work / "headers" / stage
 
     def head(self, stage: str, file: str) -> pathlib.Path:
-        """The header that the learner's file includes."""
+        """Returns the path of the *head*, the generated header that the learner's file includes.
+        Course.head() makes its text."""
         return self._headers(stage) / head_name(file)
 
     def write_head(self, stage: str, file: str) -> pathlib.Path:
+        """Writes the head unless it is up to date, and returns its path."""
         head = self.head(stage, file)
-        text = (_USEFUL + self.course.head(stage, file)).encode()
+        text = (_EXTRA_INCLUDES + self.course.head(stage, file)).encode()
         if not head.exists() or head.read_bytes() != text:
             write_atomically(head, text)
         return head
 
     def precompile(self, kits: Kits, file: str,
                    in_use: pathlib.Path | None = None) -> None:
-        """Takes some seconds, and saves one at each save. These files are large:
-        beside this one, only that of the head `in_use` stays."""
+        """Precompiles the file's head, unless that is up to date.
+
+        This takes some seconds once, and saves about a second in each check. Precompiled headers
+        are large, so all others are deleted, except that of the head `in_use`.
+        """
         head = self.write_head(kits.stage, file)
-        result, made_of = _precompiled(head), head.with_suffix(".made_of")
+        result, digest_file = _precompiled(head), head.with_suffix(".made_of")
         command = ["g++", *self.flags(kits), "-x", "c++-header", str(head)]
-        # All that it includes, and the paths: a precompiled header of a copy of the
-        # course would bring its classes to this one.
+        # The digest covers all included text and its paths. Otherwise a copy of the course would
+        # keep using a precompiled header with the original's classes.
         text, _ = self._run([*command, "-E", "-dD"])
         digest = hashlib.sha256(f"{command} {text}".encode()).hexdigest()
-        if result.exists() and made_of.exists() and made_of.read_text() == digest:
+        if result.exists() and digest_file.exists() and digest_file.read_text() == digest:
             return
         for other in self.work.glob("headers/**/*.gch"):
             if in_use is None or other != _precompiled(in_use):
@@ -209,12 +220,12 @@ class Workbench:
         with tempfile.TemporaryDirectory(dir=self.work) as scratch:
             unfinished = pathlib.Path(scratch) / result.name
             self._run([*command, "-o", str(unfinished)])
-            made_of.write_text(digest)
+            digest_file.write_text(digest)
             os.replace(unfinished, result)
 
     def compile(self, kits: Kits, source: pathlib.Path,
                 result: pathlib.Path) -> str:
-        """Returns the compiler's warnings."""
+        """Compiles `source` into the object file `result`, and returns the compiler's warnings."""
         _, warnings = self._run([
             "g++", *self.flags(kits), "-fdiagnostics-color=never", "-c", str(source),
             "-o", str(result)])
@@ -222,33 +233,42 @@ class Workbench:
 
     def link(self, kits: Kits, kit: Kit, objects: dict[str, pathlib.Path],
              result: pathlib.Path) -> None:
-        """Links a program as Bazel does, but with the objects given, by the
-        names of the course's files. Those that it does not have are left out."""
-        mine = [str(path) for file, path in objects.items()
+        """Links the kit's program as Bazel does, but with the functions of `objects` in place of
+        the course's. `objects` maps the name of a course's source to an object file; an object is
+        left out if the program lacks that source."""
+        replacements = [str(path) for file, path in objects.items()
                 if kit.has_source(file)]
-        self._run(["g++", "-o", str(result), *mine, f"@{kit.link}"],
+        self._run(["g++", "-o", str(result), *replacements, f"@{kit.link}"],
                   cwd=kits.root)
 
-    def defined_in(self, mine: pathlib.Path) -> dict[str, str]:
-        """What others see of an object: C++'s names, by the linker's."""
-        both = (self._run(["nm", "--no-sort", "--defined-only", "--extern-only", flag,
-                           str(mine)])[0].replace("[abi:cxx11]", "").splitlines()
-                for flag in ("--no-demangle", "--demangle"))
-        # Weak ones are inline, or templates: there the linker takes the course's.
-        return {symbol.split()[2]: name.split(" ", 2)[2]
-                for symbol, name in zip(*both, strict=True) if name.split()[1] in "TDB"}
+    def defined_in(self, object_file: pathlib.Path) -> dict[str, str]:
+        """Returns the symbols that the object exports: demangled names by mangled name."""
+        def nm(flag: str) -> list[str]:
+            output, _ = self._run(["nm", "--no-sort", "--defined-only", "--extern-only", flag,
+                                   str(object_file)])
+            return output.replace("[abi:cxx11]", "").splitlines()
 
-    def hide_helpers(self, mine: pathlib.Path, names: Collection[str]) -> None:
-        """Leaves others only these functions: a helper may have the name of one that
-        the course or its tests call, and main() is theirs, too."""
+        symbols = {}
+        for mangled, demangled in zip(nm("--no-demangle"), nm("--demangle"), strict=True):
+            _address, kind, name = demangled.split(" ", 2)
+            # Only code (T) and data (D, B) count. Weak symbols are inline functions or
+            # templates, and for those the linker takes the course's definition.
+            if kind in "TDB":
+                symbols[mangled.split()[2]] = name
+        return symbols
+
+    def hide_helpers(self, object_file: pathlib.Path, names: Collection[str]) -> None:
+        """Makes each symbol of the object local, unless its name begins with one of `names`.
+        Otherwise a learner's helper, or main(), could replace a function of the same name in the
+        course or its tests."""
         hidden = [f"--localize-symbol={symbol}"
-                  for symbol, name in self.defined_in(mine).items()
+                  for symbol, name in self.defined_in(object_file).items()
                   if not name.startswith(tuple(names))]
-        self._run(["objcopy", *hidden, str(mine)])
+        self._run(["objcopy", *hidden, str(object_file)])
 
     def _run(self, command: list[str],
              cwd: pathlib.Path | None = None) -> tuple[str, str]:
-        """Returns what the command writes on stdout and stderr."""
+        """Runs the command, and returns its stdout and stderr. Raises BuildError if it fails."""
         self.work.mkdir(parents=True, exist_ok=True)
         with tempfile.TemporaryDirectory(dir=self.work) as scratch:
             process = subprocess.Popen(

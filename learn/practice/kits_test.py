@@ -1,11 +1,11 @@
 #!/usr/bin/env python3
-"""What is compiled once and used again: is it still that of this course?"""
+"""Tests that a precompiled header is reused, but not by a copy of the course."""
 import pathlib
 import shutil
 import tempfile
 import unittest
 
-from learn.practice import made_up_course
+from learn.practice import fake_course
 from learn.practice.course import Course
 from learn.practice.kits import Kit, Kits, Workbench
 
@@ -15,10 +15,10 @@ class KitsTest(unittest.TestCase):
         scratch = tempfile.TemporaryDirectory()
         self.addCleanup(scratch.cleanup)
         self.root = pathlib.Path(scratch.name) / "Ä '#$% b"
-        made_up_course.make(self.root / "raft")
+        fake_course.make(self.root / "raft")
 
     def compile(self, name, size):
-        """As a learner's file in this directory, whose class Node has that size."""
+        """Compiles a learner's file in the tree `name`, and asserts that Node has `size` bytes."""
         tree = self.root / name
         kit = Kit("x", tree / "bazel-out/k8/bin/x.link", ("a_test",))
         kits = Kits("stage0_small", (), (kit,), tree)
@@ -29,14 +29,14 @@ class KitsTest(unittest.TestCase):
                           f"static_assert(sizeof(raft::Node) == {size});\n")
         bench.compile(kits, source, tree / "mine/node.o")
 
-    def made(self, name):
+    def precompiled_mtime(self, name):
         return next((self.root / name).glob("mine/.build/**/*.gch")).stat().st_mtime_ns
 
     def test_a_copy_of_the_course_has_its_own_classes(self):
         self.compile("raft", 1)
-        first = self.made("raft")
+        first = self.precompiled_mtime("raft")
         self.compile("raft", 1)
-        self.assertEqual(first, self.made("raft"))  # made once
+        self.assertEqual(first, self.precompiled_mtime("raft"))  # It was reused.
         shutil.copytree(self.root / "raft", self.root / "copy")
         header = self.root / "copy/stage0_small/raft/node.h"
         header.write_text(header.read_text().replace(

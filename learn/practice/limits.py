@@ -1,7 +1,7 @@
-"""Runs a program that may do anything: loop, allocate, print or fork for ever.
+"""Runs a program under resource limits, because it may loop, allocate, print or fork forever.
 
-What a learner writes has bugs. Each run has a limit for each thing that it could
-use up, and all its processes are gone when it ends.
+A learner's code has bugs. So each run has a limit for each resource that it could use up, and all
+its processes are killed when it ends.
 """
 import contextlib
 import dataclasses
@@ -22,31 +22,32 @@ _CONTROL = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f]|[\ufffe\uffff]")
 @dataclasses.dataclass(frozen=True)
 class Limits:
     cpu_seconds: int = 3          # of each process
-    seconds: float = 20.0         # by the clock, of all of them
+    seconds: float = 20.0  # of wall-clock time, for the whole run
     memory_bytes: int = 1 << 30   # of each process
     output_bytes: int = 4 << 20   # on stdout and stderr together
     file_bytes: int = 256 << 20   # of each file
     processes: int = 200
-    until: str = ""               # ends it, too, when it prints this on stdout
+    until: str = ""  # if not empty: the run ends when stdout contains this text
 
 
-# Is called again and again while a program runs. What it raises ends the program.
+# A hook that run() calls repeatedly while a program runs. If it raises an exception, the program is
+# killed. checking.py replaces it, to cancel a check.
 watch: Callable[[], None] = lambda: None
 
 
 @dataclasses.dataclass(frozen=True)
 class Finished:
-    status: int | None  # None: ended by a limit, which `reason` names
-    output: str
-    errors: str
-    reason: str = ""
+    status: int | None  # the exit status; None if run() ended the program
+    output: str         # stdout
+    errors: str         # stderr
+    reason: str = ""    # why run() ended the program
 
 
 def run(command: list[str], limits: Limits = Limits(),
         environment: dict[str, str] | None = None,
         is_wanted: Callable[[], bool] = lambda: True) -> Finished:
-    """Runs the command to its end, or until it passes a limit, or is not wanted. It has
-    a directory of its own."""
+    """Runs the command in a temporary directory until it exits, exceeds a limit, or `is_wanted()`
+    returns False. `environment` is added to this process's environment."""
     deadline = time.monotonic() + limits.seconds
     reason = ""
     with tempfile.TemporaryFile() as output, tempfile.TemporaryFile() as errors, \
@@ -74,23 +75,23 @@ def run(command: list[str], limits: Limits = Limits(),
                 elif len(processes.group(process.pid)) > limits.processes:
                     reason = "it started processes without end"
         finally:
-            # Also when Ctrl-C has come, and what the program has left behind.
+            # This also runs after Ctrl-C, and kills any child that the program has left behind.
             processes.end(process)
         return Finished(None if reason else process.returncode,
                         _text(output, limits), _text(errors, limits), reason)
 
 
 def _text(file: IO[bytes], limits: Limits) -> str:
-    """What the program has written so far. Its own place in the file stays."""
+    """Returns the file's content so far, without moving the program's position in the file."""
     return plain(os.pread(file.fileno(), limits.output_bytes, 0).decode(
         "utf-8", "replace"))
 
 
 def _with_limits(command: list[str], limits: Limits) -> list[str]:
-    """prlimit is a part of util-linux, as mount is.
+    """Wraps the command in prlimit, which is part of util-linux.
 
-    A second lies between the signal that names the limit and the one that says
-    "Killed" only: with one limit for both, the latter comes first.
+    The hard CPU limit is a second above the soft one. The program then ends by SIGXCPU, which names
+    the cause. With equal limits it would end by SIGKILL, which says only "Killed".
     """
     return ["prlimit", f"--cpu={limits.cpu_seconds}:{limits.cpu_seconds + 1}",
             f"--data={limits.memory_bytes}", f"--fsize={limits.file_bytes}",
@@ -98,5 +99,5 @@ def _with_limits(command: list[str], limits: Limits) -> list[str]:
 
 
 def plain(text: str) -> str:
-    """Without what a terminal takes for a command, and XML refuses."""
+    """Removes control characters, which a terminal would interpret and XML forbids."""
     return _CONTROL.sub("", text)

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Does a program that does something without end cost only itself?"""
+"""Tests that limits.py stops a runaway program, and leaves no process or file behind."""
 import os
 import pathlib
 import signal
@@ -17,8 +17,8 @@ SMALL = limits.Limits(cpu_seconds=1, seconds=20, memory_bytes=200 << 20,
 
 
 class LimitsTest(unittest.TestCase):
-    def run_python(self, text, each=SMALL):
-        return limits.run([sys.executable, "-c", text], each)
+    def run_python(self, text, run_limits=SMALL):
+        return limits.run([sys.executable, "-c", text], run_limits)
 
     def test_a_program_that_ends_is_reported_whole(self):
         done = self.run_python("import sys; print('a'); print('b', file=sys.stderr);"
@@ -31,7 +31,7 @@ class LimitsTest(unittest.TestCase):
             limits.Limits(until=" : FAILED\n"))
         self.assertEqual((None, "one : FAILED\n"), (done.status, done.output))
 
-    def test_it_ends_when_nobody_waits_for_it(self):
+    def test_an_exception_of_the_watch_hook_ends_the_program(self):
         """A learner who presses q need not wait for a test."""
         def stop():
             raise InterruptedError
@@ -41,8 +41,8 @@ class LimitsTest(unittest.TestCase):
         with self.assertRaises(InterruptedError):
             self.run_python("import time; time.sleep(60)")
 
-    def test_a_program_ends_with_the_one_who_runs_it(self):
-        """Also when that has a time limit of its own."""
+    def test_a_program_ends_when_its_caller_is_terminated(self):
+        """The caller may itself be terminated, for example by a time limit."""
         with tempfile.TemporaryDirectory() as scratch:
             file = pathlib.Path(scratch, "id")
             run = ("from learn import processes; from learn.practice import limits; "
@@ -50,7 +50,7 @@ class LimitsTest(unittest.TestCase):
                    f"limits.run(['sh', '-c', 'echo $$ >{file}; exec sleep 60'])")
             with subprocess.Popen([sys.executable, "-uc", run], stdout=subprocess.PIPE,
                                   cwd=pathlib.Path(limits.__file__).parents[2]) as runner:
-                runner.stdout.readline()  # It knows of the program.
+                runner.stdout.readline()  # The hook has printed, so the program has started.
                 while not file.exists() or not file.read_text():
                     time.sleep(0.05)
                 runner.terminate()
@@ -59,12 +59,12 @@ class LimitsTest(unittest.TestCase):
             with self.assertRaises(ProcessLookupError):
                 os.kill(int(file.read_text()), 0)
 
-    def test_what_it_leaves_goes_with_it(self):
+    def test_its_temporary_files_are_deleted(self):
         done = self.run_python("import tempfile; print(tempfile.mkdtemp())")
         self.assertEqual(0, done.status)
         self.assertFalse(pathlib.Path(done.output.strip()).exists())
 
-    def test_waiting_ends_by_the_clock(self):
+    def test_a_sleeping_program_ends_at_the_time_limit(self):
         began = time.monotonic()
         done = self.run_python("import time; time.sleep(60)",
                                limits.Limits(seconds=0.5))
@@ -76,19 +76,19 @@ class LimitsTest(unittest.TestCase):
         self.assertNotIn(done.status, (0, None))
 
     def test_starting_processes_ends_and_leaves_none(self):
-        # Each starts two more, but no more than 2,000: should the limit fail.
+        # Eleven forks give 2,048 processes, which is the bound in case the limit fails.
         done = self.run_python(
             "import os, time\n"
             "for _ in range(11): os.fork()\n"
             "time.sleep(30)")
         self.assertIn("processes", done.reason)
 
-    def test_what_a_program_leaves_behind_is_gone(self):
+    def test_a_child_that_outlives_the_program_is_killed(self):
         done = self.run_python(
             "import os, time\nif os.fork() == 0: time.sleep(60)\n"
             "else: print(os.getpgrp())")
         self.assertEqual(0, done.status)
-        # Its parent may not have fetched its status yet.
+        # The killed child may be a zombie for a moment.
         deadline = time.monotonic() + 30
         while processes.group(int(done.output)) and time.monotonic() < deadline:
             time.sleep(0.01)

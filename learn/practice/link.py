@@ -1,6 +1,6 @@
 """A network link in front of a node: a TCP relay that can be slow or silent.
 
-Loopback is no model of a network: its segments have 64 KiB, it has no speed limit, and
+Loopback is a poor model of a network: its segments have 64 KiB, it has no speed limit, and
 a dead process's kernel still responds. A Link supplies what is missing, without root.
 
 A Link differs from a real one in two ways. Each node has its own, so the leader's
@@ -17,20 +17,21 @@ Address = tuple[str, int]
 
 _SEGMENT_BYTES = 1460  # Ethernet's
 _WINDOW_BYTES = 32 * 1024
-_PIECE_BYTES = 4096  # Then another connection has its turn.
-_CATCH_UP_SECONDS = 0.2  # after a thread has overslept
+_PIECE_BYTES = 4096  # After so many bytes, another connection gets its turn.
+_CATCH_UP_SECONDS = 0.2  # how much lost time a thread that overslept may make up
 
 
 def ethernet_socket() -> socket.socket:
-    """Linux sizes the peer's send buffer by this socket's segments and window."""
-    made = socket.socket()
-    made.setsockopt(socket.IPPROTO_TCP, socket.TCP_MAXSEG, _SEGMENT_BYTES)
-    made.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, _WINDOW_BYTES)
-    return made
+    """Returns a socket with Ethernet's segment size and a small receive window. Linux sizes the
+    peer's send buffer by these, so the peer gets short writes as on a real network."""
+    result = socket.socket()
+    result.setsockopt(socket.IPPROTO_TCP, socket.TCP_MAXSEG, _SEGMENT_BYTES)
+    result.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, _WINDOW_BYTES)
+    return result
 
 
 class Link:
-    """Each connection to `address` becomes one to `target`. They share the speed."""
+    """Relays each connection to `address` on to `target`. All connections share the bandwidth."""
 
     def __init__(self, target: Address, megabits_per_second: float) -> None:
         self._target = target
@@ -39,48 +40,49 @@ class Link:
         self._listening.bind((target[0], 0))
         self._listening.listen()
         self.address: Address = self._listening.getsockname()
-        self._lock = threading.Lock()  # guards the rest
-        self._free_at = 0.0
+        self._lock = threading.Lock()  # guards the fields below
+        self._free_at = 0.0  # the time at which the link will have sent all bytes so far
         self._is_silent = False
         self._open: set[socket.socket] = set()
         self._silenced: set[socket.socket] = set()
         threading.Thread(target=self._accept, daemon=True).start()
 
     def go_silent(self) -> None:
-        """The target's machine loses power: its connections never carry another byte,
-        and no FIN or reset tells the other end."""
+        """Simulates a power failure of the target's machine: its connections never carry another
+        byte, and no FIN or reset tells the other end."""
         with self._lock:
             self._is_silent = True
             self._silenced |= self._open
 
     def come_back(self) -> None:
-        """New connections work again."""
+        """Lets new connections work again. Those that were silenced stay silent."""
         with self._lock:
             self._is_silent = False
 
     def close(self) -> None:
         with self._lock:
-            for one in [self._listening, *self._open]:
+            for sock in [self._listening, *self._open]:
                 with contextlib.suppress(OSError):
-                    one.shutdown(socket.SHUT_RDWR)  # wakes its thread
-                one.close()
+                    sock.shutdown(socket.SHUT_RDWR)  # wakes its thread
+                sock.close()
 
     def _accept(self) -> None:
-        with contextlib.suppress(OSError):  # closed
+        with contextlib.suppress(OSError):  # close() ends the loop.
             while True:
-                near, far = self._listening.accept()[0], socket.socket()
+                incoming, outgoing = self._listening.accept()[0], socket.socket()
                 with self._lock:
-                    self._open |= {near, far}
+                    self._open |= {incoming, outgoing}
                     if self._is_silent:
-                        self._silenced |= {near, far}
+                        self._silenced |= {incoming, outgoing}
                         continue
-                far.connect_ex(self._target)  # After a failure, recv() fails.
-                for source, sink in (near, far), (far, near):
+                outgoing.connect_ex(self._target)  # After a failure, recv() fails.
+                for source, sink in (incoming, outgoing), (outgoing, incoming):
                     sink.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
                     threading.Thread(target=self._pump, args=(source, sink),
                                      daemon=True).start()
 
     def _pump(self, source: socket.socket, sink: socket.socket) -> None:
+        """Relays one direction of a connection until it ends or is silenced."""
         with contextlib.suppress(OSError):
             while (piece := source.recv(_PIECE_BYTES)) and sink not in self._silenced:
                 self._carry(len(piece))
@@ -91,7 +93,7 @@ class Link:
                 sink.shutdown(socket.SHUT_RDWR)  # ends the other direction's thread
 
     def _carry(self, size: int) -> None:
-        """Takes as long as the link needs for so many bytes."""
+        """Sleeps for as long as the link needs to transmit `size` bytes."""
         with self._lock:
             now = time.monotonic()
             self._free_at = (max(self._free_at, now - _CATCH_UP_SECONDS)

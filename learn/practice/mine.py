@@ -1,9 +1,8 @@
-"""What the learner has written: mine/, a git repository of its own.
+"""Manages mine/, the directory with the learner's code, which is a git repository of its own.
 
-mine/STAGE/FILE.cc has only the learner's functions. This adds functions to such
-a file, and commits. It never changes or removes a line, but for start_over(),
-which commits first. Each write is atomic: a full disk or Ctrl-C leaves the file
-as it was.
+mine/STAGE/FILE.cc has only the learner's functions. This module adds functions to such a file, and
+commits it. Only Mine.change() rewrites a file, and it commits the old version first. Each write is
+atomic: a full disk or Ctrl-C leaves the file as it was.
 """
 import codecs
 import contextlib
@@ -21,19 +20,20 @@ from collections.abc import Callable
 from learn.practice import contracts, earlier, functions, given, written
 from learn.practice.course import Course, Exercise, Failure
 
-BUILD = ".build"  # What the tool can make again: below mine/, not committed.
-_UNFINISHED = ".practice-"  # begins the name of a file that is being written
+BUILD = ".build"  # the directory in mine/ for files that can be rebuilt; git ignores it
+_UNFINISHED = ".practice-"  # the prefix of write_atomically()'s temporary files
 _IGNORED = f"/{BUILD}/\n/compile_commands.json\n{_UNFINISHED}*\n"
-_LOCK_SECONDS = 3
+_LOCK_SECONDS = 3  # how long a commit waits for another git process
 _STALE_LOCK_SECONDS = 60
 _STALE_SCRATCH_SECONDS = 3600
+_COMMENT_COLUMNS = 77  # With "// ", a line has 80.
 _GIT = ["git", "-c", "core.hooksPath=/dev/null", "-c", "commit.gpgSign=false",
         "-c", "safe.directory=*", "-c", "gc.autoDetach=false"]
 
 
 @dataclasses.dataclass(frozen=True)
 class Source:
-    """A learner's file as an editor has saved it."""
+    """The text of a learner's file, and the details of its encoding that a rewrite must keep."""
     text: str
     mark: bytes = b""    # a byte-order mark
     newline: str = "\n"
@@ -49,16 +49,16 @@ class Source:
         return Source(text, mark, "\r\n" if "\r\n" in text else "\n")
 
 
-Stamp = tuple[int, int, int]
+Stamp = tuple[int, int, int]  # a file's inode, modification time, and the hash of its content
 
 
 def stamp(path: pathlib.Path) -> Stamp | None:
-    """Another one after each save; None while there is no file. Some file systems
-    count time in steps of two seconds, so the content counts, too."""
+    """Returns a value that changes with each save, or None if the file does not exist. It includes
+    the content's hash, because some file systems count time in steps of two seconds."""
     content = b""
     try:
         status = path.stat()
-        with contextlib.suppress(PermissionError):  # whoever needs it will say so
+        with contextlib.suppress(PermissionError):  # A later read reports the error.
             content = path.read_bytes()
     except FileNotFoundError:
         return None
@@ -66,14 +66,14 @@ def stamp(path: pathlib.Path) -> Stamp | None:
 
 
 class SavedMeanwhile(Exception):
-    """Somebody has changed a file that was about to be replaced."""
+    """The file that was about to be replaced has changed since it was read."""
 
 
 def write_atomically(path: pathlib.Path, data: bytes,
                      is_current: Callable[[], bool] = lambda: True) -> None:
-    """The file has its old content or the new one, whatever happens. Asks
-    `is_current` at the last moment."""
-    path = path.resolve()  # a link stays one
+    """Replaces the file's content in one step, so that a crash leaves the old or the new one.
+    Raises SavedMeanwhile, and changes nothing, if `is_current()` is False just before that step."""
+    path = path.resolve()  # Replace a symbolic link's target, not the link.
     path.parent.mkdir(parents=True, exist_ok=True)
     handle, name = tempfile.mkstemp(dir=path.parent, prefix=_UNFINISHED)
     try:
@@ -92,7 +92,7 @@ def write_atomically(path: pathlib.Path, data: bytes,
 
 
 class Mine:
-    """The directory mine/ at `path`."""
+    """The learner's directory mine/, which is at `path`."""
 
     def __init__(self, path: pathlib.Path, course: Course) -> None:
         self.path = path
@@ -100,34 +100,35 @@ class Mine:
         self.build = path / BUILD
 
     def prepare(self) -> None:
-        """Makes the directory and its repository, if need be."""
+        """Creates the directory and its repository if they are missing, and deletes leftovers."""
         self.build.mkdir(parents=True, exist_ok=True)
         ignored = self.path / ".gitignore"
         if not ignored.exists():
             write_atomically(ignored, _IGNORED.encode())
         if not (self.path / ".git").exists():
-            # All of it or nothing: git takes half a repository for none.
+            # Create .git atomically, because git ignores an incomplete repository.
             with tempfile.TemporaryDirectory(dir=self.build) as new:
                 self._git("init", "--quiet", "--template=", new)
                 os.rename(pathlib.Path(new) / ".git", self.path / ".git")
-        for left in self.path.glob(f"stage*/**/{_UNFINISHED}*"):
-            left.unlink(missing_ok=True)  # by a tool that was killed
-        for left in self.build.glob("tmp*"):
-            if time.time() - left.stat().st_mtime > _STALE_SCRATCH_SECONDS:
-                shutil.rmtree(left, ignore_errors=True)
+        for leftover in self.path.glob(f"stage*/**/{_UNFINISHED}*"):
+            leftover.unlink(missing_ok=True)  # left by a process that was killed
+        for leftover in self.build.glob("tmp*"):
+            if time.time() - leftover.stat().st_mtime > _STALE_SCRATCH_SECONDS:
+                shutil.rmtree(leftover, ignore_errors=True)
 
     def file(self, exercise: Exercise) -> pathlib.Path:
         return self.path / exercise.source
 
     def text(self, exercise: Exercise) -> str:
-        """What the learner's file holds now: "" while it can't be read."""
+        """Returns the text of the exercise's file, or "" if the file can't be read."""
         try:
             return Source.read(self.file(exercise)).text
         except (OSError, Failure):
             return ""
 
     def renamed(self, exercise: Exercise) -> list[str]:
-        """The learner's functions that the course does not have, or no longer."""
+        """Returns the signatures in the learner's file that look like the course's functions, but
+        that the course's file does not have, or no longer has."""
         text = self.text(exercise)
         keys = {functions.key_of(name) for name
                 in self.course.shipped(exercise.stage, exercise.file)}
@@ -135,18 +136,25 @@ class Mine:
             self.course, exercise, text) if earlier.today(one.key) not in keys]
 
     def text_of(self, exercise: Exercise) -> str:
-        """What the learner has written for the exercise."""
+        """Returns the learner's functions for the exercise, with the helpers that they call."""
         return written.written_for(self.course, exercise, self.text(exercise))
 
     def texts_of(self, exercise: Exercise) -> list[str]:
-        """The same, and what it was if the course's file had other functions then."""
-        text = self.text(exercise)
-        then = written.courses_functions(self.course, exercise, text)
-        return [self.text_of(exercise)] + [
-            written.written_for(self.course, exercise, text, then)] * exercise.is_whole_file
+        """Returns each text whose digest may mark the exercise as done (see progress.py).
+
+        The first is text_of(). For a whole file, the second has all course functions that the
+        learner has written: the course's file may have had other functions at that time.
+        """
+        texts = [self.text_of(exercise)]
+        if exercise.is_whole_file:
+            text = self.text(exercise)
+            present = written.courses_functions(self.course, exercise, text)
+            texts.append(written.written_for(self.course, exercise, text, present))
+        return texts
 
     def line_of(self, exercise: Exercise) -> int:
-        """Where the first of the exercise's functions begins: its body."""
+        """Returns the first line of the body of the exercise's first function; 1 if none is
+        found."""
         text = self.text(exercise)
         found = written.find_in(text, exercise)
         if not found:
@@ -154,13 +162,13 @@ class Mine:
         return text.count("\n", 0, next(iter(found.values())).body_start) + 2
 
     def open(self, exercise: Exercise) -> bool:
-        """Puts those of the exercise's functions into the file that it lacks.
-        Returns whether it lacked any."""
+        """Adds the starting code of each function of the exercise that the learner's file lacks.
+        Returns whether it added any."""
         start = self.course.start(exercise)
 
         def add(source: Source) -> str:
-            there = written.find_in(source.text, exercise)
-            missing = [name for name in exercise.functions if name not in there
+            present = written.find_in(source.text, exercise)
+            missing = [name for name in exercise.functions if name not in present
                        and not functions.is_unfinished(source.text, name)]
             text = source.text
             if missing:
@@ -173,28 +181,32 @@ class Mine:
         return self.change(exercise, "is opened", add)
 
     def start_over(self, exercise: Exercise) -> None:
-        """Replaces the learner's functions by what the exercise begins with. The
-        former ones are in git; without that, nothing is changed."""
+        """Replaces the learner's functions with the starting code. Raises Failure, and changes
+        nothing, if the old version can't be committed first."""
         start = self.course.start(exercise)
 
         def replace(source: Source) -> str:
             text = source.text
             found = written.find_in(text, exercise)
-            for name in sorted(found, key=lambda one: -found[one].start):
-                one = found[name]
+            for name in sorted(found, key=lambda function: -found[function].start):
+                function = found[name]
                 new = f"{name} {{\n{start[name]}}}".replace("\n", source.newline)
-                if one.key == functions.key_of(name):  # in the learner's layout
-                    new = text[one.start:one.body_start] + new[len(name) + 2:]
-                text = text[:one.start] + new + text[one.end:]
+                # Keep the learner's spelling of the signature.
+                if function.key == functions.key_of(name):
+                    new = text[function.start:function.body_start] + new[len(name) + 2:]
+                text = text[:function.start] + new + text[function.end:]
             return text
 
         self.change(exercise, "starts over", replace, needs_git=True)
 
     def change(self, exercise: Exercise, why: str,
                change: Callable[[Source], str], needs_git: bool = False) -> bool:
-        """Commits the learner's file, and replaces it by what `change` makes of
-        it. If it is saved meanwhile, begins again. Returns whether anything has
-        changed."""
+        """Commits the learner's file, and replaces its text with the result of `change`. Starts
+        again if an editor saves the file meanwhile. Returns whether the text has changed.
+
+        `why` completes the commit message "Before 6.4 ...". With `needs_git`, a failed commit
+        raises Failure.
+        """
         path = self.file(exercise)
         while True:
             before = stamp(path)
@@ -215,7 +227,7 @@ class Mine:
 
     def _insert(self, text: str, exercise: Exercise, name: str, body: str,
                 newline: str) -> str:
-        """The text with one more function, in the course's order."""
+        """Returns the text with the function `name` added, at its place in the course's order."""
         block = (comment_above(self.course, exercise, name)
                  + f"{name} {{\n{body}}}\n").replace("\n", newline)
         order = [functions.key_of(signature) for signature
@@ -231,7 +243,7 @@ class Mine:
             _empty_file(exercise).replace("\n", newline) + block)
 
     def commit(self, message: str) -> bool:
-        """Commits all that is there. Returns whether git has it now."""
+        """Commits all files of mine/. Returns whether that succeeded, or was not needed."""
         deadline = time.monotonic() + _LOCK_SECONDS
         while True:
             try:
@@ -241,13 +253,13 @@ class Mine:
                     self._git("commit", "--quiet", "--no-verify", "-m", message)
                 return True
             except (Failure, OSError) as problem:
-                # The learner, too, may use git there.
+                # Retry if the repository is locked: the learner may be running git too.
                 if ".lock" not in str(problem) or time.monotonic() > deadline:
                     return False
                 time.sleep(0.05)
 
     def last_commit_with(self, exercise: Exercise) -> str:
-        """The newest commit whose file has all of the exercise's functions; "" if none has."""
+        """Returns the newest commit whose file has all of the exercise's functions, or ""."""
         with contextlib.suppress(Failure, OSError):  # There is no commit yet.
             for commit in self._git("log", "--format=%h", "--diff-filter=AM", "--",
                                     exercise.source).split():
@@ -257,11 +269,11 @@ class Mine:
         return ""
 
     def _git(self, *arguments: str) -> str:
-        """Ctrl-C does not end it half-way: it has a session of its own, and this
-        waits for it."""
+        """Runs git in mine/, and returns its output. Ctrl-C can't interrupt git half-way: git has a
+        session of its own, and this method waits for it even after an exception."""
         environment = {name: value for name, value in os.environ.items()
                        if not name.startswith("GIT_")}
-        # Whoever has told git a name is its author.
+        # A commit gets this default author, unless the learner has configured git.
         identity = ["-c", "user.name=learner", "-c", "user.email=learner@localhost"]
         if arguments[0] != "commit" or self._has_identity():
             identity = []
@@ -286,7 +298,7 @@ class Mine:
             return False
 
     def _remove_stale_lock(self) -> None:
-        """That of a git which was killed would stop all later ones."""
+        """Deletes the lock that a killed git process has left, which would block all commits."""
         lock = self.path / ".git" / "index.lock"
         try:
             if time.time() - lock.stat().st_mtime > _STALE_LOCK_SECONDS:
@@ -296,6 +308,7 @@ class Mine:
 
 
 def _empty_file(exercise: Exercise) -> str:
+    """Returns the text of a learner's file that has no functions yet."""
     return (f"// Your functions of {exercise.stage}/{exercise.file}. All others "
             "are the course's.\n"
             f'#include "{written.head_name(exercise.file)}"\n\nnamespace raft {{\n\n'
@@ -303,17 +316,33 @@ def _empty_file(exercise: Exercise) -> str:
 
 
 def comment_above(course: Course, exercise: Exercise, name: str) -> str:
-    """What stands above a function that the learner is to write."""
-    title = "" if exercise.is_whole_file else (
-        f"{exercise.id} {exercise.title} ({exercise.paper})")
+    """Returns the // comment that goes above the function `name` in the learner's file.
+
+    It has the exercise's title, and, above the first function, the task and the declarations
+    that it needs. In a whole-file exercise, each function gets its contract instead.
+    """
     is_first = name == exercise.functions[0]
     task = "\n  - ".join([exercise.task, *exercise.rules]) if is_first else ""
-    said = contracts.contract(course, exercise, name) if exercise.is_whole_file else ""
-    types = given.types_of(course, exercise) if task and not exercise.is_whole_file else []
-    have = "".join("\n    ".join([f"\n  {owner}", *members.split("; ")]) for owner, members in types)
-    parts = [part for part in [title, task, said, have and f"You have:{have}"] if part]
-    lines = "\n\n".join(parts).split("\n") if parts else []
-    wrapped = [piece for line in lines
-               for piece in textwrap.wrap(line, 77, subsequent_indent=" " * (
-                   2 + len(line) - len(line.lstrip())) * line.startswith("  ")) or [""]]
-    return "".join(f"// {line}".rstrip() + "\n" for line in wrapped)
+    if exercise.is_whole_file:
+        paragraphs = [task, contracts.contract(course, exercise, name)]
+    else:
+        paragraphs = [f"{exercise.id} {exercise.title} ({exercise.paper})", task,
+                      _declarations_for(course, exercise) if task else ""]
+    text = "\n\n".join(filter(None, paragraphs))
+    lines = [piece for line in text.split("\n") for piece in _wrapped(line)] if text else []
+    return "".join(f"// {line}".rstrip() + "\n" for line in lines)
+
+
+def _declarations_for(course: Course, exercise: Exercise) -> str:
+    """Returns the task's paragraph "You have:", or "" if it would be empty."""
+    lines = []
+    for owner, members in given.types_of(course, exercise):
+        lines.append(f"  {owner}")
+        lines += [f"    {member}" for member in members.split("; ")]
+    return "\n".join(["You have:", *lines]) if lines else ""
+
+
+def _wrapped(line: str) -> list[str]:
+    """Wraps a comment's line. An indented line continues with two more spaces."""
+    indent = len(line) - len(line.lstrip()) + 2 if line.startswith("  ") else 0
+    return textwrap.wrap(line, _COMMENT_COLUMNS, subsequent_indent=" " * indent) or [""]

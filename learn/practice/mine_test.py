@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Is anything lost that a learner has written?"""
+"""Tests that mine.py never loses a learner's code, despite editors, signals and full disks."""
 import codecs
 import os
 import pathlib
@@ -11,7 +11,7 @@ import threading
 import unittest
 import warnings
 
-from learn.practice import functions, made_up_course, mine
+from learn.practice import functions, fake_course, mine
 from learn.practice.course import Failure
 
 WRITTEN = """\
@@ -40,7 +40,7 @@ class MineTest(unittest.TestCase):
         scratch = tempfile.TemporaryDirectory()
         self.addCleanup(scratch.cleanup)
         self.root = pathlib.Path(scratch.name) / "tree"
-        self.course = made_up_course.make(self.root)
+        self.course = fake_course.make(self.root)
         self.mine = mine.Mine(self.root / "mine", self.course)
         self.mine.prepare()
         self.exercises = self.course.exercises
@@ -142,7 +142,7 @@ class MineTest(unittest.TestCase):
                     self.assertIn("2 + 2", git(self.mine.path, "log", "-p"))
 
     def test_ctrl_c_lets_git_finish(self):
-        """Else its lock would stop the next commits."""
+        """An interrupted git would leave a lock that blocks the next commits."""
         git_before = mine._GIT
         self.addCleanup(setattr, mine, "_GIT", git_before)
         begun, finished = self.root / "begun", self.root / "finished"
@@ -160,8 +160,8 @@ class MineTest(unittest.TestCase):
             self.mine._git("status")
         self.assertTrue(finished.exists())
 
-    def test_half_a_repository_is_none(self):
-        """git clean -fdx would delete what is in it."""
+    def test_a_failed_git_init_leaves_no_repository(self):
+        """`git clean -fdx` in the course would delete a mine/ whose repository is incomplete."""
         other = mine.Mine(self.root / "other", self.course)
         git_before = mine._GIT
         self.addCleanup(setattr, mine, "_GIT", git_before)
@@ -174,8 +174,8 @@ class MineTest(unittest.TestCase):
         self.assertTrue(other.commit("The first"))
 
     def test_ctrl_c_at_any_moment_loses_nothing(self):
-        """Interrupts mine.py at its lines in turn, until none is left."""
-        warnings.simplefilter("ignore", ResourceWarning)  # of git, which goes on
+        """Raises KeyboardInterrupt at every third line that mine.py executes, one per attempt."""
+        warnings.simplefilter("ignore", ResourceWarning)  # An interrupt may leave git running.
         for action in (lambda: self.mine.open(self.exercises[0]),
                        lambda: self.mine.start_over(self.exercises[1])):
             self.save(WRITTEN.encode())
@@ -190,16 +190,17 @@ class MineTest(unittest.TestCase):
             self.assertGreater(moment, 10)
 
     def interrupted_at(self, moment, action):
-        """Whether the action was interrupted at its N-th line of mine.py."""
-        left = moment
+        """Runs the action, and interrupts it at the `moment`-th line that mine.py executes. Returns
+        False if the action ended before that."""
+        lines_left = moment
 
         def trace(frame, event, _):
-            nonlocal left
+            nonlocal lines_left
             if frame.f_code.co_filename != mine.__file__:
                 return None
             if event == "line":
-                left -= 1
-                if left == 0:
+                lines_left -= 1
+                if lines_left == 0:
                     raise KeyboardInterrupt
             return trace
 
@@ -225,8 +226,8 @@ class MineTest(unittest.TestCase):
             resource.setrlimit(resource.RLIMIT_FSIZE, (hard, hard))
         self.assertEqual(WRITTEN, self.file.read_text())
 
-    def test_git_in_the_course_leaves_it_alone(self):
-        """git stash -u, git clean -fdx and git pull."""
+    def test_git_in_the_course_leaves_mine_alone(self):
+        """`git stash -u`, `git clean -fdx` and `git pull` in the course don't touch mine/."""
         (self.root / ".gitignore").write_text("/mine/\n")
         git(self.root, "init", "--quiet")
         git(self.root, "add", "--all")

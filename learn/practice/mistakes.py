@@ -1,8 +1,8 @@
-"""Answers that we know: an exercise's functions with some code replaced.
+"""The known answers to an exercise: the course's functions with some code replaced.
 
-Most lack one rule. They are the mutants of tests/sim/mutants.bzl, and an exercise's
-folder wrong/. Its tests must notice them, and a learner who has done it is asked what
-one of them does. Those in its folder right/ must pass.
+Most are mistakes that break one rule. They come from the exercise's folder wrong/, and from the
+mutants in tests/sim/mutants.bzl. The exercise's tests must catch them, and the closing question
+(questions.py) asks about one of them. The answers in the folder right/ must pass.
 """
 import dataclasses
 from collections.abc import Sequence
@@ -15,14 +15,16 @@ from learn.practice.written import head_name
 
 @dataclasses.dataclass(frozen=True)
 class Mistake:
+    """A known answer with its complete code. answers() also uses this class for right answers."""
     name: str
-    rule: str                     # that is gone
+    rule: str  # the rule that the answer breaks
     bodies: dict[str, str]        # of the functions, by signature
-    noticed_by: tuple[str, ...]   # tests, as "suite.case"
+    noticed_by: tuple[str, ...]  # the tests known to catch it, as "suite.case"
 
 
 def of(course: Course, exercise: Exercise) -> list[Mistake]:
-    """Those whose rule stands in one of the exercise's functions."""
+    """Returns the exercise's known mistakes: those in wrong/, and the mutants whose changes are all
+    within the exercise's functions."""
     found = answers(course, exercise, exercise.wrong)
     table: dict[str, Any] = {}
     exec((course.root / "tests/sim/mutants.bzl").read_text(encoding="utf-8"), table)
@@ -30,9 +32,9 @@ def of(course: Course, exercise: Exercise) -> list[Mistake]:
     files = exercise.file, course.path(exercise.stage, exercise.file).name
     for mutant in table["MUTANTS"]:
         if mutant["file"] in files and mutant["since"] <= stage <= mutant["until"]:
-            bodies = _without(mutant["changes"], course.bodies(exercise))
-            # If only tests that are not required notice it, it is just another way.
-            is_allowed = mutant["killed_by"] and {*mutant["killed_by"]} <= {*exercise.one_way}
+            bodies = _with_changes(mutant["changes"], course.bodies(exercise))
+            # A mutant that only tests outside the requirements catch is a valid answer.
+            is_allowed = mutant["killed_by"] and {*mutant["killed_by"]} <= {*exercise.not_required}
             if bodies and not is_allowed:
                 found.append(Mistake(mutant["name"], mutant["rule"], bodies,
                                      tuple(mutant["killed_by"])))
@@ -40,19 +42,20 @@ def of(course: Course, exercise: Exercise) -> list[Mistake]:
 
 
 def asked_about(course: Course, exercise: Exercise) -> Mistake:
-    """One by which the claim that the exercise is about is no longer true."""
+    """Returns the closing question's mistake: the first one that the exercise's question_test is
+    known to catch, or else the first of all."""
     known = of(course, exercise)
     if not known:
         raise Failure(f"exercise {exercise.id} has no known mistake")
-    return next((one for one in known if exercise.about in one.noticed_by), known[0])
+    return next((one for one in known if exercise.question_test in one.noticed_by), known[0])
 
 
 def answers(course: Course, exercise: Exercise, known: Sequence[Answer]) -> list[Mistake]:
-    """An exercise's `wrong` or `right`, with all of their code."""
+    """Applies an exercise's `wrong` or `right` answers to the course's functions."""
     found = []
     solution = course.bodies(exercise)
     for rule, changes, whole in known:
-        bodies = _without(changes, solution | whole)
+        bodies = _with_changes(changes, solution | whole)
         if bodies is None or bodies.keys() != solution.keys():
             raise Failure(f"exercise {exercise.id}: its function has no code for "
                           f"\"{rule}\"")
@@ -61,15 +64,15 @@ def answers(course: Course, exercise: Exercise, known: Sequence[Answer]) -> list
 
 
 def file_with(exercise: Exercise, bodies: dict[str, str]) -> str:
-    """A learner's file that has these functions."""
+    """Returns the text of a learner's file that has these function bodies, by signature."""
     written = "\n".join(f"{name} {{\n{body}}}\n" for name, body in bodies.items())
     return (f'#include "{head_name(exercise.file)}"\n\nnamespace raft {{\n\n'
             f"{written}\n}}  // namespace raft\n")
 
 
-def _without(changes: Sequence[tuple[str, str]],
+def _with_changes(changes: Sequence[tuple[str, str]],
              bodies: dict[str, str]) -> dict[str, str] | None:
-    """The bodies without the rule; nothing if a part of it is elsewhere."""
+    """Applies the (find, replace) pairs to the bodies. Returns None if no body has some `find`."""
     changed = dict(bodies)
     for find, replace in changes:
         name = next((one for one, body in changed.items() if find in body), None)

@@ -1,7 +1,7 @@
-"""Answers with a mistake in one place, made of the course's own functions.
+"""Generates mutants for mutation testing: the course's functions with one small change each.
 
-A statement or half of a condition is left out, a comparison turned round, a field taken
-for another one. If tests notice none of this, they can't fail: see unnoticed.py.
+A mutant lacks a statement or half of a condition, has another comparison, or uses another field.
+surviving_mutants.py runs the mutants, to see whether an exercise's tests catch them.
 """
 import collections
 import re
@@ -10,31 +10,43 @@ from collections.abc import Iterator
 from learn.practice import functions
 from learn.practice.course import Course, Exercise
 
+# Building blocks for patterns. All patterns apply to a body on one line, as code_of() returns it.
+# Parentheses with their content, nested up to four deep:
 _ARGUMENTS = r"\((?:[^()]|\((?:[^()]|\((?:[^()]|\([^()]*\))*\))*\))*\)"
+# A braced initializer, nested up to two deep:
 _FIELDS = r"\{(?:[^;{}]|\{[^;{}]*\})*\}"
+# An operand of &&, || or ?:
 _OPERAND = rf"(?:[<>!=]=|::|->|[^(){{}}&|?:;,=]|{_ARGUMENTS}|{_FIELDS})+"
+# An expression, up to the next comma, semicolon or closing bracket:
 _VALUE = rf"(?:[^(){{}};,]|{_ARGUMENTS}|{_FIELDS})+"
+# The position at which an operand may begin:
 _OPENS = r"(?:(?<=\()|(?<=&& )|(?<=\|\| )|(?<=return )|(?<= = ))"
 
-# What is found, and what may stand there instead. Some of it does not compile.
-_CHANGES = [(re.compile(found), others) for found, *others in (
-    # A statement is left out, or a condition not looked at.
+# The mutation operators: a pattern, and one or more replacements. Some results don't compile.
+_CHANGES = [(re.compile(pattern), replacements) for pattern, *replacements in (
+    # Delete a statement.
     (rf"(?:^|(?<=[;{{}}] ))(?!CHECK)(?:[^;{{}}]|{_FIELDS})+;", ";"),
+    # Make a condition constant, or skip a loop.
     (rf"\bif {_ARGUMENTS}", "if (true)"), (rf"\bif {_ARGUMENTS} {{", "if (false) {"),
     (rf"\b(for {_ARGUMENTS} {{)", r"\1 break;"),
+    # Drop the left or the right operand of && or ||.
     (rf"{_OPENS}{_OPERAND} (?:&&|\|\|) ", ""),
     (rf" (?:&&|\|\|) {_OPERAND}", ""),
+    # Replace `a ? b : c` with b, or with c.
     (rf"{_OPENS}{_OPERAND} \? ({_OPERAND}) : ({_OPERAND})", r"\1", r"\2"),
-    # A small thing is another one.
+    # Change a comparison, drop "+ 1" or "- 1", and swap true with false and min with max.
     (" < ", " <= "), (" <= ", " < "), (" > ", " >= "), (" >= ", " > "),
     (" == ", " != "), (" != ", " == "), (r" [+-] 1\b", ""),
     (r"\btrue\b", "false"), (r"\bfalse\b", "true"),
     (r"\bmin\((?!\))", "max("), (r"\bmax\((?!\))", "min("),
-    # A field or an argument.
+    # Drop a designated initializer.
     (rf"(?<=[{{,])(?: ?\.\w+ = {_VALUE}),?", ""),
+    # Swap the first two arguments of a call, except of min and max.
     (rf"(?<!min\()(?<!max\()(?<=\()({_VALUE}), ({_VALUE})(?=[,)])", r"\2, \1"))]
+# Two more operators, which of() applies only to some functions.
 _RETURN = re.compile(rf"\breturn {_VALUE};"), ["return true;", "return false;"]
 _CHECK = re.compile(rf"\bCHECK{_ARGUMENTS};"), [""]
+_CONTEXT_CHARS = 30  # of code before the change, in a mutant's description
 
 _CLASS = re.compile(r"^(?:class|struct) (\w+)[^;{]*\{(.*?)^\};", re.M | re.S)
 _MEMBER = re.compile(
@@ -42,35 +54,40 @@ _MEMBER = re.compile(
 
 
 def code_of(body: str) -> str:
-    """On one line, without comments."""
+    """Returns the body on one line, without comments."""
     return " ".join(re.sub("//.*", "", body).split())
 
 
 def of(course: Course, exercise: Exercise) -> Iterator[tuple[dict[str, str], str]]:
-    """For each the function's body, by its signature, and what was changed."""
+    """Yields each distinct mutant as {signature: mutated body}, with a description."""
     fields = _fields(course, exercise.stage)
     known = set()
     for name, shipped in course.solution(exercise).items():
         body = code_of(shipped.body)
         known.add(functions.code_of(body))
-        changes = [*_CHANGES, *[_RETURN] * name.startswith("bool "),
-                   # As a rule it says what callers keep: nothing can break that.
-                   *[_CHECK] * ("CHECK" in exercise.task)]
-        changes += [(re.compile(rf"(?<![{{,] \.)(?<!{{\.)\b{one}\b(?!\()"), others)
-                    for one, others in fields.items() if one in body]
-        for pattern, others in changes:
-            for found in _each(pattern, body):
-                for other in others:
-                    new = found.expand(other)
+        changes = list(_CHANGES)
+        if name.startswith("bool "):
+            changes.append(_RETURN)
+        # Most CHECKs state preconditions that no test violates. So one is deleted only if the
+        # task asks for it.
+        if "CHECK" in exercise.task:
+            changes.append(_CHECK)
+        # Replace a field with another one, except as a designator or in a call.
+        changes += [(re.compile(rf"(?<![{{,] \.)(?<!{{\.)\b{field}\b(?!\()"), others)
+                    for field, others in fields.items() if field in body]
+        for pattern, replacements in changes:
+            for found in _matches(pattern, body):
+                for replacement in replacements:
+                    new = found.expand(replacement)
                     mutant = body[:found.start()] + new + body[found.end():]
                     if functions.code_of(mutant) not in known:
                         known.add(functions.code_of(mutant))
-                        before = body[max(0, found.start() - 30):found.start()]
+                        before = body[max(0, found.start() - _CONTEXT_CHARS):found.start()]
                         yield {name: mutant}, f"{before}[{found[0]} -> {new}]"
 
 
-def _each(pattern: re.Pattern[str], body: str) -> Iterator[re.Match[str]]:
-    """All places, also those in one another, but for what is in a CHECK."""
+def _matches(pattern: re.Pattern[str], body: str) -> Iterator[re.Match[str]]:
+    """Yields all matches, also overlapping ones, except those inside a CHECK."""
     at = 0
     while found := pattern.search(body, at):
         at = found.start() + 1
@@ -79,7 +96,8 @@ def _each(pattern: re.Pattern[str], body: str) -> Iterator[re.Match[str]]:
 
 
 def _fields(course: Course, stage: str) -> dict[str, list[str]]:
-    """For each field, the next one of its type in its class."""
+    """Maps each field of the stage's classes to the fields that a mutant may use instead: in each
+    class that has the field, the next field of the same type."""
     found: dict[str, list[str]] = collections.defaultdict(list)
     for path in [*sorted(course.root.glob(f"{stage}/**/*.h")),
                  *sorted(course.root.glob(f"operations/{stage}/**/*.h"))]:
@@ -88,7 +106,7 @@ def _fields(course: Course, stage: str) -> dict[str, list[str]]:
             for kind, member in _MEMBER.findall(inside):
                 by_type[kind].append(member)
             for members in by_type.values():
-                for one, other in zip(members, members[1:] + members[:1]):
-                    if other not in (one, *found[one]):
-                        found[one].append(other)
+                for field, other in zip(members, members[1:] + members[:1]):
+                    if other not in (field, *found[field]):
+                        found[field].append(other)
     return found

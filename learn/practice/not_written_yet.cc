@@ -1,11 +1,12 @@
-// What a function does that is not written: it says so, and the test
-// fails. "Not written yet" is another state than "wrong".
+// The body of a function that the learner has not written yet. It throws, so
+// the test fails, and its message lets ./practice tell "unwritten" from
+// "wrong".
 #include <cstdio>
 #include <stdexcept>
 
 namespace practice {
 
-// A learner's file declares it, see course.py.
+// The learner's file gets this declaration from Course.head() in course.py.
 [[noreturn]] void not_written_yet();
 
 [[noreturn]] void not_written_yet() {

@@ -1,4 +1,7 @@
-"""What ./practice shows: each function makes the lines of one page."""
+"""Renders the screens of an exercise in ./practice. Each method returns lines for the terminal.
+
+session.py chooses the screen. A Verdict (verdicts.py) is the result of checking a saved file.
+"""
 import itertools
 import pathlib
 import shlex
@@ -9,7 +12,7 @@ from learn.practice.mine import Mine
 from learn.practice.progress import Progress
 from learn.practice.questions import Question
 from learn.practice.rendering import wrapped
-from learn.practice.tapes import Difference
+from learn.practice.traces import Difference
 from learn.practice.terminal import Terminal
 from learn.practice.verdicts import Failed, Verdict
 from learn.practice.written import find_in, is_unwritten
@@ -29,8 +32,8 @@ class Pages:
         self.mine = mine
         self.progress = progress
         self.terminal = terminal
-        self.home = home  # the names of the learner's files begin there
-        self.chosen = chosen  # the learner goes through these
+        self.home = home  # Paths are shown relative to this directory.
+        self.chosen = chosen  # the exercises that the learner has selected
 
     def title(self, exercise: Exercise) -> list[str]:
         counted = self.chosen if len(self.chosen) > 1 else self.course.exercises
@@ -42,13 +45,13 @@ class Pages:
         return contracts.relative(self.mine.file(exercise), self.home)
 
     def where(self, exercise: Exercise) -> list[str]:
-        """Which functions, in which file, and what to have open beside it."""
+        """Lists the functions to write, the file that has them, and what to read beside it."""
         file = self.file_name(exercise)
         rows = [("write", name) for name in exercise.functions]
         if exercise.is_whole_file:
             rows = [("write", f"{len(rows)} functions")]
         rows.append(("in", f"{file}:{self.mine.line_of(exercise)}"))
-        # The comment at a function's declaration may be the answer.
+        # Only for a whole file: elsewhere, the declaration's comment may give the answer away.
         rows += [("see", place) for place in contracts.places(self.course, exercise)[:1]
                  if exercise.is_whole_file]
         if exercise.detour:
@@ -64,17 +67,18 @@ class Pages:
         return lines
 
     def task(self, exercise: Exercise) -> list[str]:
-        """What the functions must do."""
+        """Shows the task, its rules, and the course's helpers that the learner may call."""
         lines = wrapped(exercise.task, self.terminal, "  ")
-        lines += [line for rule in exercise.rules for line in self._listed("-", rule)]
+        lines += [line for rule in exercise.rules for line in self._list_item("-", rule)]
         for helper in contracts.helpers(self.course, exercise):
             lines += ["", f"  You can call {helper.signature}",
                       *self.terminal.wrap(helper.comment.replace("\n", " "), 4)]
         return lines
 
     def still_to_write(self, exercise: Exercise, verdict: Verdict) -> list[str]:
-        """Where some of several functions are written: which are not?"""
-        names = verdict.said.split("\n")
+        """For an "unwritten" verdict, points out a leftover call of not_written_yet(), or lists the
+        missing functions. Returns nothing if the learner has not started on any."""
+        names = verdict.message.split("\n")
         text = self.mine.text(exercise)
         for name, one in find_in(text, exercise).items():
             body = text[one.body_start:one.body_end]
@@ -90,37 +94,38 @@ class Pages:
             lines += self.terminal.wrap(name, 4)
         return [*lines, ""]
 
-    def _listed(self, mark: str, text: str) -> list[str]:
-        """A point of a list, whose lines are indented alike."""
+    def _list_item(self, mark: str, text: str) -> list[str]:
+        """Returns a list item: the text, wrapped and indented, after `mark`."""
         first, *rest = wrapped(text, self.terminal, "    ")
         return [f"  {mark} {first.strip()}", *rest]
 
     def verdict(self, exercise: Exercise, verdict: Verdict,
                 difference: Difference | None, is_short: bool) -> list[str]:
+        """Shows a check's result. `is_short` asks for a version that needs fewer lines."""
         terminal = self.terminal
         if verdict.state == "missing":
-            return self._missing(exercise, verdict.said)
+            return self._missing(exercise, verdict.message)
         if verdict.state == "broken":
             return [terminal.paint("yellow", "  This can't be checked now:"),
-                    *(piece for line in claims.errors(verdict.said)[:12]
+                    *(piece for line in claims.errors(verdict.message)[:12]
                       for piece in terminal.wrap(line.strip()))]
         if verdict.state == "compiler":
-            return self._compiler(exercise, verdict.said)
+            return self._compiler(exercise, verdict.message)
         lines = self.unjudged(exercise, verdict)
         passed = [exercise.claim(test) for test in verdict.passed]
         if is_short and len(passed) > 1:
             passed = [f"{len(passed)} tests pass"]
         for one in passed:
-            lines += self._listed(terminal.paint("green", "\u2713"), one)
+            lines += self._list_item(terminal.paint("green", "\u2713"), one)
         if verdict.failed is None:
             return lines
         lines += self._failed(exercise, verdict.failed, difference, is_short)
-        # Not those about the course's own headers.
+        # Show the first warning about the learner's file, and none about the course's headers.
         warning = next((line for line in verdict.warnings.split("\n")
                         if "warning: " in line
                         and line.startswith(str(self.mine.file(exercise)))), "")
         if warning:
-            lines += ["", *terminal.wrap(self._with_names(exercise, warning))]
+            lines += ["", *terminal.wrap(self._with_short_path(exercise, warning))]
         waiting = len(exercise.tests) - len(verdict.passed) - len(verdict.unjudged) - 1
         if waiting > 0 and verdict.failed.test in exercise.tests:
             tests = "test runs" if waiting == 1 else "tests run"
@@ -128,6 +133,7 @@ class Pages:
         return lines
 
     def _missing(self, exercise: Exercise, names: str) -> list[str]:
+        """Names the functions that the file lacks, and says how to get them back."""
         terminal = self.terminal
         lines = [terminal.paint("yellow", "  Your file does not have:"),
                  *terminal.wrap(names, 4), ""]
@@ -143,16 +149,18 @@ class Pages:
         return [*lines, "  Press r to get the starting code."]
 
     def unjudged(self, exercise: Exercise, verdict: Verdict) -> list[str]:
-        """The checks at which the simulated kernel has abstained."""
+        """Lists the tests that the simulated kernel could not judge, and says why."""
+        mark = self.terminal.paint("yellow", "?")
         lines = [line for test in verdict.unjudged
-                 for line in self._listed(self.terminal.paint("yellow", "?"), exercise.claim(test))]
+                 for line in self._list_item(mark, exercise.claim(test))]
         for why in dict.fromkeys(verdict.unjudged.values()):
             lines += [*self.terminal.wrap(f"{why} Only the tests on real sockets judge your "
                                           "function, and they notice fewer mistakes.", 4), ""]
         return lines
 
-    def about(self, exercise: Exercise, verdict: Verdict | None) -> Exercise:
-        """The exercise whose hint fits: of a whole file, the one whose check fails."""
+    def exercise_for_hint(self, exercise: Exercise, verdict: Verdict | None) -> Exercise:
+        """Returns the exercise whose hint to show. For a whole file, that is the part whose test
+        fails."""
         failed = verdict.failed.test if verdict and verdict.failed else ""
         return next((part for part in self.course.parts(exercise) if failed in part.tests),
                     exercise)
@@ -164,12 +172,13 @@ class Pages:
                     "you save any exercise before they finish, this one comes back later.")]
 
     def done(self, verdict: Verdict) -> list[str]:
-        rest = f", and so do {verdict.said}" if verdict.said else ""
+        rest = f", and so do {verdict.message}" if verdict.message else ""
         return [self.terminal.paint("green", "  Done.")
                 + f" Your tests pass{rest}: {verdict.seconds:.1f} s."]
 
     def question(self, question: Question, answer: int) -> list[str]:
-        """What happens without a rule? Then the answer, and the tape."""
+        """Shows the closing question. Once `answer` is not 0, also shows the right answer, and a
+        diagram or the test's code as evidence."""
         terminal = self.terminal
         colours = {"-": "red", "+": "green", " ": "dim"}
         lines = [terminal.paint("green", "  Done.") + " One question. Somebody changes the "
@@ -178,13 +187,13 @@ class Pages:
                  "  What can happen now?", ""]
         for number, symptom in enumerate(question.symptoms, 1):
             mark = "\u25b6" if answer and number == question.right else " "
-            lines += self._listed(f"{mark} {number}", symptom)
+            lines += self._list_item(f"{mark} {number}", symptom)
         if not answer:
             return [*lines, "", f"  Press 1 to {len(question.symptoms)}, or n for the "
                     "next step."]
-        said = ("Yes." if answer == question.right else
+        result = ("Yes." if answer == question.right else
                 f"No, it is {question.right}.")
-        lines += ["", *wrapped(f"{said} The rule: {question.rule}.", terminal, "  ")]
+        lines += ["", *wrapped(f"{result} The rule: {question.rule}.", terminal, "  ")]
         if question.difference:
             lines += ["", *drawing.draw(question.difference, terminal.width,
                                         "without the rule:", "with it:")]
@@ -192,19 +201,19 @@ class Pages:
             lines += ["", *self.test_code(question.failed)]
         return lines
 
-    def _with_names(self, exercise: Exercise, said: str) -> str:
-        """What the compiler says, with the file's name as the learner knows it."""
+    def _with_short_path(self, exercise: Exercise, output: str) -> str:
+        """Shortens the path of the learner's file in a tool's output."""
         file = self.mine.file(exercise)
-        return said.replace(str(file), contracts.relative(file, self.home))
+        return output.replace(str(file), contracts.relative(file, self.home))
 
-    def _compiler(self, exercise: Exercise, said: str) -> list[str]:
-        """The first errors, with the names as the learner knows them."""
-        lines = self._with_names(exercise, said).strip().split("\n")
+    def _compiler(self, exercise: Exercise, output: str) -> list[str]:
+        """Shows the compiler's output, from its first error on."""
+        lines = self._with_short_path(exercise, output).strip().split("\n")
         first = next((at for at, line in enumerate(lines)
                       if "error:" in line or "undefined reference" in line), 0)
         shown = lines[first:first + _COMPILER_LINES_MAX]
-        # A switch over all values of an enum is not enough for g++. After another
-        # error, such as a missing brace, this one means nothing.
+        # g++ demands a return even after a switch over all values of an enum. The advice appears
+        # only if this error is the first: after a missing brace, for example, it would mislead.
         help_with_return = self.terminal.wrap(
             "Each way through the function needs a return. Behind a switch that "
             "handles all cases, write std::abort();") \
@@ -214,21 +223,25 @@ class Pages:
 
     def _failed(self, exercise: Exercise, failed: Failed,
                 difference: Difference | None, is_short: bool) -> list[str]:
+        """Explains a failed test: its story, its message, and a diagram or the test's code."""
         terminal = self.terminal
         source = claims.source(self.course.root, failed.test)
-        report = claims.broken_rule(failed.said)
-        lines = self._listed(terminal.paint("red", "\u2717"),
+        report = claims.broken_rule(failed.message)
+        lines = self._list_item(terminal.paint("red", "\u2717"),
                              report[0] if report else self._story(exercise, failed, source))
-        for one in report[1:]:  # the calls are a table
-            lines += [f"    {one}"] if one.startswith(" ") else terminal.wrap(one, 4)
+        for line_of_report in report[1:]:
+            if line_of_report.startswith(" "):  # a row in the table of system calls
+                lines.append(f"    {line_of_report}")
+            else:
+                lines += terminal.wrap(line_of_report, 4)
         if failed.test != "sim" and not report:
-            finding = self._with_names(exercise, claims.finding(failed.said))
+            finding = self._with_short_path(exercise, claims.finding(failed.message))
             lines += ["", *terminal.wrap(finding, 4)]
         if failed.fault:
-            lines += terminal.wrap("Probably here: " + self._with_names(
+            lines += terminal.wrap("Probably here: " + self._with_short_path(
                 exercise, failed.fault), 4)
         if source:
-            line = claims.failing_line(failed.said, failed.test.split(".")[0])
+            line = claims.failing_line(failed.message, failed.test.split(".")[0])
             lines.append(terminal.paint("dim", f"    {source.path}:{line or source.line}"))
         printed = failed.printed.strip("\n").split("\n")[-_PRINTED_LINES_MAX:]
         if any(printed):
@@ -241,9 +254,10 @@ class Pages:
         return [*lines, "", *self._code(failed, 8 if is_short else 24)]
 
     def _story(self, exercise: Exercise, failed: Failed, source: claims.Source | None) -> str:
-        """What the test has done, and what should have followed."""
+        """Returns the paragraph that explains the failure: the test's *story* from tests.md, or
+        else a sentence made of the test's name and comment."""
         if failed.test == "sim":
-            return f"Your tests pass, but the simulator finds a bug: {failed.said}"
+            return f"Your tests pass, but the simulator finds a bug: {failed.message}"
         if failed.test in exercise.stories:
             return exercise.stories[failed.test]
         rule = exercise.claim(failed.test).removesuffix(".")
@@ -253,7 +267,7 @@ class Pages:
         return f"Your tests pass, but the course's test of this rule fails: {rule}. {comment}"
 
     def test_code(self, failed: Failed) -> list[str]:
-        """With its comment."""
+        """Shows the failed test's comment and code."""
         source = claims.source(self.course.root, failed.test)
         comment = self.terminal.wrap(source.comment) if source and source.comment else []
         return [*comment, *self._code(failed, 24)]
@@ -262,20 +276,20 @@ class Pages:
         source = claims.source(self.course.root, failed.test)
         if source is None:
             return []
-        line = claims.failing_line(failed.said, failed.test.split(".")[0])
-        # A test's name may be the answer.
+        line = claims.failing_line(failed.message, failed.test.split(".")[0])
+        # Leave out the line with the test's name, which may give the answer away.
         return [one for one in claims.marked_lines(source, line, lines_max) if "TEST(" not in one]
 
     def keys(self, wanted: str) -> list[str]:
-        """The keys that do something now."""
+        """Lists the keys whose letters are in `wanted`, and always "b"."""
         return ["", *self.terminal.key_lines([f"{key} {name}" for key, name in KEYS
                                               if key in wanted + "b"])]
 
     def hint(self, exercise: Exercise, level: int,
              verdict: Verdict | None = None) -> list[str]:
-        """A question first; then what the course's function uses; then its
-        comments, or the exercise's plan."""
-        lines = wrapped(self.about(exercise, verdict).hint, self.terminal, "  ")
+        """Shows the hints up to `level`. Level 1 is a leading question. Level 2 adds the names that
+        the solution uses. Level 3 adds the exercise's plan, or else the solution's comments."""
+        lines = wrapped(self.exercise_for_hint(exercise, verdict).hint, self.terminal, "  ")
         solution = self.course.solution(exercise)
         if level >= 2:
             for shipped in solution.values():
@@ -286,7 +300,7 @@ class Pages:
         if level >= 3 and exercise.plan:
             lines.append("")
             for number, step in enumerate(exercise.plan, 1):
-                lines += self._listed(str(number), step)
+                lines += self._list_item(str(number), step)
         elif level >= 3:
             for shipped in solution.values():
                 lines += ["", f"  {shipped.signature} {{",
@@ -297,7 +311,7 @@ class Pages:
         return lines
 
     def solution(self, exercise: Exercise) -> list[str]:
-        """The learner's functions beside the course's, or above them."""
+        """Shows the learner's functions beside the course's, or above them in a narrow window."""
         mine = self.mine.text_of(exercise).replace("\r", "").split("\n")
         course = "\n".join(shipped.text for shipped in self.course.solution(
             exercise).values()).rstrip().split("\n")

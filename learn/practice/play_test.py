@@ -1,7 +1,9 @@
 #!/usr/bin/env python3
-"""Does ./practice play link a server with a learner's function in it?
+"""Tests that ./practice play links a server that contains the learner's functions.
 
 play_test.py stage0_kv/practice_server.json
+
+The argument names the server's kit, its precompiled objects: see kit.bzl.
 """
 import pathlib
 import subprocess
@@ -26,9 +28,9 @@ class PlayTest(unittest.TestCase):
 
     def build(self, done):
         used = play.build(COURSE, self.mine, self.kits, done, self.program)
-        said = subprocess.run([self.program, "--version"], capture_output=True,
+        version = subprocess.run([self.program, "--version"], capture_output=True,
                               text=True, check=True).stdout
-        self.assertIn("stage0_kv", said)
+        self.assertIn("stage0_kv", version)
         return used
 
     def test_a_server_of_the_courses_functions_runs(self):
@@ -50,21 +52,21 @@ class PlayTest(unittest.TestCase):
         name, = exercise.functions
         file = self.mine.file(exercise)
         file.parent.mkdir(parents=True)
-        tree = self.mine.path / "tree"  # with a header of its own
+        tree = self.mine.path / "tree"  # a course to which the test can add headers
         (tree / "common").mkdir(parents=True)
         for one in [COURSE.root / exercise.stage, *(COURSE.root / "common").iterdir()]:
             (tree / one.relative_to(COURSE.root)).symlink_to(one)
         bench = kits.Workbench(Course(tree), self.mine.build)
 
-        def is_compiled(words, header):
-            body = f'  return {{.value = "{words}"}};\n'
+        def is_compiled(marker, header):
+            body = f'  return {{.value = "{marker}"}};\n'
             file.write_text(mistakes.file_with(exercise, {name: body}))
             if not (tree / "common" / header).exists():
                 (tree / "common" / header).touch()
             with mock.patch.object(bench, "compile", wraps=bench.compile) as compiler:
-                made, = play.compile_functions(bench, self.mine, self.kits, [exercise],
+                object_file, = play.compile_functions(bench, self.mine, self.kits, [exercise],
                                                self.mine.build).values()
-            self.assertIn(words.encode(), made.read_bytes())
+            self.assertIn(marker.encode(), object_file.read_bytes())
             return compiler.called
 
         self.assertEqual([True, False, True, True], [

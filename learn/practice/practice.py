@@ -1,4 +1,4 @@
-"""python3 -m learn.practice.practice, as earlier releases name the program of ./practice."""
+"""Keeps `python3 -m learn.practice.practice` working; the program is learn/path/practice.py."""
 import runpy
 
 runpy.run_module("learn.path.practice", run_name="__main__")

@@ -1,13 +1,14 @@
-"""Which exercises are done: mine/progress.txt, a line for each.
+"""Records which exercises and steps are done, in mine/progress.txt.
 
-    6.4 done 3f2a90c1d5e7       6.4 seen
+Each line has an id and a *note*:
 
-"seen" stands for an exercise whose solution was shown before it was done. The
-digest is that of the learner's function, and of the learner's own that it calls,
-without spaces and comments: if one of them changes, the exercise is open again
-until it is checked. A step of the path without a function, such as a stretch of
-reading, is "done unjudged". Lines that say something else are left out, so two
-machines' files can be merged line by line.
+    6.4 done 3f2a90c1d5e7      The exercise has passed, with code that has this digest.
+    6.4 seen                   Its solution was shown before it was done.
+    level-1 done unjudged      A step without code, such as a level or a reading, is done.
+
+The digest covers the learner's functions and the helpers that they call, without spaces and
+comments. If that code changes, the exercise is open again until it is checked. Other lines
+are ignored, so the files of two machines can be merged line by line.
 """
 import collections
 import enum
@@ -33,12 +34,12 @@ class Progress:
     def __init__(self, mine: Mine) -> None:
         self.mine = mine
         self.path = mine.path / FILE
-        self._lock = threading.Lock()  # a check has a thread of its own
+        self._lock = threading.Lock()  # A check writes from its own thread.
 
     def state(self, exercise: Exercise) -> State:
         notes = self._read()[exercise.id]
         was_done = any(note.startswith("done ") for note in notes)
-        if not was_done or not notes & set(map(_done, self.mine.texts_of(exercise))):
+        if not was_done or not notes & set(map(_done_note, self.mine.texts_of(exercise))):
             return State.OPEN
         return State.DONE_AFTER_SOLUTION if "seen" in notes else State.DONE
 
@@ -46,36 +47,38 @@ class Progress:
         return "seen" in self._read()[exercise.id]
 
     def mark_done(self, exercise: Exercise, written: str) -> None:
-        """`written` is what was checked. The file may have changed since."""
-        self._change(exercise.id, lambda notes: notes & {"seen"} | {_done(written)})
+        """Records that the code `written` has passed. The file may have changed since the check."""
+        self._change(exercise.id, lambda notes: (notes & {"seen"}) | {_done_note(written)})
 
     def mark_wrong(self, exercise: Exercise, written: str) -> None:
-        """What was done may fail when the course has changed."""
-        self._change(exercise.id, lambda notes: notes - {_done(written)})
+        """Records that `written` has failed. Code that once passed may fail in a newer course."""
+        self._change(exercise.id, lambda notes: notes - {_done_note(written)})
 
     def mark_seen(self, exercise: Exercise) -> None:
+        """Records that the learner has seen the solution, unless the exercise is done."""
         if self.state(exercise) == State.OPEN:
             self._change(exercise.id, lambda notes: notes | {"seen"})
 
     def forget(self, exercise: Exercise) -> None:
-        """It begins anew."""
+        """Deletes all notes on the exercise, so that the learner can start over."""
         self._change(exercise.id, lambda notes: set())
 
     def is_ticked(self, step: str) -> bool:
+        """Whether tick() has marked the step as done."""
         return _UNJUDGED in self._read()[step]
 
     def tick(self, step: str) -> None:
-        """The learner has won a level, or left behind a step that nothing judges."""
+        """Marks a step without code as done, such as a level that is won or a page that is read."""
         self._change(step, lambda notes: {_UNJUDGED})
 
     def count(self, exercises: list[Exercise]) -> int:
-        """How many of them are done."""
+        """Returns how many of the exercises are done."""
         return sum(self.state(one) != State.OPEN for one in exercises)
 
     def next_open(self, chosen: list[Exercise],
                   last: Exercise | None = None) -> Exercise | None:
-        """The next exercise after `last` that is not done. Behind the end, those
-        follow that were skipped."""
+        """Returns the first open exercise after `last`, wrapping around to those that were skipped.
+        Returns None if no other exercise is open."""
         at = chosen.index(last) if last in chosen else -1
         for one in chosen[at + 1:] + chosen[:max(0, at)]:
             if self.state(one) == State.OPEN:
@@ -83,6 +86,7 @@ class Progress:
         return None
 
     def _change(self, name: str, change: Callable[[set[str]], set[str]]) -> None:
+        """Replaces the notes of the id `name` with change(notes), and saves the file."""
         with self._lock:
             notes = self._read()
             before = notes[name]
@@ -94,6 +98,7 @@ class Progress:
             write_atomically(self.path, "".join(lines).encode())
 
     def _read(self) -> dict[str, set[str]]:
+        """Returns the notes by id."""
         notes: dict[str, set[str]] = collections.defaultdict(set)
         try:
             text = self.path.read_text(encoding="utf-8", errors="replace")
@@ -106,9 +111,9 @@ class Progress:
         return notes
 
 
-def _done(written: str) -> str:
-    """The note that a function is done. It must stay the same in each release."""
-    # The first ones took || for two signs.
+def _done_note(written: str) -> str:
+    """Returns the note "done DIGEST" for this code. No release may change its result."""
+    # The first releases split || into two tokens, and their digests must stay valid.
     words = ["| |" if token.text == "||" else token.text
              for token in functions.tokens(written)]
     digest = hashlib.sha256(" ".join(words).encode("utf-8", "replace")).hexdigest()

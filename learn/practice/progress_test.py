@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
-"""Does ./practice know what is done, and where the learner stopped?"""
+"""Tests which exercises count as done after edits, and which exercise comes next."""
 import pathlib
 import tempfile
 import unittest
 
-from learn.practice import made_up_course, mine
+from learn.practice import fake_course, mine
 from learn.practice.progress import Progress, State
 
 WRITTEN = """\
@@ -22,7 +22,7 @@ class ProgressTest(unittest.TestCase):
     def setUp(self):
         scratch = tempfile.TemporaryDirectory()
         self.addCleanup(scratch.cleanup)
-        self.course = made_up_course.make(pathlib.Path(scratch.name) / "tree")
+        self.course = fake_course.make(pathlib.Path(scratch.name) / "tree")
         self.mine = mine.Mine(pathlib.Path(scratch.name) / "mine", self.course)
         self.mine.prepare()
         self.progress = Progress(self.mine)
@@ -34,30 +34,31 @@ class ProgressTest(unittest.TestCase):
         self.file.parent.mkdir(exist_ok=True)
         self.file.write_text(text)
 
-    def do(self, exercise):
+    def mark_done(self, exercise):
         self.progress.mark_done(exercise, self.mine.text_of(exercise))
 
-    def states(self):
+    def done_flags(self):
+        """Returns, for each exercise, whether it is done."""
         return [self.progress.state(one) != State.OPEN
                 for one in self.course.exercises]
 
     def test_a_function_is_done_until_its_code_changes(self):
-        self.do(self.first)
+        self.mark_done(self.first)
         self.save("// A comment.\n" + WRITTEN.replace("{ return a", "{\n  return a"))
-        self.assertEqual([True, False, False], self.states())
+        self.assertEqual([True, False, False], self.done_flags())
         self.save(WRITTEN.replace("a + mine", "a - mine"))
-        self.assertEqual([False, False, False], self.states())
+        self.assertEqual([False, False, False], self.done_flags())
 
     def test_what_was_done_in_an_earlier_release_is_done(self):
         self.save(WRITTEN.replace("a + mine()", 'a || mine() == *"||"'))
         (self.mine.path / "progress.txt").write_text("0.1 done 43a58433efdc\n")
-        self.assertEqual([True, False, False], self.states())
+        self.assertEqual([True, False, False], self.done_flags())
 
     def test_a_helper_that_changes_opens_the_exercises_that_call_it(self):
-        self.do(self.first)
-        self.do(self.second)
+        self.mark_done(self.first)
+        self.mark_done(self.second)
         self.save(WRITTEN.replace("two() { return 2; }", "two() { return 3; }"))
-        self.assertEqual([False, True, False], self.states())
+        self.assertEqual([False, True, False], self.done_flags())
 
     def test_what_was_saved_during_a_check_is_not_done(self):
         checked = self.mine.text_of(self.first)
@@ -66,7 +67,7 @@ class ProgressTest(unittest.TestCase):
         self.assertEqual(State.OPEN, self.progress.state(self.first))
 
     def test_what_fails_is_done_no_more(self):
-        self.do(self.first)
+        self.mark_done(self.first)
         self.progress.mark_wrong(self.first, self.mine.text_of(self.first))
         self.assertEqual(State.OPEN, self.progress.state(self.first))
 
@@ -76,13 +77,13 @@ class ProgressTest(unittest.TestCase):
         self.assertEqual(self.third, self.progress.next_open(chosen, self.second))
         self.assertEqual(self.first, self.progress.next_open(chosen, self.third))
         for exercise in self.first, self.second:
-            self.do(exercise)
+            self.mark_done(exercise)
         self.assertIsNone(self.progress.next_open(chosen, self.third))
 
     def test_a_file_that_can_not_be_read_stops_no_page(self):
-        self.do(self.first)
+        self.mark_done(self.first)
         self.file.write_bytes(WRITTEN.encode("utf-16"))
-        self.assertEqual([False, False, False], self.states())
+        self.assertEqual([False, False, False], self.done_flags())
         self.assertEqual(1, self.mine.line_of(self.first))
 
 

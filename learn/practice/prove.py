@@ -1,21 +1,19 @@
 #!/usr/bin/env python3
-"""Is each exercise one? Builds and runs what a learner would.
+"""Validates the exercises of a stage, by building and running answers as a learner would.
 
   prove.py [--quick] KITS_DIRECTORY [ID ...]
 
-1. At its start an exercise compiles, and one of its tests fails.
-2. With the course's functions in the learner's file, all its tests pass. So they
-   do with each other answer that is known to be right, and with what a learner
-   has written with an earlier release.
-3. The last question has one right answer.
-4. The exercise's own tests notice each known mistake.
-5. Some test notices whatever is left out of the course's functions, or exchanged.
-   What none does is as right, and equal.md says why. --quick leaves this out.
+1. The starting code compiles, and fails at least one of the exercise's tests.
+2. The course's functions pass all tests. So does each other answer that is known to be
+   right, and the solution of each earlier release.
+3. The closing question has exactly one right answer.
+4. The exercise's own tests catch each known mistake.
+5. Some test catches each generated mutant of the course's functions, unless equal.md
+   explains why the mutant is right too. --quick skips this step.
 
-KITS_DIRECTORY has the kits of a stage, as bazel-bin/stage6_election.
+KITS_DIRECTORY has the stage's kits (see kit.bzl), such as bazel-bin/stage6_election.
 """
 import argparse
-import collections
 import pathlib
 import sys
 import tempfile
@@ -25,10 +23,10 @@ from collections.abc import Iterable
 if not __package__:  # It was started by its path.
     sys.path[0] = str(pathlib.Path(__file__).resolve().parents[2])
 
-from learn.practice import functions, mistakes, released, unnoticed
+from learn.practice import functions, mistakes, released, surviving_mutants
 from learn.practice.course import Course, Exercise, Failure
 from learn.practice.kits import BuildError, Workbench, load_kits
-from learn.practice.rest import Rest
+from learn.practice.regression import RegressionSuites
 from learn.practice.verdicts import Checker
 from learn.practice.written import with_functions
 
@@ -36,29 +34,31 @@ Bodies = dict[str, str]  # of an exercise's functions, by signature
 
 
 class Prover:
+    """Validates one exercise. `directory` has the stage's kits."""
+
     def __init__(self, course: Course, exercise: Exercise, directory: pathlib.Path,
                  bench: Workbench, earlier: dict[str, released.Solutions]) -> None:
         self.course = course
         self.exercise = exercise
-        self.earlier = earlier  # what releases had as solutions
+        self.earlier = earlier  # the solutions of each earlier release
         kits, self.core = (
             load_kits((directory / f"practice_{name}.json").resolve(), exercise.stage)
             for name in (exercise.id, "core"))
         self.checker = Checker(course, exercise, kits, bench)
 
     def failing(self, bodies: Bodies, tests: Iterable[str]) -> dict[str, str]:
-        """What each of the tests says that fails with these functions."""
+        """Builds the bodies, runs the tests, and returns the message of each test that fails."""
         checker = self.checker
         text = mistakes.file_with(self.exercise, bodies)
-        # As a learner's: what the course had earlier has today's name.
+        # Prepare the text as a learner's file is prepared: it may come from an earlier release.
         text = with_functions(self.course, self.exercise, text,
                               self.exercise.functions)
         programs = checker.build(text, checker.work / "mine.cc")
-        return {test: failed.said for test in tests
+        return {test: failed.message for test in tests
                 if (failed := checker.run_test(programs, test))}
 
     def released_answers(self) -> dict[str, Bodies]:
-        """Those that differ from today's solution."""
+        """Returns the earlier releases' solutions that differ from the current one, by a label."""
         def code(bodies: Bodies) -> str:
             return functions.code_of("\n".join(map("".join, bodies.items())))
 
@@ -72,34 +72,36 @@ class Prover:
         return found
 
     def prove_right(self, answers: dict[str, Bodies]) -> list[str]:
-        """What fails of that which must pass, with all that "Done" needs."""
-        wrong = []
+        """Checks that each answer passes the exercise's tests and the regression suites. Returns a
+        line for each failure."""
+        problems = []
         for name, bodies in answers.items():
             failed = self.failing(bodies, self.exercise.tests)
-            if not failed and (other := Rest(self.checker).check(self.core).failed):
-                failed = {other.test: other.said}
-            wrong += [f"{name}: fails {test}: {said[:300]}"
-                      for test, said in failed.items()]
-        return wrong
+            if not failed and (other := RegressionSuites(self.checker).check(self.core).failed):
+                failed = {other.test: other.message}
+            problems += [f"{name}: fails {test}: {message[:300]}"
+                      for test, message in failed.items()]
+        return problems
 
     def prove(self, is_quick: bool) -> list[str]:
-        """What is wrong."""
+        """Returns a line for each problem with the exercise; [] if it is valid."""
         course, exercise = self.course, self.exercise
-        if exercise.is_whole_file:  # its parts are proved
+        if exercise.is_whole_file:  # Its parts are validated as exercises of their own.
             return self.prove_right(self.released_answers())
         failed = self.failing(course.start(exercise), exercise.tests)
-        wrong = [] if failed else ["passes at the start"]
-        wrong += self.prove_right({
+        problems = [] if failed else ["passes at the start"]
+        problems += self.prove_right({
             "the course's functions": course.bodies(exercise), **self.released_answers(),
             **{one.name: one.bodies for one
                in mistakes.answers(course, exercise, exercise.right)}})
-        if exercise.stay_true:
+        if exercise.impossible_symptoms:
             asked = mistakes.asked_about(course, exercise)
-            failed = self.failing(asked.bodies, [exercise.about, *exercise.stay_true])
-            if [*failed] != [exercise.about]:
-                wrong.append(f"the last question: {asked.name} breaks "
+            failed = self.failing(asked.bodies,
+                                  [exercise.question_test, *exercise.impossible_symptoms])
+            if [*failed] != [exercise.question_test]:
+                problems.append(f"the last question: {asked.name} breaks "
                              + ", ".join(failed))
-        return wrong + unnoticed.find(self.checker, self.core, is_quick)
+        return problems + surviving_mutants.find(self.checker, self.core, is_quick)
 
 
 def main() -> int:
@@ -119,25 +121,26 @@ def main() -> int:
     for release, solutions in earlier.items():
         if not solutions:
             print(f"not checked: this clone does not have the release {release}")
-    count: collections.Counter[bool] = collections.Counter()
+    failures = 0
     with tempfile.TemporaryDirectory() as scratch:
         bench = Workbench(course, pathlib.Path(scratch))
-        # Those of a file together: they share a precompiled header.
+        # Sort by file, because the exercises of one file share a precompiled header.
         for exercise in sorted(chosen, key=lambda one: one.file):
             began = time.monotonic()
             try:
                 prover = Prover(course, exercise, directory, bench, earlier)
                 bench.precompile(prover.checker.kits, exercise.file)
-                wrong = prover.prove(options.quick)
+                problems = prover.prove(options.quick)
             except (BuildError, Failure) as error:
-                wrong = [str(error)[:2000]]
-            count[not wrong] += 1
-            print(f"{exercise.id}: {'BAD' if wrong else 'ok'}, "
+                problems = [str(error)[:2000]]
+            if problems:
+                failures += 1
+            print(f"{exercise.id}: {'BAD' if problems else 'ok'}, "
                   f"{time.monotonic() - began:.0f} s", flush=True)
-            for line in wrong:
+            for line in problems:
                 print(f"    {line}", flush=True)
-    print(f"{count[True]} tests passed, {count[False]} failed")
-    return 1 if count[False] else 0
+    print(f"{len(chosen) - failures} tests passed, {failures} failed")
+    return 1 if failures else 0
 
 
 if __name__ == "__main__":

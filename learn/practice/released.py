@@ -1,7 +1,7 @@
-"""What a learner has written with an earlier release of the course.
+"""Extracts the solutions and starting files of the course's earlier releases from git.
 
-They come from git's history, by the release's own tools. A shallow clone has no
-such history, and nothing to check: the nightly tests have all of it.
+Each release is unpacked and queried with its own tools. A shallow clone lacks the releases, so it
+gets empty results; the nightly tests have the full history.
 """
 import json
 import pathlib
@@ -13,7 +13,7 @@ import tempfile
 RELEASES = ("57fbc27", "4283934", "a0948d2", "80f3ba4", "8dbc316", "1538448", "d611650",
             "811b09e", "0b7c5ef")
 
-# Each of these runs in a release's tree, and prints JSON.
+# These scripts run in a release's tree. _START sets up, and each of the others prints JSON.
 _START = """
 import json, pathlib, sys, tempfile
 if pathlib.Path("learn/__init__.py").exists():
@@ -44,18 +44,20 @@ Solutions = dict[str, dict[str, str]]  # by exercise: bodies by signature
 
 
 def solutions(root: pathlib.Path, release: str) -> Solutions:
-    """Of all exercises; none if this clone does not have the release."""
+    """Returns the release's solutions of all exercises; {} if this clone lacks the release."""
     found: Solutions = json.loads(_run_in(root, release, _SOLUTIONS))
     return found
 
 
 def opened_files(root: pathlib.Path, release: str) -> dict[str, str]:
-    """By exercise: a learner's file in which only that one has been opened."""
+    """Returns, by exercise, the file that the release creates when it opens only that exercise."""
     found: dict[str, str] = json.loads(_run_in(root, release, _OPENED_FILES))
     return found
 
 
 def _run_in(root: pathlib.Path, release: str, script: str) -> bytes:
+    """Unpacks the release, runs the script there, and returns its output; "{}" without the
+    release."""
     with tempfile.TemporaryDirectory() as tree:
         archive = 'git -c "safe.directory=*" archive "$0" | tar --extract --directory "$1"'
         if subprocess.run(["sh", "-c", archive, release, tree], cwd=root,

@@ -1,4 +1,4 @@
-"""The Markdown of the course's pages, as a terminal shows it."""
+"""Renders the Markdown of the course's pages as lines for a terminal."""
 import html
 import pathlib
 import re
@@ -9,11 +9,12 @@ from learn.practice.terminal import TERM_COLOURS, Terminal
 
 PICTURE = re.compile(r"!\[(?P<description>[^]]*)\]\((?P<picture>\S+)\)")
 
-_ITEM = r" *(?:[-*]|\d+\.) "
+_ITEM = r" *(?:[-*]|\d+\.) "  # the mark of a list item
+# Matches one block. The name of the group that matches tells its kind.
 _BLOCK = re.compile("|".join([
     r"^ *```(?P<info>.*)\n(?P<code>(?s:.*?))^ *```$",
     PICTURE.pattern,
-    r"^#+ (?:Part \d+: )?(?P<heading>.*)",  # The path leaves some parts out.
+    r"^#+ (?:Part \d+: )?(?P<heading>.*)",  # Drops "Part N: ": the path skips some parts.
     r"(?P<table>^\|.*\n\|---.*(?:\n\|.*)*)",
     r"^(?P<indented>    .*(?:\n    .*)*)",
     rf"(?P<prose>(?:^{_ITEM}|\S).*(?:\n(?! *(?:```|$)).*)*)"]), re.MULTILINE)
@@ -21,15 +22,18 @@ _INLINE = re.compile("|".join([
     r"`(?P<code>[^`]+)`", r"<code>(?P<tagged>.*?)</code>",
     r"\[(?P<link>(?:[^][`]|`[^`]*`)+)\]\([^)]+\)",
     r"\*\*(?P<bold>.+?)\*\*", r"(?<!\w)\*(?P<term>[^\s*][^*]*)\*", r"</?(?:a|i)\b[^>]*>"]))
+# A log entry in a table of the playground, such as "[1 no-op]".
 _ENTRY = re.compile(r"[\[(<](?P<term>\d+) [a-z][^\])>]*[\])>]")
-# While a paragraph is wrapped, one character stands for each change of style.
+# While a paragraph is wrapped, one placeholder character stands for each change of style.
+# Afterwards it becomes an escape sequence (_COLOURED) or plain text (_PLAIN).
 _CODE, _END_OF_CODE, _BOLD, _END_OF_BOLD = _STYLES = "\x01", "\x02", "\x03", "\x04"
 _COLOURED = dict(zip(map(ord, _STYLES), ["\x1b[36m", "\x1b[39m", "\x1b[1m", "\x1b[22m"]))
 _PLAIN = dict(zip(map(ord, _STYLES), ["`", "`", "", ""]))
 
 
 def paragraphs(markdown: str, terminal: Terminal, folder: pathlib.Path) -> Iterator[list[str]]:
-    """`folder` is that of the page. A picture's text version is NAME.txt beside NAME.svg."""
+    """Yields the lines of each block. `folder` is the page's directory. The picture NAME.svg is
+    replaced by the text in NAME.txt, or else by its description."""
     for block in _BLOCK.finditer(markdown):
         if block["code"] is not None:
             lines = _code(block["info"], block["code"].splitlines(), terminal)
@@ -51,7 +55,7 @@ def paragraphs(markdown: str, terminal: Terminal, folder: pathlib.Path) -> Itera
 
 
 def wrapped(markdown: str, terminal: Terminal, mark: str = "") -> list[str]:
-    """One paragraph, or an item that hangs behind its mark."""
+    """Styles and wraps one paragraph. With `mark`, it is a list item with a hanging indent."""
     lines = textwrap.wrap(_styled(" ".join(markdown.split())).strip(), terminal.width,
                           initial_indent=mark, subsequent_indent=" " * len(mark),
                           break_long_words=False, break_on_hyphens=False)
@@ -59,12 +63,15 @@ def wrapped(markdown: str, terminal: Terminal, mark: str = "") -> list[str]:
 
 
 def diff_line(line: str, terminal: Terminal) -> str:
-    colour = "bold" if line.startswith(("--- ", "+++ ", "=== ")) else {
-        "-": "red", "+": "green", "@": "blue"}.get(line[:1])
+    """Colours one line of a diff."""
+    if line.startswith(("--- ", "+++ ", "=== ")):
+        return terminal.paint("bold", line)
+    colour = {"-": "red", "+": "green", "@": "blue"}.get(line[:1])
     return terminal.paint(colour, line) if colour else line
 
 
 def _styled(text: str) -> str:
+    """Replaces inline markup with the placeholders of _STYLES, and each link with its text."""
     def styled(span: re.Match[str]) -> str:
         if span["code"] or span["tagged"]:
             return _CODE + (span["code"] or html.unescape(span["tagged"])) + _END_OF_CODE
@@ -76,7 +83,8 @@ def _styled(text: str) -> str:
 
 
 def _code(info: str, lines: list[str], terminal: Terminal) -> list[str]:
-    """Long lines stay whole, so that a reader can copy a command."""
+    """Renders a code block; `info` is the text after its opening fence. Long lines are not wrapped,
+    so that a reader can copy a command."""
     lines = [diff_line(line, terminal) if info == "diff" else line for line in lines]
     if info.startswith("playground"):
         lines = [_playground_line(line, terminal) for line in lines]
@@ -86,16 +94,19 @@ def _code(info: str, lines: list[str], terminal: Terminal) -> list[str]:
 
 
 def _playground_line(line: str, terminal: Terminal) -> str:
-    """Colours its command, and each entry by its term."""
+    """Colours the line's command, and each log entry by its term."""
     line = re.sub(r"^> \S+(?: \S+)*", lambda typed: terminal.paint("blue", typed[0]), line)
     return _ENTRY.sub(lambda entry: terminal.paint(
         f"ink{int(entry['term']) % len(TERM_COLOURS)}", entry[0]), line)
 
 
 def _table(table: str, terminal: Terminal) -> Iterator[str]:
-    """Each row is an item, and each further cell a line with its column's name."""
-    names, _, *rows = ([cell.strip().replace("\\|", "|") for cell in re.split(r"(?<!\\)\|", row)]
-                       [1:-1] for row in table.split("\n"))
+    """Renders each row as a list item, with one line for each cell, labelled with its column."""
+    def cells_of(line: str) -> list[str]:
+        between_bars = re.split(r"(?<!\\)\|", line)[1:-1]
+        return [cell.strip().replace("\\|", "|") for cell in between_bars]
+
+    names, _separator, *rows = map(cells_of, table.split("\n"))
     for row in rows:
         if not any(names):
             yield from wrapped(": ".join(row), terminal, "- ")

@@ -1,8 +1,8 @@
 """Brings the tasks and the starting code in a learner's files up to date.
 
-An exercise's task stands in a comment above its function. Each of these two is replaced only
-if it is still what a release of the course wrote there, so nothing of the learner's is lost.
-released_starts.txt has their digests, by exercise. After a release, write it anew:
+An exercise's task is a comment above its function. The comment and the function are each replaced
+only if they are still as a release wrote them, so nothing that the learner wrote is lost.
+released_starts.txt has the released texts' digests, by exercise. Regenerate it after a release:
 
     python3 -m learn.practice.renewing
 """
@@ -21,6 +21,7 @@ _COMMENT = re.compile(r"(?:^//.*\n)+\Z", re.MULTILINE)
 
 
 def renew(mine: Mine) -> None:
+    """Updates each untouched task and each untouched function in the learner's files."""
     rows = (line.split() for line in _DIGESTS.read_text(encoding="ascii").splitlines())
     digests = {number: set(rest) for number, *rest in rows}
     for exercise in mine.course.exercises:
@@ -30,11 +31,12 @@ def renew(mine: Mine) -> None:
 
 
 def _renewed(course: Course, exercise: Exercise, digests: set[str], source: Source) -> str:
+    """Returns the file's text with the exercise updated. `digests` identify its released texts."""
     text = source.text
     found = written.find_in(text, exercise)
     for name, function in sorted(found.items(), key=lambda one: -one[1].start):
         comment, code = _parts_of(text, function)
-        # Under another title, the function was opened with its whole file, and began blank.
+        # Without this title, the function came from a whole-file exercise, and stays blank.
         if not comment.startswith(f"// {exercise.id} "):
             continue
         before = text[:function.start - len(comment)]
@@ -47,17 +49,18 @@ def _renewed(course: Course, exercise: Exercise, digests: set[str], source: Sour
 
 
 def _parts_of(text: str, function: Function) -> tuple[str, str]:
-    """The comment that stands directly above it, and the function itself."""
+    """Returns the comment directly above the function, and the function's own text."""
     comment = _COMMENT.search(text[:function.start])
     return comment[0] if comment else "", text[function.start:function.end]
 
 
 def _digest(text: str) -> str:
-    """An editor may have changed the spaces and the ends of the lines."""
+    """Hashes the text without whitespace, which an editor may have changed."""
     return hashlib.sha256("".join(text.split()).encode("utf-8", "replace")).hexdigest()[:10]
 
 
 def main() -> None:
+    """Regenerates released_starts.txt."""
     course = Course(pathlib.Path(__file__).resolve().parents[2])
     opened = [released.opened_files(course.root, release) for release in released.RELEASES]
     lines = []

@@ -13,13 +13,14 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 COURSE = Course(ROOT)
 EXERCISE = COURSE.get("6.6")
 
-# As release 811b09ea opens that exercise: with an older task, and two empty functions.
+# The file as release 811b09ea opens exercise 6.6: with an older task, and two empty functions.
 OLD = (ROOT / "learn/practice/opened_6.6_at_811b09ea.txt").read_text(encoding="utf-8")
 BLANK = "not_written_yet();"
 
 
 class RenewingTest(unittest.TestCase):
     def renewed(self, text):
+        """Returns the file after renew(). With "" as `text`, the exercise is freshly opened."""
         mine = Mine(pathlib.Path(self.enterContext(tempfile.TemporaryDirectory())), COURSE)
         mine.prepare()
         if text:

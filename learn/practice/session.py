@@ -1,14 +1,15 @@
-"""An exercise in the terminal, checked at each save. walk.py chooses the next one.
+"""The interactive loop of an exercise: handles keys, and checks the file after each save.
 
-The file's time is polled: inotify does not see a Windows editor under WSL2.
+learn/path/walk.py chooses the exercises, pages.py renders the screens, and checking.py runs the
+checks. The file is polled, because inotify does not see a Windows editor under WSL2.
 """
 import pathlib
 from collections.abc import Callable
 from typing import Protocol
 
-from learn.practice import editor, questions, tapes, timeline_page
+from learn.practice import editor, questions, traces, timeline_page
 from learn.practice.builds import Builds
-from learn.practice.checking import Check, News, words_of
+from learn.practice.checking import Check, CheckUpdate, describe_error
 from learn.practice.course import Course, Exercise, Failure
 from learn.practice.kits import Workbench
 from learn.practice.mine import Mine, Stamp, stamp
@@ -19,11 +20,15 @@ from learn.practice.verdicts import Verdict
 from learn.practice.written import is_at_start
 
 _POLL_SECONDS = 0.05
-_POLLS_UNTIL_GONE = 20
+_HINTS_MAX = 3
+_POLLS_UNTIL_GONE = 20  # An editor may remove the file briefly while it saves.
 
 
 class Playground(Protocol):
-    """Where the learner can watch a function that has failed its check."""
+    """A simulated cluster in which the learner can watch a function that has failed its check.
+
+    learn/playground/watching.py implements this interface.
+    """
 
     def runs(self, exercise: Exercise) -> bool: ...
 
@@ -33,6 +38,8 @@ class Playground(Protocol):
 
 
 class Session:
+    """The learner's work on one exercise at a time, with a shared queue of builds."""
+
     def __init__(self, course: Course, mine: Mine, terminal: Terminal,
                  home: pathlib.Path, chosen: list[Exercise],
                  listed: Callable[[], list[str]] = list,
@@ -41,30 +48,32 @@ class Session:
         self.mine = mine
         self.terminal = terminal
         self.chosen = chosen  # in the order in which they will be opened
-        self.listed = listed  # what `l` shows
+        self.listed = listed  # returns the lines that the key l shows
         self.playground = playground
         self.last_key = ""
         self.progress = Progress(mine)
         self.pages = Pages(course, mine, self.progress, terminal, home, chosen)
         self.builds = Builds(course, Workbench(course, mine.build))
-        self.check: Check | None = None  # the last one: it may still go on
+        self.check: Check | None = None  # the latest check, which may still be running
         self.exercise = chosen[0]
         self.verdict: Verdict | None = None
-        self.difference: tapes.Difference | None = None
+        self.difference: traces.Difference | None = None
         self.question: questions.Question | None = None
-        self.answer = 0  # to the question, from 1
-        self.hints = 0
-        self.saved: Stamp | None = None  # what was checked last
-        self.opened: Stamp | None = None  # the file, when the exercise was
-        self.seen: Stamp | None = None   # what the last step has found
-        self.polls_without = 0  # that have found no file
-        self.note = ""
-        self.has_grown = False  # the file, when the exercise was opened
-        self.is_reading = False  # something else than the verdict
-        self.has_news = False    # meanwhile
+        self.answer = 0  # to the closing question, from 1; 0: not answered
+        self.hints = 0  # the number of hints shown
+        # Stamps of the learner's file (see mine.stamp()) at three moments:
+        self.checked_stamp: Stamp | None = None  # when the latest check began
+        self.opened_stamp: Stamp | None = None   # when the exercise was opened
+        self.polled_stamp: Stamp | None = None   # at the previous poll
+        self.polls_without_file = 0  # in a row
+        self.note = ""  # shown below the page
+        self.has_file_grown = False  # Opening the exercise added functions to an existing file.
+        self.is_reading = False  # A hint or another screen is shown, and must not be replaced.
+        self.has_unseen_update = False  # A result has arrived while is_reading was set.
 
     def run(self, exercise: Exercise) -> str:
-        """Until a key of LEAVING, which it returns. A check goes on until close()."""
+        """Runs the exercise until the learner presses a key of LEAVING, and returns that key. A
+        running check continues in the background until close()."""
         self.open(exercise)
         while self.step():
             pass
@@ -79,61 +88,61 @@ class Session:
             self.check.wait()
 
     def check_once(self, exercise: Exercise) -> bool:
-        """Where nobody presses keys: one verdict. Returns whether it is done."""
+        """Checks the exercise once, without interaction. Returns whether it is done."""
         try:
             self.exercise = exercise
             self.mine.open(exercise)
-            for news in self.new_check().results(with_question=False):
-                self.take(news)
+            for update in self.new_check().results(with_question=False):
+                self.apply_update(update)
             self.show()
         finally:
             self.builds.close()
         return self.verdict is not None and self.verdict.state == "done"
 
     def step(self) -> bool:
-        """Looks for a key, and at the file. Returns whether to go on."""
+        """Polls the keyboard, the check and the file once. Returns False to leave the exercise."""
         key = self.last_key = self.terminal.key(_POLL_SECONDS)
         try:
             if key and not self.press(key):
                 return False
         except (Failure, OSError) as problem:  # such as a full disk
-            self.say(words_of(problem))
-        self.hear()
+            self.say(describe_error(problem))
+        self.poll_check()
         if self.terminal.has_changed:
             self.terminal.has_changed = False
             self.show()
         now = stamp(self.mine.file(self.exercise))
-        # An editor saves in several steps, which take some milliseconds.
-        is_at_rest, self.seen = now == self.seen, now
-        self.polls_without = 0 if now else self.polls_without + 1
-        if self.polls_without == _POLLS_UNTIL_GONE:
-            self.saved = self.question = self.difference = None
-            self.verdict = Verdict("missing", said="\n".join(self.exercise.functions))
+        # An editor saves in several steps, so wait until two polls see the same file.
+        is_stable, self.polled_stamp = now == self.polled_stamp, now
+        self.polls_without_file = 0 if now else self.polls_without_file + 1
+        if self.polls_without_file == _POLLS_UNTIL_GONE:
+            self.checked_stamp = self.question = self.difference = None
+            self.verdict = Verdict("missing", message="\n".join(self.exercise.functions))
             self.show()
-        if now and is_at_rest and now != self.saved:
+        if now and is_stable and now != self.checked_stamp:
             self.begin_check(now)
         self.terminal.status(f"  {self.status()}".rstrip())
         return True
 
-    def hear(self) -> None:
-        """Takes what the last check has found."""
-        for news in self.check.take() if self.check else []:
+    def poll_check(self) -> None:
+        """Fetches the latest check's new results, and shows them unless the learner is reading."""
+        for update in self.check.take_updates() if self.check else []:
             if self.check and self.check.exercise is self.exercise:
-                self.take(news)
+                self.apply_update(update)
                 if self.playground and self.can_watch():
                     self.playground.prepare(self.builds, self.exercise)
                 if self.is_reading:
-                    self.has_news = True
+                    self.has_unseen_update = True
                 else:
                     self.show()
 
-    def take(self, news: News) -> None:
-        self.verdict, self.difference = news.verdict, news.difference
-        self.question, self.note = news.question, news.note
+    def apply_update(self, update: CheckUpdate) -> None:
+        self.verdict, self.difference = update.verdict, update.difference
+        self.question, self.note = update.question, update.note
 
     def status(self) -> str:
-        """What happens behind the page."""
-        if self.has_news:
+        """Returns the status line, which says what is running in the background."""
+        if self.has_unseen_update:
             return "A result is ready: press Space."
         if not self.builds.exercise(self.exercise).done():
             return ("You can write. The tests are being prepared: "
@@ -143,16 +152,17 @@ class Session:
         return ""
 
     def begin_check(self, saved: Stamp) -> None:
-        """Of what was saved, as soon as it can begin."""
+        """Starts a check of the saved file if the build and the previous check have ended.
+        Otherwise step() calls this method again."""
         built = self.builds.exercise(self.exercise)
         if not built.done():
             return
         if self.check and not self.check.is_over:
-            # That of the exercise before goes on until the learner saves.
-            if saved != self.opened or self.check.exercise is self.exercise:
+            # The previous exercise's check may continue until the learner saves this one.
+            if saved != self.opened_stamp or self.check.exercise is self.exercise:
                 self.check.stop()
         elif built.exception() or self.builds.is_current(built.result()):
-            self.saved, self.answer, self.is_reading = saved, 0, False
+            self.checked_stamp, self.answer, self.is_reading = saved, 0, False
             self.check = self.new_check()
             self.check.start()
 
@@ -160,25 +170,26 @@ class Session:
         return Check(self.course, self.mine, self.progress, self.builds, self.exercise)
 
     def open(self, exercise: Exercise) -> None:
+        """Adds the exercise's starting code to the file if needed, and shows its page."""
         had_file = self.mine.file(exercise).exists()
-        self.has_grown = self.mine.open(exercise) and had_file
+        self.has_file_grown = self.mine.open(exercise) and had_file
         self.exercise = exercise
-        self.opened = stamp(self.mine.file(exercise))
-        self.verdict = self.difference = self.question = self.saved = None
+        self.opened_stamp = stamp(self.mine.file(exercise))
+        self.verdict = self.difference = self.question = self.checked_stamp = None
         self.note = ""
         self.hints = self.answer = 0
-        self.builds.hurry(exercise)
-        # What is needed next is built meanwhile.
+        self.builds.prioritize(exercise)
+        # While the learner writes, build the regression suites and the next exercise.
         self.builds.core(exercise.stage)
         following = self.progress.next_open(self.chosen, exercise)
         if following:
             self.builds.exercise(following)
         if is_at_start(self.course, exercise, self.mine.text(exercise)):
-            self.saved = stamp(self.mine.file(exercise))  # nothing to check yet
+            self.checked_stamp = stamp(self.mine.file(exercise))  # nothing to check yet
         self.show()
 
     def show(self) -> None:
-        self.is_reading = self.has_news = False
+        self.is_reading = self.has_unseen_update = False
         lines = self.page()
         if len(lines) > self.terminal.height:
             lines = self.page(is_short=True)
@@ -187,19 +198,20 @@ class Session:
         self.terminal.show(lines)
 
     def show_other(self, lines: list[str], keys: str) -> None:
-        """Until the next page, or the next save."""
+        """Shows another screen, which stays until the learner leaves it or saves."""
         self.is_reading = True
         self.terminal.show([*self.pages.title(self.exercise), "", *lines,
                             *self.pages.keys(keys)])
 
     def page(self, is_short: bool = False) -> list[str]:
+        """Returns the exercise's main screen. Each letter passed to pages.keys() offers a key."""
         pages, exercise, verdict = self.pages, self.exercise, self.verdict
         lines = [*pages.title(exercise), *pages.where(exercise), ""]
         if verdict and verdict.state == "unwritten":
             lines += pages.still_to_write(exercise, verdict)
         if verdict is None or verdict.state == "unwritten":
             reload = ("The function is new in your file: reload the file in "
-                      "your editor. " if self.has_grown else "")
+                      "your editor. " if self.has_file_grown else "")
             return [*lines, *pages.task(exercise), *pages.keys("hsenlq"),
                     *self.terminal.wrap(f"{reload}Write it in "
                                         f"{pages.file_name(exercise)}, and save.")]
@@ -212,12 +224,13 @@ class Session:
         if verdict.state == "passed":
             return [*lines, "", *pages.passed(), *pages.keys("hsenlq")]
         keys = "hstcenlq" if self.difference else "hsenlq"
-        keys += "w" * self.can_watch()
+        if self.can_watch():
+            keys += "w"
         return [*lines, *pages.keys(keys),
                 f"  Checked in {verdict.seconds:.1f} s. Save to try again."]
 
     def press(self, key: str) -> bool:
-        """Does what the key stands for. Returns False to leave the exercise."""
+        """Handles a key. Returns False to leave the exercise."""
         if key in LEAVING:
             return False
         actions = {"h": self.hint, "s": self.solution, "t": self.timeline,
@@ -233,14 +246,14 @@ class Session:
         return True
 
     def hint(self) -> None:
-        self.hints = min(self.hints + 1, 3)
-        # Below what it is about.
+        self.hints = min(self.hints + 1, _HINTS_MAX)
+        # The hint goes below the current page, so that both stay visible.
         self.is_reading = True
         self.terminal.write("\n".join(["", *self.pages.hint(
             self.exercise, self.hints, self.verdict), ""]))
 
     def solution(self) -> None:
-        """Asks once, unless the exercise is done."""
+        """Shows the solution. Asks for confirmation the first time, unless the exercise is done."""
         if (self.progress.state(self.exercise) == State.OPEN
                 and not self.progress.has_seen(self.exercise)):
             if not self.ask("Show the course's function before yours is done?"):
@@ -286,7 +299,7 @@ class Session:
                      "each save is checked. To open it with e, set EDITOR to your editor's name.")
 
     def say(self, text: str) -> None:
-        """Below the page."""
+        """Prints a message below the page."""
         self.terminal.write("\n" + "\n".join(self.terminal.wrap(text)) + "\n")
 
     def show_list(self) -> None:
@@ -294,6 +307,6 @@ class Session:
         self.terminal.show([*self.listed(), *self.pages.keys("nq"), "  Space goes back."])
 
     def restore(self) -> None:
-        """The function is not in the file any more."""
+        """Adds the starting code of any function that is missing from the file."""
         if self.mine.open(self.exercise):
             self.show()

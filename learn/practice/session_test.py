@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""What does ./practice do at a key, and at a save? Without a compiler."""
+"""Tests how a Session reacts to keys and to saves. The builds and the checks are fakes."""
 import concurrent.futures
 import os
 import pathlib
@@ -11,15 +11,15 @@ import types
 import unittest
 import unittest.mock as mock
 
-from learn.practice import checking, editor, limits, made_up_course, mine, tapes, timeline_page
+from learn.practice import checking, editor, limits, fake_course, mine, traces, timeline_page
 from learn.practice.kits import BuildError
 from learn.practice.session import Session
 from learn.practice.terminal import Terminal
 from learn.practice.verdicts import Verdict
 
 
-class MadeUpTerminal(Terminal):
-    """Keys are typed by a test, and the last page is kept."""
+class FakeTerminal(Terminal):
+    """Takes its keys from `typed`, and keeps the last output in `page`."""
 
     def __init__(self):
         super().__init__()
@@ -39,19 +39,19 @@ class SessionTest(unittest.TestCase):
         scratch = tempfile.TemporaryDirectory()
         self.addCleanup(scratch.cleanup)
         home = pathlib.Path(scratch.name)
-        course = made_up_course.make(home / "tree")
+        course = fake_course.make(home / "tree")
         self.mine = mine.Mine(home / "mine", course)
         self.mine.prepare()
-        self.terminal = MadeUpTerminal()
+        self.terminal = FakeTerminal()
         self.session = Session(course, self.mine, self.terminal, home,
                                course.exercises)
         built = concurrent.futures.Future()
         built.set_result(None)
         self.session.builds = types.SimpleNamespace(
-            exercise=lambda _: built, core=lambda _: built, hurry=lambda _: None,
+            exercise=lambda _: built, core=lambda _: built, prioritize=lambda _: None,
             is_current=lambda _: True, forget=lambda: None, close=lambda: None)
-        self.judged = []
-        self.may_end = threading.Event()  # a check
+        self.judged = []  # the text of the file at each check
+        self.may_end = threading.Event()  # While it is clear, a check blocks half-way.
         self.may_end.set()
         patch = mock.patch.object(checking.Check, "results", self.results)
         patch.start()
@@ -60,14 +60,14 @@ class SessionTest(unittest.TestCase):
         self.file = self.mine.file(course.exercises[0])
 
     def results(self, with_question):
-        """Instead of those of a Check."""
+        """Stands in for Check.results()."""
         self.judged.append(self.file.read_text())
-        yield checking.News(Verdict("compiler", said="at first"))
+        yield checking.CheckUpdate(Verdict("compiler", message="at first"))
         self.may_end.wait()
-        yield checking.News(Verdict("compiler", said="in the end"))
+        yield checking.CheckUpdate(Verdict("compiler", message="in the end"))
 
     def steps(self, number=3):
-        """Until the check that they begin has said something."""
+        """Runs `number` steps, waits for a check that is not blocked, and runs one more step."""
         goes_on = all([self.session.step() for _ in range(number)])
         while (check := self.session.check) and self.may_end.is_set() and not (
                 check.is_over):
@@ -87,14 +87,14 @@ class SessionTest(unittest.TestCase):
 
     def test_a_save_within_a_tick_of_the_clock_is_checked(self):
         for text in "a < b", "a > b":
-            with open(self.file, "r+") as saved:  # the same file
+            with open(self.file, "r+") as saved:  # keeps the inode
                 saved.write(text)
                 saved.truncate()
             os.utime(self.file, (1e9, 1e9))
             self.steps()
         self.assertEqual(["a < b", "a > b"], self.judged[-2:])
 
-    def test_what_a_check_runs_ends_before_the_session(self):
+    def test_closing_the_session_waits_for_the_check(self):
         def results(_, with_question):
             try:
                 while with_question:
@@ -114,7 +114,7 @@ class SessionTest(unittest.TestCase):
             self.session.close()
         self.assertEqual(["ended"], self.judged)
 
-    def test_a_stray_file_is_nobodys_function(self):
+    def test_stray_files_get_no_compile_command(self):
         for name in "node copy.cc", ".#node.cc":
             (self.file.parent / name).symlink_to("nowhere")
         bench = mock.Mock()
@@ -150,13 +150,13 @@ class SessionTest(unittest.TestCase):
 
     def test_a_full_disk_is_named_in_one_line(self):
         problem = BuildError("ERROR: cp: error writing x: No space left on device")
-        self.assertIn("The disk is full. Make room", checking.words_of(problem))
+        self.assertIn("The disk is full. Make room", checking.describe_error(problem))
 
     def test_a_save_ends_a_check_and_is_checked(self):
         self.may_end.clear()
         self.file.write_text("// new\n")
         self.steps()
-        while not self.judged:  # it has begun
+        while not self.judged:  # until the check has begun
             time.sleep(0.001)
         self.file.write_text("// later\n")
         self.steps()
@@ -166,7 +166,7 @@ class SessionTest(unittest.TestCase):
         self.assertEqual(["// new\n", "// later\n"], self.judged)
         self.assertIn("in the end", self.terminal.page)
 
-    def test_a_file_that_is_gone_can_begin_anew(self):
+    def test_a_deleted_file_can_be_restored_to_its_start(self):
         self.steps()
         self.session.question = mock.Mock()  # It must not hide that the file is gone.
         self.file.unlink()
@@ -188,10 +188,10 @@ class SessionTest(unittest.TestCase):
             page = self.session.pages.verdict(self.session.exercise, Verdict("missing"), None,
                                               is_short=False)
             command = next(line for line in page if "git -C" in line)
-            said = subprocess.check_output(command, shell=True, cwd=self.session.pages.home,
+            output = subprocess.check_output(command, shell=True, cwd=self.session.pages.home,
                                            text=True, stderr=subprocess.DEVNULL)
 
-            self.assertEqual(mine, said if shows else self.file.read_text())
+            self.assertEqual(mine, output if shows else self.file.read_text())
 
     def test_the_first_hint_is_the_question_whichever_check_fails(self):
         for test in "a_test.b", "a_test.another":
@@ -231,7 +231,7 @@ class SessionTest(unittest.TestCase):
         with mock.patch.dict(os.environ, BROWSER="true"), \
                 mock.patch.object(timeline_page, "make", return_value=page):
             self.assertIn(str(page), timeline_page.show(
-                None, None, None, tapes.Difference([], [], 0)))
+                None, None, None, traces.Difference([], [], 0)))
 
 
 if __name__ == "__main__":

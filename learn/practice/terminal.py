@@ -1,7 +1,7 @@
-"""The terminal: keys without Return, colours, and its present width.
+"""Terminal input and output: single keys without Enter, colours, and the window's size.
 
-Where stdout is no terminal, text is plain and comes once. Ctrl-C, Ctrl-Z and a
-changed window work as everywhere.
+If stdout is not a terminal, the text is plain and the screen is never cleared. Ctrl-C, Ctrl-Z and
+resizing the window work as usual.
 """
 import contextlib
 import os
@@ -17,12 +17,13 @@ from typing import Any
 
 _COLOURS = {"red": "31", "green": "32", "yellow": "33", "blue": "36",
             "bold": "1", "dim": "2"}
-# A term has the colour that it has on the web site: as a filling with its edges, and as ink.
+# The colours of Raft's terms, as on the web site: pairs of a pale and a dark colour from the
+# 256-colour palette. "fillingN" is a pale background, "edgeN" pale text, and "inkN" dark text.
 TERM_COLOURS = [(153, 68), (223, 172), (157, 71), (183, 134), (187, 142), (159, 37)]
 for _term, (_pale, _ink) in enumerate(TERM_COLOURS):
     _COLOURS |= {f"filling{_term}": f"38;5;16;48;5;{_pale}", f"edge{_term}": f"38;5;{_pale}",
                  f"ink{_term}": f"38;5;{_ink}"}
-# For a terminal that shows no others.
+# Replacements for a terminal that can't show Unicode.
 _ASCII = str.maketrans({"\u2502": "|", "\u2500": "-", "\u25c0": "<", "\u25b6": ">",
                         "\u25a0": "*", "\u2717": "x", "\u2713": "+", "\u2026": "~",
                         "\u2013": "-", "\u00b7": "-", "\u00a7": "section ",
@@ -33,7 +34,7 @@ _WIDTH_MIN = 30
 
 
 class Terminal:
-    """Within `with`, keys come one by one."""
+    """As a context manager, it switches to cbreak mode, in which each key arrives at once."""
 
     def __init__(self) -> None:
         self.is_interactive = sys.stdin.isatty() and sys.stdout.isatty()
@@ -42,19 +43,19 @@ class Terminal:
         self.has_colours = (sys.stdout.isatty() and is_smart
                             and not os.environ.get("NO_COLOR"))
         self.is_ascii = "utf" not in (sys.stdout.encoding or "").lower()
-        self.has_changed = False  # its size, or it was away
-        self.place = ""           # on the path; the first line of each page has it
-        self._is_lent = False     # to an editor
-        self._status = ""
-        self._keys = ""           # that were pressed, and wait
-        self._before: list[Any] | None = None
+        self.has_changed = False  # The page must be redrawn, as after a resize.
+        self.place = ""           # such as "step 3 of 10"; added to each page's first line
+        self._is_lent = False     # Another program, such as an editor, is using the terminal.
+        self._status = ""         # the status line that is on the screen
+        self._keys = ""           # read, but not yet returned by key()
+        self._saved_settings: list[Any] | None = None  # the settings to restore
 
     def __enter__(self) -> "Terminal":
         if self.is_interactive:
-            self._before = termios.tcgetattr(sys.stdin)
+            self._saved_settings = termios.tcgetattr(sys.stdin)
             tty.setcbreak(sys.stdin, termios.TCSADRAIN)
-            signal.signal(signal.SIGWINCH, self._change)
-            signal.signal(signal.SIGCONT, self._change)
+            signal.signal(signal.SIGWINCH, self._on_signal)
+            signal.signal(signal.SIGCONT, self._on_signal)
         return self
 
     def __exit__(self, kind: type[BaseException] | None,
@@ -63,19 +64,20 @@ class Terminal:
         self.restore()
 
     def restore(self) -> None:
-        """As it was, for another program or the shell."""
+        """Restores the original settings, for another program or the shell. resume() undoes it."""
         self._is_lent = True
-        if self._before is not None:
+        if self._saved_settings is not None:
             with contextlib.suppress(termios.error):  # its window is closed
-                termios.tcsetattr(sys.stdin, termios.TCSADRAIN, self._before)
+                termios.tcsetattr(sys.stdin, termios.TCSADRAIN, self._saved_settings)
 
     def resume(self) -> None:
         self._is_lent = False
-        if self._before is not None:
+        if self._saved_settings is not None:
             tty.setcbreak(sys.stdin, termios.TCSADRAIN)
         self.has_changed = True
 
-    def _change(self, number: int, frame: FrameType | None) -> None:
+    def _on_signal(self, number: int, frame: FrameType | None) -> None:
+        """Handles a resized window (SIGWINCH) and the return from Ctrl-Z (SIGCONT)."""
         if number == signal.SIGCONT and not self._is_lent:
             tty.setcbreak(sys.stdin, termios.TCSADRAIN)
         self.has_changed = True
@@ -90,20 +92,20 @@ class Terminal:
         return shutil.get_terminal_size((80, 10_000)).lines - 1
 
     def key(self, seconds: float) -> str:
-        """The key that is pressed within that time; "" if none is."""
+        """Waits up to `seconds` for a key, and returns it in lower case; "" if none is pressed."""
         if not self._keys:
             self._keys = self._read(seconds)
         key, self._keys = self._keys[:1], self._keys[1:]
         return key
 
     def drop_keys(self) -> None:
-        """Forgets what was typed ahead."""
+        """Discards the keys that were typed ahead."""
         self._keys = ""
         with contextlib.suppress(termios.error):  # its window is closed
             termios.tcflush(sys.stdin, termios.TCIFLUSH)
 
     def _read(self, seconds: float) -> str:
-        """An arrow or function key is no letter, and so none of ours."""
+        """Returns the keys that arrive within `seconds`. Ignores arrow and function keys."""
         if not select.select([sys.stdin], [], [], seconds)[0]:
             return ""
         try:
@@ -121,7 +123,7 @@ class Terminal:
         return f"\x1b[{_COLOURS[colour]}m{text}\x1b[0m"
 
     def wrap(self, text: str, indent: int = 2) -> list[str]:
-        """The text in lines that fit. Lines that are indented stay as they are."""
+        """Indents the text, and wraps it to the window. Lines that are indented are not wrapped."""
         lines: list[str] = []
         for line in text.split("\n"):
             if line.startswith("  ") or not line.strip():
@@ -133,25 +135,25 @@ class Terminal:
         return lines
 
     def key_lines(self, keys: list[str]) -> list[str]:
-        """A key and its name stay on one line."""
+        """Joins items such as "n next" into lines, without breaking an item."""
         text = "   ".join(key.replace(" ", "\u00a0") for key in keys)
         return [line.replace("\u00a0", " ") for line in self.wrap(text)]
 
     def show(self, lines: list[str]) -> None:
-        """A new page."""
+        """Clears the screen, if that is possible, and shows the lines as a new page."""
         begin = "\x1b[H\x1b[2J" if self.clears else "\n"
         if self.place:
             lines = [f"{lines[0]}   {self.paint('dim', self.place)}", *lines[1:]]
         self.write(begin + "\n".join(lines) + "\n")
 
     def status(self, text: str) -> None:
-        """The last line, which the next one replaces."""
+        """Replaces the status line at the bottom of the page."""
         if self.clears and text != self._status:
             self.write(f"\r\x1b[2K{text[:self.width]}")
             self._status = text
 
     def write(self, text: str) -> None:
-        """At once: a page that comes in pieces flickers over ssh."""
+        """Writes the text in one piece, because a page that arrives in pieces flickers over ssh."""
         self._status = ""
         sys.stdout.write(text.translate(_ASCII) if self.is_ascii else text)
         sys.stdout.flush()

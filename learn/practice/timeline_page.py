@@ -1,4 +1,4 @@
-"""A tape as the page of //tools:timeline, in the browser."""
+"""Shows the trace of a failed test (see traces.py) in the browser, with //tools:timeline."""
 import json
 import os
 import pathlib
@@ -7,18 +7,18 @@ import sys
 import webbrowser
 
 from learn.practice.course import Exercise, Failure
-from learn.practice.tapes import Difference
+from learn.practice.traces import Difference
 
 
 def make(root: pathlib.Path, work: pathlib.Path, exercise: Exercise,
          difference: Difference) -> pathlib.Path:
-    """Writes the page, and returns its name."""
-    tape, page = work / "timeline.jsonl", work / f"timeline-{exercise.id}.html"
-    with open(tape, "w", encoding="utf-8") as file:
+    """Writes the HTML page for the learner's trace into `work`, and returns its path."""
+    trace, page = work / "timeline.jsonl", work / f"timeline-{exercise.id}.html"
+    with open(trace, "w", encoding="utf-8") as file:
         for event in difference.mine:
             file.write(json.dumps(event) + "\n")
     done = subprocess.run(
-        [sys.executable, "-B", "-m", "learn.timeline.timeline", str(tape),
+        [sys.executable, "-B", "-m", "learn.timeline.timeline", str(trace),
          "--output", str(page)], cwd=root, capture_output=True, text=True, check=False)
     if done.returncode != 0:
         raise Failure(done.stderr.strip())
@@ -27,20 +27,21 @@ def make(root: pathlib.Path, work: pathlib.Path, exercise: Exercise,
 
 def show(root: pathlib.Path, work: pathlib.Path, exercise: Exercise,
          difference: Difference) -> str:
-    """Opens the page in the browser, and says where it is."""
+    """Opens the page in the browser. Returns a message that says where the page is."""
     try:
         page = make(root, work, exercise, difference)
     except Failure as failure:
         return f"  {failure}"
-    # A browser may say that it has opened the page, and show nothing: that of VS Code
-    # on another machine opens addresses only.
+    # The message always names the file, because a browser may report success and show nothing. VS
+    # Code on a remote machine, for example, opens only web addresses.
     opened = browse(page.as_uri())
-    said = (f"The timeline is in your browser. If not, open {page} there." if opened
+    message = (f"The timeline is in your browser. If not, open {page} there." if opened
             else f"Open {page} in a browser.")
-    return f"  {said} The first difference is step {difference.at + 1}."
+    return f"  {message} The first difference is step {difference.at + 1}."
 
 
 def browse(address: str) -> bool:
-    """False without a display: there, webbrowser would take over the terminal."""
-    return any(os.environ.get(name) for name in ("DISPLAY", "WAYLAND_DISPLAY", "BROWSER")
-               ) and webbrowser.open(address)
+    """Opens the address in a browser, and returns whether that worked. Without a display it
+    does not try, because webbrowser would start a text browser in the terminal."""
+    has_display = any(os.environ.get(name) for name in ("DISPLAY", "WAYLAND_DISPLAY", "BROWSER"))
+    return has_display and webbrowser.open(address)

@@ -1,7 +1,9 @@
-"""Checks what the learner has written: which claim fails, and on what tape?
+"""Builds a learner's functions, runs the exercise's own tests, and returns a Verdict.
 
-The exercise's own tests run one after the other, each with its limits. The first
-that fails is the verdict. When all pass, rest.py follows.
+The tests run one after the other, each with resource limits (limits.py). The first failure is the
+verdict. If all pass, the caller goes on with the regression suites (regression.py).
+
+The test programs are linked from kits, their precompiled objects: see kits.py.
 """
 import dataclasses
 import pathlib
@@ -13,13 +15,13 @@ from learn.practice.course import Course, Exercise
 from learn.practice.kits import BuildError, Kit, Kits, Workbench
 from learn.practice.mine import Source
 
-TAPE_ENVIRONMENT = "PRACTICE_TAPE"
-# A test that waits for something says where.
+TRACE_VARIABLE = "PRACTICE_TRACE"  # names the file that trace_recorder.cc writes
+# The line with which a test that is still waiting says what it waits for.
 _WAITS = re.compile(r"^\S+_test\.cc:\d+: still waits for .*\n", re.MULTILINE)
-# How test_main.cc names the tests that have failed. What a function prints may
-# stand anywhere else.
+# The summary lines in which test_main.cc names the failed tests. The learner's own output may be
+# mixed into any other line.
 _FAILED = re.compile(r"^failed: (?:.*::)?(\w+)::(\w+)$", re.MULTILINE)
-# How the simulated kernel abstains: see tests/kernel/trial.h.
+# The line with which the simulated kernel says that it can't judge: see tests/kernel/trial.h.
 _NO_VERDICT = re.compile(r"^No verdict: .*\n\Z", re.MULTILINE)
 
 _INCLUDED = re.compile(r"^(?:\s|/\*(?s:.*?)\*/)*#\s*include\s*(<[^>\n]+>)", re.M)
@@ -27,74 +29,83 @@ _INCLUDED = re.compile(r"^(?:\s|/\*(?s:.*?)\*/)*#\s*include\s*(<[^>\n]+>)", re.M
 
 @dataclasses.dataclass(frozen=True)
 class Failed:
-    """A test that fails. Without a suite it is the simulator."""
-    test: str
-    said: str
+    """A failed test, and how to run it again."""
+    test: str          # "suite.case"; "sim" for the simulator; or the name of a whole program
+    message: str       # the report of the failure
     program: pathlib.Path
     arguments: tuple[str, ...]
     kit: Kit
-    printed: str = ""  # by the learner's function
-    fault: str = ""    # FILE:LINE of it, where it has used what is not there
-    is_unjudged: bool = False  # It has neither failed nor passed; `said` says why.
+    printed: str = ""  # the output of the learner's function
+    fault: str = ""    # FILE:LINE in the learner's file, if it crashed or made a CHECK fail
+    is_unjudged: bool = False  # The test has neither failed nor passed; `message` says why.
 
 
 @dataclasses.dataclass
 class Verdict:
-    """`state` is "missing", "unwritten", "compiler", "failed", "passed" (all but
-    the rest of the core) or "done"; or "broken", when the fault is not the
-    learner's."""
+    """The result of checking an exercise. `state` is one of these:
+
+    missing     The file lacks functions; `message` lists them.
+    unwritten   Some functions are not written yet; `message` lists them.
+    compiler    The file does not compile; `message` has the errors.
+    failed      A test has failed; see `failed`.
+    passed      The exercise's own tests have passed; the regression suites are still running.
+    done        All tests so far have passed; `message` may name the regression suites.
+    broken      The check could not run, as with a full disk; `message` says why.
+    """
     state: str
-    passed: list[str] = dataclasses.field(default_factory=list)
+    passed: list[str] = dataclasses.field(default_factory=list)  # the exercise's tests that passed
     failed: Failed | None = None
-    # By the compiler; or the functions in question; or what else has passed.
-    said: str = ""
+    message: str = ""
     warnings: str = ""  # of the compiler
-    seconds: float = 0.0
-    unjudged: dict[str, str] = dataclasses.field(default_factory=dict)  # tests, and why
+    seconds: float = 0.0  # the duration of the check
+    # The tests that the simulated kernel could not judge, each with the reason.
+    unjudged: dict[str, str] = dataclasses.field(default_factory=dict)
 
 
 def run_test(kit: Kit, program: pathlib.Path, test: str,
-             tape: pathlib.Path | None = None,
-             each: limits.Limits = limits.Limits()) -> Failed | None:
-    """Nothing if the test passes."""
+             trace: pathlib.Path | None = None,
+             run_limits: limits.Limits = limits.Limits()) -> Failed | None:
+    """Runs one test, and returns its failure, or None if it passes. Records a trace in the file
+    `trace`, if that is given."""
     filter_for = f"::{test.split('.')[1]}"
-    # See fault.cc. The simulated kernel says by itself where a function has ended.
+    # Ask fault.cc for backtraces. The simulated kernel reports a crash by itself.
     environment = {} if claims.is_trial(test) else {"PRACTICE_ALL_FAULTS": "1"}
-    if tape is not None:
-        tape.unlink(missing_ok=True)
-        environment[TAPE_ENVIRONMENT] = str(tape)
-    done = limits.run([str(program), filter_for], each, environment)
+    if trace is not None:
+        trace.unlink(missing_ok=True)
+        environment[TRACE_VARIABLE] = str(trace)
+    done = limits.run([str(program), filter_for], run_limits, environment)
     failed = failed_tests(done.output)
     if done.status == 0 and claims.is_trial(test) and (why := _NO_VERDICT.search(done.errors)):
         return Failed(test, why[0].strip(), program, (filter_for,), kit, is_unjudged=True)
-    # The name may be the beginning of another test's, which runs, too.
+    # The filter also selects tests whose names begin with this one's; their failures don't count.
     if done.status == 0 or (failed and test not in failed):
         return None
-    errors, calls = faults.split(done.errors)
+    errors, backtrace = faults.split(done.errors)
     waits = _WAITS.findall(errors)
-    printed, said = claims.report(_WAITS.sub("", errors))
+    printed, report = claims.report(_WAITS.sub("", errors))
     on_stdout = re.search(f"{filter_for} : (.*?)(?:FAILED\n|\\Z)", done.output,
                           re.DOTALL)
     reason = done.reason and "\n".join([done.reason, *waits[-1:]])
-    return Failed(test, reason or said or printed or "it has no result",
+    return Failed(test, reason or report or printed or "it has no result",
                   program, (filter_for,), kit,
                   (on_stdout[1] if on_stdout else "") + printed,
-                  faults.line_of(program, calls))
+                  faults.line_of(program, backtrace))
 
 
 def failed_tests(output: str) -> list[str]:
-    """Those that a program names at its end, as "suite.case"."""
+    """Returns the tests that a program's summary names as failed, as "suite.case"."""
     return [f"{suite}.{case}" for suite, case in _FAILED.findall(output)]
 
 
 def compile_text(bench: Workbench, kits: Kits, exercise: Exercise, text: str,
                  source: pathlib.Path, result: pathlib.Path) -> str:
-    """Compiles a version of the learner's file. Errors name `source`. Returns the
-    compiler's warnings."""
+    """Compiles `text`, a version of the learner's file, into the object `result`. Errors name the
+    file `source`. Returns the compiler's warnings."""
     result.parent.mkdir(parents=True, exist_ok=True)
     copy = result.with_suffix(".cc")
     name = str(source).replace("\\", "\\\\").replace('"', '\\"')
-    # What the file includes, perhaps in a namespace, is there before it.
+    # Repeat the file's <...> includes at the top, because the learner may have put them inside a
+    # namespace.
     included = "".join(f"#if __has_include({one})\n#include {one}\n#endif\n"
                        for one in _INCLUDED.findall(text))
     head = f'#include "{written.head_name(exercise.file)}"\n{included}'
@@ -103,13 +114,13 @@ def compile_text(bench: Workbench, kits: Kits, exercise: Exercise, text: str,
                          "utf-8", "surrogateescape"))
     bench.write_head(exercise.stage, exercise.file)
     warnings = bench.compile(kits, copy, result)
-    bench.hide_helpers(result, [*map(_called, bench.course.shipped(
+    bench.hide_helpers(result, [*map(_symbol_prefix, bench.course.shipped(
         exercise.stage, exercise.file))])
     return warnings
 
 
-def _called(signature: str) -> str:
-    """The beginning of the function's name as nm has it."""
+def _symbol_prefix(signature: str) -> str:
+    """Returns the beginning of the function's demangled symbol, as "raft::RaftNode::tick("."""
     return f"raft::{signature.split('(')[0].split()[-1]}("
 
 
@@ -123,45 +134,45 @@ class Checker:
         self.kits = kits
         self.bench = bench
         self.work = bench.work / exercise.id
-        self.written = ""  # what check() has checked
+        self.written = ""  # the code that the last check() has checked
         self.warnings = ""  # of the compiler
 
     def check(self, source: pathlib.Path) -> Verdict:
-        """The exercise's own tests, up to the first that fails."""
+        """Builds the learner's file, and runs the exercise's own tests up to the first failure."""
         saved = Source.read(source)
         text = written.with_functions(self.course, self.exercise, saved.text,
-                              self.exercise.functions)
+                                      self.exercise.functions)
         self.written = written.written_for(self.course, self.exercise, text)
-        there = written.find_in(text, self.exercise)
-        absent = [name for name in self.exercise.functions if name not in there]
+        present = written.find_in(text, self.exercise)
+        absent = [name for name in self.exercise.functions if name not in present]
         try:
             programs = self.build(text, source)
             if absent:
-                return Verdict("missing", said="\n".join(absent))
+                return Verdict("missing", message="\n".join(absent))
             verdict = self.run_tests(programs)
             if verdict.state == "done":
-                self.look_for(there)
+                self.require_defined(present)
         except BuildError as error:
-            return Verdict("compiler", said="".join(
+            return Verdict("compiler", message="".join(
                 f"error: your file does not have: {name}\n" for name in absent)
                 + str(error))
         verdict.warnings = self.warnings
-        unwritten = [name for name, one in there.items()
+        unwritten = [name for name, one in present.items()
                      if written.is_unwritten(text[one.body_start:one.body_end])]
         if written.is_at_start(self.course, self.exercise, text):
-            unwritten = list(there)  # the exercise begins with a wrong function
-        # Of a whole file, some functions are enough for some tests.
+            unwritten = list(present)  # The starting code need not call not_written_yet().
+        # In a whole file, an unwritten function counts only if the failed test has called it.
         is_needed = verdict.failed and (not self.exercise.is_whole_file
-                                        or "not written yet" in verdict.failed.said)
+                                        or "not written yet" in verdict.failed.message)
         if unwritten and is_needed:
-            verdict.state, verdict.said = "unwritten", "\n".join(unwritten)
+            verdict.state, verdict.message = "unwritten", "\n".join(unwritten)
         return verdict
 
-    def look_for(self, names: Collection[str]) -> None:
-        """Whether the compiler has seen the functions. If not, the linker takes
-        the course's, and the tests pass."""
+    def require_defined(self, names: Collection[str]) -> None:
+        """Raises BuildError unless the learner's object defines these functions. Without them, the
+        linker would take the course's functions, and the tests would pass."""
         seen = self.bench.defined_in(self.work / "mine.o")
-        if not all(any(one.startswith(_called(name)) for one in seen.values())
+        if not all(any(one.startswith(_symbol_prefix(name)) for one in seen.values())
                    for name in names):
             raise BuildError("error: the compiler does not see your function. Is it "
                              "in an #if, or in another namespace than raft?")
@@ -180,24 +191,25 @@ class Checker:
         return programs
 
     @property
-    def tape(self) -> pathlib.Path:
+    def trace(self) -> pathlib.Path:
+        """The file that holds the trace of the last test with the learner's functions."""
         return self.work / "mine.jsonl"
 
     def run_tests(self, programs: dict[str, pathlib.Path]) -> Verdict:
         verdict = Verdict("done")
         for test in self.exercise.tests:
-            failed = self.run_test(programs, test, self.tape)
+            failed = self.run_test(programs, test, self.trace)
             if not failed:
                 verdict.passed.append(test)
             elif failed.is_unjudged:
-                verdict.unjudged[test] = failed.said
+                verdict.unjudged[test] = failed.message
             else:
                 return dataclasses.replace(verdict, state="failed", failed=failed)
         return verdict
 
     def run_test(self, programs: dict[str, pathlib.Path], test: str,
-                 tape: pathlib.Path | None = None) -> Failed | None:
+                 trace: pathlib.Path | None = None) -> Failed | None:
         """Runs a test of the exercise's suites."""
         suite = test.split(".")[0]
         kit = next(kit for kit in self.kits.kits if suite in kit.suites)
-        return run_test(kit, programs[suite], test, tape)
+        return run_test(kit, programs[suite], test, trace)

@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
-"""Does a learner get the right verdict, whatever the function does?
+"""Tests that a learner gets the right verdict, whatever the function does.
 
-Builds exercise 6.4 with right, wrong and dangerous functions, in the kit that
-Bazel has made: verdicts_test.py stage6_election/practice_6.4.json
+Builds exercise 6.4 with right, wrong and dangerous functions, in the kit (see kit.bzl)
+that the argument names: verdicts_test.py stage6_election/practice_6.4.json
 """
 import codecs
 import dataclasses
@@ -11,19 +11,19 @@ import tempfile
 import types
 import unittest
 
-from learn.practice import (claims, drawing, given_kits, kits, mistakes, questions, tapes,
-                            timeline_page, unnoticed, verdicts, verify)
+from learn.practice import (claims, drawing, given_kits, kits, mistakes, questions,
+                            surviving_mutants, timeline_page, traces, verdicts, verify)
 from learn.practice.course import BLANK, Course
 from learn.practice.mine import Mine, write_atomically
 from learn.practice.pages import Pages
 from learn.practice.progress import Progress, State
-from learn.practice.rest import Rest
+from learn.practice.regression import RegressionSuites
 from learn.practice.terminal import Terminal
 
 COURSE = Course(pathlib.Path(__file__).resolve().parent.parent.parent)
 EXERCISE = COURSE.get("6.4")
-HEAD = EXERCISE.functions[0]
-RIGHT = COURSE.solution(EXERCISE)[HEAD].body
+SIGNATURE = EXERCISE.functions[0]
+RIGHT = COURSE.solution(EXERCISE)[SIGNATURE].body
 VOTES_TWICE = RIGHT.replace("(voted_for == kNoNode || "
                             "voted_for == args.candidate_id) &&", "")
 
@@ -40,16 +40,17 @@ class VerdictsTest(unittest.TestCase):
         cls.checker = verdicts.Checker(COURSE, EXERCISE, cls.kits, bench)
 
     def check(self, body, change=lambda data: data):
-        """The verdict on a file that has this function."""
-        text = mistakes.file_with(EXERCISE, {HEAD: body})
+        """Returns the verdict on a file with this function body. `change` edits the file's
+        bytes."""
+        text = mistakes.file_with(EXERCISE, {SIGNATURE: body})
         source = self.work / "his name.cc"
         source.write_bytes(change(text.encode()))
         return self.checker.check(source)
 
     def page(self, body):
-        """What the learner reads of that verdict, on one line."""
+        """Returns the text that the learner sees for this function body, on one line."""
         verdict = self.check(body)
-        difference = verdict.failed and tapes.compare(self.checker, verdict.failed)
+        difference = verdict.failed and traces.compare(self.checker, verdict.failed)
         mine = Mine(self.work / "mine", COURSE)
         pages = Pages(COURSE, mine, Progress(mine), Terminal(), self.work, [EXERCISE])
         return " ".join(" ".join(pages.verdict(EXERCISE, verdict, difference, False)).split())
@@ -78,9 +79,9 @@ class VerdictsTest(unittest.TestCase):
         self.assertEqual(("done", list(EXERCISE.tests)),
                          (verdict.state, verdict.passed))
 
-    def test_what_else_has_passed_is_said_where_there_is_something(self):
+    def test_the_verdict_names_the_regression_suites_that_ran(self):
         nothing = dataclasses.replace(self.kits, kits=())
-        self.assertEqual("", Rest(self.checker).check(nothing).said)
+        self.assertEqual("", RegressionSuites(self.checker).check(nothing).message)
 
     def test_what_verify_calls_done_is_done_in_the_learners_progress(self):
         mine = Mine(self.work / "mine", COURSE)
@@ -89,7 +90,7 @@ class VerdictsTest(unittest.TestCase):
             dataclasses.replace(self.kits, kits=()) if name == "core" else self.kits))
         for body, state in (VOTES_TWICE, State.OPEN), (RIGHT, State.DONE):
             write_atomically(mine.file(EXERCISE),
-                             mistakes.file_with(EXERCISE, {HEAD: body}).encode())
+                             mistakes.file_with(EXERCISE, {SIGNATURE: body}).encode())
             verify._verdict(COURSE, mine, EXERCISE, bazel, self.checker.bench)
             self.assertEqual(state, Progress(mine).state(EXERCISE))
 
@@ -102,10 +103,10 @@ class VerdictsTest(unittest.TestCase):
 
     def test_an_empty_file_has_no_function(self):
         verdict = self.check(RIGHT, lambda data: b"")
-        self.assertEqual(("missing", HEAD), (verdict.state, verdict.said))
+        self.assertEqual(("missing", SIGNATURE), (verdict.state, verdict.message))
 
     def test_each_part_of_the_function_has_a_test(self):
-        self.assertEqual([], unnoticed.find(self.checker))
+        self.assertEqual([], surviving_mutants.find(self.checker))
 
     def test_what_is_not_written_is_not_wrong(self):
         self.assertEqual("unwritten", self.check(BLANK).state)
@@ -117,13 +118,13 @@ class VerdictsTest(unittest.TestCase):
         self.assertEqual("unwritten", self.check("  // Mine.\n" + VOTES_TWICE).state)
         self.assertEqual("failed", self.check("  if (from) {}\n" + VOTES_TWICE).state)
 
-    def test_a_call_that_is_commented_out_is_none(self):
+    def test_a_commented_out_not_written_yet_does_not_count(self):
         self.assertEqual("failed", self.check(
             "  // practice::not_written_yet();\n" + VOTES_TWICE.replace(
                 "args.last_log_index", "0")).state)
 
     def test_a_function_may_print(self):
-        """Also without a newline, and in the middle of a test's own line."""
+        """The output may lack a newline, and may land in the middle of the test's own line."""
         printing = ('  std::printf("votes");\n  std::fprintf(stderr, "\\x1b[2J!");\n')
 
         def include(data):
@@ -132,29 +133,29 @@ class VerdictsTest(unittest.TestCase):
         self.assertEqual("done", self.check(printing + RIGHT, include).state)
         failed = self.check(printing + VOTES_TWICE, include).failed
         self.assertRegex(failed.printed, r"(?s)^(votes)+.*\[2J!")
-        self.assertNotIn("votes", failed.said)
+        self.assertNotIn("votes", failed.message)
         self.assertNotIn("\x1b", failed.printed)
 
     def test_what_the_compiler_does_not_see_is_not_done(self):
-        """The linker takes the course's function, and all tests pass."""
+        """The linker would take the course's function, and all tests would pass."""
         verdict = self.check(RIGHT, lambda data: data.replace(
             b"void", b"#if 0\nvoid", 1).replace(b"}  // name", b"#endif\n}  // name"))
         self.assertEqual("compiler", verdict.state)
-        self.assertIn("#if", verdict.said)
+        self.assertIn("#if", verdict.message)
 
     def test_a_check_that_fails_is_named(self):
         verdict = self.check("  log_.term_at(99);\n" + RIGHT)
-        self.assertIn("CHECK failed", claims.message(verdict.failed.said))
-        self.assertFalse(claims.is_wrong_answer(verdict.failed.said))
+        self.assertIn("CHECK failed", claims.message(verdict.failed.message))
+        self.assertFalse(claims.is_wrong_answer(verdict.failed.message))
         self.assertTrue(verdict.failed.fault.endswith("his name.cc:6"), verdict.failed.fault)
-        self.assertEqual("end", tapes.read(self.checker.tape)[-1]["event"])
+        self.assertEqual("end", traces.read(self.checker.trace)[-1]["event"])
 
     def test_an_index_outside_an_array_fails_though_it_harms_nothing(self):
         verdict = self.check("  int all[2] = {};\n  volatile int at = 2, one = all[at];\n" + RIGHT)
-        self.assertIn("outside its array", claims.message(verdict.failed.said))
+        self.assertIn("outside its array", claims.message(verdict.failed.message))
 
-    def test_a_segmentation_fault_has_a_place(self):
-        """Also when it is in a header of the course, or of the library."""
+    def test_a_segmentation_fault_names_the_learners_line(self):
+        """The learner's line is named even if the fault is in a header's inline function."""
         for wrong in ("*static_cast<volatile int*>(nullptr) = 1;",
                       "if (static_cast<RaftNode*>(nullptr)->current_term() > 9) return;",
                       "if (static_cast<std::string*>(nullptr)->size() > 9) return;"):
@@ -169,16 +170,16 @@ class VerdictsTest(unittest.TestCase):
     def test_an_error_names_the_learners_file_and_line(self):
         verdict = self.check("  int x = ;\n")
         self.assertEqual("compiler", verdict.state)
-        self.assertIn("his name.cc:6:", verdict.said)
+        self.assertIn("his name.cc:6:", verdict.message)
 
     def test_the_first_difference_is_drawn(self):
         verdict = self.check(VOTES_TWICE)
         self.assertIn("one_vote_a_term", verdict.failed.test)
-        # What was linked before the last `git pull` counts no more.
+        # A program that was linked before the last `git pull` must not be reused.
         old = self.checker.work / "course" / verdict.failed.kit.program
         old.parent.mkdir(exist_ok=True)
         old.write_text("#!/bin/true\n")
-        difference = tapes.compare(self.checker, verdict.failed)
+        difference = traces.compare(self.checker, verdict.failed)
         lines = drawing.draw(difference, 100)
         mine = next(line for line in lines if line.startswith("\u2717"))
         self.assertIn("vote for S2", mine)
@@ -188,8 +189,8 @@ class VerdictsTest(unittest.TestCase):
         narrow = drawing.draw(difference, 40)
         self.assertIn("    S1 \u25b6 S2  vote refused, term 4", narrow)
 
-    def test_a_helper_takes_no_others_place(self):
-        """It may be named as one of the course, or of the tests."""
+    def test_a_helper_replaces_no_function_of_the_same_name(self):
+        """A helper may have the same name as a function of the course or of its tests."""
         helpers = (b"int main() { return 0; }\nnamespace raft {\n"
                    b"int trimmed(std::string_view) { std::abort(); }\n"
                    b"Output next_output(RaftNode&) { std::abort(); }\n}\n")
@@ -203,27 +204,27 @@ class VerdictsTest(unittest.TestCase):
         self.assertEqual("done", self.check(
             RIGHT, lambda data: data.replace(b"void", other + b"void", 1)).state)
 
-    def test_what_goes_on_without_end_costs_one_test(self):
+    def test_an_endless_or_exiting_function_fails_its_test(self):
         endless = "CPU time limit|did not end"
-        for body, said in [
+        for body, pattern in [
                 ("  for (volatile int i = 0;;) i = 1;\n", endless),
-                # On a slow machine, its time may be over before its memory.
+                # On a slow machine, this may reach the time limit before the memory limit.
                 ("  std::string s(1000, 'a');\n  while (true) s += s;\n",
                  f"bad_alloc|{endless}"),
                 ("  while (true) std::printf(\"%999d\", 1);\n", "printed"),
                 ("  std::exit(0);\n", "exit status 0"),
                 ("  std::abort();\n", "Aborted")]:
-            with self.subTest(said):
+            with self.subTest(pattern):
                 verdict = self.check(
                     body, lambda data: b"#include <cstdio>\n#include <cstdlib>\n"
                     b"#include <string>\n" + data)
-                self.assertEqual("failed", verdict.state, verdict.said)
-                self.assertRegex(verdict.failed.said, said)
+                self.assertEqual("failed", verdict.state, verdict.message)
+                self.assertRegex(verdict.failed.message, pattern)
 
     def test_the_question_has_one_right_answer(self):
         question = questions.ask(self.checker, 0)
         self.assertEqual(3, len(question.symptoms))
-        self.assertEqual(EXERCISE.without, question.symptoms[question.right - 1])
+        self.assertEqual(EXERCISE.symptom, question.symptoms[question.right - 1])
         self.assertNotIn("//", "".join(question.change))
         self.assertNotEqual({" "}, {" ", *(line[0] for line in question.change)})
 

@@ -1,4 +1,4 @@
-"""./practice verify: a table of verdicts, for a class and for CI."""
+"""./practice verify: checks many exercises and prints a table, for teachers and for CI."""
 import argparse
 import dataclasses
 import pathlib
@@ -11,19 +11,20 @@ from learn.practice.course import Course, Exercise, Failure
 from learn.practice.kits import Bazel, BuildError, Workbench
 from learn.practice.mine import Mine, Source
 from learn.practice.progress import Progress
-from learn.practice.rest import Rest
+from learn.practice.regression import RegressionSuites
 from learn.practice.verdicts import Checker, Verdict
 from learn.practice.written import find_in
 
-_WORDS = {"missing": "not begun", "unwritten": "not written", "done": "done",
+# The table's text for each state of a Verdict.
+_STATE_LABELS = {"missing": "not begun", "unwritten": "not written", "done": "done",
           "compiler": "does not compile", "failed": "wrong",
           "broken": "can't be checked"}
 
 
 def verify(course: Course, mine: Mine, arguments: list[str],
            directory: pathlib.Path) -> int:
-    """Checks exercises, also where nobody watches. Names of files begin in
-    `directory`. Returns the exit status: 0 when all are done."""
+    """Checks the exercises that `arguments` select, without interaction. The JUnit file's path is
+    relative to `directory`. Returns the exit status: 0 if all are done."""
     parser = argparse.ArgumentParser(
         prog="./practice verify",
         description="Checks exercises. The exit status is 0 if all are done.")
@@ -37,8 +38,9 @@ def verify(course: Course, mine: Mine, arguments: list[str],
     if path and not path.parent.is_dir():
         raise Failure(f"there is no directory {path.parent}")
     if not any(mine.path.glob("stage*")):
-        for stage in mine.path.glob("[!.]*/**/stage*"):  # as a ZIP has it
-            raise Failure(f"the work is in {stage.parent}: move all of that to {mine.path}")
+        # An unpacked ZIP file may have put the stages into a subfolder.
+        if nested := next(mine.path.glob("[!.]*/**/stage*"), None):
+            raise Failure(f"the work is in {nested.parent}: move all of that to {mine.path}")
     bazel, bench = Bazel(course.root), Workbench(course, mine.build)
     table = junit.Verdicts(path, "practice") if path else None
     done = 0
@@ -47,14 +49,14 @@ def verify(course: Course, mine: Mine, arguments: list[str],
         verdict = _verdict(course, mine, exercise, bazel, bench)
         done += verdict.state == "done"
         reason = _reason(exercise, verdict)
-        print(f"{exercise.id:5} {_WORDS[verdict.state]:17} {exercise.title}"
+        print(f"{exercise.id:5} {_STATE_LABELS[verdict.state]:17} {exercise.title}"
               + (f": {reason}" if reason else ""), flush=True)
         if table and verdict.state == "done":
             table.add(exercise.stage, f"{exercise.id} {exercise.title}", "")
         elif table:
-            said = verdict.failed.said if verdict.failed else verdict.said
-            table.add(exercise.stage, f"{exercise.id} {exercise.title}", limits.plain(said),
-                      f"{_WORDS[verdict.state]}{': ' if reason else ''}{reason}")
+            details = verdict.failed.message if verdict.failed else verdict.message
+            table.add(exercise.stage, f"{exercise.id} {exercise.title}", limits.plain(details),
+                      f"{_STATE_LABELS[verdict.state]}{': ' if reason else ''}{reason}")
     if table:
         table.write()
     if done < len(chosen) and (blame := course.blame(*{one.stage for one in chosen})):
@@ -65,13 +67,13 @@ def verify(course: Course, mine: Mine, arguments: list[str],
 
 def _verdict(course: Course, mine: Mine, exercise: Exercise, bazel: Bazel,
              bench: Workbench) -> Verdict:
-    """The same verdict as after a save, and with the same effect on the learner's progress.
-    Nothing is built for an exercise that was never begun."""
+    """Checks the exercise as a save does, with the same effect on the learner's progress. Builds
+    nothing for an exercise that was never begun."""
     file = mine.file(exercise)
     try:
         text = Source.read(file).text if file.exists() else ""
-        there = find_in(text, exercise)
-        if not all(name in there or functions.is_unfinished(text, name)
+        present = find_in(text, exercise)
+        if not all(name in present or functions.is_unfinished(text, name)
                    for name in exercise.functions):
             return Verdict("missing")
         checker = Checker(course, exercise,
@@ -81,7 +83,7 @@ def _verdict(course: Course, mine: Mine, exercise: Exercise, bazel: Bazel,
         if verdict.state == "done":
             core = bazel.build(exercise.stage, "core")
             with bench.alone():
-                verdict = dataclasses.replace(Rest(checker).check(core),
+                verdict = dataclasses.replace(RegressionSuites(checker).check(core),
                                               unjudged=verdict.unjudged)
         if verdict.state == "done":
             Progress(mine).mark_done(exercise, checker.written)
@@ -89,15 +91,16 @@ def _verdict(course: Course, mine: Mine, exercise: Exercise, bazel: Bazel,
             Progress(mine).mark_wrong(exercise, checker.written)
         return verdict
     except (BuildError, Failure) as problem:
-        return Verdict("broken", said=str(problem))
+        return Verdict("broken", message=str(problem))
 
 
 def _reason(exercise: Exercise, verdict: Verdict) -> str:
+    """Returns a one-line explanation of the verdict for the table, or ""."""
     if verdict.state == "failed" and verdict.failed:
-        report = claims.broken_rule(verdict.failed.said)
+        report = claims.broken_rule(verdict.failed.message)
         claim = exercise.claim(verdict.failed.test)
         return report[-1] if report else f"a test fails, which expects this: {claim}"
     if verdict.state in ("compiler", "broken"):
-        return re.sub(".*error: ", "", claims.errors(verdict.said)[0],
+        return re.sub(".*error: ", "", claims.errors(verdict.message)[0],
                       flags=re.IGNORECASE)
     return next((f"on real sockets only. {why}" for why in verdict.unjudged.values()), "")

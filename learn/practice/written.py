@@ -1,4 +1,8 @@
-"""What a learner has written in a file: functions of the course, and others that they call."""
+"""Finds and extracts functions in the text of a learner's file.
+
+A *course function* is one that the course also has, so the learner's version replaces it. Any other
+function is a *helper* that the learner has added.
+"""
 import pathlib
 import re
 from collections.abc import Iterable
@@ -8,29 +12,30 @@ from learn.practice.course import Course, Exercise
 
 
 def head_name(file: str) -> str:
-    """The header that a learner's file begins with. It has a name of its own,
-    as it includes the course's header."""
+    """Returns the include path of the generated header that a learner's file begins with (see
+    Course.head()). Its name differs from that of the course's header, which it includes."""
     return f"course/{pathlib.Path(file).stem}_head.h"
 
 
 def find_in(text: str, exercise: Exercise) -> dict[str, functions.Function]:
-    """The exercise's functions in a learner's text, by signature."""
+    """Returns those of the exercise's functions that the text has, by signature."""
     return find_named(text, exercise.functions)
 
 
 def find_named(text: str, names: Iterable[str]) -> dict[str, functions.Function]:
-    """The functions of these signatures, or of those that they had earlier."""
+    """Returns the functions with these signatures that the text has, by signature. A function with
+    an earlier release's signature also counts, but the current one is preferred."""
     written = [one for one in functions.find(text) if not one.is_hidden]
-    there = {earlier.today(one.key): one for one in written}
-    there.update({one.key: one for one in written})
+    present = {earlier.today(one.key): one for one in written}
+    present.update({one.key: one for one in written})
     keys = {name: functions.key_of(name) for name in names}
-    return {name: there[key] for name, key in keys.items() if key in there}
+    return {name: present[key] for name, key in keys.items() if key in present}
 
 
 def courses_functions(course: Course, exercise: Exercise,
                       text: str) -> list[functions.Function]:
-    """What a learner has not invented: functions that the course's file has, and
-    members of its classes. Of these, the course may have renamed some."""
+    """Returns the text's course functions: those that the course's file has or had, and any other
+    member of that file's classes, which the course may have renamed."""
     shipped = course.shipped(exercise.stage, exercise.file)
     keys = {functions.key_of(name) for name in shipped} | earlier.GONE
     owners = {functions.owner_of(name) for name in shipped} - {""}
@@ -40,43 +45,43 @@ def courses_functions(course: Course, exercise: Exercise,
 
 
 def written_for(course: Course, exercise: Exercise, text: str,
-                these: Iterable[functions.Function] = ()) -> str:
-    """These functions in a learner's text, or the exercise's, after those of the
-    learner's own that they call."""
-    wanted = list(these or find_in(text, exercise).values())
-    asked = len(wanted)
-    not_own = {one.start for one in courses_functions(course, exercise, text)}
-    own = {functions.name_of(one.signature): one for one in functions.find(text)
-           if one.start not in not_own}
-    for one in wanted:  # which grows
-        for token in functions.tokens(text[one.start:one.end]):
-            if token.text in own:
-                wanted.append(own.pop(token.text))
-    helpers = sorted(wanted[asked:], key=lambda one: one.start)
-    return "\n\n".join(text[one.start:one.end] for one in helpers + wanted[:asked])
+                selected: Iterable[functions.Function] = ()) -> str:
+    """Returns the code of the exercise's functions, or of `selected`, preceded by the helpers that
+    they call, directly or indirectly."""
+    wanted = list(selected or find_in(text, exercise).values())
+    count = len(wanted)
+    course_starts = {function.start for function in courses_functions(course, exercise, text)}
+    unused_helpers = {functions.name_of(function.signature): function
+                      for function in functions.find(text) if function.start not in course_starts}
+    for function in wanted:  # The loop appends to the list that it iterates over.
+        for token in functions.tokens(text[function.start:function.end]):
+            if token.text in unused_helpers:
+                wanted.append(unused_helpers.pop(token.text))
+    helpers = sorted(wanted[count:], key=lambda function: function.start)
+    return "\n\n".join(text[function.start:function.end] for function in helpers + wanted[:count])
 
 
 def with_functions(course: Course, exercise: Exercise, text: str,
                    names: Iterable[str]) -> str:
-    """The learner's file without those functions of the course that are not
-    named: what belongs to other exercises may not be done yet. Spaces take their
-    places, so that lines and columns stay."""
-    own = {one.key for one in find_named(text, names).values()}
-    for one in courses_functions(course, exercise, text):
-        if one.key not in own:
-            blank = re.sub(r"[^\r\n]", " ", text[one.start:one.end])
-            text = text[:one.start] + blank + text[one.end:]
+    """Returns the text with only the course functions in `names`: the others belong to other
+    exercises, which may be unfinished. Spaces replace them, so that lines and columns stay."""
+    kept = {function.key for function in find_named(text, names).values()}
+    for function in courses_functions(course, exercise, text):
+        if function.key not in kept:
+            blank = re.sub(r"[^\r\n]", " ", text[function.start:function.end])
+            text = text[:function.start] + blank + text[function.end:]
     return text
 
 
 def is_unwritten(body: str) -> bool:
+    """Whether the code still calls practice::not_written_yet()."""
     return "not_written_yet" in {token.text for token in functions.tokens(body)}
 
 
 def is_at_start(course: Course, exercise: Exercise, text: str) -> bool:
-    """Whether the functions are in a learner's text as the exercise begins."""
+    """Whether the text has all of the exercise's functions, each still with its starting code."""
     start = course.start(exercise)
-    there = find_in(text, exercise)
-    return len(there) == len(start) and all(
+    present = find_in(text, exercise)
+    return len(present) == len(start) and all(
         functions.is_same_code(text[one.body_start:one.body_end], start[name])
-        for name, one in there.items())
+        for name, one in present.items())

@@ -129,7 +129,7 @@ class Notes(list[str]):
     def note(self, step: str, result: object) -> None:
         self.append(f"{step}: {result}")
 
-    def look(self, command: str, remark: str) -> None:
+    def suggest_command(self, command: str, remark: str) -> None:
         pass
 
 

@@ -4,7 +4,7 @@ namespace raft {
 namespace {
 
 void tell(void (NodeWatcher::*when)(const NodeCall&), const NodeCall& call) {
-  for (NodeWatcher* watcher : {node_tape, node_judge}) {
+  for (NodeWatcher* watcher : {node_tracer, node_judge}) {
     if (watcher != nullptr) (watcher->*when)(call);
   }
 }

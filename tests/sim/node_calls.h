@@ -19,8 +19,8 @@ struct NodeWatcher {
   virtual void after(const NodeCall& call) = 0;
 };
 
-// If they are there: the tape of ./practice, and the simulator's judge.
-inline NodeWatcher* node_tape = nullptr;
+// If they are there: the tracer of ./practice, and the simulator's judge.
+inline NodeWatcher* node_tracer = nullptr;
 inline NodeWatcher* node_judge = nullptr;
 
 }  // namespace raft

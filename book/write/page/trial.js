@@ -107,6 +107,6 @@ export const testsOf = (program, {tests, one_way: oneWay, runs, faults, detour})
   ...tests, ...WebAssembly.Module.exports(program)
     .filter(({name}) => name.includes(".cc.")).map(({name}) => name.replace(".cc.", "."))
     .filter((name) => !oneWay.includes(name)),
-  // As in rest.py of ./practice.
+  // As in regression.py of ./practice.
   ...Array.from({length: 2 * runs}, (_, i) =>
     i < runs || !faults ? `sim.${i + 1}` : `sim.${i + 1 - runs} ${faults}`)])];

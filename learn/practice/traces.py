@@ -1,8 +1,8 @@
-"""The tape of a test: what went into each RaftNode, and what came out.
+"""Compares the trace of a test run with the learner's functions to a trace with the course's.
 
-tape.cc writes it. The core knows no clock and no thread, so the same inputs give
-the same outputs. Where the learner's tape and the course's part, the learner's
-function has decided otherwise.
+A trace lists the inputs and outputs of each RaftNode; trace_recorder.cc writes it. The Raft core is
+deterministic, so the same inputs give the same outputs. The first difference between the two traces
+therefore shows where the learner's function has decided differently.
 """
 import contextlib
 import dataclasses
@@ -12,7 +12,7 @@ from typing import Any
 
 from learn.practice import claims, limits
 from learn.practice.kits import BuildError
-from learn.practice.verdicts import Checker, Failed
+from learn.practice.verdicts import TRACE_VARIABLE, Checker, Failed
 
 Event = dict[str, Any]
 _LIMITS = limits.Limits(cpu_seconds=10, seconds=20.0)
@@ -20,8 +20,8 @@ _LIMITS = limits.Limits(cpu_seconds=10, seconds=20.0)
 
 @dataclasses.dataclass(frozen=True)
 class Difference:
-    """Two tapes, and the index of the first event that differs. Where a process has
-    ended before its test did, `..._end` says why."""
+    """The learner's trace, the course's, and the index of the first event that differs. If a
+    process ended before its test did, `mine_end` or `course_end` says why."""
     mine: list[Event]
     course: list[Event]
     at: int
@@ -30,10 +30,9 @@ class Difference:
 
 
 def read(path: pathlib.Path) -> list[Event]:
-    """The events, and behind them the number of calls, unless the process was
-    killed. A last line that was cut off is left out."""
+    """Returns the trace's events. The last item is {"calls": N}, unless the process was killed."""
     events: list[Event] = []
-    # No file, or half a line.
+    # The file may be missing, and its last line may be incomplete.
     with contextlib.suppress(FileNotFoundError, ValueError):
         with open(path, encoding="utf-8", errors="replace") as lines:
             events.extend(map(json.loads, lines))
@@ -41,7 +40,7 @@ def read(path: pathlib.Path) -> list[Event]:
 
 
 def first_difference(mine: list[Event], course: list[Event]) -> int | None:
-    """None if the tapes are equal."""
+    """Returns the index of the first event that differs, or None if the traces are equal."""
     for at, (one, other) in enumerate(zip(mine, course)):
         if one != other:
             return at
@@ -49,34 +48,35 @@ def first_difference(mine: list[Event], course: list[Event]) -> int | None:
 
 
 def compare(checker: Checker, failed: Failed) -> Difference | None:
-    """Runs the test once more, with the course's functions. None where there is
-    no tape, or no difference."""
-    mine, calls = _without_calls(read(checker.tape))
+    """Reruns the failed test with the course's functions, and compares the traces. Returns None if
+    there is no trace, or no difference."""
+    mine, calls = _without_calls(read(checker.trace))
     if not mine:
         return None
     folder = checker.work / "course"
     folder.mkdir(parents=True, exist_ok=True)
     program = folder / failed.kit.program
-    tape = checker.work / "course.jsonl"
-    tape.unlink(missing_ok=True)
+    trace = checker.work / "course.jsonl"
+    trace.unlink(missing_ok=True)
     try:
-        # Each time: the course may have changed since the last one.
+        # Always link again, because the course may have changed since the last check.
         checker.bench.link(checker.kits, failed.kit, {}, program)
     except BuildError:
         return None
-    # An assertion has stopped the learner's node: the course's goes no further.
+    # An assertion has ended the learner's run early, so end the course's trace at the same call.
     until = {"PRACTICE_CALLS": str(calls)} if calls else {}
     done = limits.run([str(program), *failed.arguments], _LIMITS,
-                      {"PRACTICE_TAPE": str(tape), **until})
-    course, _ = _without_calls(read(tape))
+                      {TRACE_VARIABLE: str(trace), **until})
+    course, _ = _without_calls(read(trace))
     at = first_difference(mine, course)
     if done.status is None and at == len(course):
-        return None  # a busy machine: only the end of the tape is missing
+        return None  # A limit has cut the course's trace short.
     return None if at is None else Difference(
-        mine, course, at, claims.end_of_process(failed.said),
+        mine, course, at, claims.end_of_process(failed.message),
         claims.end_of_process(done.errors))
 
 
 def _without_calls(events: list[Event]) -> tuple[list[Event], int]:
+    """Splits the result of read() into the events and the number of calls (0 if it is unknown)."""
     last = events[-1] if events else {}
     return (events[:-1], last["calls"]) if "calls" in last else (events, 0)

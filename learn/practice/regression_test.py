@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""What must pass besides an exercise's own tests, with programs that only play it."""
+"""Tests regression.py, with shell scripts in place of the test programs and the simulator."""
 import pathlib
 import tempfile
 import time
@@ -7,27 +7,27 @@ import types
 import unittest
 import unittest.mock as mock
 
-from learn.practice.rest import Rest
+from learn.practice.regression import RegressionSuites
 
-# The first simulator finds something, and so does the one with fewer kinds of faults.
+# A fake simulator. Both runs find a violation: seed 5 with all faults, and seed 77 with --only.
 SIMULATOR = """
 case "$*" in *--only*) seed=77 ;; *) seed=5 ;; esac
-if [ "$PRACTICE_TAPE" ]; then echo "$*" >"$PRACTICE_TAPE"; fi
+if [ "$PRACTICE_TRACE" ]; then echo "$*" >"$PRACTICE_TRACE"; fi
 echo "seed $seed violates Election Safety; replay with" >&2
 exit 1
 """
-ONE_WAY_FAILS = "echo 'a_test::b : FAILED'; echo 'failed: a_test::b'; "
+NOT_REQUIRED_FAILS = "echo 'a_test::b : FAILED'; echo 'failed: a_test::b'; "
 
 
-class RestTest(unittest.TestCase):
+class RegressionTest(unittest.TestCase):
     def setUp(self):
         scratch = tempfile.TemporaryDirectory()
         self.addCleanup(scratch.cleanup)
         self.work = pathlib.Path(scratch.name)
         self.checker = types.SimpleNamespace(
-            work=self.work, tape=self.work / "tape",
+            work=self.work, trace=self.work / "trace",
             exercise=types.SimpleNamespace(file="raft_replication.cc",
-                                           one_way=["a_test.b"]),
+                                           not_required=["a_test.b"]),
             kits=types.SimpleNamespace(kits=[]),
             bench=types.SimpleNamespace(link=self.link))
         self.script = ""
@@ -36,16 +36,17 @@ class RestTest(unittest.TestCase):
         program.write_text(f"#!/bin/sh\n{self.script}")
         program.chmod(0o755)
 
-    def verdict_on(self, program, script, say=lambda text: None):
+    def verdict_on(self, program, script, on_progress=lambda text: None):
+        """Returns the verdict if the core's only program has this name, and runs `script`."""
         self.script = script
         kit = types.SimpleNamespace(program=program, suites=[],
                                     has_source=lambda file: True)
-        return Rest(self.checker).check(types.SimpleNamespace(kits=[kit]), say)
+        return RegressionSuites(self.checker).check(types.SimpleNamespace(kits=[kit]), on_progress)
 
-    def test_the_tape_is_that_of_the_verdict(self):
+    def test_the_trace_is_that_of_the_reported_seed(self):
         verdict = self.verdict_on("sim", SIMULATOR)
-        self.assertIn("seed 5 ", verdict.failed.said)
-        self.assertIn("--seed 5 ", (self.work / "tape").read_text())
+        self.assertIn("seed 5 ", verdict.failed.message)
+        self.assertIn("--seed 5 ", (self.work / "trace").read_text())
 
     def test_nobody_waits_for_the_simulator_after_ctrl_c(self):
         began = time.monotonic()
@@ -53,8 +54,8 @@ class RestTest(unittest.TestCase):
             self.verdict_on("sim", "sleep 60", mock.Mock(side_effect=KeyboardInterrupt))
         self.assertLess(time.monotonic() - began, 30)
 
-    def test_only_a_program_that_ends_in_order_may_fail_what_wants_one_way(self):
-        for state, script in (("done", f"{ONE_WAY_FAILS} exit 1"),
+    def test_a_test_that_is_not_required_may_fail_but_a_crash_counts(self):
+        for state, script in (("done", f"{NOT_REQUIRED_FAILS} exit 1"),
                               ("failed", "exit 127"),
                               ("failed", "echo 'a_test::b : FAILED'; kill -9 $$")):
             with self.subTest(script):

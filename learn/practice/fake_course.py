@@ -1,4 +1,4 @@
-"""A small course for the tests of ./practice, in a directory of its own."""
+"""A fixture for the tests of ./practice: a tiny course with one stage and three exercises."""
 import pathlib
 
 from learn.practice.course import BLANK, Course
@@ -62,6 +62,7 @@ EXERCISES = {
 
 
 def make(root: pathlib.Path) -> Course:
+    """Writes the course's files below `root`, and loads the course."""
     stage = root / "stage0_small"
     (stage / "raft").mkdir(parents=True)
     (stage / "BUILD").write_text("")
