@@ -1,1 +1,1 @@
-"""The path through the course: table.py orders it, and practice.py leads along it."""
+"""The path: the order of the course's steps. table.py defines it, and practice.py follows it."""

@@ -1,4 +1,8 @@
-"""A step of the path without a file to write: it says what to do, and Enter starts it."""
+"""The card of a step: a screen that says what to do, and runs the step's command on Enter.
+
+Steps such as levels and experiments run as separate programs, and have only a card. A step of
+reading uses the card as its heading. table.py explains the kinds of steps.
+"""
 import os
 import pathlib
 import signal
@@ -10,21 +14,24 @@ from learn.path.steps import Step, duration
 from learn.practice.progress import Progress
 from learn.practice.terminal import LEAVING, Terminal
 
+# The card's text for each kind of step.
 TASKS = {
-    "cluster": "Raft is a consensus algorithm: it replicates data, and keeps working when some machines fail. "
-               "See that first, in five real processes. The first build takes a few minutes. Then open the "
-               'address in the last line, choose "Scenes", and play "The leader dies". After that scene, '
-               "Ctrl-C leads back here.",
-    "level": "In a level, you are the network and the clock of a cluster, and try to break it. Enter starts it "
-             "in your browser, and counts your wins. When the page says that you are through, Ctrl-C leads back here.",
-    "mission": "In a mission, you command a simulated cluster that runs your functions, until you reach a goal.",
-    "quiz": "Five questions on logs that the course's core has made up, so they are new each time. It also "
-            "judges your answers, and says why. A wrong answer costs nothing.",
+    "cluster": "Raft is a consensus algorithm: it replicates data, and keeps working when some "
+               "machines fail. See that first, in five real processes. The first build takes a "
+               'few minutes. Then open the address in the last line, choose "Scenes", and play '
+               '"The leader dies". After that scene, Ctrl-C leads back here.',
+    "level": "In a level, you are the network and the clock of a cluster, and try to break it. "
+             "Enter starts it in your browser, and counts your wins. When the page says that you "
+             "are through, Ctrl-C leads back here.",
+    "mission": "In a mission, you command a simulated cluster that runs your functions, until you "
+               "reach a goal.",
+    "quiz": "Five questions on logs that the course's core has made up, so they are new each "
+            "time. It also judges your answers, and says why. A wrong answer costs nothing.",
     "experiment": "Predict what this mistake does to a real cluster, and then watch it.",
-    "finale": "Real servers run your elections, your snapshots and your membership changes, while nodes crash and "
-              "the network splits. Then your checker of hunt 9 judges all that the clients saw. The course's code "
-              "stands in for whatever you have skipped, but the finale is done only when the exercises of "
-              "chapters 6 to 8 are.",
+    "finale": "Real servers run your elections, your snapshots and your membership changes, while "
+              "nodes crash and the network splits. Then your checker of hunt 9 judges all that "
+              "the clients saw. The course's code stands in for whatever you have skipped, but "
+              "the finale is done only when the exercises of chapters 6 to 8 are.",
     "project": "You are ready for a program of your own, in any language. No later step needs it. "
                "This is how its page begins:",
     "read": "To try this page's commands, use another terminal.",
@@ -32,40 +39,52 @@ TASKS = {
 
 
 class Card:
-    """For one step, or for levels in a row. Commands run in `root`. Of a page, it is only the heading."""
+    """The card of one step, or of consecutive levels. Its command runs in `root`."""
 
-    def __init__(self, root: pathlib.Path, terminal: Terminal, progress: Progress, steps: list[Step]) -> None:
+    def __init__(self, root: pathlib.Path, terminal: Terminal, progress: Progress,
+                 steps: list[Step]) -> None:
         self.root = root
         self.progress = progress
         self.terminal = terminal
         self.steps = steps
         self.step = steps[0]
-        # A project's command is for the learner to complete.
+        # A step with a page has no command to run: the learner must complete a project's. For
+        # several levels, the further levels' numbers are appended to the first one's command.
         self.command = [] if self.step.page else [
             *self.step.command.split(), *(one.command.split()[-1] for one in steps[1:])]
 
     def lines(self) -> list[str]:
-        step, stretch = self.step, self.step.stretch
-        where = (f"Run   {' '.join(self.command)}" if self.command else
-                 f"Read  {step.page}" + (f", lines {stretch.start + 1} to {stretch.end}" if stretch else ""))
+        """Returns the card's text."""
+        terminal, step, stretch = self.terminal, self.step, self.step.stretch
         ideas = "; ".join(dict.fromkeys(one.idea for one in self.steps))
-        opening = [*self.terminal.wrap(step.opening), ""] if step.opening else []
-        return [*(self.terminal.paint("bold", str(one)) for one in self.steps),
-                f"     {ideas}, about {duration(sum(one.minutes for one in self.steps))}", "",
-                *(self.terminal.paint("green", line) for line in opening),
-                f"  {where}", *[f"  Try   {step.command}"] * (step.kind == "project"),
-                *([] if stretch and stretch.is_lesson else ["", *self.terminal.wrap(TASKS[step.kind])])]
+        minutes = sum(one.minutes for one in self.steps)
+        lines = [terminal.paint("bold", str(one)) for one in self.steps]
+        lines += [f"     {ideas}, about {duration(minutes)}", ""]
+        if step.opening:
+            lines += [terminal.paint("green", line) for line in [*terminal.wrap(step.opening), ""]]
+        if self.command:
+            lines.append(f"  Run   {' '.join(self.command)}")
+        elif stretch:
+            lines.append(f"  Read  {step.page}, lines {stretch.start + 1} to {stretch.end}")
+        else:
+            lines.append(f"  Read  {step.page}")
+        if step.kind == "project":
+            lines.append(f"  Try   {step.command}")
+        if not (stretch and stretch.is_lesson):
+            lines += ["", *terminal.wrap(TASKS[step.kind])]
+        return lines
 
     def run(self, nearby: Callable[[], list[str]]) -> str:
-        """Until a key of LEAVING, which it returns. `l` shows `nearby()`."""
+        """Shows the card until the learner presses a key of LEAVING, and returns that key. The key
+        l shows the lines of `nearby()`."""
         keys = ["", "  Enter runs it   n next   b back   l list   q quit"]
         key = " "
         while key not in LEAVING:
             if key == "\n":
                 self._start()
-                if self.step.kind not in ("level", "finale"):  # These must be won.
+                if self.step.kind not in ("level", "finale"):  # A level and the finale must be won.
                     self.progress.tick(self.step.id)
-                # Below what the command has said: that may be an error.
+                # Don't clear the screen, because the command may have printed an error.
                 self.terminal.write(f"\n\n{self._score()}  n next   Enter again   q quit\n")
             elif key == "l":
                 self.terminal.show([*nearby(), "  Space goes back."])
@@ -76,24 +95,30 @@ class Card:
         return key
 
     def _score(self) -> str:
-        return "".join(f"  {one}: {'won' if self.progress.is_ticked(one.id) else 'not won yet'}\n"
-                       for one in self.steps if one.kind == "level")
+        """Returns a line for each level, which says whether it is won."""
+        return "".join(
+            f"  {one}: {'won' if self.progress.is_ticked(one.id) else 'not won yet'}\n"
+            for one in self.steps if one.kind == "level")
 
     def _run_command(self) -> None:
-        """A level is done when its page reports a win: see learn/levels/serve.py."""
-        shared = self.progress.mine.build  # The levels' container would not see our /tmp.
+        """Runs the command, and marks the levels that were won as done. learn/levels/serve.py
+        writes their numbers into the file that LEVELS_WON names."""
+        # The file is in mine/, because the levels may run in a container, which can't see /tmp.
+        shared = self.progress.mine.build
         with tempfile.NamedTemporaryFile("r", encoding="ascii", dir=shared) as won:
             try:
-                subprocess.Popen(self.command, cwd=self.root, env=os.environ | {"LEVELS_WON": won.name}).wait()
+                subprocess.Popen(self.command, cwd=self.root,
+                                 env=os.environ | {"LEVELS_WON": won.name}).wait()
             finally:
                 for number in set(won.read().split()):
                     self.progress.tick(f"level-{number}")
 
     def _start(self) -> None:
         self.terminal.restore()
-        before = signal.signal(signal.SIGINT, lambda *_: None)  # Ctrl-C is for the command.
+        # Ignore Ctrl-C here: it is meant for the command.
+        previous_handler = signal.signal(signal.SIGINT, lambda *_: None)
         try:
             self._run_command()
         finally:
-            signal.signal(signal.SIGINT, before)
+            signal.signal(signal.SIGINT, previous_handler)
             self.terminal.resume()

@@ -1,4 +1,4 @@
-"""Types the commands of a page's console blocks into a shell, as a reader would.
+"""Types the commands of a page's console blocks into a shell, and compares their output.
 
 tests/chapters.py describes the blocks, and what differs from a reader's shell.
 """
@@ -17,19 +17,23 @@ from learn.path import shell_session
 from learn.path.shell_session import Terminal
 
 DEADLINE_S = 20            # for one command
-NIGHTLY_DEADLINE_S = 1800  # for one that builds
+NIGHTLY_DEADLINE_S = 1800  # for a command that builds
 
+# Input for a running command: pairs of a pattern to wait for, and the keys to type then.
 Keys = Iterable[tuple[re.Pattern[str], str]]
 
 
 class Block(NamedTuple):
+    """A fenced code block of a page."""
     line: int  # of its opening fence, from 1
-    info: str
+    info: str  # the text after the opening fence, such as "console eventually"
     lines: list[str]
     section: str = ""
 
 
 class Command(NamedTuple):
+    """A command of a console block, with its line in the page and the output that the page
+    shows."""
     line: int
     text: str
     output: list[str]
@@ -40,7 +44,7 @@ def is_slow(block: Block) -> bool:
 
 
 def commands_of(block: Block) -> list[Command]:
-    """REQUIRES: it begins with a command."""
+    """Splits a console block into its commands. REQUIRES: its first line is a command."""
     commands: list[Command] = []
     for number, line in enumerate(block.lines, block.line + 1):
         if line.startswith("$ "):
@@ -54,20 +58,21 @@ def commands_of(block: Block) -> list[Command]:
 
 
 class Ports(ports.Ports):
-    """The ports that a section has in place of 7001-7005 and 7101-7105. That for 7100
-    is not reserved, so a server without SO_REUSEADDR can have it."""
+    """The reserved ports that a session uses in place of the pages' 7001-7005 and 7101-7105. The
+    replacement for 7100 is not reserved, so that a server without SO_REUSEADDR can bind it."""
 
-    def put_into(self, command: str) -> str:
-        """7001 becomes the first port, and 700$id and 700{1,2} work as well."""
+    def in_command(self, command: str) -> str:
+        """Replaces the pages' ports in a command with ours, also in 700$id and 700{1,2}."""
         for usual in (700, 710):
             ours = self.base // 10 + usual - 700
             command = re.sub(rf"(?<!\d){usual}(?=\d(?!\d)|[${{])", str(ours),
                              command)
         return command
 
-    def take_out_of(self, text: str) -> str:
-        # A server that isn't at the usual port says so to whoever copies its
-        # command for the client.
+    def undo_in_output(self, text: str) -> str:
+        """Replaces our ports in a command's output with the pages' ports."""
+        # A server prints a sample command for the client. At an unusual port that command has one
+        # more option, which the pages don't show.
         for option in (f"--server 127.0.0.1:{self.base + 1}",
                        f"--base-port {self.base}"):
             text = text.replace(f"{option} put greeting", "put greeting")
@@ -78,7 +83,7 @@ class Ports(ports.Ports):
             text)
 
 
-# Stands for a stage's program, at the ports of the section.
+# A wrapper script for a stage's server or client, which makes it use the session's ports.
 PROGRAM = """#!/bin/bash
 for option in "$@"; do
   case $option in
@@ -89,11 +94,13 @@ done
 exec {program} --base-port {base} "$@"
 """
 
-# Stands for a suite, whose program has others too, or for the simulator.
+# A wrapper script for any other program. For a test suite, it passes the suite's filter.
 TESTS = """#!/bin/bash
 exec {program} {suite} "$@"
 """
 
+# A stand-in for bazel. It runs prebuilt programs, and passes other commands on to the real Bazel,
+# if the session has one.
 BAZEL = """#!/bin/bash
 program=${2#//}
 if [[ $1 == run && -f {bin}/${program/://} ]]; then
@@ -118,7 +125,8 @@ def write_script(path: pathlib.Path, text: str) -> None:
 
 
 class Session(shell_session.ShellSession):
-    """One shell, in a directory of its own, with the programs in reach."""
+    """A shell in a temporary directory, which has links to the source tree and wrappers for the
+    prebuilt `programs`. `bazel` is the path of the real Bazel, or ""."""
 
     def __init__(self, root: pathlib.Path, programs: list[pathlib.Path], scratch: pathlib.Path,
                  ports: Ports, bazel: str) -> None:
@@ -131,9 +139,9 @@ class Session(shell_session.ShellSession):
                 (home / path.name).symlink_to(path)
         for program in programs:
             script = PROGRAM if program.name in ("server", "client") else TESTS
+            suite = f"::{program.name}::" if program.name.endswith("_test") else ""
             write_script(home / "bazel-bin" / program.parent.name / program.name, script.format(
-                program=shlex.quote(str(program)), base=ports.base,
-                suite=f"::{program.name}::" * program.name.endswith("_test")))
+                program=shlex.quote(str(program)), base=ports.base, suite=suite))
         write_script(scratch / "bin/bazel",
                      BAZEL.replace("{bin}", str(home / "bazel-bin"))
                      .replace("{root}", str(root)).replace("{bazel}", bazel))
@@ -148,11 +156,11 @@ class Session(shell_session.ShellSession):
         super().__init__(home, environment)
 
     def run(self, text: str, deadline: float, keys: Keys = ()) -> Terminal | None:
-        """Runs a command; the terminal that it prints to, None if it is late. Each of
-        the keys is a pattern that the terminal must show, and what to type then."""
+        """Runs a command, and types the `keys` while it runs. Returns the terminal that it printed
+        to, or None if the deadline has passed."""
         if not self.wait_until(self.is_at_prompt, deadline):
             return None
-        terminal = self.start(self.ports.put_into(text))
+        terminal = self.start(self.ports.in_command(text))
         for pattern, typed in keys:
             if not self.wait_until(lambda: pattern.search(self.read(terminal)), deadline):
                 return None
@@ -160,24 +168,26 @@ class Session(shell_session.ShellSession):
         return terminal if self.wait_until(self.is_at_prompt, deadline) else None
 
     def read(self, terminal: Terminal) -> str:
-        return in_one_spacing(self.ports.take_out_of(terminal.text()))
+        """Returns the terminal's text as a page would show it."""
+        return with_single_spaces(self.ports.undo_in_output(terminal.text()))
 
 
 @contextlib.contextmanager
 def session_in(root: pathlib.Path, programs: list[pathlib.Path],
                bazel: str = "") -> Iterator[Session]:
-    """Each program is in a directory with its stage's name. Nothing outlives the session."""
+    """Yields a Session, and kills all its processes afterwards. Each of the `programs` must be in a
+    directory with its stage's name."""
     with (tempfile.TemporaryDirectory(prefix="chapter-") as scratch,
-          contextlib.ExitStack() as ending):
+          contextlib.ExitStack() as cleanup):
         reserved = Ports()
-        ending.callback(reserved.release)
+        cleanup.callback(reserved.release)
         session = Session(root, programs, pathlib.Path(scratch), reserved, bazel)
-        ending.callback(session.close)
+        cleanup.callback(session.close)
         yield session
 
 
 def pattern_of(lines: list[str]) -> re.Pattern[str]:
-    """What a command prints, as a regular expression."""
+    """Turns a page's expected output into a regular expression, in which "…" is a wildcard."""
     pattern = ""
     for line in lines:
         if line.strip() == "…":
@@ -188,7 +198,8 @@ def pattern_of(lines: list[str]) -> re.Pattern[str]:
     return re.compile(pattern)
 
 
-def in_one_spacing(text: str) -> str:
+def with_single_spaces(text: str) -> str:
+    """Collapses each run of spaces into one, strips each line, and ends it with a newline."""
     return "".join(" ".join(line.split()) + "\n"
                    for line in text.rstrip("\n").split("\n")) if text else ""
 
@@ -198,7 +209,7 @@ def is_in_background(command: str) -> bool:
 
 
 def keys_of(output: list[str]) -> Keys:
-    """What a reader types while a command runs, each with the output that comes before."""
+    """Yields the input that the expected output shows, each with the output that precedes it."""
     for number, line in enumerate(output):
         if line == "^C":
             yield pattern_of(output[:number]), "\x03"
@@ -207,7 +218,8 @@ def keys_of(output: list[str]) -> Keys:
 
 
 def run_command(session: Session, command: Command, block: Block) -> str | None:
-    """Runs it; what it printed if that is not what the chapter says."""
+    """Runs the command. Returns None if its output is as the page says, and else the output. In a
+    block marked "eventually", the command is repeated until it matches or time is up."""
     deadline = time.monotonic() + (NIGHTLY_DEADLINE_S if is_slow(block) else DEADLINE_S)
     pattern = pattern_of([line for line in command.output if line != "^C"])
     while terminal := session.run(command.text, deadline, keys_of(command.output)):

@@ -1,9 +1,11 @@
 """./practice play finale: the last step of the path.
 
-Real servers of stages 6, 7 and 8 run with the learner's functions through the acts of
-finale_acts.py, and the learner's checker of hunt 9 judges what the clients saw. Where the learner
-has written nothing, the course's code runs, and the page says so. A function that is written but
-not done runs too, unless --done-only is given.
+Real servers of stages 6, 7 and 8 run with the learner's functions through three *acts*, the fault
+scripts of finale_acts.py. Then the learner's linearizability checker judges the clients' history.
+The learner has written that checker in hunt 9; a hunt is an exercise in testing (learn/hunts).
+
+Where the learner has written nothing, the course's code runs, and the output says so. A function
+that is written but has not passed its exercise runs too, unless --done-only is given.
 
 One run can't prove a function right. So the finale is done only if its exercises are done.
 """
@@ -26,8 +28,10 @@ from learn.practice.terminal import Terminal
 STEP = "finale"
 _DONE_ONLY = "--done-only"
 _HUNT = ladder.get("9")
-_FORGED = "the forgery"  # the name of a recording; the others have their acts' titles
+# The name of a history that is deliberately wrong. The real ones have their acts' titles.
+_FORGED = "the forgery"
 _PATRONI = ("Let it fail over a real PostgreSQL, with Patroni", "examples/patroni/README.md")
+# The ids of the exercises that are on the path; the others are optional.
 _PATH_EXERCISES = {row.name for length in table.LENGTHS.values() for rows in length.values()
                    for row in rows if row.kind == "exercise"}
 
@@ -56,32 +60,34 @@ class Finale:
         self.hunts = ladder.Work(mine)
         self.work = mine.build / STEP
         checker = self.hunts.text(_HUNT.exercise)
-        self.has_checker = self._is_hunted(_HUNT) or not (
-            is_done_only or not checker or functions.is_same_code(checker, _HUNT.start))
+        is_checker_written = bool(checker) and not functions.is_same_code(checker, _HUNT.start)
+        # Whether the learner's checker judges the history, rather than the course's.
+        self.has_checker = self._is_hunt_done(_HUNT) or (is_checker_written and not is_done_only)
 
     def run(self, acts: dict[Act, Kits], checker_kits: Kits) -> bool:
-        """Whether the cluster and the checker have passed, and each function of the learner's
-        that ran is done. The step gets its tick if the course has not stood in for any either."""
+        """Plays the acts and judges their histories. Returns True if the cluster and the checker
+        have passed, and each of the learner's functions that ran is done. The step is marked as
+        done only if, in addition, no exercise was skipped."""
         self.terminal.show([self.terminal.paint("bold", "The finale"), ""])
         self._say(self._opening(list(acts)))
-        seen: dict[Act, list[Operation]] = {}
+        histories: dict[Act, list[Operation]] = {}
         for number, (act, kits) in enumerate(acts.items(), 1):
             self._introduce(number, act)
             server = self.work / kits.stage / "server"
             try:
                 play.build(self.course, self.mine, kits, self._own([act]), server)
-                seen[act] = act.play(server, self.terminal)
+                histories[act] = act.play(server, self.terminal)
             except BuildError as error:
-                return self._blame_server(act, f"The server does not build:\n{error}")
+                return self._report_failure(act, f"The server does not build:\n{error}")
             except chaos_run.Broken as broken:
                 self.terminal.write("\n")
-                return self._blame_server(act, str(broken))
+                return self._report_failure(act, str(broken))
             self.terminal.write("\n")
-        return self._judge(seen, checker_kits) and self._conclude(seen)
+        return self._judge(histories, checker_kits) and self._conclude(histories)
 
-    def _conclude(self, seen: dict[Act, list[Operation]]) -> bool:
-        """After a run in which nothing went wrong."""
-        acts = list(seen)
+    def _conclude(self, histories: dict[Act, list[Operation]]) -> bool:
+        """Says whether the finale is done, after a run without failures. Returns run()'s result."""
+        acts = list(histories)
         if unproven := self._unproven(acts):
             self._say("The finale is not done, because one run can't prove a function right. "
                       + self._advice_on(unproven), "yellow")
@@ -96,29 +102,30 @@ class Finale:
         if self.terminal.is_interactive:
             with contextlib.suppress(EOFError):
                 input("  Press Enter for the end. ")
-        self.terminal.show(self._ending([one for act in acts for one in seen[act]]))
+        self.terminal.show(self._ending([one for act in acts for one in histories[act]]))
         return True
 
     def _exercises(self, acts: list[Act]) -> list[Exercise]:
-        """All whose functions can run in the servers of these acts."""
+        """Returns all exercises whose functions can run in the servers of these acts."""
         stages = [play.stage_of(self.course, act.stage) for act in acts]
         return [one for one in self.course.exercises if any(map(one.is_for, stages))]
 
     def _offered(self, acts: list[Act]) -> list[Exercise]:
-        """Those for which the learner has functions that may run."""
+        """Returns the exercises that are done, and, without --done-only, those that are written."""
         return [one for one in self._exercises(acts)
                 if self._is_done(one) or (not self.is_done_only and self._is_written(one))]
 
     def _own(self, acts: list[Act]) -> list[Exercise]:
-        """Those that run with the learner's functions."""
+        """Returns the exercises whose functions in the servers are the learner's."""
         return in_one_program(self._offered(acts))
 
     def _unproven(self, acts: list[Act]) -> list[Exercise]:
+        """Returns the exercises whose functions run although they have not passed their tests."""
         return [one for one in self._own(acts) if not self._is_done(one)]
 
     def _skipped(self, acts: list[Act]) -> list[Exercise]:
-        """The path's exercises on Raft that run with the course's functions. One counts as
-        the learner's if all that it replaces are."""
+        """Returns the path's Raft exercises for which the course's functions run. An exercise is
+        not skipped if the learner has written all the exercises that it replaces."""
         offered = {one.id for one in self._offered(acts)}
         return [one for one in self._exercises(acts)
                 if one.id in _PATH_EXERCISES and not one.detour and one.id not in offered
@@ -127,7 +134,7 @@ class Finale:
     def _is_done(self, exercise: Exercise) -> bool:
         return self.progress.state(exercise) != State.OPEN
 
-    def _is_hunted(self, hunt: ladder.Hunt) -> bool:
+    def _is_hunt_done(self, hunt: ladder.Hunt) -> bool:
         return self.hunts.progress.state(hunt.exercise) != State.OPEN
 
     def _is_written(self, exercise: Exercise) -> bool:
@@ -143,7 +150,7 @@ class Finale:
 
     def _opening(self, acts: list[Act]) -> str:
         text = ("Real servers run your functions, while nodes crash and the network splits. In the "
-                f"end, {self._checker().lower()} of hunt 9 judges what the clients saw.")
+                f"end, {self._checker_name().lower()} of hunt 9 judges what the clients saw.")
         if detours := [one for one in self._own(acts) if one.detour]:
             text += f" In each act, the sockets run on your {_names(detours)}."
         return text
@@ -161,7 +168,7 @@ class Finale:
         else:
             self._say(f"Yours: {_names(own)}.")
 
-    def _checker(self) -> str:
+    def _checker_name(self) -> str:
         return "Your checker" if self.has_checker else "The course's checker"
 
     def _advice_on(self, unproven: list[Exercise]) -> str:
@@ -169,7 +176,8 @@ class Finale:
                 f"the first. `./practice play finale {_DONE_ONLY}` runs the course's functions in "
                 "their place.")
 
-    def _blame_server(self, act: Act, what: str) -> bool:
+    def _report_failure(self, act: Act, what: str) -> bool:
+        """Reports that the act's cluster has failed, and gives advice. Always returns False."""
         self._say(what, "red")
         if unproven := self._unproven([act]):
             self._say(self._advice_on(unproven))
@@ -181,13 +189,15 @@ class Finale:
             self._say("No function of yours was in it. Is this machine overloaded?")
         return False
 
-    def _judge(self, seen: dict[Act, list[Operation]], kits: Kits) -> bool:
-        """The exam of hunt 9 runs the checker, and compares each verdict with the course's."""
-        operations = [one for history in seen.values() for one in history]
+    def _judge(self, histories: dict[Act, list[Operation]], kits: Kits) -> bool:
+        """Has the checker judge the histories, and a forged one. Returns whether it accepts all
+        real histories. Hunt 9's test program runs the checker, and compares each of its verdicts
+        with that of the course's checker."""
+        operations = [one for history in histories.values() for one in history]
         files = {_FORGED: self.work / "forged.txt"}
         write_atomically(files[_FORGED],
                          recordings.text_of(_with_a_lost_write(operations)).encode())
-        for act, history in seen.items():
+        for act, history in histories.items():
             files[act.title] = self.work / f"history-{act.stage}.txt"
             write_atomically(files[act.title], recordings.text_of(history).encode())
         exam, source = self.work / "exam.txt", self.hunts.file(_HUNT.exercise)
@@ -195,26 +205,27 @@ class Finale:
         if not self.has_checker:
             source = self.work / source.name
             write_atomically(source, _HUNT.solution.encode())
-        checker = self._checker()
+        checker = self._checker_name()
         self.terminal.status(f"  {checker} reads {len(operations)} operations.")
         verdict = judge(Workbench(self.course, self.work), kits, _HUNT, source,
                         {"HUNT_RECORDINGS": str(exam)})
         self.terminal.status("")
-        counts = {act: found for act in seen if (found := re.search(
+        # For each act, the report says how many (group 1) of all histories (2) were rejected.
+        counts = {act: found for act in histories if (found := re.search(
             rf"^{act.title}: (\d+) of (\d+) histories", verdict.text, re.MULTILINE))}
-        if not verdict.is_done or len(counts) < len(seen):
+        if not verdict.is_done or len(counts) < len(histories):
             self._say(f"{checker} cannot judge the cluster.", "red")
             self._say(verdict.text)
             self._say(f"Fix it with `./practice hunt 9`, or let the course's checker stand in: "
                       f"`./practice play finale {_DONE_ONLY}`." if self.has_checker else
                       "Is this machine overloaded?")
             return False
-        # The report draws one history, of the last recording that has a rejected one.
+        # The report draws one rejected history, from the last recording that has any.
         rows = re.findall(r"^(?:put|get) .*\[-.*", verdict.text.rpartition("The first of")[2], re.M)
         drawing = "".join(f"\n  {row}" for row in rows)
         for act, count in reversed(counts.items()):
             if int(count[1]):
-                return self._blame_server(
+                return self._report_failure(
                     act, f"{checker} says no: on stage {act.stage}, the histories of {count[1]} of "
                     f"{count[2]} keys are not linearizable. All are in {files[act.title]}, and "
                     f"this is the first:\n{drawing}")
@@ -225,22 +236,24 @@ class Finale:
                   f"{keys} keys, all linearizable.")
         return True
 
-    def _ending(self, seen: list[Operation]) -> list[str]:
+    def _ending(self, history: list[Operation]) -> list[str]:
+        """Returns the closing screen."""
         paint, wrap = self.terminal.paint, self.terminal.wrap
-        writes = sum(one.kind == "put" and one.returned is not None for one in seen)
+        writes = sum(one.kind == "put" and one.returned is not None for one in history)
         lines = [paint("bold", "The end"), "", *(paint("green", line) for line in wrap(
             "Leaders have crashed, the network has split, and every machine was replaced. "
             f"Meanwhile {writes} writes were acknowledged, and the clients could have taken each "
             "cluster for one server that never fails. That is what Raft is for."))]
         if built := self._built():
             lines += ["", paint("bold", "What you have built"), *built]
-        offers = [(title, page) for title, page, _, _ in table.PROJECTS.values()]
+        offers = [(project.title, project.page) for project in table.PROJECTS.values()]
         return [*lines, "", paint("bold", "Where to go from here"),
                 *(f"  {title:50}{page.partition('#')[0]}" for title, page in [*offers, _PATRONI]),
                 "", *wrap("`./practice play 8` starts such a cluster for you to break by hand.")]
 
     def _built(self) -> list[str]:
-        """A row for each stage in which something is done, and one for the hunts."""
+        """Returns the rows of "What you have built": one for each stage in which an exercise is
+        done, one for the exercises on sockets, and one for the hunts."""
         rows = []
         for stage in self.course.stages:
             if done := [one for one in self.course.exercises
@@ -249,17 +262,18 @@ class Finale:
                 rows.append(self._row(title.removeprefix("# "), done))
         if done := [one for one in self.course.exercises if one.detour and self._is_done(one)]:
             rows.append(self._row("The sockets below them", done))
-        if hunts := [one for one in ladder.HUNTS if self._is_hunted(one)]:
+        if hunts := [one for one in ladder.HUNTS if self._is_hunt_done(one)]:
             bugs = sum(len(one.bugs) for one in hunts)
-            rows.append(self._marked("Tests of your own", len(hunts), f"{bugs:3} bugs found"))
+            rows.append(self._bar_row("Tests of your own", len(hunts), f"{bugs:3} bugs found"))
         return rows
 
     def _row(self, title: str, done: list[Exercise]) -> str:
         lines = sum(bool(functions.code_of(line))
                     for one in done for line in self.mine.text_of(one).split("\n"))
-        return self._marked(title, len(done), f"{lines:3} lines")
+        return self._bar_row(title, len(done), f"{lines:3} lines")
 
-    def _marked(self, title: str, count: int, size: str) -> str:
+    def _bar_row(self, title: str, count: int, size: str) -> str:
+        """Returns a row with a bar of `count` squares."""
         return f"  {title:42}" + self.terminal.paint("green", ("■" * count).ljust(15)) + size
 
 
@@ -267,8 +281,9 @@ def _names(exercises: list[Exercise]) -> str:
     return ", ".join(f'{one.id} "{one.title.removeprefix("Detour: ")}"' for one in exercises)
 
 
-def _with_a_lost_write(seen: list[Operation]) -> list[Operation]:
-    """The history of a key with an acknowledged put, after which its last get finds nothing."""
-    key = next(one.key for one in seen if one.kind == "put" and one.returned is not None)
-    *before, last = sorted((one for one in seen if one.key == key), key=lambda one: one.invoked)
+def _with_a_lost_write(history: list[Operation]) -> list[Operation]:
+    """Forges a history that is not linearizable: takes a key with an acknowledged put, and makes
+    its last get find nothing."""
+    key = next(one.key for one in history if one.kind == "put" and one.returned is not None)
+    *before, last = sorted((one for one in history if one.key == key), key=lambda one: one.invoked)
     return [*before, dataclasses.replace(last, value=recordings.ABSENT)]

@@ -1,4 +1,7 @@
-"""The finale's three acts: the faults that real servers of stages 6, 7 and 8 must survive."""
+"""The finale's three acts: scripts of faults that real servers of stages 6, 7 and 8 survive.
+
+chaos_run.py runs a script while clients put and get, and finale.py judges the clients' history.
+"""
 import dataclasses
 import pathlib
 import select
@@ -10,25 +13,27 @@ from learn.path.chaos_run import ChaosRun, names_of
 from learn.practice.cluster import NODES, Cluster, text_of
 from learn.practice.terminal import Terminal
 
-_NEWCOMERS = (4, 5, 6)
+_NEWCOMERS = (4, 5, 6)  # the nodes that replace the first three in the last act
 
-# Half of the time after which a leader gives up a call.
+# Half of the leader's RPC timeout, so a delayed response still counts.
 _RESPONSE_DELAY_MS = 250
 
 
 @dataclasses.dataclass(frozen=True)
 class Act:
-    stage: str  # its number
+    stage: str  # the stage's number
     title: str
     script: Callable[[ChaosRun], None]
     options: tuple[str, ...] = ()  # of the servers
-    newcomers: tuple[int, ...] = ()
+    newcomers: tuple[int, ...] = ()  # further nodes, which wait to be added
 
     def play(self, server: pathlib.Path, terminal: Terminal) -> list[Operation]:
-        """Tells the story as it happens, and returns what the clients saw."""
-        with Cluster(server, chaos_run.OPTIONS + self.options, 0, self.newcomers) as cluster:
-            seen = ChaosRun(cluster, terminal, f"stage{self.stage}-").run(self.script)
-        return seen
+        """Runs the script on a new cluster, prints its narration, and returns the clients'
+        history."""
+        with Cluster(server, chaos_run.OPTIONS + self.options, megabits_per_second=0,
+                     spares=self.newcomers) as cluster:
+            history = ChaosRun(cluster, terminal, f"stage{self.stage}-").run(self.script)
+        return history
 
 
 def _elections(run: ChaosRun) -> None:
@@ -95,8 +100,9 @@ def _membership(run: ChaosRun) -> None:
 
 
 def _partition_before_the_followers_hear(run: ChaosRun) -> None:
-    """The old followers know nothing of the change, and elect a leader. So the other side must
-    commit nothing, although it has all of the new members."""
+    """Cuts the leader and the new nodes off, and then begins the change. The old followers know
+    nothing of it, and elect a leader. So the old leader's side must commit nothing, although it has
+    all of the new members."""
     def begins_change() -> bool:
         run.heal()
         leader = run.find_leader()
@@ -114,14 +120,15 @@ def _partition_before_the_followers_hear(run: ChaosRun) -> None:
 
 
 def _partition_in_the_joint_configuration(run: ChaosRun) -> None:
-    """The old followers are a majority of the old members, and one of them has the joint
-    configuration. They must elect nobody, because the new members go on without them."""
+    """Cuts the old followers off in the middle of the change. They are a majority of the old
+    members, and one of them has the joint configuration. They must elect nobody, because the new
+    members go on without them."""
     leader = run.leader
     informed, unaware = sorted(set(NODES) - {leader})
     others = [leader, *_NEWCOMERS]
     run.set_faults(unaware, drop_to=others, drop_from=others)
     # The leader appends the new configuration as soon as `informed` has confirmed the joint one.
-    # The delay is our time to cut the link in between.
+    # Delaying that confirmation gives us time to cut the link before the new entry arrives.
     run.set_faults(informed, delay_ms=_RESPONSE_DELAY_MS)
     has_begun = _request_change(run, leader, witness=informed)
     run.set_faults(informed, delay_ms=_RESPONSE_DELAY_MS, drop_from=others)
@@ -142,7 +149,7 @@ def _partition_in_the_joint_configuration(run: ChaosRun) -> None:
 
 
 def _finish_change(run: ChaosRun) -> bool:
-    """Whether it is finished. If not, asks the leader for it again."""
+    """Returns whether the change is finished. Requests it again if the leader does not have it."""
     leader = run.find_leader()
     if leader in _NEWCOMERS:
         return _members_at(run, leader) == set(_NEWCOMERS)
@@ -152,7 +159,8 @@ def _finish_change(run: ChaosRun) -> bool:
 
 
 def _request_change(run: ChaosRun, leader: int, witness: int) -> bool:
-    """True as soon as `witness` has the change in its log; false if the leader gives up before."""
+    """Asks the leader for the change. Returns True as soon as `witness` has the change in its log,
+    and False if the leader responds before that."""
     members = [{"id": node, "client": text_of(run.cluster.clients[node]),
                 "peer": text_of(run.cluster.peers[node])} for node in _NEWCOMERS]
     connection = run.send(leader, "/v1/members", {"members": members})
@@ -166,7 +174,7 @@ def _request_change(run: ChaosRun, leader: int, witness: int) -> bool:
 
 
 def _members_at(run: ChaosRun, node: int) -> set[int]:
-    """Those of the node's latest configuration; if that is joint, the old and the new ones."""
+    """Returns the members of the node's latest configuration; if it is joint, old and new ones."""
     return {member["id"] for member in run.status(node).get("members", [])}
 
 
@@ -178,12 +186,12 @@ def _leads(run: ChaosRun, node: int) -> bool:
     return run.status(node).get("role") == "leader"
 
 
-def _crash_all(run: ChaosRun, restart_story: str) -> None:
+def _crash_all(run: ChaosRun, restart_narration: str) -> None:
     nodes = sorted(run.up)
     run.kill(*nodes)
     run.tell(f"{names_of(nodes).capitalize()} crash at once.")
     run.start(*nodes)
-    run.serve(restart_story)
+    run.serve(restart_narration)
 
 
 ACTS = (

@@ -1,7 +1,9 @@
 #!/usr/bin/env python3
-"""The finale runs the learner's code on real servers, says whose runs, and can fail.
+"""Tests that the finale runs the learner's code, says whose code it runs, and catches bugs.
 
 finale_test.py stage8_membership/practice_server.json
+
+The argument names stage 8's server kit: see learn/practice/kit.bzl.
 """
 import contextlib
 import io
@@ -30,9 +32,10 @@ class FinaleTest(unittest.TestCase):
         self.mine = Mine(pathlib.Path(scratch.name).resolve(), COURSE)
         self.mine.prepare()
         self.progress = Progress(self.mine)
-        self.bodies = {}  # of each of the learner's files; several exercises share one
+        self.bodies = {}  # by the learner's file, which several exercises may share
 
     def write(self, name, change=lambda body: body, is_done=False):
+        """Gives the learner the course's solution of the exercise, with `change` applied."""
         exercise = COURSE.get(name)
         bodies = self.bodies.setdefault(exercise.source, {})
         bodies |= {one: change(body) for one, body in COURSE.bodies(exercise).items()}
@@ -49,7 +52,8 @@ class FinaleTest(unittest.TestCase):
                 self.write(exercise.id, is_done=True)
 
     def expect(self, stages, outcome, *patterns, is_done_only=False):
-        """Plays the acts of these stages. The outcome is "done", "survived" or "failed"."""
+        """Plays the acts of these stages, and checks the output against `patterns`. `outcome` is
+        "done", "failed", or "survived": the run passed, but some exercises were skipped."""
         def load(stage, name):
             return kits.load_kits(
                 (KITS.parents[1] / stage / f"practice_{name}.json").resolve(), stage)
@@ -59,14 +63,14 @@ class FinaleTest(unittest.TestCase):
         with contextlib.redirect_stdout(io.StringIO()) as output:
             result = finale.Finale(self.mine, Terminal(), is_done_only).run(
                 acts, load(HUNT.stage, f"hunt_{HUNT.name}"))
-        said = " ".join(output.getvalue().split())
+        printed = " ".join(output.getvalue().split())
         is_done = outcome == "done"
         self.assertEqual(
             (outcome != "failed", is_done, is_done, is_done),
-            (result, self.progress.is_ticked(finale.STEP), "The finale is done" in said,
-             "Patroni" in said), said)
+            (result, self.progress.is_ticked(finale.STEP), "The finale is done" in printed,
+             "Patroni" in printed), printed)
         for pattern in patterns:
-            self.assertRegex(said, pattern)
+            self.assertRegex(printed, pattern)
 
     def test_the_learners_functions_of_three_stages_pass_and_are_named(self):
         self.write_all_of_the_path("6", "7", "8")

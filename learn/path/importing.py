@@ -1,6 +1,6 @@
-"""./practice import: brings what a visitor has done on the web site into mine/.
+"""./practice import: imports a visitor's progress and solutions from the web site into mine/.
 
-book/door.js saves the file. Nothing that the learner has written in mine/ is changed.
+Nothing that the learner has written in mine/ is changed. book/door.js saves the file, as JSON:
 
     {"levels": ["twice"], "steps": ["cluster"], "next": "chapter-0a",
      "written": {"6.4": {"text": "...", "isDone": true}}}
@@ -19,17 +19,18 @@ from learn.practice.progress import Progress
 
 _BYTES_MAX = 5_000_000  # A browser keeps no more for a site.
 _INCLUDE = re.compile(r"^[ \t]*#[ \t]*include[ \t]*<.*\n?", re.MULTILINE)
-_KEPT = "you have written another one here"
+_ALREADY_WRITTEN = "you have written another one here"
 
 
 @dataclasses.dataclass(frozen=True)
 class Saved:
-    """Names that the course doesn't have are ignored: the site may be of another release."""
-    levels: set[str]
-    steps: set[str]
-    texts: dict[str, str]  # of exercises and hunts
-    done: set[str]         # those that have passed
-    next: str
+    """The content of a saved file. The import ignores names that the course doesn't have, because
+    the site may belong to another release."""
+    levels: set[str]       # the names of the levels that are won
+    steps: set[str]        # the ids of the other steps that are done
+    texts: dict[str, str]  # the code of exercises and hunts (exercises in testing), by id
+    done: set[str]         # the ids in `texts` whose code has passed
+    next: str              # the id of the step at which to continue
 
 
 def read(file: pathlib.Path) -> Saved:
@@ -45,7 +46,7 @@ def read(file: pathlib.Path) -> Saved:
             case {"levels": list(levels), "steps": list(steps), "written": dict(works),
                   "next": str(following)}:
                 texts = {name: work["text"] for name, work in works.items()}
-                # Raises an error for anything but text.
+                # This raises an error unless all of these are strings of valid Unicode.
                 "".join([*levels, *steps, *texts.values()]).encode()
                 done = {name for name, work in works.items() if work["isDone"] is True}
                 return Saved(set(levels), set(steps), texts, done, following)
@@ -55,8 +56,8 @@ def read(file: pathlib.Path) -> Saved:
                   'imported. Press "Save my progress" there again')
 
 
-def bring(saved: Saved, mine: Mine, path: list[Step]) -> list[str]:
-    """Returns what it has done, for the learner."""
+def import_saved(saved: Saved, mine: Mine, path: list[Step]) -> list[str]:
+    """Imports the saved progress and code. Returns a report for the learner."""
     progress, work = Progress(mine), ladder.Work(mine)
     ticked = [step for step in path if (
         step.name in saved.levels if step.kind == "level"
@@ -85,19 +86,24 @@ def bring(saved: Saved, mine: Mine, path: list[Step]) -> list[str]:
 
 
 def _put_hunt(work: ladder.Work, hunt: ladder.Hunt, text: str) -> None:
+    """Writes the hunt's file. Raises Failure if the learner has written something else there."""
     file = work.begin(hunt)
     if Source.read(file).text not in (hunt.start, text):
-        raise Failure(_KEPT)
+        raise Failure(_ALREADY_WRITTEN)
     write_atomically(file, text.encode())
 
 
 def _put_functions(mine: Mine, exercise: Exercise, text: str) -> None:
-    """In place of those that the exercise begins with. Others in the file must go on working."""
+    """Replaces the exercise's starting code with `text`. Raises Failure if the learner has changed
+    that code, or if `text` could break other functions in the file."""
     course, code = mine.course, _INCLUDE.sub("", text).strip()
+    # The braces are balanced if a pair that is put around the code matches up.
     block = functions.tokens(f"{{{code}\n}}")
-    if (functions.end_of_group(block, 0) != len(block) - 1
-            or not len(written.courses_functions(course, exercise, code))
-            == len(written.find_in(code, exercise)) == len(exercise.functions)):
+    is_balanced = functions.end_of_group(block, 0) == len(block) - 1
+    has_exactly_its_functions = (len(written.courses_functions(course, exercise, code))
+                                 == len(written.find_in(code, exercise))
+                                 == len(exercise.functions))
+    if not (is_balanced and has_exactly_its_functions):
         raise Failure("it doesn't consist of this exercise's functions, or a brace is missing")
 
     def replace(source: Source) -> str:
@@ -105,14 +111,15 @@ def _put_functions(mine: Mine, exercise: Exercise, text: str) -> None:
         if functions.is_same_code(written.written_for(course, exercise, old),
                                   written.written_for(course, exercise, code)):
             return old
-        there, start = written.find_in(old, exercise), course.start(exercise)
-        if any(name not in there or old[there[name].body_start:there[name].body_end].split()
+        present, start = written.find_in(old, exercise), course.start(exercise)
+        if any(name not in present or old[present[name].body_start:present[name].body_end].split()
                != body.split() for name, body in start.items()):
-            raise Failure(_KEPT)
-        others = {one.key for one in functions.find(old) if one not in there.values()}
+            raise Failure(_ALREADY_WRITTEN)
+        others = {one.key for one in functions.find(old) if one not in present.values()}
         if others & {one.key for one in functions.find(code)}:
             raise Failure(f"mine/{exercise.source} already has one of its helper functions")
-        places = sorted(there.values(), key=lambda one: -one.start)
+        # The imported code takes the place of the first function, and the others are deleted.
+        places = sorted(present.values(), key=lambda one: -one.start)
         for one in places:
             new = code.replace("\n", source.newline) if one is places[-1] else ""
             old = old[:one.start] + new + old[one.end:]

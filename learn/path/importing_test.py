@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""./practice import brings a visitor's work along, and leaves the learner's as it is."""
+"""Tests that ./practice import imports a visitor's work, and never overwrites the learner's."""
 import contextlib
 import io
 import json
@@ -25,6 +25,7 @@ def solution(exercise):
 
 
 def passed(texts):
+    """Returns the field "written" of a saved file in which all these texts have passed."""
     return {name: {"text": text, "isDone": True} for name, text in texts.items()}
 
 
@@ -33,18 +34,19 @@ class ImportingTest(unittest.TestCase):
         scratch = tempfile.TemporaryDirectory()
         self.addCleanup(scratch.cleanup)
         self.home = pathlib.Path(scratch.name)
-        with contextlib.redirect_stdout(io.StringIO()):  # It is no terminal.
+        with contextlib.redirect_stdout(io.StringIO()):  # so that it is not interactive
             self.practice = Practice(ROOT, self.home, self.home)
         self.mine, self.progress = self.practice.mine, self.practice.progress
-        self.said = []
-        self.practice.show = self.said.extend
+        self.shown = []
+        self.practice.show = self.shown.extend
 
-    def bring(self, data=None, **fields):
-        self.said.clear()
+    def run_import(self, data=None, **fields):
+        """Imports the bytes `data`, or a file with these fields. Returns the report."""
+        self.shown.clear()
         content = json.dumps(EMPTY | fields).encode() if data is None else data
         (self.home / "saved.json").write_bytes(content)
         self.practice.run(["import", "saved.json"])
-        return "\n".join(self.said)
+        return "\n".join(self.shown)
 
     def files(self):
         return {file: file.read_bytes() for file in self.home.rglob("*")
@@ -53,7 +55,7 @@ class ImportingTest(unittest.TestCase):
     def test_steps_functions_and_hunts_arrive_and_the_path_continues(self):
         helped = "#include <bit>\nint one() { return 1; }\n" + solution(VOTE).replace(
             "{\n", "{\n  one();\n", 1)
-        self.bring(levels=["twice"], steps=["full-buffers"], next="chapter-0a", written=passed(
+        self.run_import(levels=["twice"], steps=["full-buffers"], next="chapter-0a", written=passed(
             {"6.4": helped, "hunt-1": HUNT.solution}) | {
                 NEIGHBOR.id: {"text": solution(NEIGHBOR), "isDone": False}})
         walk = self.practice.walk(self.practice.path)
@@ -67,9 +69,9 @@ class ImportingTest(unittest.TestCase):
     def test_each_exercise_arrives_beside_the_others_and_a_second_import_changes_nothing(self):
         written = passed({one.id: solution(one) for one in COURSE.exercises
                           if one.stage == VOTE.stage or one.detour})
-        said, files = self.bring(written=written), self.files()
-        self.assertEqual(len(written), self.progress.count(COURSE.exercises), said)
-        self.assertEqual((said, files), (self.bring(written=written), self.files()))
+        report, files = self.run_import(written=written), self.files()
+        self.assertEqual(len(written), self.progress.count(COURSE.exercises), report)
+        self.assertEqual((report, files), (self.run_import(written=written), self.files()))
 
     def test_what_a_learner_has_written_stays_even_if_it_is_a_comment(self):
         self.mine.open(VOTE)
@@ -78,26 +80,28 @@ class ImportingTest(unittest.TestCase):
         file.write_text("\n".join([*lines[:at], "  // my plan", *lines[at:]]))
         ladder.Work(self.mine).begin(HUNT).write_text(HUNT.start + "// my plan\n")
         before = self.files()
-        said = self.bring(written=passed({"6.4": solution(VOTE), "hunt-1": HUNT.solution}))
-        self.assertEqual(2, said.count("not imported: you have written another one"))
+        report = self.run_import(written=passed({"6.4": solution(VOTE), "hunt-1": HUNT.solution}))
+        self.assertEqual(2, report.count("not imported: you have written another one"))
         self.assertEqual(before, self.files())
 
     def test_a_text_that_would_break_other_functions_of_the_file_is_left_out(self):
         helper = "int one() { return 1; }\n"
-        self.bring(written=passed({NEIGHBOR.id: helper + solution(NEIGHBOR)}))
+        self.run_import(written=passed({NEIGHBOR.id: helper + solution(NEIGHBOR)}))
         self.mine.open(VOTE)
         before, text = self.files(), solution(VOTE)
         for bad in (text[:-2], text + "}", text + "/*", "namespace a {" + text, "no code",
                     text + text, text + solution(NEIGHBOR), helper + text):
-            self.assertIn("6.4      not imported", self.bring(written=passed({"6.4": bad})))
+            self.assertIn("6.4      not imported", self.run_import(written=passed({"6.4": bad})))
             self.assertEqual(before, self.files())
 
-    def test_names_in_the_file_are_neither_paths_nor_shown_nor_a_way_around_a_verdict(self):
+    def test_unknown_names_are_ignored_and_exercises_cannot_be_ticked_as_steps(self):
         names = ["../outside", str(self.home / "outside"), "6.4 seen\n", "\x1b[2J", "3.all"]
         before = self.files()
-        said = self.bring(levels=names, steps=[*names, "6.4", "hunt-1", "level-1"], next=names[0],
-                          written=passed(dict.fromkeys(names, solution(VOTE))))
-        self.assertEqual(("Levels and other steps that are done: 0.", before), (said, self.files()))
+        report = self.run_import(levels=names, steps=[*names, "6.4", "hunt-1", "level-1"],
+                                 next=names[0],
+                                 written=passed(dict.fromkeys(names, solution(VOTE))))
+        self.assertEqual(("Levels and other steps that are done: 0.", before),
+                         (report, self.files()))
 
     def test_a_damaged_file_changes_nothing(self):
         good = EMPTY | {"levels": ["twice"]}
@@ -109,7 +113,7 @@ class ImportingTest(unittest.TestCase):
                      whole + b" " * 5_000_000,
                      *(json.dumps(good | one).encode() for one in changes)):
             with self.subTest(data[:80]), self.assertRaisesRegex(Failure, "nothing was imported"):
-                self.bring(data)
+                self.run_import(data)
             self.assertEqual(before, self.files())
 
     def test_a_missing_file_says_where_it_comes_from(self):

@@ -1,8 +1,12 @@
-"""A step of reading in the terminal. Its text unfolds window by window, up to a question.
-The learner predicts, and the chapter's commands decide."""
+"""Shows a step of reading in the terminal, one screenful at a time.
+
+At each of the text's questions (predictions.py), the learner predicts an outcome. Then the
+question's commands run, and show the answer.
+"""
 import concurrent.futures
 import contextlib
 import functools
+import math
 import os
 import pathlib
 import re
@@ -26,9 +30,10 @@ from learn.practice.kits import BuildError
 from learn.practice.progress import Progress
 from learn.practice.terminal import LEAVING, Terminal
 
-PUT_OFF = "g"  # the key that leaves an optional detour
+PUT_OFF = "g"  # the key that postpones an optional detour on networking
 _POLL_SECONDS = 0.05
-# Where a page sends its reader somewhere, a key leads there.
+# A page tells its reader which command or link comes next. In ./practice a key does that, so these
+# substitutions rewrite or delete such sentences.
 _WITH_KEYS = {
     re.compile(r"(?ms)^Next: .*"): "",
     re.compile(r"```sh\n./practice break .*\n```"): "",
@@ -39,12 +44,13 @@ _WITH_KEYS = {
     re.compile(r"\*\*This detour is optional\.\*\*(?:.+\n)+"):
         r"\g<0>Press `g` to go on with Raft. `./practice networks` brings you back.\n",
 }
-_SET_UP = re.compile(rf"source {SHELL} .*|finish")  # commands that are shown on request
+_SET_UP = re.compile(rf"source {SHELL} .*|finish")  # commands that are hidden until the key s
 _Programs = concurrent.futures.Future[list[pathlib.Path]]
 
 
 def prepare(builds: Builds, step: Step, work: pathlib.Path) -> list[_Programs]:
-    """Has the programs of the step's questions built in `work`, unless they are."""
+    """Queues the builds of the programs for each of the step's questions, in the directory `work`.
+    Returns a future for each question. A second call returns the same futures."""
     found = []
     for one in step.stretch.predictions if step.stretch else ():
         name = f"{step.id}-{one.start}"
@@ -53,12 +59,12 @@ def prepare(builds: Builds, step: Step, work: pathlib.Path) -> list[_Programs]:
     return found
 
 
-class _Left(Exception):
-    """By the key that is its argument."""
+class _StepLeft(Exception):
+    """The learner has left the step. The exception's argument is the key that was pressed."""
 
 
 class Lesson:
-    """`work` is as for prepare(). `l` shows `nearby()`."""
+    """One step of reading. `work` is as for prepare(). The key l shows the lines of `nearby()`."""
 
     def __init__(self, terminal: Terminal, progress: Progress, builds: Builds, step: Step,
                  work: pathlib.Path, nearby: Callable[[], list[str]]) -> None:
@@ -78,7 +84,8 @@ class Lesson:
             # A project's page is a manual: its first section says what it is about.
             self.text = text[heading.start() if heading else 0:].partition("\n## ")[0]
             self.predictions = ()
-        self.rows = 0  # that are written since the last key
+        self.rows = 0  # the screen's rows that were written since the last key
+        # The extra keys, each by its label. A label begins with the key's letter.
         self.actions: dict[str, Callable[[], object]] = {"l list": lambda: self._say(nearby())}
         if pictures := [(self.folder / one["picture"]).resolve().as_uri()
                         for one in rendering.PICTURE.finditer(self.text)]:
@@ -89,26 +96,28 @@ class Lesson:
 
     def offer_to_put_off(self) -> None:
         def leave() -> None:
-            raise _Left(PUT_OFF)
+            raise _StepLeft(PUT_OFF)
 
         self.actions[f"{PUT_OFF} go on with Raft"] = leave
 
     def run(self, heading: list[str]) -> str:
-        """Until a key of LEAVING, or PUT_OFF, which it returns. A step with questions is done
-        when they are answered, rightly or not; any other one when it is left by `n`."""
+        """Shows the step until the learner presses PUT_OFF or a key of LEAVING, and returns that
+        key. A step with questions is done when all are answered, rightly or not. Any other step is
+        done when it is left with n."""
         try:
             while True:
                 self.terminal.show(heading)
                 self.rows = len(heading)
-                self._unfold()
+                self._show_text_and_questions()
                 self._wait("r repeat", "r")
-        except _Left as left:
+        except _StepLeft as left:
             key: str = left.args[0]
         if key == "n" and not self.predictions:
             self.progress.tick(self.step.id)
         return key
 
-    def _unfold(self) -> None:
+    def _show_text_and_questions(self) -> None:
+        """Shows the whole text, and asks each question at its place."""
         lines, at, verdicts = self.text.split("\n"), 0, 0
         first = self.step.stretch.start if self.step.stretch else 0
         for number, prediction in enumerate(self.predictions):
@@ -117,7 +126,7 @@ class Lesson:
             if verdicts == len(self.predictions):
                 self.progress.tick(self.step.id)
             at = prediction.end - first
-            self.rows = self.terminal.height  # Nothing pushes the verdict out of the window.
+            self.rows = self.terminal.height  # Wait for a key, so that the answer stays visible.
         self._read("\n".join(lines[at:]))
 
     def _read(self, markdown: str) -> None:
@@ -127,10 +136,13 @@ class Lesson:
             self._show(lines)
 
     def _show(self, lines: list[str]) -> None:
-        """Waits for a key before unread lines would leave the window."""
+        """Prints a paragraph. Waits for a key before unread lines would scroll out of the
+        window."""
         room = max(self.terminal.height - 2, 2)
         columns = shutil.get_terminal_size().columns
-        rows = [len(re.sub("\x1b.*?m", "", line)[1:]) // columns + 1 for line in lines]
+        widths = [len(re.sub("\x1b.*?m", "", line)) for line in lines]  # without colour codes
+        rows = [max(1, math.ceil(width / columns)) for width in widths]
+        # Start a new screen if the paragraph fits on one, but not on the rest of this one.
         if self.rows and self.rows + 1 + sum(rows) > room > sum(rows):
             self._wait("Enter continues", "\n ")
         for line, needed in zip(["", *lines], [1, *rows]):
@@ -140,7 +152,7 @@ class Lesson:
             self.rows += needed
 
     def _ask(self, prediction: Prediction, number: int) -> bool:
-        """Returns whether the run has given a verdict."""
+        """Asks the question, runs it, and explains the answer. Returns False if the run failed."""
         terminal = self.terminal
         lines = [line for one in rendering.paragraphs(prediction.question, terminal, self.folder)
                  for line in [*one, ""]]
@@ -152,7 +164,7 @@ class Lesson:
         self._show([f"You predict {chosen}."])
         try:
             run = self._run_in_playground if prediction.run else self._run_in_shell
-            run(prediction, self._built(number))
+            run(prediction, self._wait_for_programs(number))
         except (BuildError, Failure, OSError) as problem:
             self.builds.forget()
             self._say([*terminal.wrap(f"No verdict: {problem}", 0), "",
@@ -182,6 +194,7 @@ class Lesson:
         self.actions["t take over"] = lambda: self._take_over(prediction, program)
 
     def _take_over(self, prediction: Prediction, program: pathlib.Path) -> None:
+        """Replays the question's run, and lets the learner command the resulting cluster."""
         self._say(self.terminal.wrap("The cluster is yours. Type help for the commands, undo to go "
                                      "back in time, and quit to read on."))
         self.terminal.restore()
@@ -199,21 +212,24 @@ class Lesson:
         typed = [command.text for block in prediction.blocks
                  for command in commands.commands_of(block)]
         set_up = [f"$ {text}" for text in typed if _SET_UP.fullmatch(text)]
-        note = "This runs on real processes." + " Afterwards, s shows the set-up." * bool(set_up)
+        note = "This runs on real processes."
+        if set_up:
+            note += " Afterwards, s shows the set-up."
         self._show([self.terminal.paint("dim", f"  {note}"), ""])
         with commands.session_in(self.root, programs) as session:
             runs.run_in_shell(session, prediction, self._show_command)
         if set_up:
             functions = (self.root / SHELL).read_text(encoding="utf-8")
-            self.actions["s set-up"] = lambda: self._page(
+            self.actions["s set-up"] = lambda: self._show_in_pager(
                 ["The run has also typed:", *set_up, "", f"This is {SHELL}:", functions])
 
-    def _built(self, number: int) -> list[pathlib.Path]:
+    def _wait_for_programs(self, number: int) -> list[pathlib.Path]:
+        """Waits until the programs of the question with this index are built, and returns them."""
         programs = prepare(self.builds, self.step, self.work)[number]
         while not concurrent.futures.wait([programs], _POLL_SECONDS).done:
             self.terminal.status(f"  Its programs are still being built: {self.builds.progress}")
             if (key := self.terminal.key(0)) in LEAVING:
-                raise _Left(key)
+                raise _StepLeft(key)
         self.terminal.status("")
         return programs.result()
 
@@ -221,14 +237,16 @@ class Lesson:
         if kind == "command" and _SET_UP.fullmatch(text):
             return
         colour = {"command": "blue", "output": "", "answer": "bold"}[kind]
-        for line in ("$ " * (kind == "command") + text).splitlines():
+        prompt = "$ " if kind == "command" else ""
+        for line in (prompt + text).splitlines():
             for part in textwrap.wrap(line, self.terminal.width - 2, subsequent_indent="    ",
                                       break_on_hyphens=False):
                 self.terminal.write(f"  {self.terminal.paint(colour, part)}\n")
                 self.rows += 1
 
     def _wait(self, prompt: str, keys: str) -> str:
-        """Returns one of the keys. Meanwhile, those of every step work too."""
+        """Shows the prompt, and waits for one of `keys`, which it returns. Meanwhile it runs the
+        `actions`, and raises _StepLeft for a key of LEAVING."""
         terminal = self.terminal
         while True:
             leave = "n next" if keys == "r" else "n skip the rest"
@@ -237,9 +255,10 @@ class Lesson:
             actions = {name[0]: action for name, action in self.actions.items()}
             while (key := terminal.key(60)) not in (*keys, *LEAVING, *actions):
                 pass
+            # Erase the prompt.
             terminal.write(f"\r\x1b[{len(lines)}A\x1b[J" if terminal.clears else "\n")
             if key in LEAVING:
-                raise _Left(key)
+                raise _StepLeft(key)
             if key in keys:
                 self.rows = 0
                 return key
@@ -252,13 +271,14 @@ class Lesson:
         self._say(f"  Now in your browser: {one}" if timeline_page.browse(one) else
                   f"  Open in a browser: {one}" for one in addresses)
 
-    def _page(self, lines: list[str]) -> None:
+    def _show_in_pager(self, lines: list[str]) -> None:
+        """Shows the lines in a pager."""
         self.terminal.restore()
-        before = signal.signal(signal.SIGINT, lambda *_: None)  # Ctrl-C is for the pager.
+        previous_handler = signal.signal(signal.SIGINT, lambda *_: None)  # Ctrl-C is for the pager.
         try:
             subprocess.run(os.environ.get("PAGER") or shutil.which("less") or "more", shell=True,
                            input="\n".join(["Space shows more, and q leads back.", "", *lines]),
                            text=True, env=os.environ | {"LESS": "R"}, check=False)
         finally:
-            signal.signal(signal.SIGINT, before)
+            signal.signal(signal.SIGINT, previous_handler)
             self.terminal.resume()

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""A question that runs in the playground, as a learner meets it in a terminal.
+"""Tests how a terminal shows a question that runs in the playground, the simulated cluster.
 
 lesson_test.py stage6_election/playground
 """
@@ -59,8 +59,9 @@ PAGE = """\
 
 
 class LessonTest(unittest.TestCase):
-    def take(self, keys, typed="", page=PAGE):
-        """What the terminal shows, with a | for each key that the learner presses."""
+    def run_lesson(self, keys, typed="", page=PAGE):
+        """Runs the lesson with these key presses, and with `typed` as the playground's input.
+        Returns the output before the first key, between the keys, and after the last."""
         self.enterContext(mock.patch.dict(os.environ, COLUMNS="80", LINES="100"))
         home = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         (home / "playground").symlink_to(ENGINE)
@@ -86,7 +87,7 @@ class LessonTest(unittest.TestCase):
         return [" ".join(part.split()) for part in shown.getvalue().split("|")]
 
     def test_the_table_comes_before_the_prediction_and_again_after_the_run(self):
-        before, after, _ = self.take("1q")
+        before, after, _ = self.run_lesson("1q")
 
         self.assertRegex(before, r"1 leader 1 1 \[1 no-op\].* Who leads\? .*Your prediction")
         self.assertNotIn("down", before)
@@ -95,17 +96,17 @@ class LessonTest(unittest.TestCase):
 
     def test_a_reason_follows_its_whole_option(self):
         self.assertIn("1 `node 2`: the survivor. No. One of two is no majority. 2 `nobody` Yes.",
-                      self.take("1q")[1])
+                      self.run_lesson("1q")[1])
 
     def test_the_learner_takes_the_cluster_over_only_after_the_verdict_and_can_undo_the_run(self):
-        before, _, after, taken, _ = self.take("t2tq", "undo\nput a b\nquit\n")
+        before, _, after, taken, _ = self.run_lesson("t2tq", "undo\nput a b\nquit\n")
 
         self.assertNotIn("take over", before)
         self.assertIn("t take over", after)
         self.assertRegex(taken, r'as it was before "kill 1".*1 leader .*Node 1 commits it. → ok')
 
     def test_a_run_that_differs_from_the_page_gives_no_verdict(self):
-        after = self.take("2q", page=PAGE.replace("*  1   down  ", "*  1   leader"))[1]
+        after = self.run_lesson("2q", page=PAGE.replace("*  1   down  ", "*  1   leader"))[1]
 
         self.assertIn("No verdict: this run differs from the chapter's", after)
         self.assertFalse(self.progress.is_ticked(STEP.id))

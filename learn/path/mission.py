@@ -1,4 +1,7 @@
-"""A mission of the playground: as a step of the path, or by ./practice mission NAME."""
+"""Runs a mission, as a step of the path or for ./practice mission NAME.
+
+In a mission, the learner commands a simulated cluster to reach a goal: see learn/playground.
+"""
 import contextlib
 
 from learn.playground import building, missions
@@ -32,14 +35,14 @@ def main(mine: Mine, terminal: Terminal, words: list[str]) -> int:
     return 0
 
 
-def take(name: str, builds: Builds, progress: Progress, terminal: Terminal) -> str:
-    """As a step. Returns the key of LEAVING with which the learner leaves it."""
+def run_step(name: str, builds: Builds, progress: Progress, terminal: Terminal) -> str:
+    """Runs the mission as a step of the path. Returns the key of LEAVING that ends the step."""
     mission = missions.load(builds.course.root)[name]
     terminal.show([terminal.paint("bold", f"Mission \u00b7 {mission.title}"), ""])
     terminal.restore()
     try:
         return _play(mission, builds, progress, terminal, is_on_path=True)
-    except Failure as failure:  # The path goes on without it.
+    except Failure as failure:  # The learner can continue without the mission.
         terminal.write("\n".join([*terminal.wrap(f"No mission: {failure}"), "",
                                   "  n next   b back   q quit", ""]))
     finally:

@@ -45,17 +45,20 @@ from learn.practice.mine import Mine, write_atomically
 from learn.practice.progress import Progress, State
 from learn.practice.terminal import Terminal
 
-_LAST = "last.txt"  # in mine/.build: where the learner stopped
+_LAST = "last.txt"  # in mine/.build: the selection of steps, and the step where the learner stopped
 
 
 class Practice:
-    """The course is in `tree`, and mine/ in `home`: that is the same directory,
-    unless Bazel works in links to the course, or the course is read-only. The user
-    stands in `directory`."""
+    """The subcommands of ./practice.
+
+    The course is in `tree`, and mine/ is in `home`. These are the same directory, unless Bazel
+    works in a tree of links to the course, or the course is read-only. `directory` is the user's
+    working directory.
+    """
 
     def __init__(self, tree: pathlib.Path, home: pathlib.Path,
                  directory: pathlib.Path) -> None:
-        # Names of files begin there. Of what isn't in the course, all is shown.
+        # Paths are shown relative to self.home: the course's directory, if mine/ is in it.
         self.home = home if (home / "practice").exists() else directory
         self.directory = directory
         self.course = Course(tree)
@@ -70,37 +73,39 @@ class Practice:
         return steps.load(self.course)
 
     def run(self, words: list[str]) -> int:
-        """Returns the exit status."""
-        what, rest = (words or [""])[0], words[1:]
-        if what == "verify":
+        """Runs the subcommand that `words` name, and returns the exit status."""
+        command, rest = (words or [""])[0], words[1:]
+        if command == "verify":
             return verify.verify(self.course, self.mine, rest, self.directory)
-        if what == "hunt":
+        if command == "hunt":
             return self.hunt(rest)
-        if what == "play" and rest[:1] == [finale.STEP]:
+        if command == "play" and rest[:1] == [finale.STEP]:
             return finale.main(self.mine, self.terminal, rest[1:])
-        if what == "play":
+        if command == "play":
             return play.play(self.course, self.mine, rest, self.directory)
-        if what == "playground":
+        if command == "playground":
             return playground.main(self.mine, self.terminal, rest)
-        if what == "mission":
+        if command == "mission":
             return mission.main(self.mine, self.terminal, rest)
-        if what == "break":
+        if command == "break":
             return breaking.run(self.course, self.mine.build, rest, self.directory)
-        if what == "import":
-            return self.bring(rest)
-        if len(rest) > (what == "again"):
+        if command == "import":
+            return self.import_file(rest)
+        arguments_max = 1 if command == "again" else 0
+        if len(rest) > arguments_max:
             raise Failure(f"one exercise at a time, not {' '.join(words)}")
-        if what == "list":
+        if command == "list":
             return self.show(self.walk(self.path).listed())
-        if what == "again":
-            what = self.again(rest).id
-        if not what:
-            return self.take(*self.where_it_stopped())
-        if name := self.name_of(what):
-            return self.take("all", name)
-        return self.take(what.lower())
+        if command == "again":
+            command = self.again(rest).id
+        if not command:
+            return self.start_walk(*self.resume_point())
+        if name := self.name_of(command):
+            return self.start_walk("all", name)
+        return self.start_walk(command.lower())
 
     def hunt(self, words: list[str]) -> int:
+        """Runs ./practice hunt. A hunt is an exercise in which the learner writes tests."""
         is_command = words[1:] or {"record", "-h", "--help", "help"} & set(words)
         if not self.terminal.is_interactive or is_command:
             return hunts.main(self.mine, words, self.home)
@@ -108,27 +113,29 @@ class Practice:
                 ladder.Work(self.mine).next_open() or ladder.HUNTS[0])
         if not self.name_of(hunt.exercise.id):
             raise Failure(f"hunt {hunt.label} needs {hunt.stage}")
-        return self.take("all" if words else TESTING, hunt.exercise.id, is_remembered=bool(words))
+        return self.start_walk("all" if words else TESTING, hunt.exercise.id,
+                               is_remembered=bool(words))
 
-    def bring(self, words: list[str]) -> int:
+    def import_file(self, words: list[str]) -> int:
+        """Runs ./practice import, and continues on the path where the visitor stopped."""
         if len(words) != 1:
             raise Failure("import needs one file, which the web site saves: raft-progress.json")
         saved = importing.read(self.directory / words[0])
-        self.show(importing.bring(saved, self.mine, self.path))
+        self.show(importing.import_saved(saved, self.mine, self.path))
         if name := self.name_of(saved.next):
             write_atomically(self.last, f"all {name}\n".encode())
         if not self.terminal.is_interactive:
             return 0
         with contextlib.suppress(EOFError):
             input("\nPress Enter to continue. Later, ./practice is enough. ")
-        return self.take("all", name)
+        return self.start_walk("all", name)
 
     def show(self, lines: list[str]) -> int:
         self.terminal.write("\n".join(lines) + "\n")
         return 0
 
     def name_of(self, word: str) -> str:
-        """The id of the step that `word` names or once named, in any letter case; else nothing."""
+        """Returns the id of the step that `word` names or once named, in any letter case, or ""."""
         return next((one.id for one in self.path
                      if word.lower() in (one.id.lower(), *one.formerly)), "")
 
@@ -136,17 +143,18 @@ class Practice:
         return Walk(self.mine, self.terminal, self.home, chosen)
 
     def steps_of(self, which: str) -> list[Step]:
-        """The path, a subject's steps, or the exercises that `which` stands for. Where
-        nobody can press n after reading, "all" is the exercises."""
+        """Returns the steps that `which` selects: "all", a subject, or exercises as for
+        Course.pick(). Without a terminal, "all" selects only the exercises."""
         chosen = [one for one in self.path
-                  if which == one.subject or which == "all" and self.terminal.is_interactive]
+                  if which == one.subject or (which == "all" and self.terminal.is_interactive)]
         return chosen or [steps.step_of(one) for one in self.course.pick(which)]
 
-    def take(self, which: str, name: str = "", is_remembered: bool = True) -> int:
-        """Walks from the step of this name on; by default from the first open one.
-        If the walk `is_remembered`, a bare ./practice continues it."""
+    def start_walk(self, which: str, name: str = "", is_remembered: bool = True) -> int:
+        """Leads through steps_of(which), from the step `name` on, by default from the first open
+        step. With `is_remembered`, a bare ./practice continues there. Returns the exit status."""
         chosen, optional = self.steps_of(which), None
         if self.terminal.is_interactive and len(chosen) == 1:
+            # A single exercise that is off the path leads back to the path.
             which, name, optional = "all", chosen[0].id, chosen[0]
             chosen = self.path_with(optional)
         walk = Walk(self.mine, self.terminal, self.home, chosen, optional)
@@ -165,15 +173,16 @@ class Practice:
         return self.show(walk.end(is_whole_path=which == "all"))
 
     def path_with(self, optional: Step) -> list[Step]:
-        """The path, plus an exercise from off the path, before its chapter's first open step."""
+        """Returns the path with an exercise inserted before the first open step of its chapter."""
         walk, page = self.walk(self.path), f"chapter-{optional.id.partition('.')[0]}"
         places = [at for at, one in enumerate(self.path) if one.name == page] or [0]
         at = next((at for at in range(places[0], places[-1])
                    if walk.state(self.path[at]) == State.OPEN), places[-1])
         return [*self.path[:at], optional, *self.path[at:]]
 
-    def where_it_stopped(self) -> tuple[str, str]:
-        """What the learner has chosen, and its first open step from the last one on."""
+    def resume_point(self) -> tuple[str, str]:
+        """Returns the arguments for start_walk() that continue the last session: its selection, and
+        the first open step from where it stopped. Falls back to the whole path."""
         try:
             which, name = self.last.read_text().split()
             name = self.name_of(name) or name
@@ -184,11 +193,11 @@ class Practice:
             elif which in SUBJECTS and not self.terminal.is_interactive:
                 which = "all"  # A script wants a verdict on an exercise.
             choices = {which: self.steps_of(which)}
-        except (OSError, ValueError, Failure):  # another course, or none yet
+        except (OSError, ValueError, Failure):  # The file is missing, or from another release.
             choices, name = {}, ""
         for which, chosen in {**choices, "all": self.steps_of("all")}.items():
             ids = [one.id for one in chosen]
-            # After an exercise off the path, its chapter goes on.
+            # After an exercise that is off the path, continue with its chapter.
             places = (name, self.name_of(f"chapter-{name[:1]}a"))
             start = next((ids.index(one) for one in places if one in ids), 0)
             if step := self.walk(chosen).first_open(start):
@@ -196,14 +205,15 @@ class Practice:
         return "all", "" if self.terminal.is_interactive else self.course.exercises[0].id
 
     def again(self, words: list[str]) -> Exercise:
-        """An exercise that is done, as if it were not begun."""
+        """Resets an exercise to its starting code, and returns it. The default is a finished
+        exercise, preferably one whose solution the learner has seen."""
         done = [one for one in self.course.exercises
                 if self.progress.state(one) != State.OPEN]
         if words:
             exercise = self.course.get(words[0])
         elif done:
-            exercise = min(done, key=lambda one: self.progress.state(one)
-                           != State.DONE_AFTER_SOLUTION)
+            exercise = next((one for one in done
+                             if self.progress.state(one) == State.DONE_AFTER_SOLUTION), done[0])
         else:
             raise Failure("no exercise is done yet")
         self.mine.start_over(exercise)
@@ -218,7 +228,7 @@ def main(words: list[str]) -> int:
     if words and words[0] in ("-h", "--help", "help"):
         print(__doc__.strip())
         return 0
-    # The wrapper knows these. By hand, all are here.
+    # The script ./practice sets these variables. Without it, each is the working directory.
     tree, home, directory = (
         pathlib.Path(os.environ.get(f"PRACTICE_{name}") or os.getcwd()).resolve()
         for name in ("TREE", "HOME", "DIRECTORY"))
@@ -232,8 +242,8 @@ def main(words: list[str]) -> int:
         print(f"practice: {error.filename or ''}: {error.strerror}",
               file=sys.stderr)
     except KeyboardInterrupt:
-        return 130
-    except SystemExit as end:  # by a signal, or argparse
+        return 128 + signal.SIGINT
+    except SystemExit as end:  # raised by a signal's handler, or by argparse
         return int(end.code or 0)
     return 1
 
@@ -242,4 +252,4 @@ if __name__ == "__main__":
     exit_status = main(sys.argv[1:])
     with contextlib.suppress(OSError):
         sys.stdout.flush()
-    os._exit(exit_status)  # Nobody waits for what is still being built.
+    os._exit(exit_status)  # Don't wait for the thread that is still building.

@@ -1,5 +1,8 @@
 #!/usr/bin/env python3
-"""A page with questions keeps the rules of CONTRIBUTING.md, and a terminal shows every page."""
+"""Tests that the lessons follow the rules of CONTRIBUTING.md, and that pages parse and render.
+
+A lesson is a step of reading on a page that has questions.
+"""
 import os
 import pathlib
 import random
@@ -20,12 +23,12 @@ PATH = site.path()
 LESSONS = [step for step in PATH if step.stretch and step.stretch.is_lesson]
 PAGES = {step.name: [one for one in LESSONS if one.name == step.name] for step in LESSONS}
 SEED = int(os.environ.get("SEED", 1))
-KEY_ROWS = 3  # below a question
+KEY_ROWS = 3  # the screen's rows below a question, which list the keys
 QUESTIONS = [(step, one) for step in LESSONS for one in step.stretch.predictions]
 
 
 def released_names():
-    """The names of the released steps, and each page's released anchors."""
+    """Returns the released names of steps under "steps", and each page's released anchors."""
     text = (ROOT / "learn/path/released_names.txt").read_text(encoding="utf-8")
     sections = re.findall(r"(?m)^\[(.*)\]\n([^[]*)", text)
     return {title: set(names.split()) for title, names in sections}
@@ -39,6 +42,7 @@ def anchors_of(page):
 
 
 def shown(markdown, width=80, folder=ROOT):
+    """Returns the lines of each paragraph, as a terminal without colours shows them."""
     terminal = types.SimpleNamespace(width=width, has_colours=False, paint=lambda _, text: text)
     return list(rendering.paragraphs(markdown, terminal, folder))
 
@@ -135,21 +139,21 @@ class LessonTest(unittest.TestCase):
 
 
 class QuestionTest(unittest.TestCase):
-    def made_up(self, draw):
-        """A question's Markdown, and its changes, options, commands and answer."""
+    def random_question(self, rng):
+        """Returns a random question's Markdown, and its changes, options, commands and answer."""
         def words():
-            return " ".join(draw.choices(["a", "1.", "`b`", "*c*", "$", "---", "No."], k=3))
+            return " ".join(rng.choices(["a", "1.", "`b`", "*c*", "$", "---", "No."], k=3))
 
         def items(texts):
-            return "".join(f"{at}. " + text.replace(" ", "\n   ", draw.randrange(2)) + "\n"
+            return "".join(f"{at}. " + text.replace(" ", "\n   ", rng.randrange(2)) + "\n"
                            for at, text in enumerate(texts, 1))
 
         changes = [Change(f"dir/{at}.cc", f"same\n{at} {words()}\n", f"same\n{words()}\n")
-                   for at in range(draw.randrange(3))]
+                   for at in range(rng.randrange(3))]
         diff = "".join(f"--- {one.path}\n same\n-{one.old[5:]}+{one.new[5:]}" for one in changes)
-        options = [f"`{at}`: {words()}" for at in range(draw.randint(3, 4))]
-        answer = draw.randint(1, len(options))
-        blocks = [[f"$ {words()}", words()] for _ in range(draw.randint(1, 3))]
+        options = [f"`{at}`: {words()}" for at in range(rng.randint(3, 4))]
+        answer = rng.randint(1, len(options))
+        blocks = [[f"$ {words()}", words()] for _ in range(rng.randint(1, 3))]
         return (f"**Predict.** {words()}\n\n" + f"```diff\n{diff}```\n\n" * bool(diff)
                 + items(options) + "\n<details><summary>Run it</summary>\n\n"
                 + "".join("```console\n" + "\n".join(lines) + "\n```\n\n" for lines in blocks)
@@ -158,38 +162,38 @@ class QuestionTest(unittest.TestCase):
                 + "\n</details>"), (changes, options, blocks, answer)
 
     def test_a_question_is_read_as_it_was_written(self):
-        draw = random.Random(SEED)
+        rng = random.Random(SEED)
         for _ in range(200):
-            made = [self.made_up(draw) for _ in range(draw.randrange(4))]
-            page = "".join("Text.\n" * draw.randrange(3) + f"\n{text}\n\n" for text, _ in made)
+            questions = [self.random_question(rng) for _ in range(rng.randrange(4))]
+            page = "".join("Text.\n" * rng.randrange(3) + f"\n{text}\n\n" for text, _ in questions)
             lines = page.split("\n")
-            self.assertEqual(made, [
+            self.assertEqual(questions, [
                 ("\n".join(lines[one.start:one.end]),
                  (one.changes, one.options,
                   [lines[block.line:block.line + len(block.lines)] for block in one.blocks],
                   one.answer)) for one in predictions.find(page)], f"SEED={SEED}")
 
     def test_a_block_of_the_playground_is_read_as_it_was_recorded(self):
-        draw = random.Random(SEED)
+        rng = random.Random(SEED)
         cluster = {"nodes": [node(1, "leader", [(1, "a")])], "cuts": [], "delay_ms": 1,
                    "delays": [], "has_logs": True, "has_elections": True}
 
         def line():
-            words = draw.choices(["put", "a", "at", "[1", "2]", "12345678"], k=draw.randint(1, 5))
-            return " ".join(words) + draw.choice(["", "", "  # a comment"])
+            words = rng.choices(["put", "a", "at", "[1", "2]", "12345678"], k=rng.randint(1, 5))
+            return " ".join(words) + rng.choice(["", "", "  # a comment"])
 
         def take(script):
             return recording.Take([
                 {"command": one, "mistake": "", "help": [], "answers": [], "cluster": cluster,
                  "is_forced": False,
-                 "story": [{"text": "Node 1 is > 2. " * draw.randint(1, 9)}] * draw.randrange(3)}
+                 "story": [{"text": "Node 1 is > 2. " * rng.randint(1, 9)}] * rng.randrange(3)}
                 for one in script])
 
         def block(script):
             return "```playground 6\n" + "\n".join(take(script).as_on_a_page()) + "\n```\n\n"
 
         for _ in range(200):
-            set_up, run = ([line() for _ in range(draw.randint(1, 4))] for _ in range(2))
+            set_up, run = ([line() for _ in range(rng.randint(1, 4))] for _ in range(2))
             run.append(f"get a  {predictions.DECIDES}")
             question, = predictions.find(
                 block([line()]) + "Text.\n\n" + block(set_up)
@@ -220,11 +224,11 @@ class RenderingTest(unittest.TestCase):
     def test_a_run_says_where_it_repeats_a_command(self):
         blocks = [commands.Block(1, "console", ["$ n=0"]),
                   commands.Block(4, "console eventually", ["$ m=1", "$ echo $((n += m))", "3"])]
-        said = []
+        lines_shown = []
         with commands.session_in(ROOT, []) as session:
             runs.run_in_shell(session, types.SimpleNamespace(blocks=blocks),
-                     lambda _, text: said.append(text))
-        self.assertRegex("|".join(said), r"^n=0\|m=1\|# [^|]*until[^|]*\|echo[^|]*\|3$")
+                              lambda _, text: lines_shown.append(text))
+        self.assertRegex("|".join(lines_shown), r"^n=0\|m=1\|# [^|]*until[^|]*\|echo[^|]*\|3$")
 
     def test_a_text_version_replaces_the_description_of_its_picture(self):
         for drawn in (found := list(ROOT.glob("*/pictures/*.txt"))):
@@ -244,14 +248,14 @@ class RenderingTest(unittest.TestCase):
                 self.assertIn(" ".join(code.split()), " ".join(text.split()), page)
 
     def test_any_text_keeps_its_words_in_order_and_its_prose_fits(self):
-        draw = random.Random(SEED)
+        rng = random.Random(SEED)
         forms = ["{}", "{}", "`{}`", "*{}*", "**{}**", "[{}](x.md#y)", "<code>{}</code>", "\n{}",
                  "\n\n{}", "\n- {}", "\n\n## {}\n\n", "\n\n1. {}", "\n\n```sh\n{}\n```\n\n",
                  "\n\n![{}](x.svg)\n\n",
                  "\n\n| A |\n|---|\n| {} |\n\n"]
         for _ in range(300):
-            words, width = [f"w{at}" for at in range(draw.randrange(40))], draw.randint(12, 60)
-            markdown = " ".join(draw.choice(forms).format(word) for word in words)
+            words, width = [f"w{at}" for at in range(rng.randrange(40))], rng.randint(12, 60)
+            markdown = " ".join(rng.choice(forms).format(word) for word in words)
             lines = [line for one in shown(markdown, width) for line in one]
             self.assertEqual(words, re.findall(r"w\d+", " ".join(lines)), f"SEED={SEED}")
             self.assertLessEqual(max(map(len, lines), default=0), width, f"SEED={SEED}")

@@ -1,23 +1,27 @@
-"""What ./practice does for a learner who has begun with an earlier release."""
+"""Helps a learner who began with an earlier release to continue after an update of the course."""
 from learn.path import table
 from learn.path.steps import Step
 from learn.practice import progress, renewing
 from learn.practice.mine import Mine, write_atomically
 
-_TOLD = "news.txt"  # in mine/.build: the last news that the learner has had
+_NEWS_FILE = "news.txt"  # in mine/.build: the last table.NEWS that the learner was shown
 
 
 def welcome_back(mine: Mine) -> str:
-    """Renews what the learner has opened but not touched. Returns the news, if they are due."""
+    """Updates the exercises that the learner has opened but not changed. Returns the news about the
+    path if they are due, else "", and records them as shown."""
     renewing.renew(mine)
     news = table.NEWS if _are_news_due(mine) else ""
-    write_atomically(mine.build / _TOLD, table.NEWS.encode())
+    write_atomically(mine.build / _NEWS_FILE, table.NEWS.encode())
     return news
 
 
 def place_for(mine: Mine, path: list[Step], name: str) -> str:
-    """Where a learner goes on who has stopped at the step of this name. That step may have moved
-    behind a chapter that used to follow it, and the learner must not miss that chapter."""
+    """Returns the step at which a learner continues who stopped at the step `name`.
+
+    The update may have moved that step behind a chapter that used to follow it. Then the learner
+    continues at that chapter, in order not to miss it.
+    """
     names = [one.id for one in path]
     if name not in names or not _are_news_due(mine):
         return name
@@ -28,7 +32,7 @@ def place_for(mine: Mine, path: list[Step], name: str) -> str:
 
 
 def _are_news_due(mine: Mine) -> bool:
-    """They are told once, and not to somebody who has no progress yet."""
-    told = mine.build / _TOLD
-    is_told = told.exists() and told.read_text(encoding="utf-8", errors="replace") == table.NEWS
-    return not is_told and (mine.path / progress.FILE).exists()
+    """Whether the learner has some progress, and has not been shown the current news yet."""
+    file = mine.build / _NEWS_FILE
+    was_shown = file.exists() and file.read_text(encoding="utf-8", errors="replace") == table.NEWS
+    return not was_shown and (mine.path / progress.FILE).exists()

@@ -1,4 +1,4 @@
-"""Builds and runs what a question asks about, for ./practice and for tests/chapters.py."""
+"""Builds and runs a chapter's question (predictions.py), for ./practice and tests/chapters.py."""
 import pathlib
 from collections.abc import Callable
 
@@ -14,12 +14,14 @@ from learn.practice.mine import write_atomically
 
 def build(bench: Workbench, kits_of: Callable[[str, str], Kits], prediction: Prediction,
           directory: pathlib.Path) -> list[pathlib.Path]:
-    """Its programs, with its changes. The course's files stay as they are."""
+    """Builds the question's programs in `directory`, with its diff applied, and returns their
+    paths. The course's files are not changed. kits_of(stage, name) returns a program's kit, its
+    precompiled objects (see learn/practice/kit.bzl)."""
     texts = breaking.changed_files(bench.course, prediction.changes)
     programs, compiled = [], set()
     wanted = ([(bench.course.stages[prediction.run.stage], "playground")] if prediction.run
               else prediction.programs)
-    # The server is first, because it brings an unchanged client along.
+    # Link the server first: link_server() adds an unchanged client, which a changed one replaces.
     for stage, name in sorted(wanted, key=lambda one: one[1] != "server"):
         kits, program = kits_of(stage, name), directory / stage / name
         kit, = kits.kits
@@ -43,7 +45,8 @@ def build(bench: Workbench, kits_of: Callable[[str, str], Kits], prediction: Pre
 
 
 def run_in_playground(engine: Engine, prediction: Prediction) -> recording.Take:
-    """Raises Failure unless it goes as the page says. Returns the part behind the set-up."""
+    """Plays the set-up and the run, and returns the run's result. Raises Failure if either differs
+    from the page."""
     take = None
     for recorded in filter(None, [prediction.set_up, prediction.run]):
         take = recording.play(engine, recorded.script, take)
@@ -56,8 +59,11 @@ def run_in_playground(engine: Engine, prediction: Prediction) -> recording.Take:
 
 def run_in_shell(session: commands.Session, prediction: Prediction,
                  show: Callable[[str, str], None] = lambda kind, text: None) -> None:
-    """Raises Failure unless it goes as the page says. `show` gets each "command" before it
-    runs, and then its "output", or the "answer"."""
+    """Runs the question's commands. Raises Failure if an output differs from the page.
+
+    Calls show("command", text) before each command. If the page shows output for the command, calls
+    show("output", text) after it, or show("answer", text) if that output decides the question.
+    """
     for block in prediction.blocks:
         is_note_due = block.info.endswith("eventually")
         for command in commands.commands_of(block):
@@ -68,7 +74,7 @@ def run_in_shell(session: commands.Session, prediction: Prediction,
             is_as_stated = commands.run_command(session, command, block) is None
             printed = session.read(session.terminals[-1])
             decides = command.text.endswith(DECIDES)
-            if not is_as_stated or decides and prediction.shown_by(printed) != prediction.answer:
+            if not is_as_stated or (decides and prediction.shown_by(printed) != prediction.answer):
                 raise Failure(f"this run differs from the chapter's: line {command.line} "
                               f"printed\n{printed or 'nothing'}")
             if command.output:

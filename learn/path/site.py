@@ -1,5 +1,9 @@
-"""The path on the web site."""
+"""The path as the web site shows it: each step's address, its counter, and its "Next" link.
+
+The path has three *lengths*, each of which continues the one before: see table.py.
+"""
 import functools
+import itertools
 import pathlib
 from typing import Any
 
@@ -10,7 +14,7 @@ from learn.web.look import MAP
 
 COURSE = Course(pathlib.Path(__file__).resolve().parents[2])
 TEN_MINUTES, EVENING, WHOLE_COURSE = table.LENGTHS
-CLOSING = "evening.html"
+CLOSING = "evening.html"  # the page at the end of the evening
 
 # The page with which each short length ends, its title, and the sentence that announces it.
 ENDINGS = {
@@ -25,60 +29,70 @@ def path() -> list[Step]:
 
 
 def up_to(length: str) -> list[Step]:
-    """The steps of a length, with those of the lengths that it continues."""
+    """Returns the steps of this length, and of the lengths before it."""
     lengths = list(table.LENGTHS)
     return [step for step in path() if lengths.index(step.length) <= lengths.index(length)]
 
 
 def evening() -> list[Step]:
-    """The steps before the closing page."""
+    """Returns the steps before the page CLOSING."""
     return up_to(EVENING)
 
 
 @functools.cache
 def more_raft() -> list[Step]:
-    """The shorter way on from the closing page. None of its steps needs a chapter."""
+    """Returns the steps of "More Raft", a shorter way to continue after the evening. It has the
+    remaining levels, missions and hunts that run in a browser, none of which needs a chapter."""
     return [step for step in path() if step.length == WHOLE_COURSE and step.in_browser
             and step.kind in ("level", "mission", "hunt")]
 
 
 def place(step: Step) -> str:
-    """The only counter that a page shows: the running number that ./practice has too."""
-    total = f"{len(up_to(step.length))}{' this evening' * (step.length == EVENING)}"
+    """Returns a page's counter, such as "Step 5 of 20 this evening · Elections". The step has the
+    same number in ./practice."""
+    total = str(len(up_to(step.length)))
+    if step.length == EVENING:
+        total += " this evening"
     return f"Step {path().index(step) + 1} of {total} \u00b7 {step.idea}"
 
 
 def has_card(step: Step) -> bool:
-    """Whether it has no page but a card on the map's page: see book/cards.py."""
+    """Whether the step has only a card on the course's map, and no page: see book/cards.py."""
     return step.kind == "experiment" or not step.in_browser
 
 
 def address(step: Step) -> str:
-    """From the site's root."""
+    """Returns the step's URL, relative to the site's root."""
     if has_card(step):
         return f"{MAP}#{step.id}"
     if step.stretch:
         return step.page.replace(".md", ".html") + f"#{step.id}"
-    return {"cluster": "live/", "level": f"levels/#{step.name}", "exercise": f"write/?exercise={step.name}",
-            "hunt": f"write/hunt.html?hunt={step.name}", "mission": f"playground/?mission={step.name}",
+    return {"cluster": "live/",
+            "level": f"levels/#{step.name}",
+            "exercise": f"write/?exercise={step.name}",
+            "hunt": f"write/hunt.html?hunt={step.name}",
+            "mission": f"playground/?mission={step.name}",
             "quiz": "ask/"}[step.kind]
 
 
 def after(step_id: str) -> list[Step]:
-    """Empty for an exercise that is not on the path."""
+    """Returns all steps after this one; [] for an exercise that is not on the path."""
     ids = [step.id for step in path()]
     return path()[ids.index(step_id) + 1:] if step_id in ids else []
 
 
 def passed_over(step_id: str) -> list[Step]:
-    """The steps right after this one that need a terminal."""
-    following = after(step_id)
-    return following[:next((at for at, one in enumerate(following) if one.in_browser), None)]
+    """Returns the steps directly after this one that need a terminal, and which "Next" skips."""
+    return list(itertools.takewhile(lambda step: not step.in_browser, after(step_id)))
 
 
 def next_of(step_id: str, top: str = "../") -> dict[str, Any]:
-    """What nextLink() of learn/web/path.js needs, for a page from which `top` leads to the root.
-    It leads to a step that works in a browser. Its `note` is a sentence that goes with it."""
+    """Returns the step's "Next" link, for nextLink() of learn/web/path.js.
+
+    The link leads to the next step that works in a browser, or to the end of a length. `top` is the
+    relative URL of the site's root. The link's "note" is a sentence to show with it, and "more" is
+    the link for a visitor who follows more_raft().
+    """
     for length, (page, title, note) in ENDINGS.items():
         if step_id == up_to(length)[-1].id:
             return {"from": step_id, "title": title, "href": top + page, "note": note}
@@ -94,16 +108,18 @@ def next_of(step_id: str, top: str = "../") -> dict[str, Any]:
 
 
 def level_after(step_id: str) -> dict[str, Any]:
-    """As next_of(), but for a visitor who wants to write no code."""
+    """Returns a link like next_of()'s, to the next level: for a visitor who writes no code."""
     return _link(step_id, [one for one in after(step_id) if one.kind == "level"], "../")
 
 
 def note_on(passed: list[Step]) -> str:
+    """Returns the sentence that says how many steps "Next" skips."""
     what = "a step that needs" if len(passed) == 1 else f"{len(passed)} steps that need"
     return f"\u201cNext\u201d passes over {what} a terminal."
 
 
 def _link(step_id: str, following: list[Step], top: str,
           end: tuple[str, str] = ("The map of your course", MAP)) -> dict[str, Any]:
+    """Returns a link to the first of `following`, or else to `end`, a title and a page."""
     title, page = (following[0].title, address(following[0])) if following else end
     return {"from": step_id, "title": title, "href": top + page, "note": ""}

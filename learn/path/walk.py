@@ -1,4 +1,7 @@
-"""One step of the path after the other, whatever its kind: `n` leads on, `b` back, and `q` ends it."""
+"""Leads the learner through steps of the path (table.py), with the right screen for each kind.
+
+The key n goes to the next open step, b goes back, and q quits.
+"""
 import contextlib
 import itertools
 import os
@@ -19,8 +22,8 @@ _MARKS = {State.OPEN: " ", State.DONE: "\u2713", State.DONE_AFTER_SOLUTION: "s"}
 
 
 class Walk:
-    """Along `steps`: the whole path, or a selection. Names of files begin in `home`. One of
-    the steps may be an `optional` exercise, which is no part of the path."""
+    """A session over `steps`: the whole path, or a selection. Paths are shown relative to `home`.
+    One of the steps may be an `optional` exercise, which is not part of the path."""
 
     def __init__(self, mine: Mine, terminal: Terminal, home: pathlib.Path, steps: list[Step],
                  optional: Step | None = None) -> None:
@@ -32,10 +35,12 @@ class Walk:
         self.step = steps[0]  # where the learner is
         self.hunts = ladder.Work(mine)
         exercises = [self.course.get(one.name) for one in steps if one.kind == "exercise"]
-        self.session = Session(self.course, mine, terminal, home, exercises or self.course.exercises, self.nearby,
-                               Watching(mine, terminal))
+        self.session = Session(self.course, mine, terminal, home,
+                               exercises or self.course.exercises,
+                               self.nearby, Watching(mine, terminal))
         self.progress = self.session.progress
-        self.work = mine.build / f"questions-{os.getpid()}"  # where their programs are built
+        # For the programs of chapters' questions.
+        self.work = mine.build / f"questions-{os.getpid()}"
 
     def state(self, step: Step) -> State:
         if step.kind == "exercise":
@@ -45,12 +50,13 @@ class Walk:
         return State.DONE if self.progress.is_ticked(step.id) else State.OPEN
 
     def first_open(self, start: int = 0) -> Step | None:
-        """From the step at `start` on. Behind the end, those follow that were skipped."""
+        """Returns the first open step from index `start` on, wrapping around; None if none is."""
         return next((one for one in self.steps[start:] + self.steps[:start]
                      if self.state(one) == State.OPEN and one != self.optional), None)
 
     def run(self, first: Step, news: str = "") -> bool:
-        """Until `q`, or until all steps are done. Returns whether they are. The `news` come first."""
+        """Shows the `news`, if any, and then the steps from `first` on. Returns True when all steps
+        are done, and False if the learner quits."""
         step: Step | None = first
         try:
             with self.terminal:
@@ -59,7 +65,7 @@ class Walk:
                 while step:
                     self.step = step
                     self.terminal.place = self._place(step)
-                    key = self._take(step)
+                    key = self._run_step(step)
                     self.terminal.place = ""
                     if key == "q":
                         return False
@@ -67,7 +73,8 @@ class Walk:
                     if key == lesson.PUT_OFF:
                         at = self._end_of_detour(at)
                     step = self.steps[max(at - 1, 0)] if key == "b" else self.first_open(at + 1)
-                    if key == "n" and step and self.steps.index(step) <= at and not self._goes_back(step):
+                    is_behind = step is not None and self.steps.index(step) <= at
+                    if key == "n" and step and is_behind and not self._ask_to_go_back(step):
                         return False
             return True
         finally:
@@ -77,7 +84,8 @@ class Walk:
                 self.terminal.write("\n")
 
     def once(self, step: Step) -> int:
-        """Where nobody presses keys: a verdict, or what to do. Returns the exit status."""
+        """Handles one step without interaction: checks an exercise or a hunt, and prints the card
+        of any other step. Returns the exit status."""
         if step.kind == "exercise":
             return 0 if self.session.check_once(self.course.get(step.name)) else 1
         if step.kind == "hunt":
@@ -86,7 +94,7 @@ class Walk:
         return 0
 
     def end(self, is_whole_path: bool) -> list[str]:
-        """All steps are done."""
+        """Returns the screen that is shown when all steps are done."""
         last = next((one.name for one in reversed(self.steps) if one.kind == "exercise"), "8")
         rows = [(f"./practice play {last.split('.')[0]}", "a cluster with your functions in it"),
                 ("./practice list", "all steps; each can be taken again"),
@@ -98,6 +106,7 @@ class Walk:
                 *(f"    {command:19}{text}" for command, text in rows)]
 
     def listed(self) -> list[str]:
+        """Returns the output of ./practice list."""
         lines: list[str] = []
         for length, steps in itertools.groupby(self.steps, lambda one: one.length):
             if length:
@@ -107,32 +116,34 @@ class Walk:
         wholes = ", ".join(one.id for one in self.course.whole_files)
         more = ", ".join(f"{one.id} {_MARKS[self.progress.state(one)]}".strip()
                          for one in self.course.exercises if one not in self.session.chosen)
-        return [*lines[1:], "", *self.terminal.wrap(
-            "\u2713 done   s done after seeing the solution   * also runs on the web site\n"
-            f"./practice NAME goes to a step. All of a file at once: {wholes}"
-            + f"\nMore exercises, off the path: {more}" * bool(more), 0)]
+        legend = ("\u2713 done   s done after seeing the solution   * also runs on the web site\n"
+                  f"./practice NAME goes to a step. All of a file at once: {wholes}")
+        if more:
+            legend += f"\nMore exercises, off the path: {more}"
+        return [*lines[1:], "", *self.terminal.wrap(legend, 0)]
 
     def nearby(self) -> list[str]:
-        """The steps around the present one, as many as fit the window."""
+        """Lists the steps around the current one, as many as fit the window."""
         count = max(self.terminal.height - 6, 3)
         start = max(self.steps.index(self.step) - count // 3, 0)
-        return [self.terminal.paint("blue", self._line(one)) if one == self.step else self._line(one)
-                for one in self.steps[start:start + count]] + [
-                    "", "  * also runs on the web site. ./practice list shows the whole path."]
+        lines = [self.terminal.paint("blue" if step == self.step else "", self._line(step))
+                 for step in self.steps[start:start + count]]
+        return [*lines, "", "  * also runs on the web site. ./practice list shows the whole path."]
 
     def _place(self, step: Step) -> str:
         if step == self.optional:
             return "optional; n leads back to the path"
         counted = [one for one in self.steps if one != self.optional]
-        return f"step {counted.index(step) + 1} of {len(counted)}" * (len(counted) > 1)
+        return f"step {counted.index(step) + 1} of {len(counted)}" if len(counted) > 1 else ""
 
     def _end_of_detour(self, start: int) -> int:
-        """The place of its last step. The projects that build on it belong to it."""
+        """Returns the index of the last step of the detour on networking that contains `start`. The
+        projects that follow a detour count as part of it."""
         detour = itertools.takewhile(lambda one: one.subject == NETWORKS, self.steps[start:])
         return start + len(list(detour)) - 1
 
-    def _goes_back(self, step: Step) -> bool:
-        """No open step lies ahead. Returns whether the learner wants the first one behind."""
+    def _ask_to_go_back(self, step: Step) -> bool:
+        """Says that no open step lies ahead. Returns whether the learner wants to go to `step`."""
         count = sum(self.state(one) == State.OPEN for one in self.steps if one != self.optional)
         return self._tell(
             "The path ends here",
@@ -140,7 +151,7 @@ class Walk:
             "n goes there")
 
     def _tell(self, title: str, text: str, key_n: str) -> bool:
-        """Returns whether the learner goes on."""
+        """Shows a message, and waits for n or q. Returns whether the learner pressed n."""
         self.terminal.show([self.terminal.paint("bold", title), "", *self.terminal.wrap(text), "",
                             f"  {key_n}   q quit"])
         while (key := self.terminal.key(60)) not in ("n", "q"):
@@ -149,11 +160,12 @@ class Walk:
 
     def _line(self, step: Step) -> str:
         time = duration(step.minutes) if step.minutes else ""
-        return (f"{self.steps.index(step) + 1:3} {_MARKS[self.state(step)]} {step.id:19} {step.title:43}"
-                f"{time:>7}{' *' * step.in_browser}").rstrip()
+        browser_mark = " *" if step.in_browser else ""
+        return (f"{self.steps.index(step) + 1:3} {_MARKS[self.state(step)]} {step.id:19} "
+                f"{step.title:43}{time:>7}{browser_mark}").rstrip()
 
-    def _take(self, step: Step) -> str:
-        """Returns the key with which the learner leaves it."""
+    def _run_step(self, step: Step) -> str:
+        """Runs the step, and returns the key with which the learner leaves it."""
         if step.page:
             return self._read(step)
         if step.kind == "exercise":
@@ -161,7 +173,7 @@ class Walk:
         if step.kind == "hunt":
             return self._hunt(step).run()
         if step.kind == "mission":
-            return mission.take(step.name, self.session.builds, self.progress, self.terminal)
+            return mission.run_step(step.name, self.session.builds, self.progress, self.terminal)
         # Levels that follow each other within a length are played in one page.
         levels = itertools.takewhile(lambda one: one.kind == "level" and one.length == step.length,
                                      self.steps[self.steps.index(step):])
@@ -172,6 +184,7 @@ class Walk:
         return key
 
     def _read(self, step: Step) -> str:
+        """Runs a step of reading. Meanwhile builds the programs for it and for the next step."""
         builds = self.session.builds
         builds.put_first(lesson.prepare(builds, step, self.work))
         for following in self.steps[self.steps.index(step) + 1:][:1]:
