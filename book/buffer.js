@@ -1,10 +1,10 @@
-// A picture to play with: a send buffer that fills while the reader is frozen. It shows a short
-// write only after the question below it, which asks about that, has been answered.
+// An interactive diagram of a send buffer that fills while the reader is frozen. book.css hides the
+// button for a short write until the question below the diagram has been answered.
 import {$, button, tag} from "./dom.js";
 
 const ROOM_KB = 8, LARGE_KB = 12, READ_KB = 2, TICK_MS = 600;
 
-let waiting = 0, isFrozen = false, ticksToRest = 0;  // `waiting` is in the buffer, in KB.
+let waiting = 0, isFrozen = false, ticksToRest = 0;
 
 const picture = tag("div", "", "pipe", $("buffer"));
 function drawNode(role, id) {
@@ -24,7 +24,7 @@ function tell(text) {
   if (told.textContent !== text) told.textContent = text;
 }
 
-/** As the system call: returns how much the kernel has taken. */
+/** Simulates send(2), and redraws. Returns how many KB the kernel has accepted. */
 function send(size) {
   const taken = Math.min(size, ROOM_KB - waiting);
   waiting += taken;
@@ -56,7 +56,7 @@ function toggle() {
 
 function sendLarge() {
   const taken = send(LARGE_KB);
-  ticksToRest = 8;  // to read this
+  ticksToRest = 8;  // Gives the visitor time to read the message.
   tell(taken ? `A short write: the kernel takes ${taken} KB, and reports no error. The other ${
     LARGE_KB - taken} KB are still the leader's to send.` : "Not one byte fits, so send fails.");
 }

@@ -1,6 +1,7 @@
-"""The steps without a page of their own: experiments, and those that need a terminal.
+"""Renders the course's steps that have no page of their own: experiments, and steps that need a
+terminal. README.md explains the terms.
 
-Each is a card on the map's page, which shows only the card that its address names.
+Each such step is a card on the map's page, which shows only the card that the URL's fragment names.
 """
 import difflib
 import html
@@ -19,12 +20,13 @@ from learn.path.steps import Step
 from learn.practice import breaking
 from learn.practice.experiments import EXPERIMENTS
 
-# See make.sh. A site without it is for those who have the course.
+# The URL from which readers clone the course: see make.sh. Without it, the site assumes a checkout.
 _COURSE = os.environ.get("COURSE")
 _RUNS = pathlib.Path(breaking.__file__).with_name("recorded_runs.json")
 
 
 def cards_html() -> str:
+    """Returns all cards, and the box that says how to continue in a terminal."""
     return "".join(
         f'<div id="{step.id}" class="stretch{"" if step.in_browser else " terminal"}">'
         f"{marks.banner_html(step)}{_experiment(step) if step.in_browser else _task(step)}</div>"
@@ -32,7 +34,8 @@ def cards_html() -> str:
 
 
 def door_html(top: str, step: str = "") -> str:
-    """The way into the terminal, which continues at `step`. door.js completes it."""
+    """Returns the box that says how to continue in a terminal, at the step with the id `step`.
+    `top` is the relative path to the site's root. terminal_box.js fills in the last command."""
     clone = f"git clone {html.escape(shlex.quote(_COURSE))} raft\ncd raft\n" if _COURSE else ""
     where = "" if _COURSE else ", in your copy of the course"
     online = html.escape((_COURSE or "").replace("github.com", "codespaces.new"))
@@ -50,6 +53,7 @@ folder.</small></p>
 
 
 def _task(step: Step) -> str:
+    """Returns the card's body for a step that needs a terminal."""
     if step.kind == "exercise":
         exercise = site.COURSE.get(step.name)
         rules = "".join(f"<li>{marks.text_html(rule)}</li>" for rule in exercise.rules)
@@ -72,7 +76,8 @@ def _task(step: Step) -> str:
 
 
 def _experiment(step: Step) -> str:
-    """In the form that Sphinx gives to a chapter's question."""
+    """Returns the card's body for an experiment: a mistake in the code, a question, and two
+    recorded runs. It has the markup of a chapter's question, so step.js makes it interactive."""
     one = next(one for one in EXPERIMENTS if one.name == step.name)
     diffs = "".join(_diff(path, text)
                     for path, text in breaking.changed_files(site.COURSE, one.changes).items())
@@ -93,6 +98,7 @@ def _experiment(step: Step) -> str:
 
 
 def _diff(path: str, text: str) -> str:
+    """Returns a colored diff from the course's file `path` to `text`."""
     before = (site.COURSE.root / path).read_text(encoding="utf-8")
     lines = [*difflib.unified_diff(before.split("\n"), text.split("\n"), n=2, lineterm="")][3:]
     codes = textwrap.dedent("\n".join(line[1:] for line in lines)).split("\n")

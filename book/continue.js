@@ -1,4 +1,4 @@
-// The page that takes over the progress in a link from another browser: see learn/web/carry.js.
+// The page that imports progress from a link made in another browser: see learn/web/carry.js.
 import {bring, carriedBy} from "./carry.js";
 import {STEPS} from "./steps.js";
 

@@ -1,6 +1,6 @@
-"""Makes the web site's diffs: python3 -m book.diffs DIRECTORY
+"""Builds the site's diff pages: python3 -m book.diffs DIRECTORY
 
-Each stage has one with all its parts.
+Each stage gets one page with its whole diff from the stage before it.
 """
 import gzip
 import pathlib
@@ -11,12 +11,14 @@ from learn.web import look
 from learn.web.builder import ROOT, run
 
 _STYLE = "<style>body > header { margin: -1rem -1rem 1rem; }</style>"
-# Released addresses of a part of each diff, from stage 1 on.
+# Earlier releases had pages with these names. They redirect to the diffs of stages 1 to 8.
 _FORMERLY = ("chapter-1b", "two-frozen", "chapter-3d", "chapter-4c", "chapter-5b", "chapter-6d",
              "chapter-7e", "two-pre-votes")
 
 
 def _make(page: pathlib.Path, words: list[str], back: str) -> None:
+    """Writes `page`, which loads the gzipped output of `tools/stages.py diff` with these
+    `arguments`. `back` is the target of its Back button."""
     run("python3", "tools/stages.py", "diff", *words, "--no-open", "--html", page)
     header = f'<body>{_STYLE}<header><a class="button" href="../{back}">Back</a></header>'
     page.write_bytes(page.read_bytes().replace(b"<body>", header.encode(), 1))

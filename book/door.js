@@ -1,11 +1,12 @@
-// The way into the terminal: lines to copy, and a file with the visitor's progress.
+// Drives the box "Continue in a terminal" of cards.py: it shows the commands to copy, and downloads
+// the visitor's progress as a file for `./practice import`.
 import {everything} from "./progress.js";
 
 const FILE = "raft-progress.json";
 const door = document.querySelector(".door"), lines = door.querySelector("pre");
 const clone = lines.textContent.replace(/.*$/, "");
 
-// Where the terminal continues; by default at the first open step.
+// Returns the id of the step at which ./practice continues; "" means the first unfinished step.
 const next = () => door.dataset.next || document.querySelector(".terminal:target")?.id || "";
 
 function drawDoor() {

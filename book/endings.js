@@ -1,5 +1,6 @@
-// The page at the end of a length. An address that ends with "#done=two-votes:6,6.4:1" shows a
-// friend's steps: each level with its moves. It changes nothing in this browser.
+// Fills in the summary pages of endings.py with the visitor's achievements. If the URL ends with
+// "#done=two-votes:6,6.4:1", the page shows a friend's achievements instead, and stores nothing. A
+// score, after the colon, is the number of moves for a level, and 1 for any other finished step.
 import {carryLink} from "./carry.js";
 import {chooseWay} from "./path.js";
 import {isDone, markEntries, movesOf} from "./progress.js";
@@ -11,6 +12,7 @@ const nameOf = ({step, level}) => level || step;
 const ownScore = (step) => step.level ? movesOf(step.level) : Number(isDone(step));
 const many = (count, word) => `${count} ${word}${count === 1 ? "" : "s"}`;
 
+/** Parses the value of "#done=". Returns a function that gives a step's score, or 0. */
 function sharedScore(shared) {
   const scores = new Map(shared.split(",").map((one) => one.split(":")));
   return (step) => /^\d{1,4}$/.test(scores.get(nameOf(step))) ? +scores.get(nameOf(step)) : 0;

@@ -1,4 +1,8 @@
-"""The pages with which the ten minutes and the evening end. endings.js fills them in."""
+"""Renders the summary pages at the end of the course's two short lengths, "Ten minutes" and "An
+evening", and the page that imports progress. README.md explains the terms.
+
+endings.js marks the achievements that the visitor has earned.
+"""
 import html
 import json
 
@@ -9,9 +13,10 @@ from learn.path.steps import Step, duration
 
 _LEVELS = {one["id"]: one for one in json.loads(
     (site.COURSE.root / "learn/levels/page/levels.json").read_bytes())}
+# The heading of each list of achievements, by the list's HTML id.
 _LISTS = {"broke": "Broken", "repaired": "Repaired, in C++", "caught": "Caught by tests"}
 
-# What each function of the evening prevents that its starter allowed.
+# For each exercise of the evening, the failure that its solution prevents.
 _REPAIRS = {
     "6.4": "Your node gives one vote in a term, so no term has two leaders.",
     "6.5": "Your node refuses a candidate whose log is behind, so no leader lacks a saved write.",
@@ -50,7 +55,7 @@ replaces its own machines. Most steps run on this site; in a terminal, all do.</
 
 
 def continue_html() -> str:
-    """For continue.js."""
+    """Returns the body of the page that imports progress. continue.js fills it in."""
     return f"""<div class="banner"><h1>Continue in this browser</h1></div>
 <p id="carried" role="status"></p>
 <p><button id="bring" class="go" hidden>Bring my progress here, and continue</button></p>
@@ -59,7 +64,9 @@ def continue_html() -> str:
 
 
 def _page(length: str, counted: list[Step], onward: str) -> str:
-    """Of the `counted` steps, those after this length are shown only if they are done."""
+    """Returns the body of the summary page of `length`. It lists the achievements of the steps
+    `counted`; those of a later length appear only when they are done. `onward` is the HTML
+    below."""
     own = site.up_to(length)
     deeds = dict.fromkeys(_LISTS, "")
     for step in counted:
@@ -79,7 +86,9 @@ break it, and repair it.<a class="button go next" href="./">Try it: ten minutes,
 
 
 def _deed(step: Step, is_own: bool) -> tuple[str, str] | None:
-    """The list to which a step belongs, and its row: its goal, and what it teaches."""
+    """Returns the id of the list to which a step belongs, and the step's row, with its goal and its
+    lesson. Returns None for a step that is no achievement. `is_own` says whether the step belongs
+    to the page's length."""
     level, bugs = _LEVELS.get(step.name, {}), 0
     if step.kind == "level" and ("mutant" in level or "fixed_in" in level):
         name, goal, lesson = "broke", level["task"], level["lesson"]

@@ -1,4 +1,4 @@
-"""The map of the path. map.js fills it in."""
+"""Renders the map, which lists all steps of the course by chapter. map.js marks the progress."""
 import html
 import itertools
 import re
@@ -7,7 +7,8 @@ from book import marks
 from learn.path import site, table
 from learn.path.steps import Step, duration
 
-_SIGNS = "\u25b6\u263e"  # of the short lengths; a chapter has its number
+# The icons of "Ten minutes" and "An evening". A chapter's icon is its number.
+_SIGNS = "\u25b6\u263e"
 
 
 def map_html() -> str:

@@ -1,6 +1,8 @@
-"""What the pages of the path share: a step as a log entry, a step's heading, and its "Next".
+"""HTML fragments that the pages of the course's steps share: a step's heading, its "Next" link, and
+its progress marker. README.md explains the terms.
 
-book/progress.js draws the entry of a step that is done as committed.
+Progress is drawn as a Raft log, with an entry for each step. progress.js draws the entry of a
+finished step as committed. A parameter `top` is the relative path from a page to the site's root.
 """
 import functools
 import html
@@ -13,13 +15,14 @@ from learn.path.steps import Step, duration
 
 
 def text_html(text: str) -> str:
-    """Code stands in backticks."""
+    """Escapes a text, and turns its `backticks` into <code>."""
     return re.sub(r"`([^`]+)`", r"<code>\1</code>", html.escape(text))
 
 
 @functools.cache
 def chapters() -> dict[str, list[Step]]:
-    """The short lengths, then the chapters of table.PAGES. A detour joins the one before it."""
+    """Returns the steps, grouped for the map: "Ten minutes", "An evening", and then each chapter of
+    table.PAGES. The steps of a detour belong to the chapter before it."""
     found: dict[str, list[Step]] = {}
     chapter = ""
     for (length, _), same in itertools.groupby(site.path(), lambda one: (one.length, one.idea)):
@@ -30,16 +33,19 @@ def chapters() -> dict[str, list[Step]]:
 
 
 def kind_of(step: Step) -> str:
-    """In a word, and without its number."""
+    """Returns the step's kind as a noun for readers."""
     return "reading" if step.kind == "read" else step.kind
 
 
 def term_of(step: Step) -> str:
-    """The color of its chapter."""
+    """Returns the CSS class that colors the step's chapter: t0 to t5, the colors of Raft's
+    terms."""
     return f"t{next(at for at, steps in enumerate(chapters().values()) if step in steps) % 6}"
 
 
 def entry_html(step: Step, is_current: bool = False, text: str = "") -> str:
+    """Returns a step's progress marker. Its data attributes tell isDone() of progress.js where the
+    browser stores the step's result."""
     judge = (f' data-level="{step.name}"' if step.kind == "level" else
              ' data-editor="1"' if step.kind in ("exercise", "hunt") and step.in_browser else "")
     return (f'<span class="entry {term_of(step)}" role="img" data-step="{step.id}"{judge}'
@@ -47,11 +53,13 @@ def entry_html(step: Step, is_current: bool = False, text: str = "") -> str:
 
 
 def log_html(steps: Iterable[Step], current: Step | None = None) -> str:
+    """Returns a row with the progress markers of these steps."""
     entries = "".join(entry_html(step, step is current) for step in steps)
     return f'<span class="log" aria-hidden="true">{entries}</span>'
 
 
 def banner_html(step: Step) -> str:
+    """Returns a step's heading, with the progress of all steps on the same topic."""
     idea = [one for one in site.path() if (one.length, one.idea) == (step.length, step.idea)]
     return (f'<div class="banner"><small>{html.escape(site.place(step))} '
             f"\u00b7 {duration(step.minutes)}</small>"
@@ -59,14 +67,15 @@ def banner_html(step: Step) -> str:
 
 
 def next_html(step: Step, top: str, words: str = "", classes: str = "button go next") -> str:
-    """A link to the following step, from a page from which `top` leads to the root."""
+    """Returns the link to the following step. `words` replaces its default label."""
     link = site.next_of(step.id, top)
     return (f'<a class="{classes}" data-from="{step.id}" href="{html.escape(link["href"])}">'
             f'{words or "Next: " + html.escape(link["title"])}</a>')
 
 
 def passed_html(step: Step, top: str) -> str:
-    """The line about the steps that its "Next" passes over, with links to their tasks."""
+    """Returns links to the steps that this step's "Next" skips because they need a terminal, or ""
+    if there are none."""
     passed = site.passed_over(step.id)
     links = ", ".join(f'<a href="{top}{site.address(one)}">{html.escape(one.title)}</a>'
                       for one in passed)

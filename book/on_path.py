@@ -1,4 +1,5 @@
-"""What the path adds to the pages of the web site: "Next" links, the map and the menu."""
+"""Adds the path, the course's ordered list of steps, to the Markdown of the site's pages: headings
+and "Next" links for the steps, the map, and the menu. README.md explains the terms."""
 import html
 import re
 
@@ -10,11 +11,12 @@ from learn.path.steps import Step
 
 _AT_HOME = "\n## On your machine\n"
 _RAW = "\n```{raw} html\n%s\n```\n"
-# A chapter's card, and its first commands. Those end where the text for all readers goes on.
+# A chapter's opening table, and its first commands, up to the next heading, question or step.
 _CARD = re.compile(r"^\| \| \|\n(?:\|.*\n)+", re.MULTILINE)
 _COMMANDS = re.compile(r"^## Run it in 60 seconds\n(.*?)(?=^## |^\*\*Predict|^<p class=\"stop)",
                        re.MULTILINE | re.DOTALL)
-# The steps that have something to play with, before their first question.
+# The script of an interactive diagram, by the id of the step that shows it before its first
+# question.
 _TOYS = {"full-buffers": "buffer"}
 _TREE = "\n```{toctree}\n:hidden:\n:glob:\n%s\n\n%s\n```\n"
 TESTS_OF_STAGES = _TREE % ("", "../stage*/TESTS")  # The menu folds them into one entry.
@@ -26,13 +28,14 @@ _UNLISTED = {"Networks": ["common/net/README"], "Testing": ["tests/*", "tests/pl
 
 
 def with_steps(name: str, page: str) -> str:
-    """Each stretch of this page begins with its address, and ends with its "Next"."""
+    """Returns the Markdown of the page `name` with an anchor and a heading before each of its
+    reading steps, and a "Next" link after each. Also adds the map and the README's terminal box."""
     lines, top = page.split("\n"), "../" * name.count("/")
     for step in reversed(site.path()):
         if step.stretch and step.page == f"{name}.md":
             start, end = step.stretch.start, step.stretch.end
             text = step.stretch.text
-            if step.stretch.is_last:  # That sentence is for readers of the Markdown.
+            if step.stretch.is_last:  # The site's "Next" link replaces that of the Markdown.
                 text = text.rpartition("\nNext: ")[0]
             # The experiment is the next step, and has its command.
             text = re.sub(r"```sh\n\./practice break \S+\n```", "", text)
@@ -55,7 +58,8 @@ def with_steps(name: str, page: str) -> str:
 
 
 def with_links_to_steps(page: str, top: str) -> str:
-    """A step's command becomes its title, and a bare number stays. Both lead to the step's page."""
+    """Links the mentions of steps that run in a browser. `./practice 6.4` becomes a link with the
+    step's title, and a bare `6.4` becomes a link with that number."""
     steps = {step.id if step.kind == "quiz" else step.command.removeprefix("./practice "): step
              for step in site.path()
              if step.in_browser and step.kind in ("exercise", "hunt", "mission", "quiz")}
@@ -71,6 +75,7 @@ def with_links_to_steps(page: str, top: str) -> str:
 
 
 def _put_off(step: Step, top: str) -> str:
+    """Returns a link that skips the step's topic, or "" if the topic is not optional."""
     if step.idea not in table.OPTIONAL:
         return ""
     raft = next(one for one in site.after(step.id) if one.in_browser and one.subject != table.NETWORKS)
@@ -79,7 +84,7 @@ def _put_off(step: Step, top: str) -> str:
 
 
 def _folded(chapter: str) -> str:
-    """So that it begins with its problem."""
+    """Folds a chapter's opening table and first commands, so that its problem comes first."""
     chapter = _CARD.sub(r'<details class="aside"><summary>What this stage can do</summary>'
                         r"\n\n\g<0>\n</details>\n", chapter, count=1)
     return _COMMANDS.sub(r'<details class="aside" id="run-it-in-60-seconds"><summary>Run it on your '
@@ -87,7 +92,8 @@ def _folded(chapter: str) -> str:
 
 
 def menu(readme: str) -> str:
-    """The groups of the README's table of pages. Each begins with the path's pages, in their order."""
+    """Returns a Sphinx toctree for each group of the README's table of pages. A group begins with
+    the pages of the path, in their order. Sphinx warns about a page that is in no toctree."""
     trees = ""
     groups = re.findall(r"^\| \*\*(\w+)\*\*(.*?)(?=^\| \*\*|\Z)", readme, re.MULTILINE | re.DOTALL)
     for group, rows in groups:

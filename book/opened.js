@@ -1,4 +1,5 @@
-// Browsers load no modules from files. Who opens a page by a double click gets to know it.
+// Browsers load no modules from file: URLs. So a page that was opened as a file says how to serve
+// it.
 if (location.protocol === "file:") {
   addEventListener("load", () => {
     document.body.innerHTML = `<p style="grid-column: 1 / -1; padding: 2rem; font-size: 1.1rem">

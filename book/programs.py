@@ -1,8 +1,8 @@
-"""Makes the web site's pages that run C++: python3 -m book.programs DIRECTORY [--sample]
+"""Builds the web site's pages that run C++: python3 -m book.programs DIRECTORY [--sample]
 
 They are live/, a cluster in the console's page; ask/, the quiz; write/, the exercises and hunts;
-playground/; and levels/. --sample makes only what CI tests: two stages of live/, and one rule
-of ask/.
+playground/; and levels/. --sample builds only the part that CI tests: two stages of live/, and one
+mutant of ask/. README.md explains the terms, such as core, kit and mutant.
 """
 import contextlib
 import gzip
@@ -40,6 +40,8 @@ def _read(path: str | pathlib.Path) -> str:
 
 
 def _fill(out: pathlib.Path, copied: str, written: dict[str, str]) -> None:
+    """Copies the files that match the patterns `copied` into `out`, and writes the files `written`,
+    given as a text by name."""
     out.mkdir(parents=True, exist_ok=True)
     run("cp", *files(copied), out)
     for name, text in written.items():
@@ -47,6 +49,7 @@ def _fill(out: pathlib.Path, copied: str, written: dict[str, str]) -> None:
 
 
 def _make_live(builder: Builder, out: pathlib.Path, stages: list[str], level: str) -> None:
+    """Builds live/: the console's page, and a cluster for each of `stages`."""
     known = {one[5]: {"stage": one, "has": COURSE["what_has"](one)} for one in COURSE["LOG_STAGES"]}
     scenes = [_read(one) for one in files("learn/console/scenes/*.json")]
     _fill(out, "learn/console/page/* book/live/*.{js,css} learn/web/*.{js,svg} book/opened.js", {
@@ -56,7 +59,8 @@ def _make_live(builder: Builder, out: pathlib.Path, stages: list[str], level: st
         "scenes.json": "[%s]" % ",".join(one.replace(" processes ", " nodes ")
                                          for one in scenes if "needs_processes" not in one),
         "rules.json": run("python3", "learn/console/paper_rules.py", "docs/paper.md", *STAGES)})
-    page = re.sub(r"<h1.*\n|.*look.css.*\n", "", _read(out / "console.html"))  # See dress().
+    # look.dress() adds the site's own heading and style sheet.
+    page = re.sub(r"<h1.*\n|.*look.css.*\n", "", _read(out / "console.html"))
     page = page.replace("</head>", _STYLE + "</head>")
     (out / "console.html").unlink()
     early = "".join(f'<link rel="modulepreload" href="{one.name}">'
@@ -64,8 +68,8 @@ def _make_live(builder: Builder, out: pathlib.Path, stages: list[str], level: st
     (out / "index.html").write_text(
         page.replace("</head>", f"{_HEAD}{early}</head>").replace("<main>", _NO_SCRIPT + "<main>")
         .replace("Raft console</", "A live cluster</"), encoding="utf-8")
-    # Stage 2 can't run there, so its scene is one that real processes have played: what the
-    # console's "Save" makes, without the files that the site has.
+    # Stage 2 can't run in a browser, so its page replays a recording of real processes. The
+    # recording is the JSON that the console's "Save" button writes.
     (out / "recorded.html").write_text(
         page.replace("Raft console</", "Stage 2, recorded</").partition("</body>")[0]
         .replace("</header>", _CHAPTER + "</header>") + '<script type="application/json" '
@@ -80,7 +84,7 @@ def _make_live(builder: Builder, out: pathlib.Path, stages: list[str], level: st
 
 
 def _make_ask(builder: Builder, out: pathlib.Path, rules: dict[str, str]) -> None:
-    """Each rule gets a core that lacks it."""
+    """Builds ask/: the quiz with the course's core, and with a mutant for each of `rules`."""
     quiz = next(one for one in site.path() if one.kind == "quiz")
     step = {"title": quiz.title, "place": site.place(quiz), "next": site.next_of(quiz.id)}
     _fill(out, "book/ask/*.{html,js,css}", {
@@ -98,7 +102,8 @@ def _make_ask(builder: Builder, out: pathlib.Path, rules: dict[str, str]) -> Non
 
 
 def _kit(builder: Builder, stage: str, work: pathlib.Path) -> dict[str, Object]:
-    """What a learner's function is linked with. `work` has what exercises.py has changed."""
+    """Starts to compile the objects that a learner's function of this stage is linked with, and
+    returns them by path. `work` has the sources that exercises.py has generated."""
     kit, has = {}, COURSE["what_has"](stage)
     trials, suites = (_read(work / f"{kind}{stage[5]}").split() for kind in ("trials", "suites"))
     places = [f"-iquote{stage}/{one}" for one in ("raft", "store", "disk", "replica")]
@@ -115,7 +120,7 @@ def _kit(builder: Builder, stage: str, work: pathlib.Path) -> dict[str, Object]:
             "common/net/{socket/tcp,lines/line_connection}.cc",
             "learn/{web/without_system,practice/not_written_yet}.cc"),
             "-isystem", "book/write/linux", "-fno-access-control")
-    if not suites:  # No other exercise is for a page.
+    if not suites:  # The stage has no other exercise that runs in a browser.
         return kit
     # The simulator would miss calls that are inlined: see tests/sim/node_calls.h.
     add("core", [*core_of(stage), "learn/practice/not_written_yet.cc"], *places,
@@ -140,10 +145,12 @@ def _kit(builder: Builder, stage: str, work: pathlib.Path) -> dict[str, Object]:
 
 
 def _hunt_kit(builder: Builder, stage: str, out: pathlib.Path) -> dict[str, Object]:
-    """What a learner's tests are linked with. Writes the course's core into `out`."""
+    """Starts to compile the objects that a learner's tests are linked with, and returns them by
+    path. Also writes the course's core into `out`, as an archive."""
     kit, folder = tables.KITS[stage], f"hunt/{stage}"
     options = ["-iquotebook/hunt/stand_ins", "-Ibook/hunt/stand_ins", f"-iquote{stage}/raft"]
-    # Its branches are counted, as the learner's are: a faulty core may never settle().
+    # The runner checks the time limit at each branch, as the learner's tests do, because
+    # Cluster::settle() may never return with a faulty core.
     objects = {f"{folder}/runner.o": builder.compile(
         f"{folder}/runner.o", stage, files(kit.sources, "book/hunt/*.cc"), *options,
         "-D_LIBCPP_ENABLE_ASSERTIONS=1", "-Xclang", "-fsanitize-coverage-type=1",
@@ -164,8 +171,8 @@ def _hunt_kit(builder: Builder, stage: str, out: pathlib.Path) -> dict[str, Obje
 
 
 def _make_write(builder: Builder, out: pathlib.Path, work: pathlib.Path) -> None:
-    """The distribution's clang compiles the course. One that runs in browsers compiles the
-    learner's part, with the same library."""
+    """Builds write/. The distribution's clang compiles the course's code now. A clang that runs in
+    the browser compiles the learner's code later, with the same standard library."""
     def make(page: pathlib.Path) -> None:
         run("npm", "ci", "--prefix", "book/write", "--no-audit", "--no-fund", "--loglevel=error")
         shutil.rmtree(page, ignore_errors=True)

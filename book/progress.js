@@ -1,17 +1,18 @@
-// What this browser knows of a visitor's work. The levels and the editors have stored it.
+// Reads the visitor's progress from localStorage, where the levels, the editors and path.js store
+// it.
 import {namesAfter, parsed} from "./carry.js";
 import {isFinished, isPassed, pass} from "./path.js";
 import {FORMERLY} from "./steps.js";
 
-// What a visitor has read under an earlier name stays read.
+// Carries the progress of a renamed reading step over to its present name.
 for (const [name, step] of Object.entries(FORMERLY)) {
   if (isPassed(name)) pass(step, isFinished(name) ? "passed" : "skipped");
 }
 
-/** The fewest moves that have won a level; 0 if none have. */
+/** Returns the fewest moves with which the visitor has won a level; 0 if it is not won. */
 export const movesOf = (level) => Number(parsed("raft-levels")[level]?.best) || 0;
 
-/** For the dataset of an entry_html() of marks.py. A step with a verdict is done when it is won. */
+/** Returns whether a step is done. Takes the dataset of an entry_html() of marks.py. */
 export function isDone({step, level, editor}) {
   if (level) return movesOf(level) > 0;
   return editor ? Boolean(parsed(`write ${step}`).isDone) : isFinished(step);
@@ -25,7 +26,7 @@ export function markEntries(isCommitted = isDone) {
   }
 }
 
-/** All of it, as learn/path/importing.py reads it. */
+/** Returns all progress, in the format that learn/path/importing.py reads. */
 export function everything() {
   const written = {};
   for (const name of namesAfter("write ")) {

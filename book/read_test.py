@@ -1,6 +1,6 @@
 #!/usr/bin/python3
-"""The pages of text in a real browser: read_test.py DIRECTORY, as make.sh has made it
-with the same $COURSE."""
+"""Tests the pages of text in a real browser: read_test.py DIRECTORY. make.sh must have built the
+directory with the same $COURSE."""
 import json
 import os
 import pathlib
@@ -37,7 +37,7 @@ class ReadTest(SiteTest):
         return " ".join(self.browser.value("document.querySelector('article').innerText").split())
 
     def play_a_little(self):
-        """Stores what the levels and the editors do."""
+        """Stores some progress, as the levels and the editors would."""
         self.open(site.MAP)
         for key, value in {
                 "raft-levels": {"two-votes": {"best": 6}, "twice": {"best": 7}, "amnesia": {"best": 0}},
@@ -54,8 +54,8 @@ class ReadTest(SiteTest):
         self.assertIn("event loop", texts)
         self.assertNotRegex(texts, r"eventloop|andS\d")
 
-        # The right arrow scrolls a box of code for who has clicked into it, and else it
-        # turns the page.
+        # The right arrow scrolls a box of code after a click into that box. Otherwise it turns the
+        # page.
         box = browser.value(f"{SEEN % 'pre'}.find((one) => one.scrollWidth > one.clientWidth + 20)")
         browser.driver.execute_script("arguments[0].scrollIntoView({block: 'center'})", box)
         box.click()

@@ -1,5 +1,5 @@
-// Plays a scene in the chapter, where its idea is told. Without this, the same link
-// opens it as a page.
+// Replaces a clicked link to a scene (a scripted demonstration on a live cluster) with a frame that
+// plays the scene inside the chapter. Without this script, the link opens it as a page.
 for (const link of document.querySelectorAll(".scene a")) {
   link.addEventListener("click", (event) => {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
@@ -17,7 +17,7 @@ for (const link of document.querySelectorAll(".scene a")) {
   });
 }
 
-// The arrows turn pages, but not for who scrolls a box that is too wide.
+// Sphinx turns pages on the arrow keys. This prevents that while the reader scrolls a wide box.
 let clicked = /** @type {Element | null} */ (null);
 addEventListener("pointerdown", ({target}) => { clicked = /** @type {Element} */ (target); });
 addEventListener("keydown", (event) => {

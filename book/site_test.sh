@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# The tests of the web site: site_test.sh NAME runs the function NAME. Each test has its own copy
-# of the pages, but they share what is compiled: see learn/web/builder.py.
+# The tests of the web site: site_test.sh NAME runs the function NAME. Each test builds its own copy
+# of the pages, but all share a cache of compiled code: see learn/web/builder.py.
 set -euo pipefail
 # shellcheck source=tools/setup.sh
 source "$(dirname "$(realpath "${BASH_SOURCE[0]}")")/../tools/setup.sh"
@@ -10,13 +10,14 @@ export PYTHONPATH=$tree:$tree/tests/console PYTHONDONTWRITEBYTECODE=1
 python() { /usr/bin/python3 "$@"; }
 programs() { python "$book/programs.py" "$site" "$@"; }
 
-# The text. A dead link is an error.
+# Builds the pages of text, which fails if a link is dead, and opens some in a browser.
 make_test() {
-  SITE=http://site "$book/make.sh" "$site" --text  # As links.py calls it.
-  python "$book/read_test.py" "$site" -k as_a_file -k the_menu  # walk_test runs all.
+  SITE=http://site "$book/make.sh" "$site" --text  # links.py expects this URL.
+  python "$book/read_test.py" "$site" -k as_a_file -k the_menu  # walk_test runs the rest.
 }
 
-# The cluster and the quiz. The arguments name tests of live/page_test.py; the default is all.
+# Tests the live cluster and the quiz. The arguments name tests of live/page_test.py; the default is
+# all.
 play() {
   cd "$site/live"
   "$tree/learn/console/page_lint_test.sh" {main,controls,../ask/ask,../ask/worker}.js
@@ -27,6 +28,7 @@ play() {
   python "$book/ask/page_test.py" ..
 }
 
+# The quick variant for CI: two stages, and selected tests.
 live_test() {
   programs --sample
   play a_newcomer_kills_the_leader_and_learns_why a_choice_is_seen_in_high_contrast \
@@ -38,12 +40,13 @@ live_test() {
     each_control_of_speed_says_what_it_slows a_page_that_is_opened_as_a_file_says_what_it_needs
 }
 
+# All tests and all scenes of the live cluster, for each stage.
 scenes_test() {
   programs
   play
 }
 
-# One exercise, from a key to a verdict. The simulator runs only twice.
+# Tests one exercise, from typing to the verdict. The simulator runs only twice.
 write_test() {
   programs
   node --test "$book/write/kept_test.mjs"
@@ -51,7 +54,7 @@ write_test() {
   python "$book/write/page_test.py" "$site" 3.1 WritePageTest.test_known_answers FakedTest
 }
 
-# All known answers to all exercises, and all of their page.
+# Checks all known answers to all exercises, and runs all tests of the editor's page.
 write_all_test() {
   programs
   node "$book/write/prove.mjs" "$site/write"
@@ -60,19 +63,21 @@ write_all_test() {
   python "$book/write/page_test.py" "$site" 6.4 AttackTest
 }
 
+# Tests the hunts' page, and compares its verdicts with those of `./practice hunt`.
 hunt_test() {
   programs
   python "$book/hunt/page_test.py" "$site"
   python "$book/hunt/agreement_test.py" "$site"
 }
 
-# The playground: its own page, the runs in the text, the missions, and a visitor's functions.
+# Tests the playground: its page, the runs in the text, the missions, and a visitor's functions.
 playground_test() {
   "$book/make.sh" "$site"
   "$tree/learn/console/page_lint_test.sh" "$site"/playground/{in_text,mission,watch,worker}.js
   python "$book/live/playground/page_test.py" "$site"
 }
 
+# Builds the whole site, and follows its "Next" links from the first step to the last.
 walk_test() {
   export COURSE=https://example.org/raft
   "$book/make.sh" "$site"

@@ -1,4 +1,6 @@
-// A step of the path in a page of text: its questions, and its "Next".
+// Runs in each page of text. If the URL names a step of the course, it shows only that step. It
+// also makes the questions interactive, and records progress. on_path.py writes the markup: a
+// ".stretch" begins a step, and a ".stop", which holds the "Next" link, ends it.
 import {chooseWay, isFinished, pass} from "./path.js";
 import {markEntries} from "./progress.js";
 import {STEPS} from "./steps.js";
@@ -10,7 +12,8 @@ function followOldLink() {
   location.replace(new URL(`../${STEPS[name]}`, import.meta.url));
 }
 
-// A page has a "Next" after each of its stretches. That of the stretch in the address stands out.
+// Marks the end of the step that the URL points into, so that book.css can hide the other steps.
+// Returns the element that the URL names, if any.
 function showStep() {
   const here = document.getElementById(location.hash.slice(1));
   const stops = [...document.querySelectorAll(".stop")];
@@ -22,7 +25,8 @@ function showStep() {
   return here;
 }
 
-// After a choice, a question shows each option's reason below it, and then the recorded run.
+// Turns a question's options into buttons. `run` is the <details> after the options, with a
+// recorded run and a reason for each option. A click reveals both, and calls onAnswer().
 function ask(run, onAnswer) {
   const options = run.previousElementSibling, reasons = [...run.lastElementChild.children];
   const answer = reasons.findIndex((reason) => reason.textContent.startsWith("Yes"));
@@ -53,7 +57,7 @@ function ask(run, onAnswer) {
   run.hidden = true;
 }
 
-// The elements between two others, in the order of the page.
+// Returns the elements between `first` and `last`, in document order.
 function between(first, last) {
   const found = [];
   for (let one = first; one !== last;) {
@@ -65,7 +69,7 @@ function between(first, last) {
   return found;
 }
 
-// What follows an open question would give its answer away. `stop` holds the step's "Next".
+// Hides the text from the first unanswered question to `stop`, because it would reveal the answer.
 function veil(runs, stop, isDone) {
   const open = !isDone && runs.find((run) => run.hidden);
   for (const run of runs) for (const one of between(run, stop)) one.classList.remove("veiled");
@@ -73,8 +77,8 @@ function veil(runs, stop, isDone) {
   stop.toggleAttribute("data-is-open", Boolean(open));
 }
 
-// A step with questions is done when they are answered, rightly or not. They stand before its
-// "Next", which leads on in any case.
+// A step is done when all its questions are answered, rightly or not. They stand before its "Next"
+// link, which also works while they are unanswered.
 let runs = [];
 for (const one of document.querySelectorAll("ol + details, a[data-from]")) {
   if (one.tagName === "DETAILS") {

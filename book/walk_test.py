@@ -1,5 +1,6 @@
 #!/usr/bin/python3
-"""A visitor follows "Next" through the whole web site: walk_test.py DIRECTORY, as make.sh has made it."""
+"""Follows the "Next" links through the whole web site, in a real browser: walk_test.py DIRECTORY,
+which make.sh has built."""
 import gzip
 import json
 import pathlib
@@ -10,6 +11,7 @@ import headless
 from book.site_case import SEEN, SITE, SiteTest
 from learn.path import site
 
+# For each level's id, a URL fragment that replays a win.
 WINS = {line[1:].partition("/")[0]: line for line in (
     pathlib.Path(__file__).resolve().parents[1] / "learn/levels/tests/released_links.txt").read_text().split()}
 LEVELS = {one["id"]: one for one in json.loads((SITE / "levels/levels.json").read_bytes())}
@@ -20,7 +22,7 @@ ENDINGS = {site.up_to(length)[-1].id: page for length, (page, _, _) in site.ENDI
 
 class WalkTest(SiteTest):
     def next_of(self, step):
-        """Takes the step, as far as its "Next" needs it, and returns that."""
+        """Does as much of the step as its "Next" link requires, and returns that link."""
         if step.kind == "cluster":
             self.find("#scene .go").click()
         elif step.kind == "level":
@@ -39,13 +41,13 @@ class WalkTest(SiteTest):
                 self.find("#buttons button").click()
                 self.find("#told .go").click()
             self.says("#onward", "This step is done")
-        elif step.stretch or site.has_card(step):  # It is the only one.
+        elif step.stretch or site.has_card(step):  # The page must show no other step's link.
             self.browser.wait_for(f"{SEEN % 'a.next'}.length === 1")
             return self.find(f'a.next[data-from="{step.id}"]')
         return self.find("a.next")
 
     def arrives_at(self, address):
-        """The quiz adds its question to the address."""
+        """Waits for a URL that begins with `address`; the quiz appends its question."""
         self.browser.wait_for(f"location.href.startsWith({json.dumps(self.site + address)})")
 
     def follow(self, link):
@@ -113,7 +115,7 @@ class WalkTest(SiteTest):
         self.browser.driver.get(self.site)
         self.next_of(site.path()[0]).click()
         self.says("#title", "One lost message")
-        # As the levels and the editor have kept it, the editor since an earlier release.
+        # Stores progress as the levels do, and as an earlier release of the editor did.
         self.browser.value("localStorage['raft-levels'] = JSON.stringify({'lost-message': {best: 3}})")
         self.browser.value("localStorage['write 6.9'] = JSON.stringify({isDone: true})")
         self.browser.driver.get(self.site)

@@ -1,4 +1,5 @@
-// Shows what the core has said. A story is played: the logs change, term by term.
+// Shows an answer of the search (learn/ask/page.h lists its fields). An answer may have a story: a
+// sequence of terms, each with its leader and the resulting logs, which is animated.
 import {$, button, tag} from "../live/dom.js";
 import {pack} from "../live/packed.js";
 import {drawLogs} from "./drawing.js";
@@ -6,7 +7,10 @@ import {drawLogs} from "./drawing.js";
 const STEP_MS = 2500;
 const isCalm = matchMedia("(prefers-reduced-motion: reduce)").matches;
 
-/** A cluster that does the same, with elections, copied entries and crashes; or a link to it. */
+/**
+ * Returns a link to a live cluster that plays the story, or with `isEmbedded` a frame with that
+ * cluster. `begin` has the logs at the start, and `down` the ids of the servers that are down.
+ */
 function watch(title, begin, down, story, isHere = false) {
   const made = isHere ? Object.assign(tag("iframe"), {title}) : tag("a", "Watch it");
   pack(JSON.stringify({title, begin, down, story})).then((packed) => {
@@ -16,6 +20,7 @@ function watch(title, begin, down, story, isHere = false) {
   return made;
 }
 
+/** Adds a table of logs to `box`, and a button for each term of the story. Then plays the story. */
 function tell(box, begin, story) {
   const steps = [{text: begin.flat().length ? "These are the logs." : "All logs are empty.", logs: begin}, ...story];
   const table = tag("table", "", "logs", box), list = tag("ol", "", "", box);
@@ -40,8 +45,8 @@ function tell(box, begin, story) {
 }
 
 /**
- * Shows an answer of the core. No cluster lacks a rule, so without one there is none to watch.
- * An election can be played at once.
+ * Shows an answer. `rule` names the rule that the searched code lacks, if any; the live cluster has
+ * all rules, so it can't play such an answer. With `isPlayed`, an election plays in the page.
  * @type {(answer: any, rule?: string, isPlayed?: boolean) => void}
  */
 export function show(answer, rule = "", isPlayed = false) {
@@ -49,7 +54,8 @@ export function show(answer, rule = "", isPlayed = false) {
   const box = $("told"), heading = error || `${question} ${said}`;
   $("heard").textContent = `${heading} ${why || ""}`;
   box.replaceChildren(tag("h2", heading), tag("p", why));
-  const term = 1 + Math.max(0, ...logs.flat()), isWatched = !rule && term < 250;  // It gets bytes.
+  // The live cluster takes each term as one byte.
+  const term = 1 + Math.max(0, ...logs.flat()), isWatched = !rule && term < 250;
   for (const [i, {text, is_yes: isYes, server}] of lines.entries()) {
     const line = tag("p", `${text} `, "", box);
     if (i < mistakes) line.prepend(tag("b", isYes ? "✗ You missed this: " : "✗ Wrong choice: ", "bad"));
@@ -59,7 +65,7 @@ export function show(answer, rule = "", isPlayed = false) {
   const [{server = 0, text = ""} = {}] = lines;
   if (isPlayed && server && isWatched) box.append(watch(heading, logs, down, [{term, leader: server, text}], true));
   if (story.length) tell(box, begin, story);
-  // In the past, nobody was down.
+  // A story that starts from empty logs shows how the logs arose, when no server was down yet.
   if (story.length && isWatched) tag("p", "", "", box).append(
     watch(heading, begin, begin.flat().length ? down : [], story));
   box.hidden = false;

@@ -1,8 +1,8 @@
-// The search runs in a thread beside the page, so the page never freezes. Only the latest
-// question is answered; stop() ends the thread of one that takes too long.
+// Runs the search of learn/ask/ in a Web Worker, so the page never freezes. Only the latest
+// question is answered; stop() terminates a search that takes too long.
 import {$} from "../live/dom.js";
 
-const SOON_MS = 300;  // Nobody reads what is shown for less.
+const SOON_MS = 300;  // The progress line appears only if a search takes longer.
 
 let worker = /** @type {any} */ (null);
 
@@ -13,8 +13,8 @@ export function stop() {
 }
 
 /**
- * What the core says, see learn/ask/page.h; never, if another question comes first.
- * `rule` names one that the core lacks.
+ * Returns the answer to a question: see learn/ask/page.h. The promise never settles if another
+ * question comes first. `rule` names a rule of Raft that the searched code is to lack.
  * @type {(text: string, rule?: string) => Promise<any>}
  */
 export async function ask(text, rule = "") {
@@ -30,7 +30,7 @@ export async function ask(text, rule = "") {
     mine.postMessage(text);
   });
   mine.isBusy = false;
-  if (answer.error) stop();  // Its thread may have ended.
+  if (answer.error) stop();  // The worker may have closed itself.
   $("busy").hidden = true;
   return answer;
 }

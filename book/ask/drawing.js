@@ -4,8 +4,9 @@ import {tag} from "../live/dom.js";
 const plain = (text) => tag("span", text);
 
 /**
- * Draws logs into a table. `server` and `entry` make what stands for one, and `last` what
- * follows a log. `down` and `apart` have the numbers of servers, `leads` also their terms.
+ * Draws logs into a table. The callbacks `server` and `entry` create the element for a server's
+ * name and for an entry, and `last` the element after a log. `down` and `apart` list the ids of
+ * servers that are down or cut off, and `leads` has an [id, term] for each leader.
  * @type {(table: any, logs: number[][], make?: any) => void}
  */
 export function drawLogs(table, logs, {server = plain, entry = plain, last = null, down = [],
@@ -32,7 +33,10 @@ export function drawLogs(table, logs, {server = plain, entry = plain, last = nul
 const names = (ids) => ids.map((id) => `S${id}`).join(" and ");
 const are = (ids, what) => ids.length ? `${names(ids)} ${ids.length > 1 ? "are" : "is"} ${what}. ` : "";
 
-/** What is said of the servers before a question, as the core does it. @type {(said: any) => string} */
+/**
+ * Returns the assumptions that precede a question, in the words that the search uses.
+ * @type {(said: any) => string}
+ */
 export const wordsOf = ({down = [], apart = [], leads = [], members = [], after = 0}) =>
   (members.length ? `The members change from ${names(members[0])} to ${names(members[1])}. ` : "") +
   are(down, "down") + are(apart, "cut off from the others") +
@@ -40,7 +44,7 @@ export const wordsOf = ({down = [], apart = [], leads = [], members = [], after 
   (after ? `After S${after} has led: ` : "");
 
 /**
- * A question on logs, as a part of an address: the core reads it with "-" for blanks, too.
+ * Returns logs and a question as a URL fragment. The search reads each "-" as a space.
  * @type {(logs: number[][], question: string) => string}
  */
 export const addressOf = (logs, question) => [

@@ -1,10 +1,11 @@
-// What the quiz asks about, and how sure the learner is of it. A kind has levels of
-// learn/ask/quiz.h: an answer that is right leads to the next one. For who is weak in it,
-// there are a part of a chapter and an exercise.
+// The kinds of question that the quiz asks, and the learner's results for each. A kind has levels
+// of learn/ask/quiz.h, and a right answer leads to its next level. For a learner who is weak in a
+// kind, `read` names a section of a chapter, and `write` an exercise.
 import {$, button, tag} from "../live/dom.js";
 import {STAGES} from "../live/stages.js";
 
-const RIGHT = 3, MOST = 6;  // So often one is right, or asked at all.
+// A kind is finished after this many right answers, or after this many questions.
+const RIGHT = 3, MOST = 6;
 
 /** @type {Object<string, {name: string, levels: number[], read: string, write: string}>} */
 export const KINDS = {
@@ -26,7 +27,10 @@ const resultOf = (kind) => met[kind] ||= {right: 0, all: 0};
 const isDone = (kind) => resultOf(kind).right >= RIGHT || resultOf(kind).all >= MOST;
 const isSure = (kind) => resultOf(kind).right >= RIGHT && resultOf(kind).all < 2 * RIGHT - 1;
 
-/** The next level of a kind that is chosen, perhaps again. @type {(kind: string) => number} */
+/**
+ * Returns the level of a kind's next question. A finished kind starts over.
+ * @type {(kind: string) => number}
+ */
 export function levelOf(kind) {
   if (isDone(kind)) delete met[kind];
   return KINDS[kind].levels[Math.min(resultOf(kind).right, KINDS[kind].levels.length - 1)];
@@ -34,13 +38,16 @@ export function levelOf(kind) {
 
 export const kindOf = (level) => Object.keys(KINDS).find((kind) => KINDS[kind].levels.includes(level)) || "lead";
 
-/** "2 of 3 right" */
+/** Returns the total, such as "2 of 3 right. ", or "" before the first answer. */
 export function score() {
   const sum = (what) => Object.values(met).reduce((all, one) => all + one[what], 0);
   return sum("all") ? `${sum("right")} of ${sum("all")} right. ` : "";
 }
 
-/** Which kind comes after an answer of this one; "" at the end. @type {(kind: string, isRight: boolean) => string} */
+/**
+ * Records an answer. Returns the kind to ask next, or "" if all kinds are finished.
+ * @type {(kind: string, isRight: boolean) => string}
+ */
 export function learn(kind, isRight) {
   resultOf(kind).all++;
   resultOf(kind).right += Number(isRight);
@@ -49,7 +56,7 @@ export function learn(kind, isRight) {
   return [...names.slice(at), ...names].find((one) => !isDone(one)) || "";
 }
 
-// A heading, and an item for each kind, if there is one.
+// Returns an array with one box that lists `kinds` under a heading; empty if there are no kinds.
 function listOf(title, kinds, addTo = (_item, _kind) => {}) {
   if (!kinds.length) return [];
   const box = tag("div", "", "results");

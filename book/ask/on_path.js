@@ -1,4 +1,5 @@
-// The quiz as a step of the path: its heading, and its "Next". Any five answers finish it.
+// Shows the quiz as a step of the course, with its heading and its "Next" link. Any five answers
+// finish the step.
 import {$, tag} from "../live/dom.js";
 import {isFinished, nextLink, pass} from "../live/path.js";
 import {STEP} from "./rules.js";

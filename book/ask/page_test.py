@@ -1,6 +1,6 @@
 #!/usr/bin/python3
-"""The page in which Raft asks a learner, and he asks back, in a real browser. Started by
-site_test.sh, with the directory of the site."""
+"""Tests the quiz page, ask/, in a real browser. site_test.sh starts this with the site's
+directory."""
 import pathlib
 import sys
 import unittest
@@ -31,7 +31,7 @@ class AskPageTest(headless.PageTest):
             f"document.querySelector('{selector}')?.href"))
 
     def answer(self):
-        """Says "Yes", or that all is chosen that is right."""
+        """Clicks the first button, such as "Yes" or "Check", and returns the verdict."""
         self.browser.wait_for("document.querySelector('#buttons button')")
         self.browser.click("#buttons button")
         return self.wait_for("^✓ Right|^✗ Not quite")
@@ -43,7 +43,7 @@ class AskPageTest(headless.PageTest):
             self.wait_for(f"of {number} right", "score")
             self.browser.press("\n")  # "Next question" has the focus.
             self.browser.wait_for("document.getElementById('told').hidden")
-        # Nobody stays with one kind, and there is an end.
+        # After ten questions, the quiz has moved on to another kind.
         self.assertNotEqual("lead", self.browser.value("document.querySelector('#score select').value"))
         self.check_page()
         self.answer()
@@ -74,7 +74,7 @@ class AskPageTest(headless.PageTest):
         self.browser.wait_for("/needs a web server/.test(document.body.textContent)")
 
     def test_what_the_quiz_calls_right_is_right(self):
-        for level in (1, 6):  # Servers, and entries.
+        for level in (1, 6):  # Level 1 asks for servers, and level 6 for entries.
             self.open(f"ask/#quiz-{level}-1")
             self.answer()
             right = self.browser.value(
@@ -116,7 +116,7 @@ class AskPageTest(headless.PageTest):
         self.assertIn("#S1:1,3,4,-S2:1,3,4,-", self.browser.driver.current_url)
 
     def test_a_slow_question_can_be_stopped(self):
-        # Two servers more than in Figure 7 take it some minutes.
+        # With two more servers than in Figure 7, the search takes minutes.
         self.open(f"{FIGURE_7}S8:1,1,1,4,4,5,-S9:1,1,1,2,-"
                   "Which-entries-can-be-executed-already?")
         self.wait_for("Term .*", "progress")

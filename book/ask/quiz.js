@@ -1,5 +1,5 @@
-// Raft asks, the learner clicks, and the core judges. It also makes the questions: each
-// follows from its level and a seed. kinds.js knows which level comes next.
+// The quiz. The C++ of learn/ask/quiz.h generates each question from a level and a seed, and judges
+// the learner's answer. kinds.js chooses the next level.
 import {$, button, tag} from "../live/dom.js";
 import {STAGES} from "../live/stages.js";
 import {show} from "./answers.js";
@@ -8,11 +8,13 @@ import {addressOf, drawLogs} from "./drawing.js";
 import {KINDS, kindOf, learn, levelOf, score, sumUp} from "./kinds.js";
 import {countAnswer} from "./on_path.js";
 
-// See learn/ask/quiz.h. Smaller seeds are the first edition's, and a link that names no
-// edition is older than the third.
+// An edition is a version of the question generator: see learn/ask/quiz.h. Seeds below SEED_MIN
+// belong to the first edition, and a link that names no edition is older than the third.
 const SEED = 1_000_001_000, SEEDS = 1e9, EDITION = 3, UNNAMED_EDITION = 2;
 
-const isSaid = (choices) => /^(Yes|\d+)$/.test(choices[0]);  // It has no place in the logs.
+// Returns whether the choices are words or numbers, and not servers or entries to click in the
+// logs.
+const isSaid = (choices) => /^(Yes|\d+)$/.test(choices[0]);
 
 function say({question, choices, chapter, hint}, kind) {
   const select = tag("select");
@@ -66,7 +68,7 @@ export async function quiz(level = levelOf("lead"), seed = 0, edition = 0) {
     more.firstChild.focus({preventScroll: true});
   };
   const done = button("None of them", () => judge([...chosen]), "go");
-  // What can be clicked has a name that the core knows: S1, or 2/3 for entry 2 of term 3.
+  // Returns a toggle button if `word` is a choice: "S1", or "2/3" for entry 2 of term 3.
   const choice = (text, word) => {
     if (!choices.includes(word)) return tag("span", text);
     const one = button(text, () => {

@@ -1,5 +1,6 @@
-// The thread in which the search runs: see asker.js. Its address names the program.
-const ignore = () => 8;  // C++ would ask an operating system, which it doesn't get here.
+// The Web Worker that runs the search: see asker.js. Its URL's fragment names the .wasm file to
+// load.
+const ignore = () => 8;  // Each system call fails with WASI's EBADF.
 const textAt = (at, size) =>
   new TextDecoder().decode(new Uint8Array(core.memory.buffer, at, size));
 

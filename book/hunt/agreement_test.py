@@ -1,6 +1,7 @@
 #!/usr/bin/python3
-"""The page gives the verdicts of ./practice hunt, word for word. Started by site_test.sh with
-the directory of the site, in a directory that has Bazel's programs for the hunts."""
+"""Checks that the hunts' page gives the verdicts of `./practice hunt`, word for word. In a hunt, a
+learner writes tests that must find hidden bugs. site_test.sh starts this with the site's directory
+as its argument, in a directory that has Bazel's programs for the hunts."""
 import json
 import pathlib
 import re
@@ -18,7 +19,8 @@ from learn.web.builder import ROOT
 
 SITE = pathlib.Path(sys.argv.pop(1))
 
-# For what the page does in its own way: runner.cc, hunt_program.js, checked.cc and stand_ins/.
+# Pairs of a hunt's label and tests. They exercise the code that only the page has: runner.cc,
+# hunt_program.js, checked.cc and stand_ins/.
 OWN_WAYS = [
     ("1", """
     int deep(int depth) { return depth < 0 ? 0 : 1 + deep(depth + 1); }
@@ -38,13 +40,14 @@ OWN_WAYS = [
     ("1", "Follower early({.term = 1, .log = {2}});"),
     ("1", "TEST(types) { CPPUNIT_ASSERT_EQUAL(1, Follower({}).state().current_term); }")]
 
-# The page has another compiler and another standard library, which have their own words.
+# Patterns for messages that differ because the page has another compiler and standard library.
 OF_TOOLS = [r"(?<=^It does not compile:\n)(?s:.*)", r"(?<=An exception is not caught: ).*",
             r"/usr/.*/c\+\+/.*"]
 
 
 def answers():
-    """The label and the text of each file that the terminal's tests try."""
+    """Returns (label of a hunt, text of a file) for each file that the terminal's tests try, and
+    for each of PAGE_SPECIFIC_TESTS."""
     tried = subprocess.check_output([sys.executable, "-B", "-m", "learn.hunts.verdicts_test", "--files"])
     return sorted({*map(tuple, json.loads(tried)), *(
         (label, ladder.get(label).start.replace("}  // namespace", code + "\n}  // namespace"))
@@ -81,7 +84,7 @@ class AgreementTest(unittest.TestCase):
                     visitor.open_file(text)
                     visitor.browser.click("#run")
                     expected = self.in_terminal(label, text)
-                    # A page has no files that a maintainer may have changed.
+                    # Only the terminal adds a note about course files that were changed locally.
                     blame = self.work.course.blame(ladder.get(label).stage)
                     self.assertEqual(without_words_of_tools(expected.text.removesuffix(blame).rstrip()),
                                      without_words_of_tools(visitor.verdict()))

@@ -1,6 +1,7 @@
-// As in ./practice, log[5] of a shorter log ends a test, and so does the value
-// of an empty answer. The learner's headers are compiled without these checks.
-// This file is compiled with them, and the linker takes its functions first.
+// Makes an index beyond a vector's end, or the value of an empty optional, end
+// a learner's test, as in ./practice. The learner's tests are compiled without
+// the standard library's assertions. This file instantiates the same templates
+// with them, and the linker prefers these instances, because they come first.
 #include <optional>
 #include <string>
 #include <utility>
@@ -10,7 +11,7 @@
 
 namespace raft::hunt {
 
-// Never called.
+// Never called. It only instantiates the accessors.
 [[clang::optnone]] void instantiate_checked(
     std::vector<Term> log,
     std::optional<std::vector<Term>> answer,

@@ -1,5 +1,6 @@
-// hunt.h takes longer to compile than a learner's tests. So it is compiled when
-// the site is made, on top of book/write/given.h.
+// The precompiled header for a learner's tests. hunt.h takes longer to compile
+// than the tests, so pack.mjs compiles it when the site is built, on top of
+// book/write/given.h.
 #pragma once
 
 #include "learn/hunts/hunt.h"

@@ -1,5 +1,5 @@
-// Puts the page into DIRECTORY, with the headers of a learner's tests: pack.mjs DIRECTORY,
-// as book/programs.py calls it.
+// Copies the hunts' page into DIRECTORY, and adds the headers that a learner's tests include, both
+// as text and precompiled: pack.mjs DIRECTORY. book/programs.py calls it after write/pack.mjs.
 import {cpSync, readFileSync, writeFileSync} from "node:fs";
 import {gunzipSync, gzipSync} from "node:zlib";
 import * as tools from "../write/node_modules/@yowasp/clang/gen/bundle.js";
@@ -13,6 +13,7 @@ cpSync("book/hunt/page", out, {recursive: true});
 
 const system = (name) => gunzipSync(readFileSync(`${out}/system/${name}.bin`));
 const hunts = JSON.parse(text(`${out}/hunts.json`));
+// A kit is the folder with the files that all hunts of one stage share.
 for (const [kit, name] of new Map(hunts.map(({kit, header}) => [kit, header.name]))) {
   const write = (part, data) => writeFileSync(`${out}/${kit}/${part}.bin`, gzipSync(data));
   const headers = {

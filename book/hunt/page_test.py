@@ -1,6 +1,6 @@
 #!/usr/bin/python3
-"""The first hunt in a real browser, on a phone's screen. Started by site_test.sh with the
-directory of the site."""
+"""Tests the page of the first hunt in a real browser, on a phone's screen. site_test.sh starts this
+with the site's directory."""
 import pathlib
 import sys
 import unittest
@@ -33,7 +33,7 @@ class PageTest(unittest.TestCase):
         return self.visitor.verdict()
 
     def type_over(self, old, new):
-        """At its last place in the editor."""
+        """Selects the last occurrence of `old` in the editor, and types `new` over it."""
         self.browser.run_module(f"""import {{EditorView}} from "@codemirror/view";
             const view = EditorView.findFromDOM(document.body);
             const anchor = view.state.doc.toString().lastIndexOf({old!r});

@@ -1,5 +1,6 @@
-// The counterpart of learn/hunts/runner.cc in a web page. hunt_program.js runs
-// each test in an instance of its own, and calls the exported functions.
+// Runs a learner's tests in a web page, as learn/hunts/runner.cc does in a
+// terminal. hunt_program.js creates a WebAssembly instance for each test, and
+// calls the exported functions.
 #include <cstdio>
 #include <cstdlib>
 #include <exception>
@@ -12,9 +13,10 @@
 #include "learn/hunts/assertion.h"
 #include "learn/hunts/trial.h"
 
+// Declares a function that the page's JavaScript implements.
 #define OF_PAGE(name) [[clang::import_module("page"), clang::import_name(name)]]
 
-// Ends the test, and notes the calls that are under way.
+// Ends the test, and records the call stack.
 extern "C" OF_PAGE("end") [[noreturn]] void end_in_page();
 extern "C" OF_PAGE("exit") [[noreturn]] void exit_in_page();
 // Ends the test if its time is up.
@@ -35,7 +37,8 @@ std::vector<Registered>& tests() {
   return all;
 }
 
-// Before the learner's variables are made, which may print or allocate.
+// Runs before the constructors of the learner's global variables, which may
+// print or allocate.
 [[gnu::constructor(101)]] void prepare() {
   std::setvbuf(stdout, nullptr, _IONBF, 0);
   std::set_new_handler([] {
@@ -50,7 +53,9 @@ std::vector<Registered>& tests() {
   for (const Registered& test : tests()) std::printf("\nhunt: %s", test.name);
 }
 
-// With a seed other than 0, the nodes lie.
+// Runs the test with this index. With `announces`, leaders announce each commit
+// at once. With a seed other than 0, the nodes give random false answers: see
+// learn/hunts/trial.h.
 [[clang::export_name("run")]] void run(std::size_t number,
                                        bool announces,
                                        unsigned seed) {
@@ -78,7 +83,7 @@ void CppUnit::Asserter::fail(const std::string& detail,
                        detail + (message.empty() ? "" : "\n- " + message));
 }
 
-// These take the place of the library's.
+// These functions replace those of the C and C++ runtime libraries.
 extern "C" {
 
 // The compiler calls this at each branch: see COUNTED in compiler.js.

@@ -1,4 +1,5 @@
-"""Writes what the page needs of the hunts.
+"""Writes the JSON tables for the page of the hunts, in which a learner writes tests that find
+hidden bugs. A core is a variant of the code under test.
 
   DIRECTORY/hunts.json        the hunts: their files, headers, hints and cores
   DIRECTORY/hunt/words.json   the sentences of a verdict
@@ -12,10 +13,10 @@ from learn.path import site
 
 
 class Kit(NamedTuple):
-    """The code for the hunts of one stage. Its paths are patterns."""
-    header: str  # that a learner's tests include
-    sources: str  # behind that header
-    core: str = "raft"  # the stage's folders that it needs
+    """The support code for the hunts of one stage. Its paths are shell patterns."""
+    header: str  # the header that a learner's tests include
+    sources: str  # the files that implement the header
+    core: str = "raft"  # the stage's folders with the code under test
 
 
 _TEXT = "learn/hunts/{calls,text_cluster}.cc tests/paper/{compactions,hand_driven}.cc"
@@ -33,6 +34,7 @@ _HUNTS = [ladder.get(step.name) for step in site.path() if step.kind == "hunt" a
 
 
 def _shown(hunt: ladder.Hunt) -> dict[str, Any]:
+    """Returns a hunt's element of hunts.json."""
     header = ladder.HERE / KITS[hunt.stage].header
     return {"id": hunt.exercise.id, "label": hunt.label, "title": hunt.title,
             "file": hunt.task.name, "start": hunt.start, "solution": hunt.solution,
@@ -43,7 +45,7 @@ def _shown(hunt: ladder.Hunt) -> dict[str, Any]:
 
 
 def mutants(stage: str) -> list[str]:
-    """The cores that differ from the course's, faulty or correct."""
+    """Returns the names of the stage's cores that differ from the course's, faulty or correct."""
     return sorted({core for one in _HUNTS if one.stage == stage
                    for core in [*one.right, *(bug.core for bug in one.bugs)]})
 

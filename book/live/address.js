@@ -1,6 +1,6 @@
-// The address says what the page shows: "?stage=6&scene=A split vote" while a scene is
-// played, and else the moment, behind "#". So each can be sent to a friend, and the
-// browser's Back leaves a scene, not the page.
+// Keeps the URL in step with the page: "?stage=6&scene=A split vote" while a scene (a scripted
+// demonstration) plays, and otherwise the moment of moment.js after "#". So a visitor can share
+// either, and the browser's Back button leaves a scene, not the page.
 import {end, go, view} from "./clock.js";
 import {$, button, rest} from "./dom.js";
 import {sleep} from "./launcher.js";
@@ -11,13 +11,16 @@ import {leaveScene, titleOfScene} from "./scenes.js";
 import {cluster} from "./state.js";
 import {card, welcome} from "./welcome.js";
 
-/** Links of earlier releases have other words in some titles. */
+/** Returns the scene's title in the URL, or "". Titles of earlier releases are translated. */
 export const sceneInAddress = () => (new URLSearchParams(location.search).get("scene") || "")
   .replace("A copy", "A replica").replace("whose answer", "whose response")
   .replace("replica forgets", "replica misses a write").replace("replica is repaired", "replica restarts")
   .replace("A snapshot for a follower", "A follower falls far behind").replace(/^Figure 8:.*/, "Figure 8");
 
-/** @type {(how: "pushState" | "replaceState", scene: string, moment?: string) => void} */
+/**
+ * Puts a scene or a moment into the URL. The state "ours" tells this from a link that was opened.
+ * @type {(how: "pushState" | "replaceState", scene: string, moment?: string) => void}
+ */
 function write(how, scene, moment = "") {
   const options = new URLSearchParams(location.search);
   options.set("stage", cluster.info.number);
@@ -25,7 +28,7 @@ function write(how, scene, moment = "") {
   history[how]("ours", "", `${location.pathname}?${options}${moment && `#${moment}`}`);
 }
 
-/** Plays the first scene whose title begins so. */
+/** Plays the first scene whose title begins with `title`. */
 export async function openScene(title) {
   leaveScene();
   $("scenes-button").click();
@@ -37,7 +40,7 @@ export async function openScene(title) {
   }
 }
 
-/** Shows the moment of the address, at which time stands still. */
+/** Replays the moment in the URL, and pauses the cluster there. */
 export async function openMoment() {
   const isOwn = history.state === "ours";
   const begin = () => cluster.info.can.elect || isLearners ? welcome() : $("scene").hidden = true;
@@ -49,7 +52,7 @@ export async function openMoment() {
   }
   while (!recording.moments.length) await sleep(20);
   go(end());
-  if (isLearners) {  // It was sent to be broken.
+  if (isLearners) {  // A friend is to break this cluster, so it runs on.
     await call("PUT", "speed", {speed: 1, isStill: false});
     return begin();
   }
@@ -57,21 +60,22 @@ export async function openMoment() {
     "The cluster is paused. Look around, then resume it, or act on a node.",
     button("Resume from here", () => call("PUT", "speed", {speed: 1, isStill: false}), "go"));
   const look = () => {
-    if ($("scene").hidden || !text.isConnected) return;  // Closed, or there are scenes.
+    if ($("scene").hidden || !text.isConnected) return;  // The card is closed or replaced.
     if (view.heard.speed) begin(); else rest(look);
   };
   rest(look);
 }
 
-let kept = "";  // The moment that is in the address.
+let kept = "";  // Identifies the moment that the URL has.
 
+/** Updates the URL if the scene or the moment has changed, and schedules itself again. */
 async function keep() {
   const title = titleOfScene();
   if (title && !(sceneInAddress() && title.startsWith(sceneInAddress()))) {
     write("pushState", title);
   } else if (!title) {
-    // The latest turning point, or where the learner holds the picture. A link to a
-    // cluster to which nothing was done is a link to the page.
+    // The URL changes at each flagged event, and when the visitor pauses the picture. An untouched
+    // cluster needs no moment.
     const turn = recording.notes.filter(({flag, at}) => flag && at.d <= view.at).pop();
     const now = `${turn?.at.d} ${view.isLive || view.at}`;
     if (now !== kept && (await call("GET", "acts")).length > 1) {
@@ -80,7 +84,7 @@ async function keep() {
       kept = now;
     }
   }
-  // Browsers refuse a hundred in half a minute. Out of sight, there is no frame.
+  // Browsers refuse 100 history updates in 30 s. A hidden tab gets no frames, so it makes none.
   setTimeout(() => rest(keep), 800);
 }
 
@@ -94,6 +98,7 @@ async function copy({target}) {
   target.textContent = "Copy link";
 }
 
+/** Adds the button "Copy link", and starts to update the URL. */
 export function keepAddress() {
   const link = button("Copy link", copy);
   link.title = "A link to this moment, or to this scene";

@@ -1,4 +1,5 @@
-// The ways to ../ask/ and back: it gets the logs of this cluster, and sends stories.
+// Connects the live cluster with the quiz page, ask/. That page can answer questions about this
+// cluster's logs, and its links can carry a story for this cluster to play: see story.js.
 import {view} from "./clock.js";
 import {$, button, rest} from "./dom.js";
 import {call} from "./live_cluster.js";
@@ -7,7 +8,7 @@ import {isCutOff, leadershipOf, membersOf} from "./questions.js";
 import {cluster} from "./state.js";
 import {card, link} from "./welcome.js";
 
-/** Plays the story in the address; false if there is none. */
+/** Plays the story in the URL. Returns false if there is none. */
 export async function openStory(packed = location.hash.slice(1)) {
   const told = await unpack(packed).then(JSON.parse).catch(() => ({}));
   if (!told.story) return false;
@@ -15,7 +16,7 @@ export async function openStory(packed = location.hash.slice(1)) {
   ({cluster: cluster.info} = await call("POST", "cluster", options));
   await call("POST", "story", told);
   const {text} = card(told.title, "", button("Replay", () => openStory(packed), "go"));
-  // On a phone, these come before the picture.
+  // On a phone, this class puts the logs before the picture.
   $("scene").classList.toggle("logs", Boolean(told.story[0].logs));
   const follow = () => {
     const {term} = leadershipOf(view.state), now = told.story.findLast((one) => one.term <= term);
@@ -26,8 +27,8 @@ export async function openStory(packed = location.hash.slice(1)) {
   return true;
 }
 
-// The logs in the picture, as ../ask/ reads them. A snapshot has the first entries of some:
-// all of these are one entry there.
+// Returns the displayed logs in the URL format of ask/. All indexes that any node has compacted
+// into a snapshot become a single entry.
 function logsInPicture() {
   const {state} = view, nodes = membersOf(state).members.map((id) => state.nodes[id]);
   const first = Math.max(...nodes.map((node) => node.first));
@@ -38,7 +39,7 @@ function logsInPicture() {
   return [...logs, ...down.length ? ["without", ...down] : []].join("-");
 }
 
-/** A link that asks about the logs as they are when it is clicked. */
+/** Returns a link that asks about the logs as they are when it is clicked. */
 export function askLink() {
   const ask = link("Ask about these logs", "../ask/", "Who can lead? What can be lost?");
   ask.addEventListener("click", () => { ask.href = `../ask/#${logsInPicture()}-Who-can-lead?`; });

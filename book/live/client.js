@@ -1,15 +1,18 @@
-// The client of the cluster in the page. It does what the stage's own client does, and
-// its time is the cluster's: wherever it yields, time goes on.
+// The client of the cluster in the page. It behaves like the stage's own client. Its functions are
+// generators: at each yield, the cluster's virtual time advances. A result has the exit `status`
+// and the `output` that the real client would have.
 import {program} from "./copies.js";
 import {leadersOf, membersOf} from "./questions.js";
 
-const PATIENCE_MS = 400;  // With one server.
-const DONE = 0, REFUSED = 1;  // What a server answers.
-const CONFLICT = 2;  // What a write has come to.
+const PATIENCE_MS = 400;  // How long the client waits for one server.
+const DONE = 0, REFUSED = 1;  // Statuses of a server's response.
+const CONFLICT = 2;  // An ApplyStatus of kv_store.h.
 
 const text = new TextEncoder();
 
-/** A command as it stands in the log: netstrings. `id` is that of its client. */
+/**
+ * Encodes a command for the log, as netstrings. `id` is the client's; `has` the stage's features.
+ */
 export function encode(words, id, has) {
   const options = words.filter((word) => word.startsWith("--"));
   const [what, key, ...rest] = words[0] === "run" ? ["put", "", words.slice(1).join(" ")]
@@ -22,7 +25,8 @@ export function encode(words, id, has) {
     .map((word) => `${text.encode(word).length}:${word},`).join(""));
 }
 
-// Asks the leader, and the next one if it has to.
+// Sends a command to the leader, and retries until the deadline. Without sessions, it does not
+// retry a write that may have been applied.
 function* ask(words, client, servers) {
   const {has, state, waitFor} = servers;
   const isRead = words[0] === "get", end = servers.now() + 1e7;
@@ -45,7 +49,7 @@ function* ask(words, client, servers) {
     : {status: 3, output: "no leader is available"};
 }
 
-// What the first copy says that has done it.
+// Waits until a replica of the visitor's program has applied the entry, and returns its result.
 function* answerOfProgram({index}, {answerTo, waitFor}) {
   const {value, error} = yield* waitFor(() => answerTo(`entry ${index}`), 5000) || {};
   return error ? {status: 2, output: error} : {status: 0, output: JSON.stringify({value})};
@@ -72,7 +76,7 @@ function* changeMembers(what, id, {state, waitFor, changeMembers: change}) {
     : {status: 3, output: "the configuration has not changed"};
 }
 
-/** Runs a command; `servers` is what live_cluster.js lets a client do. */
+/** Runs a command, and returns its result. `servers` is defined in live_cluster.js. */
 export function* talk(words, servers) {
   const {has, now, tell} = servers, began = now();
   const [what, key] = words, id = servers.nextRequest();

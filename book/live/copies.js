@@ -1,20 +1,20 @@
-// The visitor's program as a state machine: each node has a replica of it, which gets the
-// commands of the node's log. A replica is a thread, so an endless loop harms nothing; and
-// its address is of no site, so it can read nothing of this one.
+// Runs the visitor's JavaScript program as a state machine. Each node has a replica of it, which
+// gets the commands of the node's log. A replica is a Web Worker, so an endless loop harms nothing,
+// and it has a data: URL, so it can't read this site's storage.
 //
-// The visitor edits the program while the cluster runs. So each entry keeps the text with
-// which it was first applied, and whether that failed. A node that comes back then goes
-// through the same steps as the others did, whatever is in the editor now.
+// The visitor edits the program while the cluster runs. So each entry keeps the program text with
+// which it was first applied, and whether that failed. A restarted node then repeats the steps of
+// the others, whatever is in the editor now.
 const PATIENCE_MS = 3000;
 
-/** Empty if there is none. */
+/** The text of the visitor's program; empty if there is none. */
 export let program = "";
 
 const replicas = {};
 /** @type {Map<number, {text: string, outcome?: {error?: string}}>} */
 const entries = new Map();  // By index.
 
-/** From the next command on. All earlier commands are replayed through it then. */
+/** Sets the program for the next command, before which it replays all earlier commands. */
 export const setProgram = (text) => { program = text; };
 
 // Runs in a replica's thread, so it can use nothing else of this file. `load` runs the
@@ -49,8 +49,9 @@ function serve(load, names, clockOffset) {
   };
 }
 
-// The text begins in the first line, so that errors have the numbers of its lines. It is the
-// body of a function, so that its names hide none of ours. Each machine has another clock.
+// Starts the worker of a replica. The visitor's text begins in line 1, so errors have its line
+// numbers. It is the body of a function, so its names hide none of ours. Each node's clock is off
+// by another amount, which exposes a program that reads the time.
 function threadOf(id, text) {
   const names = [...text.matchAll(/^(?:const|let|var)\s+([\p{L}\d_$]+)/gmu)].map(([, name]) => name);
   return new Worker(`data:text/javascript,${encodeURIComponent(`function load() { ${text}
@@ -59,8 +60,8 @@ function threadOf(id, text) {
   (${serve})(load, ${JSON.stringify(names)}, ${id * 34e9 + id});`)}`);
 }
 
-// The answer to the command, after the earlier ones. The time that the thread needs to start
-// does not count.
+// Replays the commands `earlier` on a replica, and returns its answer to the command `line`. The
+// time limit excludes the worker's start.
 const ask = ({thread, text}, earlier, line) => new Promise((done) => {
   let timer = 0;
   const end = (result) => { clearTimeout(timer); done(result); };
@@ -79,13 +80,13 @@ const ask = ({thread, text}, earlier, line) => new Promise((done) => {
   thread.postMessage({earlier, line});
 });
 
-/** A node starts, or dies. Its log has all that its replica forgets. */
+/** Discards the replica of a node that starts or dies. The node's log can rebuild it. */
 export function forget(id) {
   replicas[id]?.thread?.terminate();
   delete replicas[id];
 }
 
-/** A new cluster has an empty log. */
+/** Discards all replicas and entries, for a new cluster. */
 export function forgetAll() {
   Object.keys(replicas).forEach(forget);
   entries.clear();

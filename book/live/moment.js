@@ -1,22 +1,22 @@
-// A moment as a link. The part of the address after "#" says what was done to the
-// cluster, and when. All that is random there has one seed, so whoever opens the link
-// sees the same history. It is played up to that moment, and then time stands still.
+// Encodes a moment of the cluster's history as a link. The URL's fragment lists the actions on the
+// cluster, with their times. All randomness comes from one seed, so opening the link replays the
+// same history up to that moment, and pauses there.
 import {realAt, view} from "./clock.js";
 import {call, isLearners, sumOf} from "./live_cluster.js";
 import {pack, unpack} from "./packed.js";
 import {recording} from "./recording.js";
 
-const US_MAX = 30 * 60e6;  // Some seconds, to play it again.
+const US_MAX = 30 * 60e6;  // 30 minutes, which take some seconds to replay.
 
-// A learner's function has to be compiled before it can play the moment. So a link to it
-// has the picture, too: what is drawn of a state.
+// A learner's function must be compiled before its moment can be replayed, so such a link also has
+// a still picture. This replacer for JSON.stringify() keeps only the state that the picture needs.
 const drawn = (key, value) => /^(asked|candidates|incoming|leader)$/.test(key) ? undefined
   : key === "log" ? value.slice(-9) : key === "command" ? value?.slice(0, 40)
     : value;
 
-/** The moment in the picture, as a text for an address; nothing if it is too late. */
+/** Returns the displayed moment as a URL fragment, or "" if the history is longer than US_MAX. */
 export async function momentInPicture() {
-  // A busy machine may be late with its news.
+  // On a busy machine, the events may lag behind the picture's clock.
   const now = Math.round(1000 * Math.min(realAt() + recording.origin, view.heard.now || Infinity));
   const picture = isLearners ? JSON.stringify({t: realAt(), state: view.state}, drawn) : "null";
   const all = (await call("GET", "acts")).filter(([time]) => time <= now);
@@ -27,13 +27,15 @@ export async function momentInPicture() {
     acts: acts.map(([time, ...act]) => [time - began, ...act]), picture: JSON.parse(picture)}));
 }
 
-/** Plays it. False if it is no moment, or that of another version of the course. */
+/**
+ * Replays a moment. Returns false if the text is invalid, or from another version of the course.
+ */
 export async function playMoment(text) {
   try {
     const moment = JSON.parse(await unpack(text));
     if (moment.until <= US_MAX) return await call("PUT", "acts", moment);
   } catch {
-    // Half a link is no moment.
+    // The link is truncated or malformed.
   }
   await call("POST", "cluster");
   return false;

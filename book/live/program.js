@@ -1,5 +1,6 @@
-// The visitor's own program on three machines: its text, a command for it, and what they
-// make of both. The text is a part of the address, which can be sent to a friend.
+// The card "Run your code": an editor for the visitor's JavaScript program, which three nodes
+// replicate, a field for commands, and the replicas' answers. The URL holds the program, so it can
+// be shared.
 import {runClient} from "./actions.js";
 import {view} from "./clock.js";
 import {setProgram} from "./copies.js";
@@ -19,14 +20,14 @@ function answer(line) {
   return seats[seat] ?? "free";
 }`;
 
-const COMMANDS = ["book 7 ada", "book 7 bob"];  // The second one shows what is kept.
+const COMMANDS = ["book 7 ada", "book 7 bob"];  // The second shows that the seat stays booked.
 
-// What the running replicas have answered, the latest first.
+// Returns the latest answer of each running replica, by descending log index.
 const answersIn = ({nodes}) => Object.values(nodes).flatMap(({process, answer}) =>
   process === "running" && answer || []).sort((a, b) => b.index - a.index);
 
-// What the picture shows, in a sentence, and what can be done next. Up to the entry `asked`,
-// a command was there before the latest one.
+// Returns a sentence about the displayed state, followed by buttons for the next actions. Answers
+// up to the log index `asked` belong to commands before the latest.
 function look(asked) {
   const nodes = Object.values(view.state.nodes), [leader] = leadersOf(view.state);
   const down = nodes.filter(({process}) => process !== "running");
@@ -59,7 +60,7 @@ function look(asked) {
     down.length ? " Nothing is lost." : ""}${replay}`, ...next];
 }
 
-/** Has three machines run the program of the address. Returns what shows its card again. */
+/** Starts three nodes with the URL's program. Returns a function that shows the card again. */
 export async function openProgram() {
   const sent = await unpack(location.hash.slice(1)).catch(() => "");
   let program = sent || TICKETS, asked = -1, problem = "";

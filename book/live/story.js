@@ -1,14 +1,16 @@
-// Plays a story that book/ask has found in the cluster of the page. In each term one server
-// stands for election, and the others crash when their logs are as the story has them.
+// Plays a story on the live cluster. A story comes from the quiz page's search: it is a sequence of
+// terms, each with its leader and the resulting logs. In each term, only that leader stands for
+// election, and each other server is killed when it must receive no further entries.
 
-const LOOK_MS = 2, DELAY_MS = 10;  // It looks several times before a message comes.
-const READ_MS = 2000;  // Between two terms.
+const LOOK_MS = 2, DELAY_MS = 10;  // Several polls fit into one message's delay.
+const READ_MS = 2000;  // The pause before each term, for the visitor to read.
 
 const termsOf = ({log}) => log.map(({term}) => term).join();
 
 /**
- * Yields for how many ms it waits. `begin` has the terms in all logs, `down` who takes no
- * part, and `story`, for each term, who leads and all logs in the end.
+ * A generator that yields how many ms it wants to wait. `begin` has each log at the start, as a
+ * list of terms, and `down` the ids of servers that take no part. For each term, `story` has the
+ * leader, and all logs at the term's end.
  * @type {(told: {begin: number[][], down: number[], story: any[]}, cluster: any) => any}
  */
 export function* play({begin, down, story}, {state, act, holdDisk, write}) {
@@ -30,7 +32,8 @@ export function* play({begin, down, story}, {state, act, holdDisk, write}) {
       }
     }
     yield LOOK_MS;
-    // Nobody has led the terms between, but this server has heard of them.
+    // The story may skip terms. A forged vote raises the next leader's term to the one before its
+    // own.
     const before = term - 1, vote = leader > 1 ? 1 : 2;
     if (state.nodes[leader].term < before) act(leader, "log", {terms: [], vote, term: before});
     if (!logs) return;  // Only the election matters.
@@ -44,7 +47,7 @@ export function* play({begin, down, story}, {state, act, holdDisk, write}) {
       if (i === stored) holdDisk(leader);
       write(leader);
     }
-    // All others go on until they have what the story gives them.
+    // Each follower runs until its log is as the story says.
     for (let others = up.filter((id) => id !== leader); others.length;) {
       others = others.filter((id) => {
         const log = logs[id - 1], node = state.nodes[id];
@@ -54,7 +57,7 @@ export function* play({begin, down, story}, {state, act, holdDisk, write}) {
       });
       yield LOOK_MS;
     }
-    yield 3 * DELAY_MS;  // The leader hears what they have stored.
+    yield 3 * DELAY_MS;  // The followers' responses reach the leader.
     if (stored < entries) {
       act(leader, "kill", {});
       act(leader, "restart", {election_timeout_ms: "never"});

@@ -1,7 +1,7 @@
-// A learner's function may never return. So a cluster that has it lives in a thread,
-// which the page ends then: there, worker.js asks the cluster, as
-// the page does elsewhere.
-const PATIENCE_MS = 10000;  // With a moment of the cluster, which only calculates.
+// A learner's function may never return. So a cluster that contains one runs in a Web Worker
+// (worker.js), which the page terminates after a time limit. This file forwards the calls of
+// live_cluster.js to that worker.
+const PATIENCE_MS = 10000;  // For one poll for events, which only computes.
 
 let worker = /** @type {Worker | null} */ (null), requests = 0;
 let failure = /** @type {Error | null} */ (null);  // Why the thread has ended.
@@ -30,10 +30,10 @@ function begin(program) {
   };
 }
 
-/** What call() answers to these arguments. */
+/** Runs call(...request) of live_cluster.js in the worker, and returns its result. */
 export async function ask(program, ...request) {
   const isStep = request[1].startsWith("events");
-  if (isStep) await new Promise(requestAnimationFrame);  // None if nobody sees the page.
+  if (isStep) await new Promise(requestAnimationFrame);  // A hidden tab waits here.
   if (!worker) begin(program);
   if (failure) throw failure;
   return new Promise((done, fail) => {

@@ -1,4 +1,4 @@
-// On the front page, a click on a node kills it, or brings it back. So does Enter or space.
+// On the front page, each node is a button: a click, Enter or space kills or restarts it.
 import {acts, pick} from "./actions.js";
 import {$} from "./dom.js";
 import {listenToPicks} from "./picture.js";
@@ -12,7 +12,7 @@ function toggle(id) {
 
 const discs = () => [...$("picture").querySelectorAll(".node:has(.disc)")];
 
-// The picture draws its nodes anew when its size changes.
+// Runs after each change of the picture, which recreates its nodes when it is resized.
 function makeButtons() {
   const ids = idsOf(recording.last);
   discs().forEach((disc, i) => {
@@ -29,7 +29,7 @@ function makeButtons() {
   });
 }
 
-/** Returns a function after which a click only selects a node again. */
+/** Turns the nodes into buttons. Returns a function that undoes this. */
 export function makeToy() {
   const observer = new MutationObserver(makeButtons);
   observer.observe($("picture"), {subtree: true, attributeFilter: ["class"]});

@@ -1,7 +1,7 @@
-// The thread of thread.js.
+// The Web Worker of thread.js. It runs a cluster that contains a learner's function.
 import {call} from "./live_cluster.js";
 
-globalThis.requestAnimationFrame = undefined;  // The page waits for its own.
+globalThis.requestAnimationFrame = undefined;  // thread.js already waits for the page's frames.
 
 globalThis.onmessage = async ({data: {program, id, request}}) => {
   if (program) Object.assign(globalThis, {program});

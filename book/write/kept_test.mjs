@@ -1,4 +1,5 @@
-// What a learner wrote is there: whatever the browser, another tab or an editor does.
+// Tests that a learner's code survives a full browser storage, a second tab, reformatting in
+// another editor, and renames in the course. Run it with `node --test`.
 import assert from "node:assert/strict";
 import {beforeEach, test} from "node:test";
 import {withTodaysNames} from "./page/earlier.js";
@@ -8,7 +9,7 @@ const HEADS = ["void Node::handle(Id, const Vote& args)", "bool Node::is_new(Ter
   "std::vector<Entry> Node::take(const std::map<Id, Entry>* all, Id)"];
 const EXERCISES = HEADS.map((head, i) => ({id: `6.${i}`, folder: "stage6", file: "node.cc",
   functions: [head], earlier: [], around: "// Yours.\n#include \"head.h\"\n\nnamespace raft {\n\n"}));
-// None of these braces opens or closes anything.
+// Statements with braces that a naive parser would miscount.
 const PIECES = ["x(\"}{\");", "// It's }", "c = '{';", "n = 1'000;", "/* }\n } */", "if (x) {\n y();\n}",
   "s = R\"(})\";", "#define OPEN {", "f([] { return 1; });", "t = \"\\\"}\";"];
 const LAYOUTS = [(text) => text, (text) => text.replace(/\n/g, "\r\n"),

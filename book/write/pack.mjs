@@ -1,5 +1,6 @@
-// Puts into DIRECTORY all that the page loads but the course's own objects: pack.mjs
-// DIRECTORY WORK LLVM, as book/programs.py calls it.
+// Puts the editor's page into DIRECTORY, with the compiler, the headers and the libraries: pack.mjs
+// DIRECTORY WORK LLVM. book/programs.py calls it, after it has put the course's objects there. WORK
+// has the sources that exercises.py has generated, and LLVM is the distribution's installation.
 import {execFileSync} from "node:child_process";
 import {cpSync, existsSync, readFileSync, readdirSync, writeFileSync} from "node:fs";
 import {basename, join} from "node:path";
@@ -15,7 +16,7 @@ const write = (name, data) => writeFileSync(`${out}/${name}.bin`, gzipSync(data)
 cpSync("book/write/page", out, {recursive: true});
 cpSync("learn/console/page/dom.js", `${out}/dom.js`);
 
-// Of its own files, the compiler needs the headers that are part of the language.
+// Copies the compiler. Of its bundled resources, only clang's built-in headers are needed.
 const {version: latest} = read("@yowasp/clang/package.json");
 const compiler = `${out}/clang-${latest}`, resources = `${compiler}/llvm-resources.tar`;
 writeFileSync(`${out}/builder.js`,
@@ -48,11 +49,12 @@ const page = text(`${out}/index.html`).replace("IMPORTS</script>",
 writeFileSync(`${out}/index.html`, page);
 writeFileSync(`${out}/hunt.html`, page.replace("write.js", "hunt.js"));
 
-// The compiler's file system has no "..".
+// Returns a header's text with its "../" includes resolved, because the compiler's virtual file
+// system has no "..".
 const header = (name) => text(name).replace(/(?<=^#include ")\.\.\/[^"]+/gm,
   (relative) => join(name, "..", relative));
 
-/** The headers in a folder, and in those below it. */
+/** Returns the headers below `path` as nested objects, with each text under its file's name. */
 function folder(path) {
   const files = {};
   for (const one of readdirSync(path, {withFileTypes: true})) {
@@ -82,7 +84,8 @@ for (const name of LIBRARY) {
     ["--target=wasm32-wasi", `-print-file-name=${name}`], {encoding: "utf8"}).trim()));
 }
 
-// The clusters that lack a rule, for who has no compiler yet.
+// Links a live cluster for each known mistake that has a scene, so that watching it needs no
+// compiler.
 const part = async (name) => gunzipSync(readFileSync(`${out}/${name}.bin`));
 for (const exercise of JSON.parse(text(`${out}/exercises.json`))) {
   for (const [i, {text: answer, scene}] of exercise.answers.entries()) {

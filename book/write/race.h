@@ -1,6 +1,6 @@
-// What stands in for the helpers of tests/parts/kv_store_race_test.cc in a web
-// page, which has one thread. The second "thread" is a call from the middle of
-// the first one. It comes at a branch of the learner's function: see suite.h.
+// Replaces the helpers of tests/parts/kv_store_race_test.cc in a web page,
+// which has one thread. The second "thread" is a call that interrupts the first
+// at a branch of the learner's function: see suite.h.
 #pragma once
 
 #include <atomic>
@@ -13,7 +13,7 @@
 
 namespace raft::kv_store_race_test {
 
-// Returns whether the key still had the old value.
+// Does a compare-and-swap. Returns whether the key still had the old value.
 inline bool write(KvStore& store, char letter) {
   const Command command = {.operation = Operation::kCas,
                            .key = "k",
@@ -22,9 +22,9 @@ inline bool write(KvStore& store, char letter) {
   return store.apply(command).status == ApplyStatus::kDone;
 }
 
-// Calls both, the second one at the N-th branch of the first. If it would wait
-// for a lock there, it comes after the first. False if the first has fewer
-// branches. Then only that one was called.
+// Calls `first`, and interrupts it with `second` at its branch number `moment`.
+// If `second` would wait for a lock there, it runs after `first` instead.
+// Returns false, without calling `second`, if `first` has fewer branches.
 inline bool meet(int moment,
                  const std::function<void()>& first,
                  const std::function<void()>& second) {

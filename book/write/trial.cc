@@ -1,6 +1,6 @@
-// What a test in a page has besides its suite: the simulator, the exceptions
-// that it throws, and the tape of learn/practice, for which trial.js takes the
-// place of files.
+// The parts of a page's test program besides the suites: the simulator's entry
+// point, a minimal runtime for its exceptions, and the trace of the Raft nodes'
+// calls (the "tape"), which goes to trial.js instead of a file.
 #include <cstdio>
 #include <cstdlib>
 #include <typeinfo>
@@ -8,7 +8,9 @@
 #include "tests/sim/sim.h"
 #include "tests/support/test.h"
 
-// After how many calls the tape ends; 0: never. Below 0 there is none.
+// Returns after how many calls the trace ends: 0 for never, below 0 for no
+// trace. The tracing code reads its settings from the environment, and opens a
+// file, so getenv() and fopen() are replaced. trial.js reads descriptor 9.
 extern "C" OF_PAGE("tape") int calls_max();
 extern "C" char* getenv(const char* name) {
   static std::string text;
@@ -32,8 +34,9 @@ extern "C" __attribute__((export_name("calls"))) unsigned calls_so_far() {
 }
 
 static std::uint32_t current_seed = 0;
-static std::string faults;  // of a run, or all
+static std::string faults;  // the faults to inject; empty for all
 
+// Resizes `faults` and returns its address, so that trial.js can fill it.
 extern "C" __attribute__((export_name("room"))) char* room(std::size_t size) {
   faults.resize(size);
   return faults.data();
@@ -46,7 +49,8 @@ extern "C" __attribute__((export_name("sim"))) void run_seed(
   raft::Sim(options).run();
 }
 
-// Clang's code for a `catch` asks these. Here each catches one type, the first.
+// The code that clang generates for a `catch` calls these. Each `try` here has
+// one `catch`, so the first handler is always selected.
 extern "C" {
 struct {
   void* landing_pad = nullptr;

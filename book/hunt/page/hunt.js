@@ -1,4 +1,4 @@
-// A page in which a learner writes the tests of a hunt: hunt.html?hunt=1.
+// The page of a hunt, in which a learner writes tests that find hidden bugs: hunt.html?hunt=1.
 import {$, button} from "./dom.js";
 import {Judge} from "./hunt_judge.js";
 import {drawComment, drawVerdict} from "./hunt_words.js";
@@ -6,6 +6,7 @@ import {kept} from "./kept.js";
 import {complaintsOf} from "./verdict.js";
 import {Workbench, compile, table} from "./workbench.js";
 
+// Captures the body of a test, with its closing brace.
 const TEST = /^TEST\(\w+\) {\n([^]*?^})/m;
 
 const [hunts, words] = await Promise.all(["hunts", "hunt/words"].map(table));
@@ -40,19 +41,19 @@ class HuntPage extends Workbench {
     this.show(isDone ? "good" : "", (box) => drawVerdict(box, hunt, verdict), {text});
   }
 
-  /** Copies the example behind the last test, and selects the copy's name. */
+  /** Appends a copy of the example test, and selects the copy's name. */
   addTest() {
     const now = this.editor.text(), end = now.lastIndexOf("}  // namespace");
     let number = now.split("TEST(").length;
     while (now.includes(`test_${number}`)) number++;
-    // Its comments would not be true for long.
+    // Drops the example's comments, because they become false when the learner edits the copy.
     const name = `test_${number}`, body = hunt.start.match(TEST)[1].replace(/^ *\/\/.*\n/gm, "");
     this.editor.insert(end < 0 ? now.length : end, "TEST(", name, `) {\n${body}\n\n`);
   }
 }
 
 const page = new HuntPage(hunt);
-// The file begins with the task. The page shows that beside the editor, and only there.
+// The file's opening comment is the task. The page shows it beside the editor, and folds it inside.
 const [opening] = hunt.start.match(/^(\/\/.*\n)*/);
 drawComment($("words"), opening);
 if (page.latest.startsWith(opening)) page.editor.fold("//".length, opening.length - 1);

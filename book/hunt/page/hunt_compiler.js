@@ -1,4 +1,6 @@
-// Compiles a learner's tests once, links them with each core of a hunt, and has them judged.
+// Compiles a learner's tests once, links them with each core of a hunt, and has them judged. A core
+// is a variant of the code under test: the course's, another correct one, or one with a bug.
+// `tools` is the module @yowasp/clang, and part(name) loads a file of the site's folder write/.
 import {BuildError, COUNTED, compileOn, headersOf, linkWith} from "./compiler.js";
 import {Judge} from "./hunt_judge.js";
 import {Program} from "./hunt_program.js";
@@ -12,14 +14,18 @@ async function compile(tools, part, {kit, file}, text) {
 }
 
 async function link(tools, part, {kit}, tests, core) {
-  const objects = {"runner.o": await part(`${kit}/runner.o`), "tests.o": tests};  // See checked.cc.
+  // runner.o must come first: see checked.cc.
+  const objects = {"runner.o": await part(`${kit}/runner.o`), "tests.o": tests};
   for (const name of [...core === "course" ? [] : [`${core}.o`], "course.a"]) {
     objects[name] = await part(`${kit}/${name}`);
   }
-  return linkWith(tools, part, objects, `--max-memory=${128 << 20}`);  // A phone can spare that.
+  return linkWith(tools, part, objects, `--max-memory=${128 << 20}`);  // 128 MiB suit a phone.
 }
 
-/** Where the code section's content begins: debug information counts from there. */
+/**
+ * Returns the offset of the code section's content in a WebAssembly binary. Addresses in debug
+ * information count from there.
+ */
 function startOfCode(bytes) {
   const CODE = 10;
   for (let at = 8; ;) {
@@ -31,6 +37,7 @@ function startOfCode(bytes) {
   }
 }
 
+/** Returns the lines of `file` that the stack addresses `calls` belong to, without duplicates. */
 async function linesOf({runLLVM}, program, file, calls) {
   let said = "";
   const start = startOfCode(program);
@@ -39,7 +46,7 @@ async function linesOf({runLLVM}, program, file, calls) {
   return [...new Set(Array.from(said.matchAll(new RegExp(`${file}:([1-9]\\d*)`, "g")), ([, line]) => Number(line)))];
 }
 
-/** The verdict of hunt_judge.js on a text, with the compiler's `errors` if there are any. */
+/** Returns the verdict of hunt_judge.js on the tests in `text`, with any compiler `errors`. */
 export async function judgeTests(tools, part, hunt, words, text) {
   const judge = new Judge(hunt, words), programs = {};
   try {

@@ -1,13 +1,18 @@
-// The verdict on a learner's tests. It follows learn/hunts/judge.py step by step, and has
-// its sentences. agreement_test.py checks that both say the same.
+// Judges the tests that a learner has written for a hunt: they must pass on each correct core (a
+// variant of the code under test), and find the bug of each faulty core. A trial is the result of
+// one test on one core: see hunt_program.js.
+//
+// This file follows learn/hunts/judge.py step by step, and uses its sentences. agreement_test.py
+// checks that both give the same verdicts.
 
+// Limits on the output that a verdict quotes. LINE_MAX is in characters.
 const LINES_MAX = 24, LINES_MIN = 3, STEP_LINES_MAX = 100, CALLS_MAX = 3, LINE_MAX = 300;
 const LONG_NUMBER = /\b(?:\d[\d']{8,}|0[xX][\da-fA-F']{7,})/g;
 
 const indented = (lines) => lines.filter((line) => line.trim()).map((line) => `  ${line}`)
   .map((line) => line.length > LINE_MAX ? `${line.slice(0, LINE_MAX)}…` : line).join("\n");
 
-/** The fields that a sentence may take from a trial. Backticks mark code, as for prose(). */
+/** Returns a trial's values for the placeholders of a sentence. Backticks mark code. */
 function about({title, said, lines}, linesMax = LINES_MAX) {
   const calls = lines.slice(0, CALLS_MAX).map((line) => `line ${line}`).join(", called from ");
   return {title: `\`${title}\``, where: calls && `, at ${calls}`,
@@ -21,24 +26,25 @@ const testsOf = (trials) => trials.map(({test}) => test);
  * that is "found" or "hidden", a "remark", or the "total".
  */
 export class Judge {
-  /** `words` is hunt/words.json. */
+  /** `hunt` is an element of hunts.json, and `words` is hunt/words.json: see tables.py. */
   constructor(hunt, words) {
     this.hunt = hunt;
     this.words = words;
   }
 
-  /** `isDone`: the learner has finished the hunt on an earlier visit. */
+  /** Returns the verdict to show before a run. `isDone`: an earlier visit has finished the hunt. */
   beforeAnyRun(isDone) {
     const {bugs} = this.hunt;
     return {isDone, parts: isDone ? [this.total(bugs.length, true)]
       : [...bugs.map((bug, i) => this.fate(bug, i + 1, [])), {kind: "total", text: `${bugs.length} bugs to find`}]};
   }
 
+  /** Returns the verdict on tests that don't compile. `said` is the compiler's output. */
   onErrors(said) {
     return this.refusal("does_not_compile", {said: indented(said.split("\n").slice(0, LINES_MAX))});
   }
 
-  /** `programs` has a Program for each core, by its name. */
+  /** Runs the tests, and returns the verdict. `programs` has a Program for each core's name. */
   async onTests(programs) {
     const {bugs} = this.hunt, {tests, failure} = await programs.course.tests();
     if (failure) return this.refusal("ends_early", about(failure));
@@ -58,7 +64,9 @@ export class Judge {
       ...fates, ...await this.aboutIdle(programs.course, idle), this.total(count, isDone)]};
   }
 
-  /** The hunt has the fields that are not given. */
+  /**
+   * Returns the sentence `name`. Its placeholders are filled from `fields`, or else from the hunt.
+   */
   say(name, fields = {}) {
     return this.words.sentences[name].replace(/{(\w+)}/g, (_, field) => fields[field] ?? this.hunt[field]);
   }
@@ -72,7 +80,10 @@ export class Judge {
     return {isDone: false, parts: [{kind: "objection", text: this.say(name, fields)}]};
   }
 
-  /** The valid tests as they ran on the course's core, and why the others are not. */
+  /**
+   * A test is valid if it passes on all correct cores. Returns the trials of the valid tests on the
+   * course's core, and an objection to each other test.
+   */
   async validate(programs, tests) {
     const first = await programs.course.run(tests), {right, settles} = this.hunt;
     let valid = first.filter(({hasPassed}) => hasPassed);
@@ -98,7 +109,11 @@ export class Judge {
     return this.say("crashes", fields) + (trial.said.includes("CHECK failed") ? this.say("cores_check") : "");
   }
 
-  /** An objection to each test in which several bugs miss the same long number. */
+  /**
+   * Returns a map from tests to objections. If a test's failed assertions show the same long number
+   * for several bugs, that number is probably a checksum that was copied from the output.
+   * `trialsByBug` has the trials of all valid tests for each bug.
+   */
   checksums(broken) {
     const objections = new Map();
     broken[0].forEach((trial, i) => {
@@ -110,6 +125,7 @@ export class Judge {
     return objections;
   }
 
+  /** Returns the verdict's part on one bug. Only a failed assertion finds it; a crash does not. */
   fate(bug, number, trials) {
     const [find, ...more] = trials.filter(({isAssertion}) => isAssertion);
     if (find) {
@@ -122,7 +138,10 @@ export class Judge {
       : this.say("hides", {...bug, number})};
   }
 
-  /** Of the tests that pass on every core. */
+  /**
+   * Returns a remark on each test that passes on every core. To find out whether such a test can
+   * fail at all, it runs again while the nodes give random false answers.
+   */
   async aboutIdle(course, idle) {
     const liedTo = await course.run(testsOf(idle), "lie");
     return idle.map((trial, i) => ({kind: "remark", text:

@@ -1,7 +1,8 @@
-// Runs a learner's tests with one core, as learn/hunts/trials.py does. See runner.cc.
+// Runs a learner's tests, linked with one variant of the code under test, as learn/hunts/trials.py
+// does. runner.cc is the C++ side.
 import {instanceOf} from "./instance.js";
 
-// As in ./practice.
+// The same limits as in ./practice. PRINTED_MAX is in characters, and CALLS_MAX in stack frames.
 const TIME_MAX_MS = 3000, PRINTED_MAX = 4 << 20, LYING_RUNS = 50, CALLS_MAX = 64;
 // After a longer pause, the test was probably not running: its tab was frozen.
 const PAUSE_MAX_MS = 250;
@@ -11,15 +12,19 @@ Error.stackTraceLimit = CALLS_MAX;
 /** Ends a test. Its message is the last line of the test's output. */
 class End extends Error {}
 
-/** The same, where ./practice names no line. */
+/** Returns an End without a stack, for the failures for which ./practice names no line. */
 const placeless = (message) => Object.assign(new End(message), {stack: ""});
 
-// What Linux says when the engine says this. Only a null pointer leads to "unreachable".
+// Returns Linux's name for the signal that corresponds to a WebAssembly trap. The trap
+// "unreachable" counts as a segmentation fault, because only a null pointer leads to it.
 const signalOf = ({message}) =>
   /zero|overflow|unrepresentable/i.test(message) && !/stack/i.test(message)
     ? "Floating point exception" : "Segmentation fault";
 
-/** Calls act(exports) in a new instance. `calls` are the addresses on the stack of a failure. */
+/**
+ * Calls act(exports) in a new instance. Returns whether it `hasPassed`, its output as `said`, and
+ * after a failure the addresses on the stack as `calls`.
+ */
 function attempt(module, act) {
   let said = "", spent = 0, last = performance.now();
   const page = {
@@ -55,11 +60,11 @@ export class Program {
   constructor(module, file, linesOf) {
     this.module = module;
     this.linesOf = linesOf;
-    // CppUnit's assertions, CHECK and assert, in the learner's file.
+    // Matches a failed CppUnit assertion, CHECK or assert in the learner's file.
     this.own = new RegExp(`${file}:(\\d+): (CHECK failed|.*Assertion)`);
   }
 
-  /** The `tests`, each with its number and title; or the `failure` that comes before any of them. */
+  /** Returns the `tests`, each with its number and title, or a `failure` during start-up. */
   async tests() {
     const outcome = attempt(this.module, (host) => host.print_names());
     if (!outcome.hasPassed) return {failure: await this.trial({}, {...outcome, calls: []})};
@@ -68,7 +73,7 @@ export class Program {
     return {tests: tests.sort((a, b) => a.name < b.name ? -1 : 1)};  // as CppUnit does
   }
 
-  /** A trial for each test. `mode` is one of learn/hunts/runner.cc. */
+  /** Returns a trial, the result of a run, for each test. learn/hunts/runner.cc lists the modes. */
   async run(tests, mode = "run") {
     const trials = [];
     for (const test of tests) {

@@ -1,11 +1,11 @@
-// What the learner reads of a hunt: the task, and a verdict of hunt_judge.js.
+// Draws the texts of a hunt's page: the task, and a verdict of hunt_judge.js.
 import {tag} from "./dom.js";
 import {list, offerHints, prose} from "./prose.js";
 
-// In a comment, a name shows that it is code: by a call, by an underscore, or as kConstant.
+// Recognizes code in a comment: text in backticks, a call, a name with an underscore, or kConstant.
 const CODE = /`[^`]+`|(\b\w+\([^()]*\)|\b[\w.]+_\w+(?:\.\w+)*(?:\([^()]*\))?|\bk[A-Z]\w+)/g;
 
-/** A file's opening comment, without its title. An indented paragraph is a list. */
+/** Draws a file's opening comment, without its title. An indented paragraph becomes a list. */
 export function drawComment(box, comment) {
   const marked = comment.replace(/^\/\/ ?/gm, "")
     .replace(CODE, (all, name) => name ? `\`${name}\`` : all);
@@ -15,7 +15,9 @@ export function drawComment(box, comment) {
   }
 }
 
-/** Indented lines are a program's output, unless they are a link. */
+/**
+ * Draws one part of a verdict, and returns it. Indented lines are output, unless they are a URL.
+ */
 function drawPart(box, {kind, text}) {
   const part = tag("div", "", `part ${kind}`, box);
   for (const block of text.match(/(?:^ {2}(?!https:).*\n?)+|.+\n?(?: {2}https:.*)?/gm)) {
@@ -25,7 +27,7 @@ function drawPart(box, {kind, text}) {
   return part;
 }
 
-/** The total comes first, as a heading. */
+/** Draws a verdict, with the total as its heading, and with hints for each bug not yet found. */
 export function drawVerdict(box, {bugs}, {parts}) {
   const fates = parts.filter(({kind}) => kind === "found" || kind === "hidden");
   for (const one of parts) {

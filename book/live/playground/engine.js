@@ -1,20 +1,25 @@
-// The playground's engine as WebAssembly, which wasm.py builds. See playground_page.cc.
+// Loads the playground's engine, the C++ that runs commands on a simulated cluster. wasm.py
+// compiles it to WebAssembly, and playground_page.cc is the C++ side of this file.
 import {systemOf} from "./system.js";
 
 /**
- * Returns a function that takes a line of commands, and returns what conversation.h says.
+ * Returns a function that runs a line of commands, and returns the JSON that
+ * learn/playground/conversation.h describes.
  * @type {(program: BufferSource | WebAssembly.Module) => Promise<(line: string) => string>}
  */
 export async function loadEngine(program) {
   let printed = "", told = "";
   const bytes = () => new Uint8Array(core.memory.buffer);
 
+  // Copies the text for the next call into the engine's memory.
   function give(text) {
     const encoded = new TextEncoder().encode(text);
     const at = core.room(encoded.length);  // The memory may grow, so this comes first.
     bytes().set(encoded, at);
   }
 
+  // A dry run: calls `work`, and then restores all memory. Returns the step at which it has
+  // crashed, or -1.
   function rehearse(work) {
     const memory = bytes().slice(), stack = core.__stack_pointer.value;
     let step = -1;

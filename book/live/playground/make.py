@@ -1,4 +1,5 @@
-"""Makes the site's folder playground/: its page, and the engine of each stage."""
+"""Builds the site's folder playground/, in which a visitor commands a simulated cluster: the page,
+and the WebAssembly engine of each stage. A mission is a puzzle in the playground."""
 import dataclasses
 import json
 import pathlib
@@ -17,7 +18,7 @@ _FILES = ("book/live/playground/{engine.js,page/*} learn/web/{path,system}.js "
 
 
 def make_page(out: pathlib.Path) -> None:
-    """All but the engines."""
+    """Writes the page, its scripts and its JSON tables, but not the engines."""
     out.mkdir(parents=True, exist_ok=True)
     run("cp", *files(_FILES), out)
     known = missions.load(site.COURSE.root)
@@ -48,7 +49,8 @@ def make_playground(builder: Builder, out: pathlib.Path) -> None:
 
 
 def _names_in(mission: missions.Mission) -> dict[str, list[str]]:
-    """The keys and values of its writes, so that it can be won without typing."""
+    """Returns the keys and values that the mission's set-up and solution write. The page offers
+    them as buttons, so the mission can be won without typing."""
     writes = re.findall(r"\b(?:put ([\w-]+)|cas ([\w-]+) [\w-]+) ([\w-]+)",
                         "\n".join(mission.set_up + mission.solution))
     return {"keys": sorted({of_put or of_cas for of_put, of_cas, _ in writes}),
@@ -56,7 +58,8 @@ def _names_in(mission: missions.Mission) -> dict[str, list[str]]:
 
 
 def _stage(stage: str) -> dict[str, Any]:
-    """Its `exercises` are those whose functions can run in it."""
+    """Returns a stage's element of places.json. Its `exercises` are those whose solutions the
+    stage's playground can run."""
     own = [site.COURSE.get(step.name) for step in site.path()
            if step.kind == "exercise" and step.in_browser]
     title = (site.COURSE.root / stage / "README.md").read_text(encoding="utf-8").partition("\n")[0]

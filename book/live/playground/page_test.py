@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""The playground in a real browser: page_test.py DIRECTORY, as make.sh has made it."""
+"""Tests the playground in a real browser: page_test.py DIRECTORY, which make.sh has built."""
 import gzip
 import html
 import json
@@ -14,14 +14,15 @@ from learn.playground import missions, recording
 
 GZIP_BYTES_MAX = 150_000
 TIMES = 100
-SECONDS = 300  # A busy machine first has to compile the compiler.
+SECONDS = 300  # The browser first compiles clang's WebAssembly, which is slow on a busy machine.
 PHONE = 390, 844
 MISSIONS = missions.load(site.COURSE.root)
 EXERCISES = {one["id"]: one for one in json.loads((SITE / "write/exercises.json").read_bytes())}
 QUESTIONS = [(step, question) for step in site.path() if step.stretch
              for question in step.stretch.predictions]
 
-# Each different output of a script, which runs many times, each time on a new engine.
+# Defines repeat(), which runs a script many times, each on a new engine, and returns the distinct
+# outputs.
 REPEAT = """
 import {loadEngine} from "./engine.js";
 window.repeat = async (name, lines, times) => {
@@ -32,7 +33,7 @@ window.repeat = async (name, lines, times) => {
 
 
 class Replies:
-    """An engine that says what one in the browser has said."""
+    """A fake engine that returns the replies recorded in the browser."""
 
     def __init__(self, output):
         self.replies = iter(json.loads(output))
@@ -58,7 +59,7 @@ class PlaygroundTest(SiteTest):
         return self.texts(".taken .report")[-1]
 
     def type(self, line):
-        """Into whatever has the focus. Returns the last report."""
+        """Types a line into the focused element, and returns the text of the last report."""
         return self.await_report(lambda: self.browser.press(line, headless.Keys.ENTER))
 
     def tap(self, command):
@@ -99,7 +100,8 @@ class PlaygroundTest(SiteTest):
                              *((f"mission={one.name}", one.stage) for one in MISSIONS.values())]:
             self.open(f"playground/?{query}")
             self.assertIn("→", self.type("show leaders"))
-            names = self.loaded() | {f"playground/{one}" for one in (  # of the worker
+            # The page's list lacks these.
+            names = self.loaded() | {f"playground/{one}" for one in (
                 "index.html", "worker.js", "engine.js", "system.js", f"stage{stage}.wasm")}
             self.assertEqual([], [one for one in names if one.startswith("write/")])
             size = sum(len(gzip.compress((SITE / one).read_bytes())) for one in names)
@@ -188,6 +190,7 @@ class PlaygroundTest(SiteTest):
                 self.check_page()
 
     def keep(self, texts):
+        """Stores each text as the passed solution of its exercise."""
         self.open(site.MAP, "a")
         for name, text in texts.items():
             work = json.dumps({"text": text, "passed": text, "isDone": True})
@@ -203,7 +206,7 @@ class PlaygroundTest(SiteTest):
             self.keep({"6.4": in_node_2("6.4", line), "6.9": EXERCISES["6.9"]["solution"]})
             self.browser.value("localStorage.removeItem('compiler')")
             self.open("playground/?stage=6")
-            self.find("#code button").click()  # Nobody gets 35 MB without being asked.
+            self.find("#code button").click()  # The compiler loads only on request.
             self.browser.wait_for("/your functions of/.test(code.textContent) && "
                                   "document.activeElement.matches('.prompt input')", SECONDS)
             self.assertRegex(self.type("nominate 1"), f"node 1 leads.*{story}")

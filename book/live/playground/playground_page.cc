@@ -1,4 +1,6 @@
-// The playground's engine in a web page: engine.js calls these functions.
+// The WebAssembly entry points of the playground's engine. engine.js calls the
+// functions marked FOR_PAGE, and implements the one marked OF_PAGE. This file
+// also implements the dry runs of learn/playground/rehearsal.h for a web page.
 #include <cstdint>
 #include <cstdio>
 #include <string>
@@ -16,7 +18,7 @@ namespace {
 extern "C" OF_PAGE("rehearse") double rehearse_in_page(
     const std::function<void()>* work);
 
-std::string page_text;  // for the next call
+std::string page_text;  // the page's argument for the next call
 Step noted_step = kNoStep;
 
 // Within one step, a learner's function takes a few thousand branches.
@@ -27,8 +29,9 @@ std::uint32_t branches = 0;
 
 }  // namespace
 
-// A learner's function calls this at each branch: see book/write/page/. So a
-// loop ends at the same point in each run, and takes down only its node.
+// The compiler inserts a call of this at each branch of a learner's function:
+// see COUNTED in book/write/page/compiler.js. So an endless loop ends at the
+// same point in each run, and takes down only its node.
 extern "C" [[gnu::used]] void __sanitizer_cov_trace_pc() {
   if (++branches < kBranchesMax) return;
   std::fputs("\n", stderr);
@@ -57,13 +60,13 @@ FOR_PAGE("last_step") double last_step() {
   return static_cast<double>(noted_step);
 }
 
-// Makes room for a text of the page.
+// Resizes `page_text` and returns its address, so that the page can fill it.
 FOR_PAGE("room") char* room(std::size_t size) {
   page_text.resize(size);
   return page_text.data();
 }
 
-// The text is a line of commands.
+// Runs the line of commands in `page_text`, and sends the reports to the page.
 FOR_PAGE("answer") void answer() {
   static Conversation conversation;
   tell(conversation.answer(std::exchange(page_text, {})));

@@ -1,6 +1,7 @@
-"""What the site does with the runs in a page's Markdown. in_text.js plays those of the playground.
+"""Prepares the recorded runs in a page's Markdown for the site.
 
-A run on real processes loses its first and its last line, which a reader may unfold.
+A run of the playground is marked, so that in_text.js can play it. In a question's run on real
+processes, the commands that set up and clean up move into a folded note.
 """
 import html
 import json
@@ -12,13 +13,15 @@ from learn.path.predictions import SHELL, Prediction
 from learn.playground import recording
 from learn.playground.recording import Recording
 
+# The commands that begin and end a run on real processes, each with its output.
 _SET_UP = re.compile(rf"^\$ (source {SHELL} .*|finish)\n(?:(?!\$ |```).*\n)*", re.MULTILINE)
 _HEAD = ('\n<link rel="stylesheet" href="{top}playground/playground.css">\n'
          '<script type="module" src="{top}playground/in_text.js"></script>\n')
 
 
 def with_runs(page: str, top: str, has_engines: bool) -> str:
-    """`top` leads to the site's root. Without engines, a run stays the text that it is."""
+    """Returns the page with its runs prepared. `top` is the relative path to the site's root. If
+    the site has no WebAssembly engines, a run of the playground stays plain text."""
     questions, lines = list(predictions.find(page)), page.split("\n")
     recordings = list(recording.find(page))
     for one in recordings:  # Each line keeps its number.
@@ -34,7 +37,8 @@ def with_runs(page: str, top: str, has_engines: bool) -> str:
 
 
 def _run_of(block: Recording, questions: list[Prediction]) -> str:
-    """For in_text.js. The two blocks of a question run on its code, one after the other."""
+    """Returns the JSON that tells in_text.js how to play a block. A question's set-up and run both
+    use the question's changed code, and the run continues from the set-up."""
     question = next((one for one in questions if block in (one.set_up, one.run)), None)
     set_up = question.set_up if question else None
     return json.dumps({
@@ -44,6 +48,7 @@ def _run_of(block: Recording, questions: list[Prediction]) -> str:
 
 
 def _without_set_up(question: str, top: str) -> str:
+    """Moves the matches of _SET_UP from a question's run into a folded note below the run."""
     typed = " and ".join(f"`{line}`" for line in dict.fromkeys(_SET_UP.findall(question)))
     if not typed:
         return question

@@ -1,5 +1,6 @@
-"""Compiles a stage's playground to WebAssembly, for engine.js: as it is, and with the change of
-each question that has one. The files that no question changes are compiled once."""
+"""Compiles a stage's playground to WebAssembly, for engine.js. Some questions in the chapters run
+on changed code, and each such change gets a program of its own. Files that no question changes are
+compiled only once."""
 import functools
 import hashlib
 import pathlib
@@ -10,22 +11,26 @@ from learn.practice.experiments import Change
 from learn.web.builder import (COURSE, ROOT, SERVER, STAGES, Builder, Mutant, Object, core_of,
                                files)
 
+# Endings of the names of sources: those that no page needs, those only for a stage without a
+# replicated log, and those only for a stage with one.
 _NOT_FOR_PAGES = ("_test.cc", "_main.cc", "_process.cc")
 _WITHOUT_LOG = ("/naive_cluster.cc",)
 _WITH_LOG = ("/clients.cc", "/cluster.cc", "/election.cc", "_story.cc", "/view.cc", "/votes.cc")
-# A crash leaves the stack as it is, so the page resets it. The engine prints no fraction.
+# The page resets the stack pointer after a crash, so it is exported. The engine prints no
+# floating-point numbers, so the smaller printf() is enough.
 _LINKED_WITH = ("-Wl,--export=__stack_pointer", "-lc-printscan-no-floating-point")
 
 PLAYABLE: list[str] = COURSE["stages_with"]("peers")
 
 
 def name_of(stage: int, changes: list[Change]) -> str:
-    """Of the program's file."""
+    """Returns the file name of the stage's program with these changes."""
     return f"stage{stage}{'-' + _digest(repr(changes)) if changes else ''}.wasm"
 
 
 def engine_of(builder: Builder, stage: str) -> dict[str, Object]:
-    """All but the stage's core, by the names that book/write/page/compiler.js knows."""
+    """Starts to compile the engine, without the stage's Raft code. Returns the objects by the names
+    that book/write/page/compiler.js expects."""
     has_log = stage in COURSE["LOG_STAGES"]
     left_out = _NOT_FOR_PAGES + (_WITHOUT_LOG if has_log else _WITH_LOG)
     own = [one for one in files("learn/playground/*.cc") if not one.endswith(left_out)]
@@ -37,7 +42,7 @@ def engine_of(builder: Builder, stage: str) -> dict[str, Object]:
 
 
 def build(builder: Builder, stage: str, out: pathlib.Path) -> list[Object]:
-    """Begins to write the stage's programs into the directory `out`."""
+    """Starts to build the stage's programs into the directory `out`, and returns their futures."""
     number = STAGES.index(stage)
     programs = {name_of(number, changes): changed_files(site.COURSE, changes)
                 for changes in [[], *_changes_of_questions(number)]}

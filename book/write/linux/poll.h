@@ -1,5 +1,5 @@
-// Linux's <poll.h>, for a web page. WASI's has other values, which epoll does
-// not share, and no ppoll().
+// Linux's <poll.h>, for a web page. WASI's header lacks ppoll(), and its
+// constants differ from those of epoll.
 #pragma once
 
 #include <time.h>

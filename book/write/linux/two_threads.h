@@ -1,5 +1,6 @@
-// What a socket exercise may use of threads, in a web page that has only one.
-// book/write/sandbox.cc lets that thread play a second one.
+// Replaces std::lock_guard, sleep_for() and thread_local for socket exercises
+// in a web page, which has only one thread. book/write/sandbox.cc simulates a
+// second thread on it.
 #pragma once
 
 #include <chrono>
@@ -35,5 +36,6 @@ inline void sleep_for(chrono::nanoseconds time) {
 #undef lock_guard
 #define lock_guard waiting_guard
 
-// The linker defines __start_per_thread if there is such a variable.
+// The linker defines __start_per_thread if any variable is in this section. So
+// sandbox.cc can tell whether the learner uses thread_local.
 #define thread_local thread_local __attribute__((section("per_thread")))

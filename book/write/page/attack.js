@@ -1,5 +1,6 @@
-// Below the editor: the board of the level before this exercise, on which the learner's own win
-// is played against the learner's own function. It decides nothing; the tests do.
+// Replays an attack below the editor. A level is a puzzle in which the learner breaks a buggy
+// cluster, and the attack is the winning moves of the level before this exercise. Here they run
+// against the learner's own function. Only the tests decide whether the exercise is done.
 import {lastWinOf, progressOf} from "../levels/address.js";
 import {Board} from "../levels/board.js";
 import {reportOf, stepOf, winText} from "../levels/effects.js";
@@ -12,7 +13,7 @@ import {button, tag} from "./dom.js";
 const PATIENCE_MS = 10000, MOVE_MS = 1100;
 const isStill = matchMedia("(prefers-reduced-motion: reduce)");
 
-/** A mood, a heading, a sentence, and the step that shows it. */
+/** Returns [CSS class, heading, sentence, number of the step that shows the outcome]. */
 function outcomeOf({states, first}, passes) {
   const last = states.length - 1, {won} = states[last];
   if (won) return ["bad", "✗ The attack still works", winText(won), last];
@@ -25,7 +26,7 @@ function outcomeOf({states, first}, passes) {
 
 export class Attack {
   #timer = 0;
-  #turn = 0;  // Only the latest request draws.
+  #turn = 0;  // Counts the requests, because only the latest may draw.
 
   /** `level` is an entry of levels.json. */
   constructor(box, level) {
@@ -48,21 +49,25 @@ export class Attack {
     this.stage.hidden = !hasBoard;
   }
 
-  /** What attacker.js answers, with words for whose moves these are. Null if it is outdated. */
+  /**
+   * Returns the result of attacker.js, with a phrase that says `whose` moves these are. Returns
+   * null if a later request has begun.
+   */
   async #run(program) {
     const {level} = this, turn = ++this.#turn;
-    // An earlier release has kept only the last game.
+    // The candidates are the last win, the last game (all that an earlier release stored), and the
+    // level's solution.
     const games = [lastWinOf(level), progressOf(level).moves, listed(level.solution)];
     const run = await inThread("attacker.js", {level, games, program}, PATIENCE_MS);
     if (turn !== this.#turn) return null;
-    // The nodes remember each step that they have taken, so a move can be shown without a core.
+    // The nodes cache each step that they have taken, so drawing a move needs no WebAssembly.
     for (const s of run?.states ?? []) s.servers = serversOf(level, null);
     const isOwn = run?.game < games.length - 1;
     const whose = isOwn ? `your ${run.count} moves from` : `the ${run?.count} moves that win`;
     return {...run, isEndless: !run, isOwn, whose: `${whose} “${level.title}”`};
   }
 
-  /** Before a run: the attack on the level's own bug. */
+  /** Shows the attack on the level's own bug, before any tests have run. */
   async rest() {
     const run = await this.#run(null);
     if (!run) return;
@@ -73,13 +78,13 @@ export class Attack {
     this.#offer(run, run.count, run.count);
   }
 
-  /** While the tests run. */
+  /** Hides the board while the tests run. */
   wait() {
     ++this.#turn;
     this.#say("", "The attack waits for your function", "", false);
   }
 
-  /** `passes` says whether the function in `program` has passed the tests. */
+  /** Plays the attack on `program`. `passes` says whether its function has passed the tests. */
   async play(program, passes) {
     const run = await this.#run(program);
     if (!run) return;
@@ -96,7 +101,7 @@ export class Attack {
     this.#offer(run, decisive, isStill.matches ? decisive : 0);
   }
 
-  /** Plays from the step `from` to the step `decisive`, and lets the learner go through all. */
+  /** Plays from the step `from` to the step `decisive`, and adds buttons to step through all. */
   #offer(run, decisive, from) {
     const place = tag("b"), last = run.states.length - 1;
     let shown = 0;
@@ -126,7 +131,8 @@ export class Attack {
       : reportOf(s).join(" ");
     if (isAnimated && !isSkipped) showMove(this.board);
     if (step !== first || !step || isSkipped || states.at(-1).won) return;
-    // The node that acts differently, and what it sends.
+    // Highlights the node that first acts differently from the bug, and its responses to
+    // candidates.
     const {now, sent} = stepOf(s);
     this.board.ring.querySelector(`.node.at-${now?.id}`)?.classList.add("stops");
     for (const [{message}, element] of this.board.traffic.messages) {

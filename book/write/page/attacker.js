@@ -1,21 +1,24 @@
-// Plays the moves that have won a level against a learner's function, in a thread of its own:
-// the function may never return. attack.js shows the states.
+// Replays the moves that have won a level (a puzzle on a buggy cluster) against a learner's
+// function. It runs in a Web Worker, because the function may never return. attack.js shows the
+// resulting states.
 import {begin, coreOf, moveIn, movesFrom, pathTo, play, playAll, textOf} from "../levels/game.js";
 import {pictureOf} from "../levels/replay.js";
 import {fetchCore, load, serversOf} from "../levels/servers.js";
 
+// Identifies a move by its verb, its node, and its message's kind, sender, receiver and term.
 const routeOf = ({verb, id, packet}) => {
   const {kind, from, to, term} = packet?.message ?? {};
   return [verb, id, kind, from, to, term].join();
 };
 
-// Another function sends other messages, so the same one may have another place in its queue.
+// Returns the move in `state` that corresponds to a move of the original game, if there is one.
+// Another function sends other messages, so a message may have another position in its queue.
 function twinOf({before, move}, s) {
   return [moveIn(s, textOf(before, move)), ...movesFrom(s)]
     .find((one) => one && routeOf(one) === routeOf(move));
 }
 
-/** The states from the start on. A move that is not possible repeats its state. */
+/** Replays the game that ends in `won` on `core`. An impossible move repeats its state. */
 function statesOn(core, won) {
   const states = [begin(won.level, serversOf(won.level, core))];
   for (const original of pathTo(won).slice(1)) {
@@ -27,8 +30,9 @@ function statesOn(core, won) {
 }
 
 /**
- * The first of `games` that wins is the attack. Without a `program`, it runs on the level's bug.
- * `first` is the step at which the program first does something else than that bug.
+ * Replays the first of `games` that wins; without a `program`, on the level's bug. Returns that
+ * game's index, its `count` of moves, the `states`, and the `first` step at which the program
+ * behaves differently from the bug.
  */
 async function attack({level, games, program}) {
   const start = begin(level, serversOf(level, await fetchCore(`../levels/${coreOf(level)}`)));

@@ -1,8 +1,9 @@
-// Compiles a learner's function, and links it with all that is there already, in the
-// page and in prove.mjs.
+// Compiles a learner's function, and links it with the course's prebuilt objects. Both the page and
+// prove.mjs use it. `tools` is the module @yowasp/clang, and part(name) loads a file of the site's
+// folder write/. An exercise with a `detour` is a socket exercise.
 import {withLongOfLinux} from "./linux.js";
 
-// As learn/web/builder.py has them. A std::size_t has 32 bits here.
+// These must match the flags of learn/web/builder.py. A std::size_t has 32 bits here.
 const FLAGS = ["--target=wasm32-wasi", "-std=c++20", "-fno-rtti", "-fignore-exceptions",
   "-Wno-c++11-narrowing", "-nostdinc++", "-nostdlibinc", ...["c++", "linux", "c", ""].flatMap(
     (folder) => ["-isystem", `system/${folder}`]), "-iquote", "."];
@@ -13,7 +14,7 @@ export const LIBRARY = ["crt1-reactor.o", "libc++.a", "libc++abi.a", "libc.a",
 const flagsOf = (stage) => [`operations/${stage}`, stage, `${stage}/raft`, `${stage}/store`,
   `${stage}/disk`, `${stage}/replica`].flatMap((folder) => ["-iquote", folder]);
 
-/** What the compiler or the linker says. */
+/** Its message is the output of the compiler or the linker. */
 export class BuildError extends Error {}
 
 /** Runs a tool, and returns the file that it makes. */
@@ -29,7 +30,7 @@ async function make(tool, command, files) {
   }
 }
 
-/** Compiles given.h, once for all. */
+/** Precompiles given.h. pack.mjs calls this when the site is built. */
 export const compileGiven = ({runClang}, files) =>
   make(runClang, ["clang++", ...FLAGS, "-x", "c++-header", "given.h"], files);
 
@@ -37,7 +38,9 @@ export const compileGiven = ({runClang}, files) =>
 export const compileOn = ({runClang}, given, files, ...options) => make(runClang,
   ["clang++", ...FLAGS, "-include-pch", given, "-Xclang", "-fno-validate-pch", ...options], files);
 
-/** The headers in a folder of the site, and the same precompiled, under the name `given`. */
+/**
+ * Returns the compiler's input files: a folder's headers, and their precompiled form as `given`.
+ */
 export const headersOf = async (part, folder = "system", given = "given.pch") => ({
   ...JSON.parse(new TextDecoder().decode(await part(`${folder}/headers`))),
   [given]: await part(`${folder}/given`)});
@@ -46,12 +49,12 @@ export const headersOf = async (part, folder = "system", given = "given.pch") =>
 export async function linkWith({runLLVM}, part, objects, ...options) {
   const all = {...objects};
   for (const name of LIBRARY) all[name] = await part(`system/${name}`);
-  // Where the stack is first, an endless recursion ends, and destroys nothing.
+  // With the stack first in memory, a stack overflow traps, and overwrites no data.
   return make(runLLVM, ["wasm-ld", "--entry=_initialize", "--stack-first", "-z",
     "stack-size=1000000", ...options, ...Object.keys(all)], all);
 }
 
-// See __sanitizer_cov_trace_pc() in suite.h.
+// These flags insert a call of __sanitizer_cov_trace_pc() at each branch: see suite.h.
 export const COUNTED = ["-fsanitize-coverage-type=3", "-fsanitize-coverage-trace-pc",
   "-fsanitize-coverage-no-prune"].flatMap(
   (one) => ["-Xclang", one]);
@@ -61,14 +64,16 @@ export const COUNTED = ["-fsanitize-coverage-type=3", "-fsanitize-coverage-trace
 const FOR_SOCKETS = ["-fsanitize=array-bounds", "-fsanitize-trap=array-bounds", "-O1",
   "-fno-finite-loops"];
 
-// What a text begins with takes longer than the rest, so the latest one is kept.
+// Caches the latest exercise's precompiled includes, which take longer to compile than the
+// function.
 let head = {around: "", made: null};
 
-// Errors name the learner's own lines.
+// Compiles a learner's text to an object file. Errors have the editor's line numbers, in the file
+// "yours".
 async function compile(tools, {stage, around, detour}, files, text, isCounted) {
   const begin = "namespace raft {\n";
-  // What the text includes comes before the namespace, and a second time it is empty.
-  // Views need no #include, as in ./practice.
+  // The text's #includes are repeated before the namespace; inside it, their guards make them
+  // empty. Views need no #include, as in ./practice.
   const views = /\bviews::/.test(text) ? "#include <ranges>\n" : "";
   const headers = (views + text).matchAll(/^(?:\s|\/\*[^]*?\*\/)*#\s*include\s*(<[^>\n]+>)/gm);
   const included = Array.from(headers, ([, name]) =>
@@ -86,7 +91,7 @@ async function compile(tools, {stage, around, detour}, files, text, isCounted) {
     "-fsanitize-trap=null", ...detour ? FOR_SOCKETS : isCounted ? COUNTED : [], "-c", "mine.cc");
 }
 
-// The course's objects in each kind of program: see _kit() in book/programs.py.
+// Returns the names of the course's objects for a kind of program: see _kit() in book/programs.py.
 function kitOf({detour, runs}, program) {
   if (detour) return ["trials.o"];
   // Only a stage with a log has the simulator, and its servers.
@@ -95,9 +100,9 @@ function kitOf({detour, runs}, program) {
 }
 
 /**
- * Makes a program with a learner's functions in it: "tests", a "live" cluster, a "level" or a
- * "playground". Each of `works` has an `exercise` of the same stage, and its `text`, which is
- * null for the course's functions. part(name) is what make.sh has written.
+ * Returns the bytes of a program with a learner's functions in it. `program` is its kind: "tests",
+ * a "live" cluster, a "level" or a "playground". Each of `works` has an `exercise` of the same
+ * stage, and its `text`, which is null for the course's functions.
  */
 export async function link(tools, part, works, program) {
   const [{exercise: first}] = works, {stage, detour, calls} = first, objects = {};
@@ -116,10 +121,10 @@ export async function link(tools, part, works, program) {
     `--max-memory=${1 << 30}`, ...wraps, ...stack);
 }
 
-/** The same, ready to run. */
+/** Like link(), but returns a WebAssembly.Module, and fails if a text lacks a required function. */
 export async function build(tools, part, works, kind) {
   const program = await WebAssembly.compile(await link(tools, part, works, kind));
-  // Of the course's functions, those are exported that nothing has replaced.
+  // A function of the course stays exported only if no learner's function has replaced it.
   const names = WebAssembly.Module.exports(program).map(({name}) => name);
   const absent = works.filter(({text}) => text !== null)
     .flatMap(({exercise}) => exercise.functions).filter((name) => names.includes(name));

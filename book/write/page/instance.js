@@ -1,10 +1,10 @@
-// Each test runs in an instance of its own: so it has a new memory, and an exception of
-// JavaScript can end it anywhere. Its operating system has no files, but it can print.
+// Creates a WebAssembly instance for one test. So each test has fresh memory, and a JavaScript
+// exception can end it anywhere. By default, all system calls (WASI) but fd_write fail.
 const BAD_FILE = 8;
 
 /**
- * The exports of a new instance. `page` has the functions that its C++ imports, and `more`
- * has further system calls. print(text, file) gets what it writes.
+ * Returns the exports of a new instance. `page` has the functions that its C++ imports, and `more`
+ * has further system calls. print(text, file descriptor) gets its output.
  * @returns {any}
  */
 export function instanceOf(module, page, print, more = {}) {
@@ -14,6 +14,7 @@ export function instanceOf(module, page, print, more = {}) {
     fd_write(file, parts, count, written) {
       const {buffer} = host.memory, view = new DataView(buffer);
       let total = 0;
+      // Each part is an iovec: a 32-bit address and a 32-bit size.
       for (let at = parts; at < parts + 8 * count; at += 8) {
         const [start, size] = [view.getUint32(at, true), view.getUint32(at + 4, true)];
         const bytes = new Uint8Array(buffer, start, size);

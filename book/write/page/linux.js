@@ -1,12 +1,12 @@
-// A socket exercise is written for Linux, but the page compiles it for WebAssembly.
+// Adapts a learner's code, which is written for Linux, to the page's WebAssembly compiler.
 import {codeOf} from "./kept.js";
 
-// The type, a literal such as 1000L, or LONG_MAX.
+// Matches the type `long`, a literal such as 1000L, or LONG_MAX.
 const LONG = /(?<!\blong\s+)\blong\b(?!\s+(?:long|double)\b)|\b\d[\d']*[lL]\b|\bLONG_MAX\b/g;
 
 /**
- * The text with Linux's `long` of 64 bits. WebAssembly's has 32, and the microseconds until a
- * deadline would overflow it. The lines stay where they are.
+ * Returns the text with `long` widened to Linux's 64 bits. WebAssembly's has 32, and the
+ * microseconds until a deadline would overflow it. Line numbers don't change.
  */
 export function withLongOfLinux(text) {
   const code = codeOf(text);
@@ -14,7 +14,7 @@ export function withLongOfLinux(text) {
     : found === "long" ? "long long" : found.replace(/l/i, "$&$&"));
 }
 
-/** The calls in a text that the simulated kernel lacks, in words; empty if there is none. */
+/** Returns the text's system calls that the simulated kernel lacks, as "a(), b()", or "". */
 export function missingCalls(text, {calls}) {
   const called = codeOf(text).match(/(?<!\.|->)\b\w+(?=\s*\()/g) || [];
   return (calls?.missing || []).filter((name) => called.includes(name))

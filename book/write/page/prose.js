@@ -1,4 +1,4 @@
-// The course's sentences as elements. Text never becomes markup.
+// Turns the course's sentences, lists and hints into DOM elements. Text is never parsed as HTML.
 import {$, button, tag} from "./dom.js";
 
 const PAPER = "https://raft.github.io/raft.pdf";
@@ -6,7 +6,7 @@ const LINK = /(https:\/\/\S*\w|(?<=Read )(?:§|Fig).*(?=\.$))/;
 
 export const link = (words, href) => Object.assign(tag("a", words), {href, target: "_blank"});
 
-/** The nodes of a text, with links for addresses, and for places in the paper. */
+/** Splits a text into strings and links. URLs and citations of the paper become links. */
 const linked = (text) => text.split(LINK).map((words, i) =>
   i % 2 ? link(words, words.startsWith("https:") ? words : PAPER) : words);
 
@@ -18,14 +18,14 @@ export function prose(name, text, className = "", parent = undefined) {
   return element;
 }
 
-/** `name` is "ul" or "ol". */
+/** Returns a list of sentences. `name` is "ul" or "ol". */
 export function list(name, items, parent = undefined) {
   const element = tag(name, "", "", parent);
   for (const item of items) prose("li", item, "", element);
   return element;
 }
 
-/** A box that the learner may unfold. */
+/** Returns a closed <details> element. */
 export function folded(summary, parent = undefined) {
   const details = tag("details", "", "", parent);
   tag("summary", summary, "", details);
@@ -34,7 +34,10 @@ export function folded(summary, parent = undefined) {
 
 const seen = new Map();  // How many hints of a list the learner has asked for.
 
-/** Adds to `box` the hints that were asked for, and a button for the next. One may be a plan. */
+/**
+ * Adds to `box` the hints that the learner has asked for, and a button for the next. A hint that is
+ * an array lists the steps of a solution.
+ */
 export function offerHints(box, hints, label) {
   const count = () => seen.get(hints) || 0;
   const next = button(label, () => {

@@ -1,11 +1,12 @@
-// What the learner reads of an exercise: its task, its checks, and the question after it.
+// Draws the texts of an exercise: its task, its checks, and the question after it is solved.
 import {$, button, tag} from "./dom.js";
 import {link, list, prose} from "./prose.js";
 import {showChange} from "./verdict.js";
 
-// A declaration, around the name that it declares.
+// Splits a C++ declaration into the text before its name, the name, and the rest.
 const DECLARED = /^((?:enum (?:class )?|(?:<.*>|[^(={])*[ &*](?=\w+(?:$|[([]| =))))(\w+)(.*)/;
 
+/** Draws the types and helpers that the learner may use, with links to their sources. */
 function drawGiven(box, {given, notes, places}) {
   if (given.length) tag("h3", "You have", "", box);
   const types = tag("dl", "", "", box);
@@ -34,7 +35,9 @@ export function describe(exercise) {
   $("help").prepend(box);
 }
 
-/** The checks, and what has come of them. One that has not run has not passed. */
+/**
+ * Lists the exercise's checks, and marks the tests that have `passed` and the one that `failed`.
+ */
 export function drawClaims({claims, tests}, passed = [], failed = "") {
   $("claims").replaceChildren(...Object.entries(claims).map(([test, claim]) => {
     const hasPassed = passed.includes(test);
@@ -44,7 +47,10 @@ export function drawClaims({claims, tests}, passed = [], failed = "") {
   }));
 }
 
-/** As in pages.py of ./practice. After the answer, prove(box) adds what a run shows. */
+/**
+ * Asks which symptom a change causes, as ./practice does. After the answer, prove(box) adds the
+ * result of a run with that change.
+ */
 export function ask({change, symptoms, right, rule, staysTrue}, prove) {
   const box = $("question");
   box.replaceChildren(tag("h2", "One question"), tag("p", "Somebody changes the course's function:"));

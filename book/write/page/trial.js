@@ -1,14 +1,16 @@
-// Runs a test of a linked program. It ends when an assertion fails, however deep that is.
-// See suite.h.
+// Runs one test of a linked WebAssembly program. A failed assertion throws a JavaScript exception,
+// which ends the test at any depth. suite.h, sandbox.cc and trial.cc are the C++ side.
 import {instanceOf} from "./instance.js";
 
+/** The test has failed. */
 class Failed extends Error {}
 
-// See sandbox.cc.
+// The learner's code needs something that the simulated kernel lacks: see sandbox.cc.
 class Missing extends Error {}
+// Thrown by abandon(), and caught by attempt(), in place of longjmp().
 const ABANDONED = Symbol();
 
-// What the engine says, in the learner's words.
+// Pairs of a pattern for a WebAssembly trap, and its explanation for the learner.
 /** @type {[RegExp, string][]} */
 const ENDS = [
   [/unreachable/i, "The program aborted: it used a missing value or an index outside an array, or " +
@@ -18,16 +20,17 @@ const ENDS = [
   [/divi\w+ by zero/i, "Division by zero."],
 ];
 
-/** Whether a function has ended the test that nobody has written yet. */
+/** Returns whether the output shows that the test has called a function not yet written. */
 export const isUnwritten = (printed) => printed.endsWith("practice: not written yet\n");
 
-const TAPE = 9;  // The file of trial.cc.
+const TAPE = 9;  // The file descriptor to which trial.cc writes the trace.
 
 /**
- * Returns what the test says if it fails, and what was printed. "sim.5 loss" is
- * the simulator with seed 5, and only this fault. With `callsMax`, there is a tape of so many calls of the core,
- * or of all for 0. There is no verdict if something is `missing` in the simulated kernel,
- * which calls `onTrial` before each of its trials.
+ * Runs a test. Returns its failure message as `said` ("" if it passes), and its output as
+ * `printed`. The test "sim.5 loss" is the simulator with seed 5 and only that fault. If `callsMax`
+ * is not negative, `tape` is a trace of that many calls of the Raft nodes, or of all calls for 0.
+ * There is no verdict if something is `missing` in the simulated kernel. That kernel calls
+ * `onTrial` before each of its runs.
  * @param {WebAssembly.Module} program
  * @param {string} test
  */
@@ -38,7 +41,8 @@ export function runTest(program, test, callsMax = -1, onTrial = () => {}) {
   const page = {
     tape: () => callsMax,
     fail(at, size) { throw new Failed(text(at, size)); },
-    // The copy of a process that may die: its memory is put back afterwards.
+    // For death tests: calls act(what), and then restores all memory, as if it had run in a child
+    // process. Returns the length of its output if it has died, and otherwise 0.
     ends(act, what) {
       const before = bytes(0, undefined).slice(), soFar = printed;
       printed = words = "";
@@ -63,7 +67,7 @@ export function runTest(program, test, callsMax = -1, onTrial = () => {}) {
     abandon() { throw ABANDONED; },
     lack(at, size) { throw new Missing(text(at, size)); },
     begin_trial() {
-      printed = "";  // The learner sees only what the last one prints.
+      printed = "";  // The learner sees only the output of the last trial.
       onTrial();
     },
   };
@@ -88,7 +92,7 @@ export function runTest(program, test, callsMax = -1, onTrial = () => {}) {
     if (error instanceof Failed) return {said: error.message, printed, ...more};
     const said = ENDS.find(([name]) => name.test(error.message))?.[1] ||
       error.message || "It throws an exception.";
-    // The last thing that a CHECK says is why the program ends.
+    // A failed CHECK at the end of the output explains the trap better.
     const [check] = printed.match(/\S+: CHECK failed: .*\n$/) || [];
     return {said: check || said, printed: printed.slice(0, -check?.length || undefined),
       ...more};
@@ -96,17 +100,20 @@ export function runTest(program, test, callsMax = -1, onTrial = () => {}) {
 }
 
 /**
- * Whether the checks that run in a page can decide an exercise. The trial of a simulated kernel
- * decides by itself; tests on real sockets only confirm it.
+ * Returns whether the checks that run in a page can decide an exercise. For a socket exercise
+ * (`detour`), the simulated kernel decides; tests on real sockets only confirm its verdict.
  */
 export const isDecidable = ({tests, claims, detour}) =>
   Boolean(detour) || Object.keys(claims).every((test) => tests.includes(test));
 
-/** All tests of a program: those of the exercise first, and the simulator last. */
+/**
+ * Returns the tests to run: the exercise's own, then the program's others, except those that accept
+ * only one way to solve it, and last the simulator's seeds.
+ */
 export const testsOf = (program, {tests, one_way: oneWay, runs, faults, detour}) => detour ? tests : [...new Set([
   ...tests, ...WebAssembly.Module.exports(program)
     .filter(({name}) => name.includes(".cc.")).map(({name}) => name.replace(".cc.", "."))
     .filter((name) => !oneWay.includes(name)),
-  // As in regression.py of ./practice.
+  // As in ./practice, the second half of the runs injects only the `faults` for this file, if any.
   ...Array.from({length: 2 * runs}, (_, i) =>
     i < runs || !faults ? `sim.${i + 1}` : `sim.${i + 1 - runs} ${faults}`)])];

@@ -1,5 +1,5 @@
-// What an exercise and a hunt share: the editor with the learner's text, which kept.js keeps;
-// one run at a time; the verdict below the text; and the way to the next step.
+// The base class of the pages for an exercise and for a hunt: the editor with the learner's text,
+// which kept.js stores; one run at a time; the verdict; and the link to the next step.
 import {Absent, Stopped, build, stop} from "./checker.js";
 import {carryLink} from "../live/carry.js";
 import {$, tag} from "./dom.js";
@@ -15,12 +15,12 @@ export const table = async (name) => (await fetch(`${name}.json`)).json();
 const steps = await table("steps"), next = $("next");
 const isPhone = matchMedia("(pointer: coarse)").matches;
 
-/** The progress of what runs. */
+/** Shows a progress message. */
 export function say(text) {
   for (const one of document.querySelectorAll(".state")) one.textContent = text;
 }
 
-/** A screen reader would say the same text again. */
+/** Sets an element's text only if it differs, because a screen reader would repeat it. */
 function update(id, text) {
   if ($(id).textContent !== text) $(id).textContent = text;
 }
@@ -34,16 +34,17 @@ export const compile = (request) => build(request, (bytes) => {
 });
 
 /**
- * A page extends this class with:
+ * A subclass implements:
  *   check(text)     runs the tests, and calls show()
- *   prepare()       has something compiled, so that the first run is faster
- *   rest()          calls draw() with what is known before a run, if anything
- *   fileText()      the file for mine/
- *   takeFile(text)  the reverse
+ *   prepare()       compiles something, so that the first run is faster
+ *   showIdle()      calls draw() with the stored result of an earlier visit, if any
+ *   fileText()      returns the file for "Save file", as ./practice expects it in mine/
+ *   takeFile(text)  loads such a file
  */
 export class Workbench {
   /**
-   * The text that the verdict, the cluster and a link speak of. The editor may be ahead of it.
+   * The text to which the verdict, the cluster and a link refer; the editor may have a newer text.
+   * `fails` names a failed test, and `rule` the rule that a demonstrated mistake lacks.
    * @type {{text?: string, fails?: string, rule?: string} | null}
    */
   shown = null;
@@ -54,12 +55,12 @@ export class Workbench {
   constructor(task, sent = "") {
     this.task = task;
     this.step = steps.find(({id}) => id === task.id);
-    // What this page has last read or written. Another tab may have gone on since.
+    // The text that this page has last read or stored. Another tab may have stored a newer one.
     this.latest = kept.of(task.id).text ?? task.start;
     this.editor = makeEditor($("editor"), sent || this.latest, (text, origin) => {
       this.#write(text, origin);
-      // The compiler comes while the learner writes, but not to those who only look, nor to a
-      // phone that may pay for it.
+      // The first edit starts the compiler's download, except on a phone, whose data may be
+      // metered.
       if (!isPhone) this.prepareOnce();
     }, () => $("run").click(), (text) => this.takePaste(text));
     document.title = document.title.replace(/^[^–]*/, () => `${this.step.name} `);
@@ -73,7 +74,7 @@ export class Workbench {
     this.#follow();
   }
 
-  /** Only a narrow screen shows them. */
+  /** Offers to go on with the puzzles, or on a laptop. Only a narrow screen shows this. */
   #offerWaysOut() {
     const playOn = Object.assign(nextLink(this.step.level), {textContent: "Play on"});
     playOn.classList.replace("next", "go");
@@ -109,7 +110,7 @@ export class Workbench {
     $("folds").prepend(details);
   }
 
-  /** True if the page has taken what is pasted, and the editor is to ignore it. */
+  /** Returns true if the page has handled the pasted text, and the editor is to ignore it. */
   takePaste(_) {
     return false;
   }
@@ -119,7 +120,7 @@ export class Workbench {
     this.#isPrepared = true;
   }
 
-  /** Puts another text in the place of the learner's, which can be had back. */
+  /** Replaces the learner's text, which stays available under "Earlier versions". */
   replace(text) {
     const origin = this.latest === this.task.start ? this.latest : "";
     this.editor.show(text);
@@ -128,12 +129,12 @@ export class Workbench {
 
   #write(text, origin) {
     kept.write(this.task.id, this.latest = text, origin);
-    // What came with a link is the learner's own text from now on.
+    // A text from a link is now the learner's own, so the URL drops it.
     if (location.hash) history.replaceState(null, "", this.step.href);
     this.#drawState();
   }
 
-  /** Shows what another tab has written, or done. */
+  /** Shows the text and the progress that another tab has stored. */
   #follow() {
     const {text = this.latest} = kept.of(this.task.id);
     if (text !== this.latest && !location.hash) this.editor.show(this.latest = text);
@@ -152,7 +153,7 @@ export class Workbench {
     if (!next.firstChild) this.#leadOn(false);
   }
 
-  /** The next step stands out in a good verdict. Else it is the last thing on offer. */
+  /** Draws the link to the next step: prominently in a good verdict, or else below the help. */
   #leadOn(isDone) {
     const {note} = onWay(this.step.next), onward = nextLink(this.step.next);
     onward.classList.toggle("go", isDone);
@@ -179,13 +180,15 @@ export class Workbench {
         one.text)));
   }
 
-  /** Notes the result of a run. */
+  /** Stores the result of a run. */
   record(text, isDone) {
     kept.change(this.task.id, {isDone, passed: isDone ? text : undefined});
     this.#drawSteps();
   }
 
-  /** A verdict, "good", "bad" or neither, that `write` puts into its box. See `shown`. */
+  /**
+   * Draws a verdict by calling write(box). `kind` is "good", "bad" or "". See the field `shown`.
+   */
   draw(kind, write, shown = null) {
     const box = $("verdict");
     this.shown = shown;
@@ -198,14 +201,14 @@ export class Workbench {
     this.#drawState();
   }
 
-  /** The same for a new one, which comes onto the screen together with the code. */
+  /** Like draw(), but also announces the verdict, and scrolls it and the code into view. */
   show(kind, write, shown = null) {
     this.draw(kind, write, shown);
     $("heard").textContent = $("verdict").firstChild.textContent;
     $("yours").scrollIntoView();
   }
 
-  /** Nothing of the run before is seen during this one. */
+  /** Clears the previous run's results, and checks the editor's text. */
   async #run() {
     this.draw("", () => {});
     this.editor.mark([]);
@@ -221,7 +224,7 @@ export class Workbench {
     }
   }
 
-  /** Only one thing is done at a time, the latest. */
+  /** Cancels the current job, and then runs act(), with the "Run" button disabled. */
   async busy(act) {
     if ($("run").disabled) stop();
     this.#doing = this.#doing.then(async () => {

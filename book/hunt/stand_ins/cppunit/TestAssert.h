@@ -16,7 +16,7 @@ struct SourceLine {
 };
 
 struct Asserter {
-  // Prints both texts, unless the second one is empty, and ends the test.
+  // Prints `detail` and `message`, if there is one, and ends the test.
   [[noreturn]] static void fail(const std::string& detail,
                                 SourceLine place,
                                 const std::string& message = "");
@@ -40,8 +40,9 @@ struct assertion_traits {
   }
 };
 
-// Both values of an assertion must have one type. On Linux, a size and an Index
-// have, but in a page a size has only 32 bits.
+// Both values of an assertion must have the same type. On Linux, std::size_t
+// and Index do, but in WebAssembly std::size_t has only 32 bits. So this widens
+// it.
 template <class T>
 const T& as_on_linux(const T& value) {
   return value;

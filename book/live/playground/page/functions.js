@@ -1,8 +1,8 @@
-// The playground with the functions that a visitor has finished in the editor. Only this file
-// loads the compiler.
+// Builds a playground engine that contains the visitor's own solutions of exercises. No other file
+// of the playground loads the compiler.
 import {stored} from "./path.js";
 
-/** The texts that have passed, by exercise. */
+/** Returns a map from each solved exercise among `ids` to the code that has passed. */
 export function finishedIn(ids) {
   const passedOf = (id) => {
     try {
@@ -17,7 +17,10 @@ export function finishedIn(ids) {
 
 export const hasCompiler = () => Boolean(stored("compiler"));
 
-/** Fails if they don't compile together, or after stopCompiling(). `say` gets the progress. */
+/**
+ * Compiles a result of finishedIn() into an engine. Rejects if the functions don't compile
+ * together, or after stopCompiling(). `say` gets progress messages.
+ */
 export async function programWith(texts, say) {
   const table = async (name) => (await fetch(`../write/${name}.json`)).json();
   const [{build}, {withTodaysNames}, {kept}, exercises, earlier] = await Promise.all([

@@ -1,5 +1,6 @@
-// The playground's runs in a page of text, which text.py has marked. Each is played when it comes
-// near the screen. Until then, and without an engine, the page shows it as a terminal would.
+// Plays the playground scripts that text.py has marked in a page of text. Each plays when it comes
+// near the viewport. Until then, or if its engine fails to load, the page shows its recorded
+// output.
 import {button, tag} from "./dom.js";
 import {Screen} from "./screen.js";
 import {Session} from "./session.js";
@@ -10,8 +11,8 @@ async function play(box) {
   const {program, script, before, isSetUp} = JSON.parse(box.dataset.run);
   const session = new Session(program), screen = new Screen(box, session);
   await screen.play(script, before);
-  session.close();  // A page has many runs, and few are taken over.
-  if (isSetUp) return;  // A visitor who could go on from here would not predict.
+  session.close();  // Frees the worker: a page has many runs, and a visitor continues few of them.
+  if (isSetUp) return;  // Continuing from a question's set-up would reveal the answer.
   const offer = tag("p", "", "offer", box);
   offer.append(button("Take over this cluster", async () => {
     offer.firstChild.disabled = true;

@@ -1,8 +1,9 @@
-// What the page adds for a mission: its task, hints and solution, and what follows a win.
+// The part of the page for a mission, a puzzle in the playground: its task, hints and solution, and
+// the lesson after a win.
 import {$, button, tag} from "./dom.js";
 import {isFinished, nextLink, onWay, pass, placeOf} from "./path.js";
 
-/** Adds a paragraph for each one of a text, in which commands stand in backticks. */
+/** Adds a text's paragraphs to `box`, and returns them. Backticks mark commands. */
 function drawText(text, box, className = "") {
   return text.split("\n\n").map((words) => {
     const paragraph = tag("p", "", className, box);
@@ -14,7 +15,7 @@ function drawText(text, box, className = "") {
 export class Mission {
   #hintsGiven = 0;
 
-  /** make.py has written the mission and its stage. `startOver` has begin() called again. */
+  /** The first two arguments are from make.py's tables. startOver() leads to a new begin(). */
   constructor(mission, {hasElections}, startOver) {
     this.mission = mission;
     this.startOver = startOver;
@@ -33,7 +34,10 @@ export class Mission {
     this.#drawNext();
   }
 
-  /** @param {import("./screen.js").Screen} screen  of a new engine */
+  /**
+   * Sets the mission up. The last line of its `opening` tells the engine the goal.
+   * @param {import("./screen.js").Screen} screen  of a new engine
+   */
   async begin(screen) {
     const {opening, lesson, names, next} = this.mission, won = tag("div", "", "lesson");
     await screen.play(opening.slice(0, -1));

@@ -1,4 +1,5 @@
-// The playground's own page: ?stage=6, or ?mission=lost-write.
+// The main module of the playground's page, in which a visitor commands a simulated cluster: freely
+// with ?stage=6, or towards a goal with ?mission=lost-write.
 import {$, button, tag} from "./dom.js";
 import {finishedIn, hasCompiler, programWith, stopCompiling} from "./functions.js";
 import {Screen} from "./screen.js";
@@ -14,6 +15,7 @@ const finished = finishedIn(Object.keys(stage.exercises));
 let program = /** @type {string | WebAssembly.Module} */ (`stage${stage.number}.wasm`);
 let session = null;
 
+/** Fills the header's menu of missions and stages. */
 function drawPlaces() {
   const group = (label, all) =>
     Object.assign(tag("optgroup", "", "", $("places")), {label}).append(...all);
@@ -23,7 +25,7 @@ function drawPlaces() {
   $("places").onchange = () => { location.search = $("places").value; };
 }
 
-/** Has what a Mission has. */
+/** Describes the playground without a goal. Returns an object with begin(), like a Mission. */
 function freePlay() {
   $("place").textContent = "Playground";
   $("title").textContent = stage.title;
@@ -41,7 +43,8 @@ async function missionOf({name}) {
 }
 
 async function start() {
-  if ($("screen").querySelector(".compiling")) return;  // That ends with a start.
+  // The compilation calls start() when it ends.
+  if ($("screen").querySelector(".compiling")) return;
   session?.close();
   const screen = new Screen(tag("div"), session = new Session(program));
   $("screen").replaceChildren(screen.box);
@@ -75,7 +78,7 @@ const game = chosen ? await missionOf(chosen) : freePlay();
 document.title = document.title.replace(/^[^–]*/, () => `${$("title").textContent} `);
 if (finished.size && hasCompiler()) {
   await startWithOwnFunctions();
-} else {  // Nobody gets 35 MB without being asked.
+} else {  // The compiler has 35 MB, so it is downloaded only on request.
   $("code").append("The nodes run the course's functions. ", ...finished.size
     ? [button("Start over with mine (loads a compiler of 35 MB)", startWithOwnFunctions)] : []);
   await start();

@@ -1,13 +1,14 @@
-// The line in which a visitor gives commands: with a history, and with a button for each word,
-// because a phone's keyboard would cover the table.
+// The playground's command line. It has a history, and a button for each word, because a phone's
+// keyboard would cover the table.
 import {button, tag} from "./dom.js";
 import {argumentsOf, usagesOf, verbsOf} from "./words.js";
 
 export class Prompt {
-  cluster = {nodes: []};  // whose nodes and keys the buttons offer
+  cluster = {nodes: []};  // The buttons offer this cluster's nodes and keys.
   #history = [];
   #back = 0;  // how far the arrow keys have gone into the history
-  #draft = "";  // what was typed before that
+  #draft = "";  // the unfinished line from before the first arrow key
+  // The words on the buttons, joined, to avoid needless redrawing.
   #offered = "";
 
   /** `usages` are the rows of the engine's help. `run` gets each line. For `names`, see Screen. */
@@ -55,7 +56,7 @@ export class Prompt {
 
   #add(word) {
     const text = `${this.input.value.trimEnd()} ${word} `.trimStart();
-    const isWhole = this.usages.some(({form}) => form === word);  // as "undo" is
+    const isWhole = this.usages.some(({form}) => form === word);  // a command without arguments
     if (isWhole) this.#submit(text); else this.#show(text);
   }
 

@@ -1,14 +1,18 @@
-// A playground in a box of any page: the stories, one table below them, and, when the visitor has
-// taken over, a prompt. The page needs playground.css.
+// Draws a playground into an element of any page: a transcript of the commands and their effects, a
+// table of the cluster below it, and a prompt once the visitor has taken over. The engine returns a
+// report for each command: see learn/playground/report.h. The page needs playground.css.
 import {tag} from "./dom.js";
 import {Prompt} from "./prompt.js";
 import {drawTable} from "./table.js";
 import {drawReport} from "./transcript.js";
 
 export class Screen {
-  /** Hears the reports of each line that the visitor gives. */
+  /** Is called with the reports of each line that the visitor enters. */
   listener = (_reports) => {};
-  /** The lines that the page carries out itself. @type {Map<string, () => void>} */
+  /**
+   * Commands that the page handles itself, without the engine.
+   * @type {Map<string, () => void>}
+   */
   ownWords = new Map();
   /** The keys and values that the buttons offer. @type {{keys?: string[], values?: string[]}} */
   names = {};
@@ -26,9 +30,9 @@ export class Screen {
   }
 
   /**
-   * Runs the lines of a script, and puts the result in the place of what the box has. As in
-   * learn/playground/recording.py, a line of several commands only sets the scene. The lines
-   * `before` run unseen.
+   * Runs the lines of a script, and replaces the box's content with the result. As in
+   * learn/playground/recording.py, a line of several commands is set-up, so its effects are not
+   * listed. The lines `before` run first, and are not shown.
    */
   async play(script, before = []) {
     for (const line of before) this.#cluster = (await this.session.run(line)).at(-1).cluster;
@@ -43,7 +47,7 @@ export class Screen {
     if (told.length) this.#show(told);
   }
 
-  /** Gives the engine its command "judge", which is none of the visitor's. */
+  /** Runs a "judge" command, which sets the goal, and keeps it out of the transcript. */
   async judge(line) {
     const [{verdict}] = await this.session.run(line);
     this.#drawVerdict(verdict);

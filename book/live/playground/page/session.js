@@ -1,13 +1,13 @@
-// An engine in a thread of its own, so that no function of a learner can freeze the page.
-// learn/playground/report.h describes the reports.
+// Runs the playground's engine in a Web Worker, so that a learner's function can't freeze the page.
+// learn/playground/report.h describes the reports that it returns.
 
-// The engine itself stops a loop in a learner's function: see playground_page.cc. This is for
-// one in the course's code, which a wrong function has confused.
+// The engine itself stops a loop in a learner's function: see playground_page.cc. This limit is for
+// a loop in the course's code, which a wrong function can cause.
 const PATIENCE_MS = 30000;
 
 export class Session {
   #worker = /** @type {Worker} */ (null);
-  #lines = [];  // A new thread gets them again, and so comes to the same state.
+  #lines = [];  // All lines so far. A new worker replays them to reach the same state.
   #cluster = {nodes: []};
   #last = /** @type {Promise<any>} */ (Promise.resolve());
 
@@ -17,8 +17,8 @@ export class Session {
   }
 
   /**
-   * A report for each command of the line, up to the first mistake. Lines run in the order of
-   * the calls. Fails if the program can't be loaded.
+   * Returns a report for each command of the line, up to the first mistake. Lines run in the order
+   * of the calls. Rejects if the program can't be loaded.
    * @type {(line: string) => Promise<any[]>}
    */
   run(line) {

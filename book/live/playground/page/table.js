@@ -1,12 +1,12 @@
-// A cluster of a report as a table: a row for each node, and a column for each index of the logs.
-// It says what learn/playground/table.py does, with the nodes and entries of look.css.
+// Draws the cluster of a playground report as a table: a row for each node, and a column for each
+// log index. It shows the same facts as learn/playground/table.py, styled by look.css.
 import {tag} from "./dom.js";
 
 const entriesOf = ({nodes}) => nodes.flatMap(({log}) => log);
 const valuesOf = (store) => Object.entries(store).map((pair) => pair.join("=")).join(" ");
 const termClass = (cluster, term) => `t${cluster.has_elections ? term % 6 : 0}`;
 
-// As long as the logs have only one key, they leave it out.
+// Returns the label of a log entry. It omits the key if all logs have only one key.
 function labelOf({kind, key, value}, hasOneKey) {
   if (kind === "put") return hasOneKey ? value : `${key}=${value}`;
   if (kind === "cas") return `cas ${hasOneKey ? value : key}`;
@@ -56,7 +56,7 @@ function drawLog(cluster, {log, snapshot, snapshot_index: covered}, indexes, row
   }
 }
 
-// From the first index at which a node has something.
+// Returns the table's columns: from the lowest to the highest index of any entry or snapshot.
 function indexesOf(cluster) {
   const used = [...entriesOf(cluster).map(({index}) => index),
     ...cluster.nodes.map((node) => node.snapshot_index).filter(Boolean)];
@@ -65,7 +65,7 @@ function indexesOf(cluster) {
   return Array.from({length: Math.max(...used) - first + 1}, (_, i) => first + i);
 }
 
-// A sentence for each link of `links`, and only one if the way back is the same.
+// Returns a phrase for each link. Two directions with the same fault share one phrase.
 const eachLink = (links, words) => links.flatMap(({from, to, ms}) => {
   const isMutual = links.some((one) => one.from === to && one.to === from && one.ms === ms);
   if (isMutual) return from < to ? [`link ${from}–${to} ${words(ms, true)}`] : [];

@@ -1,7 +1,7 @@
-// A report as a row of two columns: the command, and what it has caused.
+// Draws a report of the playground's engine as a row of two columns: the command, and its effects.
 import {tag} from "./dom.js";
 
-/** Adds it to `box`, and returns it. */
+/** Appends the report's row to `box`, and returns the row. */
 export function drawReport(box, {command, mistake, story, answers, help, is_forced: isForced}) {
   const row = tag("div", "", "report", box), [typed, ...comment] = command.split("#");
   const left = tag("div", "", "typed", row), right = tag("div", "", "caused", row);

@@ -1,12 +1,12 @@
-// A wrong function in the playground. If a stored script shows a guarantee break with it, that
-// script is played. Then the visitor takes over.
+// Shows a learner's wrong function in the playground. It plays the first of the exercise's stored
+// scripts that breaks a guarantee of Raft with this function. Then the visitor takes over.
 import {tag} from "./dom.js";
 import {Screen} from "./screen.js";
 import {Session} from "./session.js";
 
 const WITHOUT_SCRIPT = {text: "Find commands that show what it does wrong.", lines: ["cluster 3"]};
 
-/** Runs lines up to the first mistake: a crash may have made it one. Returns the last report. */
+/** Runs lines until the engine rejects one, as it may after a crash. Returns the last report. */
 async function play(runner, lines) {
   let last = null;
   for (const line of lines) {
@@ -16,6 +16,7 @@ async function play(runner, lines) {
   return last;
 }
 
+/** Returns the first script that breaks a guarantee, or else a default. `judge` sets the goal. */
 async function scriptFor(program, judge, scripts) {
   for (const script of scripts) {
     const session = new Session(program);

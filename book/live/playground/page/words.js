@@ -1,9 +1,10 @@
-// The words of the playground's language, for buttons. They come from the engine's help, in which
-// a form is such as "put KEY VALUE [at N]".
+// Chooses the words for the prompt's buttons. They come from the engine's help, in which each row
+// (a usage) has a `form` such as "put KEY VALUE [at N]".
 
 const verbOf = ({form}) => form.match(/^[a-z ]*[a-z]/)[0];
 const COLORS = ["red", "blue", "green"];
 
+/** Returns the words to offer for each placeholder of a form. */
 function examplesOf({nodes}, verb, {keys = [], values: named = []}) {
   const ids = nodes.map(({id}) => id), last = Math.max(0, ...ids);
   const stored = nodes.flatMap(({store}) => Object.entries(store));
@@ -18,14 +19,14 @@ function examplesOf({nodes}, verb, {keys = [], values: named = []}) {
   };
 }
 
-/** The commands' first words. */
+/** Returns the name of each command. */
 export const verbsOf = (usages) => [...new Set(usages.map(verbOf))];
 
-/** The rows of the help for a command that has been begun. */
+/** Returns the usages of the command with which the text `begun` starts. */
 export const usagesOf = (usages, begun) =>
   usages.filter((usage) => `${begun.toLowerCase()} `.startsWith(`${verbOf(usage)} `));
 
-/** What may follow the first words of these rows, in this cluster. A mission has `names`. */
+/** Returns the arguments to offer for these usages. `names` has a mission's keys and values. */
 export function argumentsOf(usages, cluster, names) {
   return [...new Set(usages.flatMap((usage) => {
     const verb = verbOf(usage), examples = examplesOf(cluster, verb, names);

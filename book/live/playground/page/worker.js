@@ -1,5 +1,5 @@
-// The engine's thread. Its first message has the program, compiled or as an address, and each
-// further one has a line of commands. See session.js.
+// The Web Worker that runs the playground's engine: see session.js. The first message is the
+// program, compiled or as a URL, and each further message is a line of commands.
 import {loadEngine} from "./engine.js";
 
 async function load(program) {

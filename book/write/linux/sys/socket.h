@@ -1,5 +1,6 @@
-// Linux's <sys/socket.h>, for a web page: WASI's, and what that lacks. Each
-// exercise with system calls includes it, so it also fills their other gaps.
+// Linux's <sys/socket.h>, for a web page: WASI's header, plus the declarations
+// that it lacks. Each exercise with system calls includes this file, so it also
+// adds the missing error numbers and thread functions.
 #pragma once
 
 #include <errno.h>

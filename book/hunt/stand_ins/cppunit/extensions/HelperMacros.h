@@ -1,4 +1,5 @@
-// Of this header, the clusters of tests/paper use only the assertions.
+// Replaces CppUnit's header in a web page. The test clusters of tests/paper
+// include it, but use only its assertions.
 #pragma once
 
 #include "learn/hunts/assertion.h"

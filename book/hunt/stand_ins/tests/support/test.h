@@ -1,4 +1,5 @@
-// TEST(claim) { ... } for a web page, without CppUnit: runner.cc runs it.
+// Replaces tests/support/test.h in a web page. It defines TEST(claim) { ... }
+// without CppUnit, and book/hunt/runner.cc runs the tests.
 #pragma once
 
 namespace raft {
@@ -12,7 +13,7 @@ struct Test {
 
 using Fixture = Test;
 
-// Adds a test to those of runner.cc.
+// The constructor adds a test to the list in runner.cc.
 struct Registration {
   Registration(const char* name, Test* (*make)());
 };
@@ -22,7 +23,8 @@ Test* make_test() {
   return new T;
 }
 
-// It ends with "[T = raft::hunt::the_claim]".
+// Returns a text that ends with "[T = raft::hunt::the_claim]", from which
+// hunt_program.js takes the test's name.
 template <class T>
 const char* name_of_test() {
   return __PRETTY_FUNCTION__;
