@@ -2,9 +2,9 @@
 // button for a short write until the question below the diagram has been answered.
 import {$, button, tag} from "./dom.js";
 
-const ROOM_KB = 8, LARGE_KB = 12, READ_KB = 2, TICK_MS = 600;
+const CAPACITY_KB = 8, LARGE_KB = 12, READ_KB = 2, TICK_MS = 600;
 
-let waiting = 0, isFrozen = false, ticksToRest = 0;
+let bufferedKb = 0, isFrozen = false, pausedTicks = 0;
 
 const picture = tag("div", "", "pipe", $("buffer"));
 function drawNode(role, id) {
@@ -14,34 +14,35 @@ function drawNode(role, id) {
 }
 drawNode("leader", 1);
 const middle = tag("div", "", "", picture), cells = tag("div", "", "cells", middle);
-for (let i = 0; i < ROOM_KB; ++i) tag("i", "", "", cells);
-const filling = tag("small", "", "", middle), follower = drawNode("follower", 2);
+for (let i = 0; i < CAPACITY_KB; ++i) tag("i", "", "", cells);
+const fillLabel = tag("small", "", "", middle), follower = drawNode("follower", 2);
 const call = tag("code", "", "", tag("p", "", "call", $("buffer")));
-const told = tag("p", "", "told", $("buffer"));
-told.setAttribute("role", "status");
+const statusLine = tag("p", "", "told", $("buffer"));
+statusLine.setAttribute("role", "status");
 
 function tell(text) {
-  if (told.textContent !== text) told.textContent = text;
+  if (statusLine.textContent !== text) statusLine.textContent = text;
 }
 
 /** Simulates send(2), and redraws. Returns how many KB the kernel has accepted. */
 function send(size) {
-  const taken = Math.min(size, ROOM_KB - waiting);
-  waiting += taken;
+  const taken = Math.min(size, CAPACITY_KB - bufferedKb);
+  bufferedKb += taken;
   call.textContent = `send(${size} KB) → ${taken ? `${taken} KB` : "-1, EAGAIN"}`;
   call.className = taken === size ? "" : "refused";
-  [...cells.children].forEach((cell, i) => cell.classList.toggle("full", i >= ROOM_KB - waiting));
-  filling.textContent = `send buffer: ${waiting} of ${ROOM_KB} KB`;
+  [...cells.children].forEach((cell, i) =>
+    cell.classList.toggle("full", i >= CAPACITY_KB - bufferedKb));
+  fillLabel.textContent = `send buffer: ${bufferedKb} of ${CAPACITY_KB} KB`;
   return taken;
 }
 
 function tick() {
-  if (ticksToRest-- > 0) return;
-  if (!isFrozen) waiting = Math.max(0, waiting - READ_KB);
+  if (pausedTicks-- > 0) return;
+  if (!isFrozen) bufferedKb = Math.max(0, bufferedKb - READ_KB);
   const isTaken = send(1) > 0;
   if (!isTaken) tell("The buffer is full, so the leader has to wait. That is backpressure.");
   else if (isFrozen) tell("The follower reads nothing. Yet send succeeds: the buffer has room.");
-  else if (waiting > 1) tell("The follower reads again, and that makes room.");
+  else if (bufferedKb > 1) tell("The follower reads again, and that makes room.");
   else tell("The leader sends small messages, and the follower reads them as they come.");
 }
 
@@ -50,13 +51,13 @@ function toggle() {
   freeze.textContent = isFrozen ? "Let the follower read" : "Freeze the follower";
   follower.textContent = isFrozen ? "frozen" : "follower";
   follower.parentElement.classList.toggle("down", isFrozen);
-  ticksToRest = 0;
+  pausedTicks = 0;
   tick();
 }
 
 function sendLarge() {
   const taken = send(LARGE_KB);
-  ticksToRest = 8;  // Gives the visitor time to read the message.
+  pausedTicks = 8;  // Gives the visitor time to read the message.
   tell(taken ? `A short write: the kernel takes ${taken} KB, and reports no error. The other ${
     LARGE_KB - taken} KB are still the leader's to send.` : "Not one byte fits, so send fails.");
 }

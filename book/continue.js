@@ -5,7 +5,7 @@ import {STEPS} from "./steps.js";
 const $ = (id) => document.getElementById(id);
 const countOf = (all, isDone) => Object.values(all).filter(isDone).length;
 
-async function offer() {
+async function offerImport() {
   const carried = await carriedBy(location.hash).catch(() => null);
   $("bring").hidden = !carried;
   if (!carried) {
@@ -24,5 +24,5 @@ async function offer() {
   };
 }
 
-addEventListener("hashchange", offer);
-offer();
+addEventListener("hashchange", offerImport);
+offerImport();

@@ -12,14 +12,14 @@ from learn.web.builder import ROOT, run
 
 _STYLE = "<style>body > header { margin: -1rem -1rem 1rem; }</style>"
 # Earlier releases had pages with these names. They redirect to the diffs of stages 1 to 8.
-_FORMERLY = ("chapter-1b", "two-frozen", "chapter-3d", "chapter-4c", "chapter-5b", "chapter-6d",
+_REDIRECTS = ("chapter-1b", "two-frozen", "chapter-3d", "chapter-4c", "chapter-5b", "chapter-6d",
              "chapter-7e", "two-pre-votes")
 
 
-def _make(page: pathlib.Path, words: list[str], back: str) -> None:
+def _make(page: pathlib.Path, arguments: list[str], back: str) -> None:
     """Writes `page`, which loads the gzipped output of `tools/stages.py diff` with these
     `arguments`. `back` is the target of its Back button."""
-    run("python3", "tools/stages.py", "diff", *words, "--no-open", "--html", page)
+    run("python3", "tools/stages.py", "diff", *arguments, "--no-open", "--html", page)
     header = f'<body>{_STYLE}<header><a class="button" href="../{back}">Back</a></header>'
     page.write_bytes(page.read_bytes().replace(b"<body>", header.encode(), 1))
     look.dress(page)
@@ -33,7 +33,7 @@ def main(directory: str) -> None:
     out.mkdir(exist_ok=True)
     for stage in site.COURSE.stages:
         _make(out / f"{stage[5]}.html", [stage, "--all"], f"{stage}/README.html")
-    for number, name in enumerate(_FORMERLY, 1):
+    for number, name in enumerate(_REDIRECTS, 1):
         (out / f"{name}.html").write_text(
             f'<meta http-equiv="refresh" content="0; url={number}.html">\n', encoding="utf-8")
 

@@ -10,7 +10,7 @@ const $ = (id) => document.getElementById(id);
 const all = (selector) => [...document.querySelectorAll(selector)];
 const nameOf = ({step, level}) => level || step;
 const ownScore = (step) => step.level ? movesOf(step.level) : Number(isDone(step));
-const many = (count, word) => `${count} ${word}${count === 1 ? "" : "s"}`;
+const plural = (count, word) => `${count} ${word}${count === 1 ? "" : "s"}`;
 
 /** Parses the value of "#done=". Returns a function that gives a step's score, or 0. */
 function sharedScore(shared) {
@@ -18,34 +18,35 @@ function sharedScore(shared) {
   return (step) => /^\d{1,4}$/.test(scores.get(nameOf(step))) ? +scores.get(nameOf(step)) : 0;
 }
 
-function headline(who) {
+function headline(subject) {
   const done = (id) => all(`#${id} li:has(.committed)`);
-  const ways = done("broke").length, functions = done("repaired").length;
+  const levelsWon = done("broke").length, functions = done("repaired").length;
   const bugs = done("caught").reduce((sum, row) => sum + Number(row.dataset.bugs), 0);
-  const deeds = [ways && `broke a cluster in ${many(ways, "way")}`,
-    functions && `repaired ${many(functions, "function")}`,
-    bugs && `caught ${many(bugs, "bug")}`].filter(Boolean);
-  return deeds.length ? `${who} ${new Intl.ListFormat("en").format(deeds)}.`
+  const achievements = [levelsWon && `broke a cluster in ${plural(levelsWon, "way")}`,
+    functions && `repaired ${plural(functions, "function")}`,
+    bugs && `caught ${plural(bugs, "bug")}`].filter(Boolean);
+  return achievements.length ? `${subject} ${new Intl.ListFormat("en").format(achievements)}.`
     : "The cluster is still unbroken.";
 }
 
-function drawDeed(row, score, isOwn) {
-  const {feat} = row.dataset, [stamp, goal, lesson, dare] = row.querySelectorAll("small, p");
-  const won = feat ? `${feat} in ${many(score, "move")}` : "done";
+function drawAchievement(row, score, isOwn) {
+  const {feat} = row.dataset, [stamp, goal, lesson, challenge] = row.querySelectorAll("small, p");
+  const won = feat ? `${feat} in ${plural(score, "move")}` : "done";
   stamp.textContent = score ? won : "still open";
   // A lesson would spoil a step that this visitor has not done.
   goal.hidden = isOwn && score > 0;
   lesson.hidden = !goal.hidden;
-  if (dare) dare.hidden = !goal.hidden;
+  if (challenge) challenge.hidden = !goal.hidden;
 }
 
 function drawEnding() {
   const shared = new URLSearchParams(location.hash.slice(1)).get("done"), isOwn = shared === null;
   const scoreOf = isOwn ? ownScore : sharedScore(shared);
   markEntries((step) => scoreOf(step) > 0);
-  for (const row of all("#deeds li")) drawDeed(row, scoreOf(row.firstChild.dataset), isOwn);
+  for (const row of all("#deeds li")) drawAchievement(row, scoreOf(row.firstChild.dataset), isOwn);
   const later = all("#later .committed").length;
-  $("later").firstChild.textContent = later ? `And ${many(later, "step")} after the evening.` : "";
+  $("later").firstChild.textContent =
+    later ? `And ${plural(later, "step")} after the evening.` : "";
   $("headline").textContent = headline(isOwn ? "You" : "Your friend");
   $("own").hidden = !isOwn;
   $("invitation").hidden = isOwn;

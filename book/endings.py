@@ -6,7 +6,7 @@ endings.js marks the achievements that the visitor has earned.
 import html
 import json
 
-from book import cards, marks
+from book import cards, markup
 from learn.hunts import ladder
 from learn.path import site
 from learn.path.steps import Step, duration
@@ -32,26 +32,26 @@ def ten_minutes_html() -> str:
 <p>These clusters were early versions of the course's server. Next you make one elect two leaders
 and lose a write, and then repair it in C++. That takes about three hours, and you can stop at
 any step. The puzzles work on a phone; for the C++, a laptop is better.</p>
-{_go(following, f"Next: {following.title}")}{_carry(following)}""")
+{_next_button(following, f"Next: {following.title}")}{_carry_button(following)}""")
 
 
 def evening_html() -> str:
     more = site.more_raft()
     first = next(one for one in site.path()[len(site.evening()):] if one.in_browser)
     rows = "".join(
-        f'<li>{marks.entry_html(one)}<a href="{site.address(one)}">{html.escape(one.title)}</a> '
-        f"<small>{marks.kind_of(one)}, {duration(one.minutes)}</small></li>" for one in more)
+        f'<li>{markup.entry_html(one)}<a href="{site.address(one)}">{html.escape(one.title)}</a> '
+        f"<small>{markup.kind_of(one)}, {duration(one.minutes)}</small></li>" for one in more)
     return _page(site.EVENING, site.path(), f"""<h2>Two ways on</h2><div id="ways">
 <div data-way="more"><h3>More Raft, right here</h3>
 <p>Without the chapters: more levels, missions in which you command a cluster, and hunts for
 bugs, some of which real projects have had.</p>
-{_go(more[0], "More Raft")}
+{_next_button(more[0], "More Raft")}
 <details><summary>All of them</summary><ul class="steps">{rows}</ul></details></div>
 <div data-way="whole"><h3>The whole course</h3>
 <p>From stage 0 on, it builds the server that you have broken: from one socket to a cluster that
 replaces its own machines. Most steps run on this site; in a terminal, all do.</p>
-{_go(first, "Begin with stage 0")}</div></div>
-{_carry(first)}{cards.door_html("./", first.id)}""")
+{_next_button(first, "Begin with stage 0")}</div></div>
+{_carry_button(first)}{cards.terminal_box_html("./", first.id)}""")
 
 
 def continue_html() -> str:
@@ -60,7 +60,7 @@ def continue_html() -> str:
 <p id="carried" role="status"></p>
 <p><button id="bring" class="go" hidden>Bring my progress here, and continue</button></p>
 <p><a id="map" href="{site.MAP}">The map of your course</a></p>
-{marks.script_html("continue", "./")}"""
+{markup.script_html("continue", "./")}"""
 
 
 def _page(length: str, counted: list[Step], onward: str) -> str:
@@ -68,24 +68,25 @@ def _page(length: str, counted: list[Step], onward: str) -> str:
     `counted`; those of a later length appear only when they are done. `onward` is the HTML
     below."""
     own = site.up_to(length)
-    deeds = dict.fromkeys(_LISTS, "")
+    rows = dict.fromkeys(_LISTS, "")
     for step in counted:
-        if deed := _deed(step, step in own):
-            deeds[deed[0]] += deed[1]
-    lists = "".join(f'<div id="{name}"><h2>{title}</h2><ul class="steps">{deeds[name]}</ul></div>'
+        if achievement := _achievement(step, step in own):
+            list_id, row = achievement
+            rows[list_id] += row
+    lists = "".join(f'<div id="{name}"><h2>{title}</h2><ul class="steps">{rows[name]}</ul></div>'
                     for name, title in _LISTS.items())
-    later = "".join(map(marks.entry_html, counted[len(own):]))
+    later = "".join(map(markup.entry_html, counted[len(own):]))
     return f"""<div class="banner"><small>{length} with Raft</small>
-<h1 id="headline">{length} with Raft</h1>{marks.log_html(own)}
+<h1 id="headline">{length} with Raft</h1>{markup.log_html(own)}
 <p id="later"><small></small><span hidden>{later}</span></p></div>
 <p id="invitation" hidden>Raft keeps a cluster's data safe when machines fail. This course lets you
 break it, and repair it.<a class="button go next" href="./">Try it: ten minutes, no code</a></p>
 <div id="deeds">{lists}</div>
 <div id="own"><p><button id="share">Share this page</button></p>{onward}</div>
-{marks.script_html("endings", "./")}"""
+{markup.script_html("endings", "./")}"""
 
 
-def _deed(step: Step, is_own: bool) -> tuple[str, str] | None:
+def _achievement(step: Step, is_own: bool) -> tuple[str, str] | None:
     """Returns the id of the list to which a step belongs, and the step's row, with its goal and its
     lesson. Returns None for a step that is no achievement. `is_own` says whether the step belongs
     to the page's length."""
@@ -102,20 +103,22 @@ def _deed(step: Step, is_own: bool) -> tuple[str, str] | None:
         lesson = f"Your tests guard these rules: {'; '.join(rules)}."
     else:
         return None
+    challenge = ""
+    if name == "broke":
+        challenge = '<p class="dare" hidden><button>Challenge a friend</button></p>'
     return name, (
         f'<li class="{"" if is_own else "later"}" data-bugs="{bugs}" '
-        f'data-feat="{html.escape(level.get("feat", ""))}">{marks.entry_html(step)}'
+        f'data-feat="{html.escape(level.get("feat", ""))}">{markup.entry_html(step)}'
         f'<a href="{site.address(step)}">{html.escape(step.title)}</a> <small></small>'
-        f'<p class="goal">{marks.text_html(goal)}</p>'
-        f'<p class="lesson" hidden>{marks.text_html(lesson)}</p>'
-        + '<p class="dare" hidden><button>Challenge a friend</button></p>' * (name == "broke")
-        + "</li>")
+        f'<p class="goal">{markup.text_html(goal)}</p>'
+        f'<p class="lesson" hidden>{markup.text_html(lesson)}</p>{challenge}</li>')
 
 
-def _go(step: Step, words: str) -> str:
+def _next_button(step: Step, words: str) -> str:
     return f'<a class="button go next" href="{site.address(step)}">{html.escape(words)}</a>'
 
 
-def _carry(step: Step) -> str:
+def _carry_button(step: Step) -> str:
+    """Returns a button that copies a link with all progress, to continue at `step` elsewhere."""
     return (f'<p><button id="carry" data-next="{step.id}">Continue on another device</button> '
             "<small>by a link with all your progress and code</small></p>")

@@ -3,25 +3,25 @@ import html
 import itertools
 import re
 
-from book import marks
+from book import markup
 from learn.path import site, table
 from learn.path.steps import Step, duration
 
 # The icons of "Ten minutes" and "An evening". A chapter's icon is its number.
-_SIGNS = "\u25b6\u263e"
+_ICONS = "\u25b6\u263e"
 
 
 def map_html() -> str:
-    chapters = "".join(_chapter(name, steps) for name, steps in marks.chapters().items())
-    return f'<p id="continue"></p>{chapters}{marks.script_html("map", "../")}'
+    chapters = "".join(_chapter(name, steps) for name, steps in markup.chapters().items())
+    return f'<p id="continue"></p>{chapters}{markup.script_html("map", "../")}'
 
 
 def _chapter(name: str, steps: list[Step]) -> str:
     if name in table.PAGES:
         page = (site.COURSE.root / table.PAGES[name][1]).read_text(encoding="utf-8")
-        sign, title = re.findall(r"\A# Stage (\d+): (.*)", page)[0]
+        icon, title = re.findall(r"\A# Stage (\d+): (.*)", page)[0]
     else:
-        sign, title = _SIGNS[list(table.LENGTHS).index(name)], name
+        icon, title = _ICONS[list(table.LENGTHS).index(name)], name
     ideas = "".join(
         f'<div><h3>{html.escape(idea)}</h3><ul class="steps">{"".join(map(_row, same))}</ul></div>'
         for idea, same in itertools.groupby(steps, lambda one: one.idea))
@@ -29,17 +29,18 @@ def _chapter(name: str, steps: list[Step]) -> str:
         ending, words, _ = site.ENDINGS[name]
         ideas += f'<p><a href="../{ending}">{words}</a></p>'
     time = duration(sum(step.minutes for step in steps if step.kind != "project"))
-    return (f'<details class="chapter"><summary><span class="disc {marks.term_of(steps[0])}">{sign}'
-            f'</span><b>{html.escape(title)}</b><small><span class="count"></span>{len(steps)}'
-            f"</small>{marks.log_html(steps)}<small>{time}</small></summary>"
+    return (f'<details class="chapter"><summary>'
+            f'<span class="disc {markup.color_of(steps[0])}">{icon}</span>'
+            f'<b>{html.escape(title)}</b><small><span class="count"></span>{len(steps)}'
+            f"</small>{markup.log_html(steps)}<small>{time}</small></summary>"
             f'<div class="ideas">{ideas}</div></details>')
 
 
 def _row(step: Step) -> str:
     anchor = "" if site.has_card(step) else f' id="{step.id}"'
     place = "" if step.in_browser else ", in a terminal"
-    entry = marks.entry_html(step, text=str(site.path().index(step) + 1))
+    entry = markup.entry_html(step, text=str(site.path().index(step) + 1))
     way = "more" if step in site.more_raft() else "whole" if step.in_browser else "terminal"
     return (f'<li{anchor} data-way="{way}">{entry}<a href="../{site.address(step)}">'
-            f"{html.escape(step.title)}</a> <small>{marks.kind_of(step)}, "
+            f"{html.escape(step.title)}</a> <small>{markup.kind_of(step)}, "
             f"{duration(step.minutes)}{place}</small></li>")

@@ -3,23 +3,23 @@ and "Next" links for the steps, the map, and the menu. README.md explains the te
 import html
 import re
 
-from book import cards, marks
+from book import cards, markup
 from book.map import map_html
 from learn.path import site, table
 from learn.path.predictions import OPENING
 from learn.path.steps import Step
 
-_AT_HOME = "\n## On your machine\n"
-_RAW = "\n```{raw} html\n%s\n```\n"
+_TERMINAL_HEADING = "\n## On your machine\n"
+_RAW_HTML = "\n```{raw} html\n%s\n```\n"
 # A chapter's opening table, and its first commands, up to the next heading, question or step.
-_CARD = re.compile(r"^\| \| \|\n(?:\|.*\n)+", re.MULTILINE)
+_OPENING_TABLE = re.compile(r"^\| \| \|\n(?:\|.*\n)+", re.MULTILINE)
 _COMMANDS = re.compile(r"^## Run it in 60 seconds\n(.*?)(?=^## |^\*\*Predict|^<p class=\"stop)",
                        re.MULTILINE | re.DOTALL)
 # The script of an interactive diagram, by the id of the step that shows it before its first
 # question.
-_TOYS = {"full-buffers": "buffer"}
-_TREE = "\n```{toctree}\n:hidden:\n:glob:\n%s\n\n%s\n```\n"
-TESTS_OF_STAGES = _TREE % ("", "../stage*/TESTS")  # The menu folds them into one entry.
+_DIAGRAMS = {"full-buffers": "buffer"}
+_TOCTREE = "\n```{toctree}\n:hidden:\n:glob:\n%s\n\n%s\n```\n"
+TESTS_OF_STAGES = _TOCTREE % ("", "../stage*/TESTS")  # The menu folds them into one entry.
 # Pages that the README's tables leave out, by their group.
 _UNLISTED = {"Networks": ["common/net/README"], "Testing": ["tests/*", "tests/playground/README"],
              "Reference": ["stage*/EXTRAS", "book/scenes", "learn/levels/README", "learn/practice/exercises/README",
@@ -39,21 +39,23 @@ def with_steps(name: str, page: str) -> str:
                 text = text.rpartition("\nNext: ")[0]
             # The experiment is the next step, and has its command.
             text = re.sub(r"```sh\n\./practice break \S+\n```", "", text)
-            if toy := _TOYS.get(step.id):
-                text = text.replace(OPENING, f'<div id="{toy}"></div>{marks.script_html(toy, top)}'
-                                    f"\n\n{OPENING}", 1)
-            anchor = f'\n\n<div id="{step.id}" class="stretch">{marks.banner_html(step)}</div>\n\n'
+            if diagram := _DIAGRAMS.get(step.id):
+                text = text.replace(OPENING, f'<div id="{diagram}"></div>'
+                                    f"{markup.script_html(diagram, top)}\n\n{OPENING}", 1)
+            anchor = f'\n\n<div id="{step.id}" class="stretch">{markup.banner_html(step)}</div>\n\n'
             text = anchor + text if start else text.replace("\n", anchor, 1)  # The title stays first.
             whole = f'<a class="whole" href="#after-{step.id}">Show the whole page</a>'
-            onward = marks.next_html(step, top) + marks.passed_html(step, top) + _put_off(step, top)
+            onward = (markup.next_html(step, top) + markup.passed_html(step, top)
+                      + _skip_topic_html(step, top))
             lines[start:end] = [text, f'\n<p class="stop" id="after-{step.id}">{onward}{whole}</p>\n']
     page = "\n".join(lines)
     if f"{name}.html" == site.MAP:
-        page = page.replace("\n", f"\n{_RAW % map_html()}", 1) + _RAW % cards.cards_html()
+        page = page.replace("\n", f"\n{_RAW_HTML % map_html()}", 1) + _RAW_HTML % cards.cards_html()
     if re.fullmatch(r"stage\w+/README", name):
         page = _folded(page)
     if name == "README":
-        page = page.replace(_AT_HOME, _AT_HOME + _RAW % cards.door_html("./"))
+        box = _RAW_HTML % cards.terminal_box_html("./")
+        page = page.replace(_TERMINAL_HEADING, _TERMINAL_HEADING + box)
     return page
 
 
@@ -74,7 +76,7 @@ def with_links_to_steps(page: str, top: str) -> str:
     return re.sub(r"`(?P<command>\./practice )?(?P<name>\d\.\d+|hunt \w|mission [\w-]+|quiz)`", link, page)
 
 
-def _put_off(step: Step, top: str) -> str:
+def _skip_topic_html(step: Step, top: str) -> str:
     """Returns a link that skips the step's topic, or "" if the topic is not optional."""
     if step.idea not in table.OPTIONAL:
         return ""
@@ -85,7 +87,7 @@ def _put_off(step: Step, top: str) -> str:
 
 def _folded(chapter: str) -> str:
     """Folds a chapter's opening table and first commands, so that its problem comes first."""
-    chapter = _CARD.sub(r'<details class="aside"><summary>What this stage can do</summary>'
+    chapter = _OPENING_TABLE.sub(r'<details class="aside"><summary>What this stage can do</summary>'
                         r"\n\n\g<0>\n</details>\n", chapter, count=1)
     return _COMMANDS.sub(r'<details class="aside" id="run-it-in-60-seconds"><summary>Run it on your '
                          r"machine</summary>\n\1\n</details>\n\n", chapter, count=1)
@@ -100,5 +102,6 @@ def menu(readme: str) -> str:
         on_path = [step.page for step in site.path() if step.stretch and step.subject == group.lower()]
         pages = re.findall(r"(\S+)\.md", " ".join(on_path + re.findall(r"\]\((\S+)\)", rows)))
         pages = list(dict.fromkeys([page for page in pages if "EXTRAS" not in page] + _UNLISTED.get(group, [])))
-        trees += _TREE % (f":caption: {group}", "\n".join(sorted(pages, key=lambda page: f"{page}.html" != site.MAP)))
+        map_first = sorted(pages, key=lambda page: f"{page}.html" != site.MAP)
+        trees += _TOCTREE % (f":caption: {group}", "\n".join(map_first))
     return trees

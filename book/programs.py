@@ -48,7 +48,7 @@ def _fill(out: pathlib.Path, copied: str, written: dict[str, str]) -> None:
         (out / name).write_text(text, encoding="utf-8")
 
 
-def _make_live(builder: Builder, out: pathlib.Path, stages: list[str], level: str) -> None:
+def _make_live(builder: Builder, out: pathlib.Path, stages: list[str], optimization: str) -> None:
     """Builds live/: the console's page, and a cluster for each of `stages`."""
     known = {one[5]: {"stage": one, "has": COURSE["what_has"](one)} for one in COURSE["LOG_STAGES"]}
     scenes = [_read(one) for one in files("learn/console/scenes/*.json")]
@@ -63,10 +63,11 @@ def _make_live(builder: Builder, out: pathlib.Path, stages: list[str], level: st
     page = re.sub(r"<h1.*\n|.*look.css.*\n", "", _read(out / "console.html"))
     page = page.replace("</head>", _STYLE + "</head>")
     (out / "console.html").unlink()
-    early = "".join(f'<link rel="modulepreload" href="{one.name}">'
+    preloads = "".join(f'<link rel="modulepreload" href="{one.name}">'
                     for one in sorted(out.glob("*.js")) if one.name != "opened.js")
     (out / "index.html").write_text(
-        page.replace("</head>", f"{_HEAD}{early}</head>").replace("<main>", _NO_SCRIPT + "<main>")
+        page.replace("</head>", f"{_HEAD}{preloads}</head>")
+        .replace("<main>", _NO_SCRIPT + "<main>")
         .replace("Raft console</", "A live cluster</"), encoding="utf-8")
     # Stage 2 can't run in a browser, so its page replays a recording of real processes. The
     # recording is the JSON that the console's "Save" button writes.
@@ -77,10 +78,13 @@ def _make_live(builder: Builder, out: pathlib.Path, stages: list[str], level: st
         encoding="utf-8")
     for file in out.glob("*.html"):
         look.dress(file)
-    for program in [builder.link(out / f"stage{one[5]}.wasm", [builder.compile(
-            f"live/{one}{level}.o", one, files(_CLUSTER) + files(SERVER) + core_of(one), level)])
-            for one in reversed(stages)]:  # The last stages take longest.
-        program.result()
+    programs = []
+    for stage in reversed(stages):  # The last stages take longest, so they start first.
+        sources = files(_CLUSTER) + files(SERVER) + core_of(stage)
+        compiled = builder.compile(f"live/{stage}{optimization}.o", stage, sources, optimization)
+        programs.append(builder.link(out / f"stage{stage[5]}.wasm", [compiled]))
+    for program in programs:
+        program.result()  # Waits for the build, and raises its error.
 
 
 def _make_ask(builder: Builder, out: pathlib.Path, rules: dict[str, str]) -> None:
@@ -95,10 +99,13 @@ def _make_ask(builder: Builder, out: pathlib.Path, rules: dict[str, str]) -> Non
     sources += files(f"{STAGES[6]}/raft/*.cc")
     sources += files("book/ask/ask_page.cc learn/web/without_system.cc common/json_writer.cc")
     cores = {"ask": None} | {name: mutant_of(STAGES[6], name) for name in rules}
-    for program in [builder.link(out / f"{name}.wasm", [builder.compile(
-            f"ask/{name}.o", STAGES[6], sources, "-O1", f"-I{STAGES[6]}/raft", mutant=mutant)])
-            for name, mutant in cores.items()]:
-        program.result()
+    programs = []
+    for name, mutant in cores.items():
+        compiled = builder.compile(f"ask/{name}.o", STAGES[6], sources, "-O1",
+                                   f"-I{STAGES[6]}/raft", mutant=mutant)
+        programs.append(builder.link(out / f"{name}.wasm", [compiled]))
+    for program in programs:
+        program.result()  # Waits for the build, and raises its error.
 
 
 def _kit(builder: Builder, stage: str, work: pathlib.Path) -> dict[str, Object]:
@@ -109,10 +116,10 @@ def _kit(builder: Builder, stage: str, work: pathlib.Path) -> dict[str, Object]:
     places = [f"-iquote{stage}/{one}" for one in ("raft", "store", "disk", "replica")]
     places += [f"-iquoteoperations/{stage}/{one}" for one in ("guard", "extras")]
 
-    def add(name: str, sources: list[str], *options: str, is_changed: bool = True) -> None:
+    def add(name: str, sources: list[str], *options: str, uses_overlay: bool = True) -> None:
         kit[f"{stage}/{name}.o"] = builder.compile(  # The simulator runs 200 times for a verdict.
             f"kits/{stage}/{name}.o", stage, sources, "-O2", *options,
-            overlay=work if is_changed else None)
+            overlay=work if uses_overlay else None)
 
     if trials:  # The socket exercises, and the simulated kernel that judges them.
         add("trials", trials + files(
@@ -128,10 +135,10 @@ def _kit(builder: Builder, stage: str, work: pathlib.Path) -> dict[str, Object]:
     if stage in wasm.PLAYABLE:
         kit |= {f"{stage}/{name}": built for name, built in wasm.engine_of(builder, stage).items()}
     if stage == STAGES[6]:  # See book/write/page/attack.js.
-        add("level", ["learn/levels/servers.cc"], "-fno-access-control", is_changed=False)
+        add("level", ["learn/levels/servers.cc"], "-fno-access-control", uses_overlay=False)
     if has["log"]:
-        add("live", files(_CLUSTER) + files(SERVER), is_changed=False)
-        places.append("-fwasm-exceptions")  # The simulator's disks throw some.
+        add("live", files(_CLUSTER) + files(SERVER), uses_overlay=False)
+        places.append("-fwasm-exceptions")  # The simulator's disks throw exceptions.
         add("sim", ["tests/sim/sim_trace_file.cc"] + files(SERVER) + files(
             "book/write/trial.cc tests/sim/{fault_plan,invariants*,sim}.cc",
             "tests/sim/sim_{clients,copy,faults,first_leaders,network,options,steps}.cc"),
@@ -193,9 +200,9 @@ def _make_write(builder: Builder, out: pathlib.Path, work: pathlib.Path) -> None
     sources = files("book/{write,hunt}/{*.*,page/*} book/programs.py learn/web/*.py",
                     "book/live/playground/wasm.py learn/console/page/dom.js",
                     "tests/sim/mutants.* tools/stages.bzl")
-    recipe = [digest(work, work.rglob("*")),
+    cache_key = [digest(work, work.rglob("*")),
               digest(ROOT, (ROOT / one for one in sources if "_test." not in one))]
-    shutil.copytree(builder.cached("write", recipe, make), out, dirs_exist_ok=True)
+    shutil.copytree(builder.cached("write", cache_key, make), out, dirs_exist_ok=True)
     for file in out.glob("*.html"):
         look.dress(file)
 
@@ -207,7 +214,8 @@ def main(directory: str, *words: str) -> None:
     with tempfile.TemporaryDirectory() as work, contextlib.closing(Builder()) as builder:
         if "--sample" in words:
             rule = "commit_without_own_term"
-            _make_live(builder, out / "live", [STAGES[6], STAGES[8]], "-O1")  # It compiles faster.
+            # -O1 compiles faster than -Oz.
+            _make_live(builder, out / "live", [STAGES[6], STAGES[8]], "-O1")
             _make_ask(builder, out / "ask", {rule: rules[rule]})
             return
         _make_live(builder, out / "live", COURSE["LOG_STAGES"], "-Oz")

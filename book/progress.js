@@ -12,7 +12,7 @@ for (const [name, step] of Object.entries(FORMERLY)) {
 /** Returns the fewest moves with which the visitor has won a level; 0 if it is not won. */
 export const movesOf = (level) => Number(parsed("raft-levels")[level]?.best) || 0;
 
-/** Returns whether a step is done. Takes the dataset of an entry_html() of marks.py. */
+/** Returns whether a step is done. Takes the dataset of an entry_html() of markup.py. */
 export function isDone({step, level, editor}) {
   if (level) return movesOf(level) > 0;
   return editor ? Boolean(parsed(`write ${step}`).isDone) : isFinished(step);
@@ -21,13 +21,13 @@ export function isDone({step, level, editor}) {
 /** Draws each step that is done as a committed entry. */
 export function markEntries(isCommitted = isDone) {
   for (const entry of document.querySelectorAll(".entry[data-step]")) {
-    const is = entry.classList.toggle("committed", isCommitted(entry.dataset));
-    entry.ariaLabel = is ? "Done" : "Open";
+    const isMarked = entry.classList.toggle("committed", isCommitted(entry.dataset));
+    entry.ariaLabel = isMarked ? "Done" : "Open";
   }
 }
 
 /** Returns all progress, in the format that learn/path/importing.py reads. */
-export function everything() {
+export function allProgress() {
   const written = {};
   for (const name of namesAfter("write ")) {
     const {text, isDone = false, passed = text} = parsed(`write ${name}`);

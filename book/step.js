@@ -27,7 +27,7 @@ function showStep() {
 
 // Turns a question's options into buttons. `run` is the <details> after the options, with a
 // recorded run and a reason for each option. A click reveals both, and calls onAnswer().
-function ask(run, onAnswer) {
+function makeInteractive(run, onAnswer) {
   const options = run.previousElementSibling, reasons = [...run.lastElementChild.children];
   const answer = reasons.findIndex((reason) => reason.textContent.startsWith("Yes"));
   const buttons = [...options.children].map((option, chosen) => {
@@ -70,7 +70,7 @@ function between(first, last) {
 }
 
 // Hides the text from the first unanswered question to `stop`, because it would reveal the answer.
-function veil(runs, stop, isDone) {
+function hideAfterOpenQuestion(runs, stop, isDone) {
   const open = !isDone && runs.find((run) => run.hidden);
   for (const run of runs) for (const one of between(run, stop)) one.classList.remove("veiled");
   for (const one of open ? between(open, stop) : []) one.classList.add("veiled");
@@ -87,26 +87,29 @@ for (const one of document.querySelectorAll("ol + details, a[data-from]")) {
   }
   const own = runs, step = one.dataset.from;
   const isOpen = () => one.matches(".skip") || own.some((run) => run.hidden);
-  const note = () => {
+  const recordProgress = () => {
     pass(step, isOpen() ? "skipped" : "passed");
     chooseWay("whole");
     markEntries();
   };
-  const drawVeil = () => one.closest(".stop") && veil(own, one.closest(".stop"), isFinished(step));
+  const updateHiddenText = () => {
+    const stop = one.closest(".stop");
+    if (stop) hideAfterOpenQuestion(own, stop, isFinished(step));
+  };
   for (const run of own) {
-    ask(run, () => {
-      drawVeil();
-      if (!isOpen()) note();
+    makeInteractive(run, () => {
+      updateHiddenText();
+      if (!isOpen()) recordProgress();
     });
   }
-  drawVeil();
-  one.addEventListener("click", note);
+  updateHiddenText();
+  one.addEventListener("click", recordProgress);
   runs = [];
 }
 addEventListener("hashchange", () => {
   followOldLink();
   document.getElementById("menu").open = false;
-  showStep()?.scrollIntoView();  // What is hidden has changed, and has moved it.
+  showStep()?.scrollIntoView();  // Hiding other steps has moved the target.
 });
 followOldLink();
 showStep();

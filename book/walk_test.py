@@ -65,7 +65,8 @@ class WalkTest(SiteTest):
             self.follow(link)
             if step.id in ENDINGS:
                 self.arrives_at(ENDINGS[step.id])
-                self.says("#headline", "still unbroken")  # The wins came from links.
+                # A win replayed from a link is no achievement.
+                self.says("#headline", "still unbroken")
                 self.follow(self.find("#own > .next, [data-way=whole] .next"))
         self.says("#continue", "You have reached the end")
 

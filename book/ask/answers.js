@@ -5,23 +5,24 @@ import {pack} from "../live/packed.js";
 import {drawLogs} from "./drawing.js";
 
 const STEP_MS = 2500;
-const isCalm = matchMedia("(prefers-reduced-motion: reduce)").matches;
+const prefersNoMotion = matchMedia("(prefers-reduced-motion: reduce)").matches;
 
 /**
  * Returns a link to a live cluster that plays the story, or with `isEmbedded` a frame with that
  * cluster. `begin` has the logs at the start, and `down` the ids of the servers that are down.
  */
-function watch(title, begin, down, story, isHere = false) {
-  const made = isHere ? Object.assign(tag("iframe"), {title}) : tag("a", "Watch it");
+function clusterFor(title, begin, down, story, isEmbedded = false) {
+  const element = isEmbedded ? Object.assign(tag("iframe"), {title}) : tag("a", "Watch it");
   pack(JSON.stringify({title, begin, down, story})).then((packed) => {
-    if (isHere) made.src = `../live/?stage=6&small#${packed}`;
-    else Object.assign(made, {ariaLabel: `Watch it: ${story.at(-1).text}`, target: "_blank", href: `../live/?stage=6#${packed}`});
+    if (isEmbedded) element.src = `../live/?stage=6&small#${packed}`;
+    else Object.assign(element, {ariaLabel: `Watch it: ${story.at(-1).text}`, target: "_blank",
+      href: `../live/?stage=6#${packed}`});
   });
-  return made;
+  return element;
 }
 
 /** Adds a table of logs to `box`, and a button for each term of the story. Then plays the story. */
-function tell(box, begin, story) {
+function playStory(box, begin, story) {
   const steps = [{text: begin.flat().length ? "These are the logs." : "All logs are empty.", logs: begin}, ...story];
   const table = tag("table", "", "logs", box), list = tag("ol", "", "", box);
   const buttons = steps.map(({term, text}, i) => button(term ? `Term ${term}: ${text}` : text, () => {
@@ -37,7 +38,7 @@ function tell(box, begin, story) {
     });
     buttons.forEach((one, i) => one.setAttribute("aria-current", i === next ? "step" : "false"));
   };
-  let shown = isCalm ? story.length : 0;
+  let shown = prefersNoMotion ? story.length : 0;
   const timer = setInterval(() => {
     if (shown < story.length && table.isConnected) play(++shown); else clearInterval(timer);
   }, STEP_MS);
@@ -55,19 +56,23 @@ export function show(answer, rule = "", isPlayed = false) {
   $("heard").textContent = `${heading} ${why || ""}`;
   box.replaceChildren(tag("h2", heading), tag("p", why));
   // The live cluster takes each term as one byte.
-  const term = 1 + Math.max(0, ...logs.flat()), isWatched = !rule && term < 250;
+  const term = 1 + Math.max(0, ...logs.flat()), canBeWatched = !rule && term < 250;
   for (const [i, {text, is_yes: isYes, server}] of lines.entries()) {
     const line = tag("p", `${text} `, "", box);
     if (i < mistakes) line.prepend(tag("b", isYes ? "✗ You missed this: " : "✗ Wrong choice: ", "bad"));
     else if (mistakes !== undefined) line.prepend(tag("b", "✓ Right: ", "good"));
-    if (server && server !== lines[i - 1]?.server && isWatched) line.append(watch(heading, logs, down, [{term, leader: server, text}], false));
+    if (server && server !== lines[i - 1]?.server && canBeWatched) {
+      line.append(clusterFor(heading, logs, down, [{term, leader: server, text}], false));
+    }
   }
   const [{server = 0, text = ""} = {}] = lines;
-  if (isPlayed && server && isWatched) box.append(watch(heading, logs, down, [{term, leader: server, text}], true));
-  if (story.length) tell(box, begin, story);
+  if (isPlayed && server && canBeWatched) {
+    box.append(clusterFor(heading, logs, down, [{term, leader: server, text}], true));
+  }
+  if (story.length) playStory(box, begin, story);
   // A story that starts from empty logs shows how the logs arose, when no server was down yet.
-  if (story.length && isWatched) tag("p", "", "", box).append(
-    watch(heading, begin, begin.flat().length ? down : [], story));
+  if (story.length && canBeWatched) tag("p", "", "", box).append(
+    clusterFor(heading, begin, begin.flat().length ? down : [], story));
   box.hidden = false;
   box.scrollIntoView({block: "nearest"});
 }

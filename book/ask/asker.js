@@ -2,7 +2,7 @@
 // question is answered; stop() terminates a search that takes too long.
 import {$} from "../live/dom.js";
 
-const SOON_MS = 300;  // The progress line appears only if a search takes longer.
+const PROGRESS_DELAY_MS = 300;  // The progress line appears only if a search takes longer.
 
 let worker = /** @type {any} */ (null);
 
@@ -20,16 +20,18 @@ export function stop() {
 export async function ask(text, rule = "") {
   if (worker?.isBusy || worker?.rule !== rule) stop();
   worker ||= new Worker(`worker.js#${rule}`, {type: "module"});
-  const mine = Object.assign(worker, {rule, isBusy: true});
+  const ownWorker = Object.assign(worker, {rule, isBusy: true});
   $("progress").textContent = "";
-  setTimeout(() => { $("busy").hidden = !worker?.isBusy; }, SOON_MS);
+  setTimeout(() => { $("busy").hidden = !worker?.isBusy; }, PROGRESS_DELAY_MS);
   const answer = await new Promise((done) => {
-    mine.onmessage = ({data}) => data.answer ? done(data.answer)
-      : $("progress").textContent = data.progress;
-    mine.onerror = () => done({error: "The search could not be loaded. Reload this page."});
-    mine.postMessage(text);
+    ownWorker.onmessage = ({data}) => {
+      if (data.answer) done(data.answer);
+      else $("progress").textContent = data.progress;
+    };
+    ownWorker.onerror = () => done({error: "The search could not be loaded. Reload this page."});
+    ownWorker.postMessage(text);
   });
-  mine.isBusy = false;
+  ownWorker.isBusy = false;
   if (answer.error) stop();  // The worker may have closed itself.
   $("busy").hidden = true;
   return answer;

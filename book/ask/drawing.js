@@ -31,15 +31,16 @@ export function drawLogs(table, logs, {server = plain, entry = plain, last = nul
 }
 
 const names = (ids) => ids.map((id) => `S${id}`).join(" and ");
-const are = (ids, what) => ids.length ? `${names(ids)} ${ids.length > 1 ? "are" : "is"} ${what}. ` : "";
+const sentenceAbout = (ids, what) =>
+  ids.length ? `${names(ids)} ${ids.length > 1 ? "are" : "is"} ${what}. ` : "";
 
 /**
  * Returns the assumptions that precede a question, in the words that the search uses.
  * @type {(said: any) => string}
  */
-export const wordsOf = ({down = [], apart = [], leads = [], members = [], after = 0}) =>
+export const assumptionsText = ({down = [], apart = [], leads = [], members = [], after = 0}) =>
   (members.length ? `The members change from ${names(members[0])} to ${names(members[1])}. ` : "") +
-  are(down, "down") + are(apart, "cut off from the others") +
+  sentenceAbout(down, "down") + sentenceAbout(apart, "cut off from the others") +
   leads.map(([id, term]) => `S${id} leads term ${term}. `).join("") +
   (after ? `After S${after} has led: ` : "");
 

@@ -5,7 +5,7 @@ import {$, button, tag} from "../live/dom.js";
 import {STAGES} from "../live/stages.js";
 
 // A kind is finished after this many right answers, or after this many questions.
-const RIGHT = 3, MOST = 6;
+const RIGHT_NEEDED = 3, QUESTIONS_MAX = 6;
 
 /** @type {Object<string, {name: string, levels: number[], read: string, write: string}>} */
 export const KINDS = {
@@ -21,18 +21,21 @@ export const KINDS = {
   members: {name: "membership changes", levels: [10], read: "8#part-1", write: "8.1"},
 };
 
-const met = /** @type {Object<string, {right: number, all: number}>} */ ({});
+const results = /** @type {Object<string, {right: number, all: number}>} */ ({});
 
-const resultOf = (kind) => met[kind] ||= {right: 0, all: 0};
-const isDone = (kind) => resultOf(kind).right >= RIGHT || resultOf(kind).all >= MOST;
-const isSure = (kind) => resultOf(kind).right >= RIGHT && resultOf(kind).all < 2 * RIGHT - 1;
+const resultOf = (kind) => results[kind] ||= {right: 0, all: 0};
+const isDone = (kind) =>
+  resultOf(kind).right >= RIGHT_NEEDED || resultOf(kind).all >= QUESTIONS_MAX;
+// A learner is strong in a kind after finishing it with at most one wrong answer.
+const isStrong = (kind) =>
+  resultOf(kind).right >= RIGHT_NEEDED && resultOf(kind).all < 2 * RIGHT_NEEDED - 1;
 
 /**
  * Returns the level of a kind's next question. A finished kind starts over.
  * @type {(kind: string) => number}
  */
 export function levelOf(kind) {
-  if (isDone(kind)) delete met[kind];
+  if (isDone(kind)) delete results[kind];
   return KINDS[kind].levels[Math.min(resultOf(kind).right, KINDS[kind].levels.length - 1)];
 }
 
@@ -40,7 +43,7 @@ export const kindOf = (level) => Object.keys(KINDS).find((kind) => KINDS[kind].l
 
 /** Returns the total, such as "2 of 3 right. ", or "" before the first answer. */
 export function score() {
-  const sum = (what) => Object.values(met).reduce((all, one) => all + one[what], 0);
+  const sum = (what) => Object.values(results).reduce((all, one) => all + one[what], 0);
   return sum("all") ? `${sum("right")} of ${sum("all")} right. ` : "";
 }
 
@@ -48,7 +51,7 @@ export function score() {
  * Records an answer. Returns the kind to ask next, or "" if all kinds are finished.
  * @type {(kind: string, isRight: boolean) => string}
  */
-export function learn(kind, isRight) {
+export function recordAnswer(kind, isRight) {
   resultOf(kind).all++;
   resultOf(kind).right += Number(isRight);
   if (!isDone(kind)) return kind;
@@ -67,9 +70,10 @@ function listOf(title, kinds, addTo = (_item, _kind) => {}) {
 }
 
 /** Lists the learner's strong and weak kinds. `ask` asks a kind. @type {(ask: (kind: string) => void) => void} */
-export function sumUp(ask) {
-  const asked = Object.keys(KINDS).filter((kind) => resultOf(kind).all), sure = asked.filter(isSure);
-  const weak = asked.filter((kind) => resultOf(kind).right < resultOf(kind).all && !isSure(kind));
+export function showResults(ask) {
+  const asked = Object.keys(KINDS).filter((kind) => resultOf(kind).all);
+  const strong = asked.filter(isStrong);
+  const weak = asked.filter((kind) => resultOf(kind).right < resultOf(kind).all && !isStrong(kind));
   const open = Object.keys(KINDS).filter((kind) => !isDone(kind));
   const addAdvice = (item, kind) => {
     const {read, write} = KINDS[kind], [chapter, part] = read.split("#");
@@ -79,13 +83,15 @@ export function sumUp(ask) {
       " ", button("Ask me again", () => ask(kind)));
   };
   $("question").textContent = "Your results";
-  $("hint").textContent = score() + (sure.length + weak.length ? "" : "Too few questions to tell more.");
+  $("hint").textContent = score() +
+    (strong.length + weak.length ? "" : "Too few questions to tell more.");
   $("score").replaceChildren();
   $("drawn").replaceChildren();
   $("told").hidden = true;
-  $("buttons").replaceChildren(...listOf("Strong in", sure), ...listOf("Needs practice", weak, addAdvice),
+  $("buttons").replaceChildren(...listOf("Strong in", strong),
+    ...listOf("Needs practice", weak, addAdvice),
     open.length ? button("Continue", () => ask(open[0]), "go") : button("Start over", () => {
-      for (const kind in met) delete met[kind];
+      for (const kind in results) delete results[kind];
       ask("lead");
     }, "go"));
   $("question").focus();

@@ -5,18 +5,18 @@ import {STAGES} from "../live/stages.js";
 import {show} from "./answers.js";
 import {ask} from "./asker.js";
 import {addressOf, drawLogs} from "./drawing.js";
-import {KINDS, kindOf, learn, levelOf, score, sumUp} from "./kinds.js";
+import {KINDS, kindOf, recordAnswer, levelOf, score, showResults} from "./kinds.js";
 import {countAnswer} from "./on_path.js";
 
 // An edition is a version of the question generator: see learn/ask/quiz.h. Seeds below SEED_MIN
 // belong to the first edition, and a link that names no edition is older than the third.
-const SEED = 1_000_001_000, SEEDS = 1e9, EDITION = 3, UNNAMED_EDITION = 2;
+const SEED_MIN = 1_000_001_000, SEED_COUNT = 1e9, EDITION = 3, UNNAMED_EDITION = 2;
 
 // Returns whether the choices are words or numbers, and not servers or entries to click in the
 // logs.
-const isSaid = (choices) => /^(Yes|\d+)$/.test(choices[0]);
+const areWords = (choices) => /^(Yes|\d+)$/.test(choices[0]);
 
-function say({question, choices, chapter, hint}, kind) {
+function drawHeading({question, choices, chapter, hint}, kind) {
   const select = tag("select");
   select.setAttribute("aria-label", "Topic");
   for (const name in KINDS) tag("option", KINDS[name].name, "", select).value = name;
@@ -26,13 +26,13 @@ function say({question, choices, chapter, hint}, kind) {
   tag("a", `Chapter ${chapter}`, "", $("score")).href = `../${STAGES[chapter].stage}/README.html`;
   $("question").textContent = question;
   $("hint").textContent = `${hint} Each row is a server's log, and shows the terms of its entries.${
-    isSaid(choices) ? "" : " Select all that apply, possibly none."}`;
+    areWords(choices) ? "" : " Select all that apply, possibly none."}`;
 }
 
 /** Asks a question of this level. @type {(level?: number, seed?: number, edition?: number) => Promise<void>} */
 export async function quiz(level = levelOf("lead"), seed = 0, edition = 0) {
   const name = seed ? `quiz ${level} ${seed} ${edition || UNNAMED_EDITION}`
-    : `quiz ${level} ${SEED + Math.floor(SEEDS * Math.random())} ${EDITION}`;
+    : `quiz ${level} ${SEED_MIN + Math.floor(SEED_COUNT * Math.random())} ${EDITION}`;
   const question = await ask(name), {logs, choices} = question, chosen = new Set(), kind = kindOf(level);
   if (question.error) {
     show(question);
@@ -40,9 +40,9 @@ export async function quiz(level = levelOf("lead"), seed = 0, edition = 0) {
   }
   history.replaceState(null, "", `?#${name.replaceAll(" ", "-")}`);
   $("told").hidden = true;
-  say(question, kind);
-  const goOn = async (next) => {
-    if (!next) return sumUp(goOn);
+  drawHeading(question, kind);
+  const askNext = async (next) => {
+    if (!next) return showResults(askNext);
     await quiz(levelOf(next));
     $("question").focus();
   };
@@ -50,24 +50,26 @@ export async function quiz(level = levelOf("lead"), seed = 0, edition = 0) {
   const judge = async (words) => {
     const verdict = await ask(`${name}: ${words.join(" ")}`), isRight = verdict.is_right;
     const said = isRight ? "✓ Right" : "✗ Not quite", more = tag("p", "", "row");
-    const next = learn(kind, isRight);
+    const next = recordAnswer(kind, isRight);
     countAnswer();
-    say(question, kind);
+    drawHeading(question, kind);
     for (const one of $("drawn").querySelectorAll("button")) {
-      const isSo = verdict.right.includes(one.dataset.word);
+      const isCorrect = verdict.right.includes(one.dataset.word);
       one.disabled = true;
-      if (isSo || chosen.has(one.dataset.word)) one.classList.add(isSo ? "right" : "wrong");
+      if (isCorrect || chosen.has(one.dataset.word)) {
+        one.classList.add(isCorrect ? "right" : "wrong");
+      }
     }
     $("buttons").replaceChildren();
     show(verdict, "", !isRight);
     $("told").prepend(tag("h2", said, isRight ? "good" : "bad"), more);
     $("heard").prepend(`${said}. `);
-    more.append(button("Next question", () => goOn(next), "go"),
+    more.append(button("Next question", () => askNext(next), "go"),
       Object.assign(tag("a", "Ask about these logs", "button"), {href: `#${addressOf(logs, verdict.question)}`}),
-      button("Show my results", () => sumUp(goOn)));
+      button("Show my results", () => showResults(askNext)));
     more.firstChild.focus({preventScroll: true});
   };
-  const done = button("None of them", () => judge([...chosen]), "go");
+  const submit = button("None of them", () => judge([...chosen]), "go");
   // Returns a toggle button if `word` is a choice: "S1", or "2/3" for entry 2 of term 3.
   const choice = (text, word) => {
     if (!choices.includes(word)) return tag("span", text);
@@ -76,7 +78,7 @@ export async function quiz(level = levelOf("lead"), seed = 0, edition = 0) {
       for (const same of document.querySelectorAll(`[data-word="${word}"]`)) {
         same.setAttribute("aria-pressed", String(chosen.has(word)));
       }
-      done.textContent = chosen.size ? "Check" : "None of them";
+      submit.textContent = chosen.size ? "Check" : "None of them";
     });
     one.dataset.word = word;
     one.setAttribute("aria-pressed", "false");
@@ -84,6 +86,6 @@ export async function quiz(level = levelOf("lead"), seed = 0, edition = 0) {
   };
   drawLogs($("drawn"), logs, {...question, server: (server) => choice(server, server),
     entry: (term, at) => choice(term, `${at + 1}/${term}`)});
-  $("buttons").replaceChildren(...isSaid(choices)
-    ? choices.map((word) => button(word, () => judge([word]))) : [done]);
+  $("buttons").replaceChildren(...areWords(choices)
+    ? choices.map((word) => button(word, () => judge([word]))) : [submit]);
 }

@@ -1,6 +1,7 @@
 // The Web Worker that runs the search: see asker.js. Its URL's fragment names the .wasm file to
 // load.
-const ignore = () => 8;  // Each system call fails with WASI's EBADF.
+const EBADF = 8;  // WASI's error number.
+const failSystemCall = () => EBADF;
 const textAt = (at, size) =>
   new TextDecoder().decode(new Uint8Array(core.memory.buffer, at, size));
 
@@ -10,7 +11,7 @@ async function load() {
   const file = await fetch(`${location.hash.slice(1) || "ask"}.wasm`);
   if (!file.ok) throw new Error(`${file.url} is missing`);
   const {instance} = await WebAssembly.instantiate(await file.arrayBuffer(), {
-    wasi_snapshot_preview1: new Proxy({}, {get: () => ignore}),
+    wasi_snapshot_preview1: new Proxy({}, {get: () => failSystemCall}),
     page: {tell: (at, size) => postMessage({progress: textAt(at, size)})},
   });
   core = instance.exports;

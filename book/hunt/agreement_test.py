@@ -21,7 +21,7 @@ SITE = pathlib.Path(sys.argv.pop(1))
 
 # Pairs of a hunt's label and tests. They exercise the code that only the page has: runner.cc,
 # hunt_program.js, checked.cc and stand_ins/.
-OWN_WAYS = [
+PAGE_SPECIFIC_TESTS = [
     ("1", """
     int deep(int depth) { return depth < 0 ? 0 : 1 + deep(depth + 1); }
     TEST(sizes) { CPPUNIT_ASSERT_EQUAL_MESSAGE("why", Index{2}, Log{1}.size()); }
@@ -41,7 +41,7 @@ OWN_WAYS = [
     ("1", "TEST(types) { CPPUNIT_ASSERT_EQUAL(1, Follower({}).state().current_term); }")]
 
 # Patterns for messages that differ because the page has another compiler and standard library.
-OF_TOOLS = [r"(?<=^It does not compile:\n)(?s:.*)", r"(?<=An exception is not caught: ).*",
+TOOL_MESSAGES = [r"(?<=^It does not compile:\n)(?s:.*)", r"(?<=An exception is not caught: ).*",
             r"/usr/.*/c\+\+/.*"]
 
 
@@ -51,11 +51,11 @@ def answers():
     tried = subprocess.check_output([sys.executable, "-B", "-m", "learn.hunts.verdicts_test", "--files"])
     return sorted({*map(tuple, json.loads(tried)), *(
         (label, ladder.get(label).start.replace("}  // namespace", code + "\n}  // namespace"))
-        for label, code in OWN_WAYS)})
+        for label, code in PAGE_SPECIFIC_TESTS)})
 
 
-def without_words_of_tools(verdict):
-    return re.sub("|".join(OF_TOOLS), "...", verdict)
+def without_tool_messages(verdict):
+    return re.sub("|".join(TOOL_MESSAGES), "...", verdict)
 
 
 class AgreementTest(unittest.TestCase):
@@ -86,8 +86,9 @@ class AgreementTest(unittest.TestCase):
                     expected = self.in_terminal(label, text)
                     # Only the terminal adds a note about course files that were changed locally.
                     blame = self.work.course.blame(ladder.get(label).stage)
-                    self.assertEqual(without_words_of_tools(expected.text.removesuffix(blame).rstrip()),
-                                     without_words_of_tools(visitor.verdict()))
+                    self.assertEqual(
+                        without_tool_messages(expected.text.removesuffix(blame).rstrip()),
+                        without_tool_messages(visitor.verdict()))
                     self.assertEqual(expected.is_done, visitor.sees("#verdict.good"))
             print(f"hunt {label}: {len(texts)} files", flush=True)
 

@@ -90,7 +90,8 @@ extern "C" {
 [[clang::no_sanitize("coverage")]] void __sanitizer_cov_trace_pc() {
   static unsigned branches = 0;
   if (++branches % raft::hunt::kBranchesPerCheck == 0) check_time();
-  // A page may write to address 0, and -fsanitize=null ignores volatile values.
+  // WebAssembly allows writes to address 0, and -fsanitize=null ignores
+  // volatile values. So this detects a write through a null pointer afterwards.
   if (*static_cast<volatile int*>(nullptr) != 0) __builtin_trap();
 }
 

@@ -19,21 +19,21 @@ class Kit(NamedTuple):
     core: str = "raft"  # the stage's folders with the code under test
 
 
-_TEXT = "learn/hunts/{calls,text_cluster}.cc tests/paper/{compactions,hand_driven}.cc"
+_TEXT_CLUSTER = "learn/hunts/{calls,text_cluster}.cc tests/paper/{compactions,hand_driven}.cc"
 KITS = {
     "stage4_cluster_client": Kit(
         "session_cluster.h", "learn/hunts/{calls,session_cluster}.cc common/netstrings.cc",
         "{raft,replica,store}"),
     "stage6_election": Kit(
         "hunt.h", "learn/hunts/{cluster,follower,nodes,observer}.cc tests/paper/hand_driven.cc"),
-    "stage7_compaction": Kit("text_cluster.h", _TEXT),
-    "stage8_membership": Kit("text_cluster.h", _TEXT + " tests/paper/changing_cluster.cc"
+    "stage7_compaction": Kit("text_cluster.h", _TEXT_CLUSTER),
+    "stage8_membership": Kit("text_cluster.h", _TEXT_CLUSTER + " tests/paper/changing_cluster.cc"
                              " common/netstrings.cc"),
 }
 _HUNTS = [ladder.get(step.name) for step in site.path() if step.kind == "hunt" and step.in_browser]
 
 
-def _shown(hunt: ladder.Hunt) -> dict[str, Any]:
+def _exported(hunt: ladder.Hunt) -> dict[str, Any]:
     """Returns a hunt's element of hunts.json."""
     header = ladder.HERE / KITS[hunt.stage].header
     return {"id": hunt.exercise.id, "label": hunt.label, "title": hunt.title,
@@ -51,6 +51,7 @@ def mutants(stage: str) -> list[str]:
 
 
 def write(out: pathlib.Path) -> None:
-    (out / "hunts.json").write_text(json.dumps([_shown(one) for one in _HUNTS]), encoding="utf-8")
+    (out / "hunts.json").write_text(
+        json.dumps([_exported(one) for one in _HUNTS]), encoding="utf-8")
     (out / "hunt/words.json").write_text(json.dumps({
         "sentences": sentences.SENTENCES, "exhausted": sentences.EXHAUSTED}), encoding="utf-8")

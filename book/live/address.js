@@ -21,7 +21,7 @@ export const sceneInAddress = () => (new URLSearchParams(location.search).get("s
  * Puts a scene or a moment into the URL. The state "ours" tells this from a link that was opened.
  * @type {(how: "pushState" | "replaceState", scene: string, moment?: string) => void}
  */
-function write(how, scene, moment = "") {
+function writeAddress(how, scene, moment = "") {
   const options = new URLSearchParams(location.search);
   options.set("stage", cluster.info.number);
   if (scene) options.set("scene", scene); else options.delete("scene");
@@ -43,9 +43,12 @@ export async function openScene(title) {
 /** Replays the moment in the URL, and pauses the cluster there. */
 export async function openMoment() {
   const isOwn = history.state === "ours";
-  const begin = () => cluster.info.can.elect || isLearners ? welcome() : $("scene").hidden = true;
+  const begin = () => {
+    if (cluster.info.can.elect || isLearners) welcome();
+    else $("scene").hidden = true;
+  };
   if (!await playMoment(location.hash.slice(1))) {
-    write("replaceState", "");
+    writeAddress("replaceState", "");
     card("This link can't be replayed", "It is incomplete, or comes from another version of " +
       "the course. So this is a new cluster.", button("Continue", begin, "go"));
     return;
@@ -59,37 +62,37 @@ export async function openMoment() {
   const {text} = card(isOwn ? "Where you were" : "A moment that you were sent",
     "The cluster is paused. Look around, then resume it, or act on a node.",
     button("Resume from here", () => call("PUT", "speed", {speed: 1, isStill: false}), "go"));
-  const look = () => {
+  const waitForResume = () => {
     if ($("scene").hidden || !text.isConnected) return;  // The card is closed or replaced.
-    if (view.heard.speed) begin(); else rest(look);
+    if (view.heard.speed) begin(); else rest(waitForResume);
   };
-  rest(look);
+  rest(waitForResume);
 }
 
-let kept = "";  // Identifies the moment that the URL has.
+let momentKey = "";  // Identifies the moment that the URL has.
 
 /** Updates the URL if the scene or the moment has changed, and schedules itself again. */
-async function keep() {
+async function updateAddress() {
   const title = titleOfScene();
   if (title && !(sceneInAddress() && title.startsWith(sceneInAddress()))) {
-    write("pushState", title);
+    writeAddress("pushState", title);
   } else if (!title) {
     // The URL changes at each flagged event, and when the visitor pauses the picture. An untouched
     // cluster needs no moment.
-    const turn = recording.notes.filter(({flag, at}) => flag && at.d <= view.at).pop();
-    const now = `${turn?.at.d} ${view.isLive || view.at}`;
-    if (now !== kept && (await call("GET", "acts")).length > 1) {
+    const flagged = recording.notes.filter(({flag, at}) => flag && at.d <= view.at).pop();
+    const now = `${flagged?.at.d} ${view.isLive || view.at}`;
+    if (now !== momentKey && (await call("GET", "acts")).length > 1) {
       const moment = await momentInPicture();
-      if (!titleOfScene()) write("replaceState", "", moment);
-      kept = now;
+      if (!titleOfScene()) writeAddress("replaceState", "", moment);
+      momentKey = now;
     }
   }
   // Browsers refuse 100 history updates in 30 s. A hidden tab gets no frames, so it makes none.
-  setTimeout(() => rest(keep), 800);
+  setTimeout(() => rest(updateAddress), 800);
 }
 
-async function copy({target}) {
-  if (!titleOfScene()) write("replaceState", "", await momentInPicture());
+async function copyLink({target}) {
+  if (!titleOfScene()) writeAddress("replaceState", "", await momentInPicture());
   const isCopied = await navigator.clipboard?.writeText(location.href)
     .then(() => true, () => false);
   target.textContent = !location.hash && !titleOfScene() ? "No link after 30 min"
@@ -100,14 +103,14 @@ async function copy({target}) {
 
 /** Adds the button "Copy link", and starts to update the URL. */
 export function keepAddress() {
-  const link = button("Copy link", copy);
+  const link = button("Copy link", copyLink);
   link.title = "A link to this moment, or to this scene";
   $("save").before(link);
   addEventListener("popstate", () => {
-    kept = "";
+    momentKey = "";
     if (sceneInAddress()) openScene(sceneInAddress()); else leaveScene();
   });
   // Another link was opened in this tab.
   addEventListener("hashchange", () => history.state || location.reload());
-  keep();
+  updateAddress();
 }

@@ -2,7 +2,7 @@
 // cluster, with their times. All randomness comes from one seed, so opening the link replays the
 // same history up to that moment, and pauses there.
 import {realAt, view} from "./clock.js";
-import {call, isLearners, sumOf} from "./live_cluster.js";
+import {call, isLearners, checksumOf} from "./live_cluster.js";
 import {pack, unpack} from "./packed.js";
 import {recording} from "./recording.js";
 
@@ -10,7 +10,7 @@ const US_MAX = 30 * 60e6;  // 30 minutes, which take some seconds to replay.
 
 // A learner's function must be compiled before its moment can be replayed, so such a link also has
 // a still picture. This replacer for JSON.stringify() keeps only the state that the picture needs.
-const drawn = (key, value) => /^(asked|candidates|incoming|leader)$/.test(key) ? undefined
+const onlyDrawnState = (key, value) => /^(asked|candidates|incoming|leader)$/.test(key) ? undefined
   : key === "log" ? value.slice(-9) : key === "command" ? value?.slice(0, 40)
     : value;
 
@@ -18,11 +18,12 @@ const drawn = (key, value) => /^(asked|candidates|incoming|leader)$/.test(key) ?
 export async function momentInPicture() {
   // On a busy machine, the events may lag behind the picture's clock.
   const now = Math.round(1000 * Math.min(realAt() + recording.origin, view.heard.now || Infinity));
-  const picture = isLearners ? JSON.stringify({t: realAt(), state: view.state}, drawn) : "null";
+  const picture =
+    isLearners ? JSON.stringify({t: realAt(), state: view.state}, onlyDrawnState) : "null";
   const all = (await call("GET", "acts")).filter(([time]) => time <= now);
   const acts = all.slice(all.map(([, path]) => path).lastIndexOf("cluster"));
   const [[began]] = acts, until = now - began;
-  const sum = sumOf(recording.moments.map(({event}) => event), began, now);
+  const sum = checksumOf(recording.moments.map(({event}) => event), began, now);
   return until > US_MAX ? "" : pack(JSON.stringify({until, sum,
     acts: acts.map(([time, ...act]) => [time - began, ...act]), picture: JSON.parse(picture)}));
 }

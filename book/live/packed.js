@@ -1,6 +1,9 @@
 // Compresses a text for use in a URL: deflate, and then base64url without padding.
 
-/** @type {(stream: string, data: any) => Promise<Uint8Array>} */
+/**
+ * Pipes data through the browser's stream class of this name, and returns the bytes.
+ * @type {(stream: string, data: any) => Promise<Uint8Array>}
+ */
 const through = async (stream, data) => new Uint8Array(await new Response(
   new Blob([data]).stream().pipeThrough(new globalThis[stream]("deflate-raw")))
   .arrayBuffer());
@@ -10,15 +13,19 @@ const through = async (stream, data) => new Uint8Array(await new Response(
  * That gives a length of 4n + 1, which base64 never has, so unpack() can recognize it.
  * @type {(text: string) => Promise<string>}
  */
-export const pack = async (text) => btoa(String.fromCharCode(
-  ...await through("CompressionStream", text)))
-  .replace(/\+/g, "-").replace(/\//g, "_").replace(/=/g, "").replace(/_$/, "_0");
+export async function pack(text) {
+  const base64 = btoa(String.fromCharCode(...await through("CompressionStream", text)));
+  const base64url = base64.replace(/\+/g, "-").replace(/\//g, "_").replace(/=/g, "");
+  return base64url.replace(/_$/, "_0");
+}
 
 /**
  * Reverses pack(). Rejects if the text is truncated.
  * @type {(packed: string) => Promise<string>}
  */
-export const unpack = async (packed) => new TextDecoder().decode(await through(
-  "DecompressionStream", Uint8Array.from(atob(packed.slice(0, packed.length % 4 === 1 ? -1 : undefined)
-    .replace(/-/g, "+").replace(/_/g, "/")),
-    (byte) => byte.charCodeAt(0))));
+export async function unpack(packed) {
+  const base64url = packed.length % 4 === 1 ? packed.slice(0, -1) : packed;
+  const base64 = base64url.replace(/-/g, "+").replace(/_/g, "/");
+  const bytes = Uint8Array.from(atob(base64), (byte) => byte.charCodeAt(0));
+  return new TextDecoder().decode(await through("DecompressionStream", bytes));
+}

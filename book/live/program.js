@@ -3,7 +3,7 @@
 // be shared.
 import {runClient} from "./actions.js";
 import {view} from "./clock.js";
-import {setProgram} from "./copies.js";
+import {setProgram} from "./replicas.js";
 import {button, rest, tag} from "./dom.js";
 import {call} from "./live_cluster.js";
 import {pack, unpack} from "./packed.js";
@@ -28,7 +28,7 @@ const answersIn = ({nodes}) => Object.values(nodes).flatMap(({process, answer}) 
 
 // Returns a sentence about the displayed state, followed by buttons for the next actions. Answers
 // up to the log index `asked` belong to commands before the latest.
-function look(asked) {
+function describeState(asked) {
   const nodes = Object.values(view.state.nodes), [leader] = leadersOf(view.state);
   const down = nodes.filter(({process}) => process !== "running");
   const next = down.map(({id}) => bringBack(id)), answers = answersIn(view.state), [last] = answers;
@@ -85,6 +85,7 @@ export async function openProgram() {
     asked = answersIn(recording.last)[0]?.index || 0;
     // It fails if a new cluster begins meanwhile.
     const {status, output} = await runClient(["run", line.value]).catch(() => ({}));
+    // These exit statuses mean that no replica has answered: see EXIT in client.js.
     if (status > 2) problem = `No result: ${output || "no node has responded"}.`;
     if (line.value === COMMANDS[0]) [, line.value] = COMMANDS;
   });
@@ -94,8 +95,8 @@ export async function openProgram() {
     text.before(tag("p", "Each machine calls answer(line) with every command. Edit the code, or " +
       "kill a machine: nothing is lost."), editor, form);
     let shown = "";
-    const follow = () => {
-      const [words, ...more] = look(asked), said = problem || words;
+    const updateCard = () => {
+      const [words, ...more] = describeState(asked), said = problem || words;
       if (asked >= 0) more.push(button("Start over", startOver));
       const key = [said, ...more.map((one) => one.textContent)].join();
       if (key !== shown) {
@@ -103,9 +104,9 @@ export async function openProgram() {
         text.textContent = said;
         choice.replaceChildren(...more);
       }
-      if (text.isConnected) rest(follow);
+      if (text.isConnected) rest(updateCard);
     };
-    follow();
+    updateCard();
   };
   setProgram(program);
   await startOver();

@@ -2,7 +2,7 @@
 // terms, each with its leader and the resulting logs. In each term, only that leader stands for
 // election, and each other server is killed when it must receive no further entries.
 
-const LOOK_MS = 2, DELAY_MS = 10;  // Several polls fit into one message's delay.
+const POLL_MS = 2, DELAY_MS = 10;  // Several polls fit into one message's delay.
 const READ_MS = 2000;  // The pause before each term, for the visitor to read.
 
 const termsOf = ({log}) => log.map(({term}) => term).join();
@@ -25,24 +25,24 @@ export function* play({begin, down, story}, {state, act, holdDisk, write}) {
     yield READ_MS;
     for (const id of up) {
       const {process, role} = state.nodes[id], isRunning = process === "running";
-      const ends = isRunning && (id === leader || role === "leader");
-      if (ends) act(id, "kill", {});
-      if (ends || !isRunning) {
+      const mustRestart = isRunning && (id === leader || role === "leader");
+      if (mustRestart) act(id, "kill", {});
+      if (mustRestart || !isRunning) {
         act(id, "restart", {election_timeout_ms: id === leader ? "300:300" : "never"});
       }
     }
-    yield LOOK_MS;
+    yield POLL_MS;
     // The story may skip terms. A forged vote raises the next leader's term to the one before its
     // own.
     const before = term - 1, vote = leader > 1 ? 1 : 2;
     if (state.nodes[leader].term < before) act(leader, "log", {terms: [], vote, term: before});
-    if (!logs) return;  // Only the election matters.
+    if (!logs) return;  // A term without logs shows only its election.
 
-    const own = logs.map((log) => log.filter((one) => one === term).length);
-    const entries = Math.max(1, ...own), stored = own[leader - 1];
-    while (state.nodes[leader].term < term) yield LOOK_MS;
+    const newEntryCounts = logs.map((log) => log.filter((one) => one === term).length);
+    const entries = Math.max(1, ...newEntryCounts), stored = newEntryCounts[leader - 1];
+    while (state.nodes[leader].term < term) yield POLL_MS;
     if (!stored) holdDisk(leader);
-    while (state.nodes[leader].role !== "leader") yield LOOK_MS;
+    while (state.nodes[leader].role !== "leader") yield POLL_MS;
     for (let i = 1; i < entries; i++) {
       if (i === stored) holdDisk(leader);
       write(leader);
@@ -52,10 +52,10 @@ export function* play({begin, down, story}, {state, act, holdDisk, write}) {
       others = others.filter((id) => {
         const log = logs[id - 1], node = state.nodes[id];
         if (node.term < term || termsOf(node) !== log.join()) return true;
-        if (own[id - 1] < entries) act(id, "kill", {});
+        if (newEntryCounts[id - 1] < entries) act(id, "kill", {});
         return false;
       });
-      yield LOOK_MS;
+      yield POLL_MS;
     }
     yield 3 * DELAY_MS;  // The followers' responses reach the leader.
     if (stored < entries) {

@@ -1,20 +1,20 @@
 // A learner's function may never return. So a cluster that contains one runs in a Web Worker
 // (worker.js), which the page terminates after a time limit. This file forwards the calls of
 // live_cluster.js to that worker.
-const PATIENCE_MS = 10000;  // For one poll for events, which only computes.
+const TIME_LIMIT_MS = 10000;  // For one poll for events, which only computes.
 
 let worker = /** @type {Worker | null} */ (null), requests = 0;
 let failure = /** @type {Error | null} */ (null);  // Why the thread has ended.
-const open = new Map();
+const pending = new Map();
 
 function end(error) {
   worker.terminate();
   failure = error;
-  for (const {fail, timer} of open.values()) {
+  for (const {fail, timer} of pending.values()) {
     clearTimeout(timer);
     fail(error);
   }
-  open.clear();
+  pending.clear();
 }
 
 function begin(program) {
@@ -23,22 +23,22 @@ function begin(program) {
   worker.onerror = ({message = "its thread could not be loaded"}) => end(Object.assign(
     new Error(message), {advice: `The page has failed: ${message}. Reload it.`}));
   worker.onmessage = ({data: {id, result, error}}) => {
-    const {done, fail, timer} = open.get(id);
+    const {done, fail, timer} = pending.get(id);
     clearTimeout(timer);
-    open.delete(id);
+    pending.delete(id);
     if (error) fail(new Error(error)); else done(result);
   };
 }
 
 /** Runs call(...request) of live_cluster.js in the worker, and returns its result. */
 export async function ask(program, ...request) {
-  const isStep = request[1].startsWith("events");
-  if (isStep) await new Promise(requestAnimationFrame);  // A hidden tab waits here.
+  const isPoll = request[1].startsWith("events");
+  if (isPoll) await new Promise(requestAnimationFrame);  // A hidden tab waits here.
   if (!worker) begin(program);
   if (failure) throw failure;
   return new Promise((done, fail) => {
-    const timer = isStep && setTimeout(end, PATIENCE_MS, new Error("an endless loop"));
-    open.set(++requests, {done, fail, timer});
+    const timer = isPoll && setTimeout(end, TIME_LIMIT_MS, new Error("an endless loop"));
+    pending.set(++requests, {done, fail, timer});
     worker.postMessage({id: requests, request});
   });
 }

@@ -68,7 +68,8 @@ void run_on_second_thread(const std::function<void()>& job) {
   is_second_thread = false;
 }
 
-// The second thread would continue later, when it can no longer interfere.
+// Is called for a mutex that is held. A real second thread would continue only
+// later, when it can no longer interfere, so its job is abandoned.
 void wait_for_lock() {
   if (is_second_thread) abandon();
   leave_the_model("a wait for a lock");

@@ -1,6 +1,7 @@
 """./practice import: imports a visitor's progress and solutions from the web site into mine/.
 
-Nothing that the learner has written in mine/ is changed. book/door.js saves the file, as JSON:
+Nothing that the learner has written in mine/ is changed. book/terminal_box.js saves the file,
+as JSON:
 
     {"levels": ["twice"], "steps": ["cluster"], "next": "chapter-0a",
      "written": {"6.4": {"text": "...", "isDone": true}}}

@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import test from "node:test";
 import vm from "node:vm";
 
-const {execute, forget, forgetAll, setProgram} = await import(`${process.cwd()}/copies.js`);
+const {execute, forget, forgetAll, setProgram} = await import(`${process.cwd()}/replicas.js`);
 const {ask} = await import(`${process.cwd()}/thread.js`);
 
 // A fake Worker. It runs a script from a data: URL, and fails to load any other.

@@ -3,13 +3,13 @@ import {$, button} from "./dom.js";
 import {Judge} from "./hunt_judge.js";
 import {drawComment, drawVerdict} from "./hunt_words.js";
 import {kept} from "./kept.js";
-import {complaintsOf} from "./verdict.js";
-import {Workbench, compile, table} from "./workbench.js";
+import {diagnosticsOf} from "./verdict.js";
+import {Workbench, compile, loadJson} from "./workbench.js";
 
 // Captures the body of a test, with its closing brace.
 const TEST = /^TEST\(\w+\) {\n([^]*?^})/m;
 
-const [hunts, words] = await Promise.all(["hunts", "hunt/words"].map(table));
+const [hunts, words] = await Promise.all(["hunts", "hunt/words"].map(loadJson));
 const wanted = new URLSearchParams(location.search).get("hunt")?.toUpperCase();
 const hunt = hunts.find(({label}) => label === (wanted ?? "1")) || hunts[0];
 
@@ -18,7 +18,7 @@ class HuntPage extends Workbench {
     return compile({hunt, words, text: ""});
   }
 
-  rest() {
+  showIdle() {
     const {isDone, passed} = kept.of(hunt.id);
     const verdict = new Judge(hunt, words).beforeAnyRun(Boolean(isDone));
     this.draw(isDone ? "good" : "", (box) => drawVerdict(box, hunt, verdict), {text: passed});
@@ -36,7 +36,7 @@ class HuntPage extends Workbench {
     const {verdict} = await compile({hunt, words, text}), {isDone, errors} = verdict;
     if (!errors) this.record(text, isDone);
     else if (text === this.editor.text()) {
-      this.editor.mark(complaintsOf(errors.replaceAll(hunt.file, "yours")));
+      this.editor.mark(diagnosticsOf(errors.replaceAll(hunt.file, "yours")));
     }
     this.show(isDone ? "good" : "", (box) => drawVerdict(box, hunt, verdict), {text});
   }
@@ -59,4 +59,4 @@ drawComment($("words"), opening);
 if (page.latest.startsWith(opening)) page.editor.fold("//".length, opening.length - 1);
 page.offer(`All that a test can call: ${hunt.header.name}`, hunt.header.text);
 $("run").before(Object.assign(button("Add a test", () => page.addTest()), {id: "add"}));
-page.rest();
+page.showIdle();

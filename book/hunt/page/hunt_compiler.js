@@ -27,12 +27,12 @@ async function link(tools, part, {kit}, tests, core) {
  * information count from there.
  */
 function startOfCode(bytes) {
-  const CODE = 10;
-  for (let at = 8; ;) {
+  const CODE_SECTION = 10, HEADER_BYTES = 8;
+  for (let at = HEADER_BYTES; ;) {
     const section = bytes[at++];
-    let size = 0;
+    let size = 0;  // in LEB128: seven bits per byte, and the high bit says that another follows
     for (let shift = 0; !shift || bytes[at - 1] > 127; shift += 7) size |= (bytes[at++] & 127) << shift;
-    if (section === CODE) return at;
+    if (section === CODE_SECTION) return at;
     at += size;
   }
 }

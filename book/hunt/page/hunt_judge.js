@@ -13,7 +13,7 @@ const indented = (lines) => lines.filter((line) => line.trim()).map((line) => ` 
   .map((line) => line.length > LINE_MAX ? `${line.slice(0, LINE_MAX)}…` : line).join("\n");
 
 /** Returns a trial's values for the placeholders of a sentence. Backticks mark code. */
-function about({title, said, lines}, linesMax = LINES_MAX) {
+function fieldsOf({title, said, lines}, linesMax = LINES_MAX) {
   const calls = lines.slice(0, CALLS_MAX).map((line) => `line ${line}`).join(", called from ");
   return {title: `\`${title}\``, where: calls && `, at ${calls}`,
     said: indented(said.split("\n").slice(-linesMax))};
@@ -36,7 +36,8 @@ export class Judge {
   beforeAnyRun(isDone) {
     const {bugs} = this.hunt;
     return {isDone, parts: isDone ? [this.total(bugs.length, true)]
-      : [...bugs.map((bug, i) => this.fate(bug, i + 1, [])), {kind: "total", text: `${bugs.length} bugs to find`}]};
+      : [...bugs.map((bug, i) => this.bugResult(bug, i + 1, [])),
+        {kind: "total", text: `${bugs.length} bugs to find`}]};
   }
 
   /** Returns the verdict on tests that don't compile. `said` is the compiler's output. */
@@ -47,21 +48,21 @@ export class Judge {
   /** Runs the tests, and returns the verdict. `programs` has a Program for each core's name. */
   async onTests(programs) {
     const {bugs} = this.hunt, {tests, failure} = await programs.course.tests();
-    if (failure) return this.refusal("ends_early", about(failure));
+    if (failure) return this.refusal("ends_early", fieldsOf(failure));
     const {valid, objections} = await this.validate(programs, tests);
     const all = await Promise.all(bugs.map(({core}) => programs[core].run(testsOf(valid))));
-    const copied = this.checksums(all), counts = ({test}) => !copied.has(test);
+    const copied = this.copiedChecksums(all), counts = ({test}) => !copied.has(test);
     objections.push(...copied.values());
-    const broken = all.map((trials) => trials.filter(counts));
-    const fates = bugs.map((bug, i) => this.fate(bug, i + 1, broken[i]));
-    const failing = testsOf(broken.flat().filter(({hasPassed}) => !hasPassed));
+    const trialsByBug = all.map((trials) => trials.filter(counts));
+    const bugParts = bugs.map((bug, i) => this.bugResult(bug, i + 1, trialsByBug[i]));
+    const failing = testsOf(trialsByBug.flat().filter(({hasPassed}) => !hasPassed));
     const idle = valid.filter(counts).filter(({test}) => !failing.includes(test));
-    const count = fates.filter(({kind}) => kind === "found").length;
+    const count = bugParts.filter(({kind}) => kind === "found").length;
     const isDone = count === bugs.length && !objections.length;
     return {isDone, parts: [
       ...objections.map((text, i) =>
         ({kind: "objection", text: i ? text.split("\n").slice(0, LINES_MIN).join("\n") : text})),
-      ...fates, ...await this.aboutIdle(programs.course, idle), this.total(count, isDone)]};
+      ...bugParts, ...await this.remarksOnIdle(programs.course, idle), this.total(count, isDone)]};
   }
 
   /**
@@ -94,7 +95,7 @@ export class Judge {
       for (const trial of await programs[core].run(testsOf(valid), mode)) {
         if (trial.hasPassed) continue;
         valid = valid.filter(({test}) => test !== trial.test);
-        const fields = about(trial, STEP_LINES_MAX);
+        const fields = fieldsOf(trial, STEP_LINES_MAX);
         objections.push(this.say("too_strict", {...fields, where: fields.where.slice(1), difference}));
       }
     }
@@ -102,8 +103,9 @@ export class Judge {
   }
 
   whyInvalid(trial) {
-    const fields = about(trial, STEP_LINES_MAX);
+    const fields = fieldsOf(trial, STEP_LINES_MAX);
     if (trial.isAssertion) return this.say("fails", fields);
+    // `exhausted` maps the message of an exceeded limit, such as CPU time, to its explanation.
     const [, fate] = Object.entries(this.words.exhausted).find(([sign]) => trial.said.includes(sign)) || [];
     if (fate) return this.say("too_slow", {...fields, fate});
     return this.say("crashes", fields) + (trial.said.includes("CHECK failed") ? this.say("cores_check") : "");
@@ -114,27 +116,28 @@ export class Judge {
    * for several bugs, that number is probably a checksum that was copied from the output.
    * `trialsByBug` has the trials of all valid tests for each bug.
    */
-  checksums(broken) {
+  copiedChecksums(trialsByBug) {
     const objections = new Map();
-    broken[0].forEach((trial, i) => {
-      const numbers = broken.map((trials) => trials[i]).filter(({isAssertion}) => isAssertion)
+    trialsByBug[0].forEach((trial, i) => {
+      const numbers = trialsByBug.map((trials) => trials[i]).filter(({isAssertion}) => isAssertion)
         .flatMap(({said}) => [...new Set(said.match(/Assertion[^]*/)?.[0].match(LONG_NUMBER))]);
       const number = numbers.sort().findLast((one, at) => numbers.indexOf(one) < at);
-      if (number) objections.set(trial.test, this.say("copied", {...about(trial), number}));
+      if (number) objections.set(trial.test, this.say("copied", {...fieldsOf(trial), number}));
     });
     return objections;
   }
 
   /** Returns the verdict's part on one bug. Only a failed assertion finds it; a crash does not. */
-  fate(bug, number, trials) {
-    const [find, ...more] = trials.filter(({isAssertion}) => isAssertion);
-    if (find) {
-      const titles = more.map((one) => about(one).title).join(", ");
+  bugResult(bug, number, trials) {
+    const [finder, ...more] = trials.filter(({isAssertion}) => isAssertion);
+    if (finder) {
+      const titles = more.map((one) => fieldsOf(one).title).join(", ");
       const also = titles && this.say("also", {titles});
-      return {kind: "found", text: this.say("is_found", {...bug, ...about(find), number, also}).trimEnd()};
+      return {kind: "found",
+        text: this.say("is_found", {...bug, ...fieldsOf(finder), number, also}).trimEnd()};
     }
     const crash = trials.find(({hasPassed}) => !hasPassed);
-    return {kind: "hidden", text: crash ? this.say("only_crashes", {...about(crash), number})
+    return {kind: "hidden", text: crash ? this.say("only_crashes", {...fieldsOf(crash), number})
       : this.say("hides", {...bug, number})};
   }
 
@@ -142,10 +145,11 @@ export class Judge {
    * Returns a remark on each test that passes on every core. To find out whether such a test can
    * fail at all, it runs again while the nodes give random false answers.
    */
-  async aboutIdle(course, idle) {
-    const liedTo = await course.run(testsOf(idle), "lie");
+  async remarksOnIdle(course, idle) {
+    const withFalseAnswers = await course.run(testsOf(idle), "lie");
     return idle.map((trial, i) => ({kind: "remark", text:
-      this.say(liedTo[i].hasPassed ? "core_cannot_fail" : "finds_nothing", about(trial)) +
-      (trial.said ? this.say("prints", about(trial)) : "")}));
+      this.say(withFalseAnswers[i].hasPassed ? "core_cannot_fail" : "finds_nothing",
+        fieldsOf(trial)) +
+      (trial.said ? this.say("prints", fieldsOf(trial)) : "")}));
   }
 }

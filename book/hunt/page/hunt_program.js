@@ -10,10 +10,10 @@ const PAUSE_MAX_MS = 250;
 Error.stackTraceLimit = CALLS_MAX;
 
 /** Ends a test. Its message is the last line of the test's output. */
-class End extends Error {}
+class TestEnd extends Error {}
 
 /** Returns an End without a stack, for the failures for which ./practice names no line. */
-const placeless = (message) => Object.assign(new End(message), {stack: ""});
+const endWithoutStack = (message) => Object.assign(new TestEnd(message), {stack: ""});
 
 // Returns Linux's name for the signal that corresponds to a WebAssembly trap. The trap
 // "unreachable" counts as a segmentation fault, because only a null pointer leads to it.
@@ -28,20 +28,20 @@ const signalOf = ({message}) =>
 function attempt(module, act) {
   let said = "", spent = 0, last = performance.now();
   const page = {
-    end() { throw new End(); },
-    exit() { throw placeless("The test has called exit()."); },
+    end() { throw new TestEnd(); },
+    exit() { throw endWithoutStack("The test has called exit()."); },
     check_time() {
       const now = performance.now();
       spent += Math.min(now - last, PAUSE_MAX_MS);
       last = now;
-      if (spent > TIME_MAX_MS) throw new End("CPU time limit exceeded");
+      if (spent > TIME_MAX_MS) throw new TestEnd("CPU time limit exceeded");
     },
   };
   const host = instanceOf(module, page, (text) => {
     said += text;
     if (said.length <= PRINTED_MAX) return;
     said = "";
-    throw placeless("It printed without end");
+    throw endWithoutStack("It printed without end");
   });
   try {
     host._initialize();
@@ -51,7 +51,8 @@ function attempt(module, act) {
     if (error instanceof TypeError) throw error;  // A bug of this page.
     // Safari's stack has no addresses.
     const calls = Array.from(error.stack.matchAll(/wasm-function\[\d+\]:(0x\w+)/g), ([, at]) => Number(at));
-    return {hasPassed: false, said: said + (error instanceof End ? error.message : signalOf(error)), calls};
+    return {hasPassed: false,
+      said: said + (error instanceof TestEnd ? error.message : signalOf(error)), calls};
   }
 }
 
@@ -61,7 +62,7 @@ export class Program {
     this.module = module;
     this.linesOf = linesOf;
     // Matches a failed CppUnit assertion, CHECK or assert in the learner's file.
-    this.own = new RegExp(`${file}:(\\d+): (CHECK failed|.*Assertion)`);
+    this.failedAssertion = new RegExp(`${file}:(\\d+): (CHECK failed|.*Assertion)`);
   }
 
   /** Returns the `tests`, each with its number and title, or a `failure` during start-up. */
@@ -85,7 +86,7 @@ export class Program {
   }
 
   async trial(test, {hasPassed, said, calls}) {
-    const [, line] = !hasPassed && said.match(this.own) || [];
+    const [, line] = !hasPassed && said.match(this.failedAssertion) || [];
     return {test, title: test.title, hasPassed, isAssertion: Boolean(line),
       said: said.replace(/^\n+/, "").replace(/(?<!\n)\n+$/, ""),
       lines: calls.length ? await this.linesOf(calls) : line ? [Number(line)] : []};

@@ -29,10 +29,10 @@ function drawPart(box, {kind, text}) {
 
 /** Draws a verdict, with the total as its heading, and with hints for each bug not yet found. */
 export function drawVerdict(box, {bugs}, {parts}) {
-  const fates = parts.filter(({kind}) => kind === "found" || kind === "hidden");
+  const bugParts = parts.filter(({kind}) => kind === "found" || kind === "hidden");
   for (const one of parts) {
     if (one.kind === "total") box.prepend(tag("h2", one.text));
     else if (one.kind !== "hidden") drawPart(box, one);
-    else offerHints(drawPart(box, one), bugs[fates.indexOf(one)].hints, "Hint");
+    else offerHints(drawPart(box, one), bugs[bugParts.indexOf(one)].hints, "Hint");
   }
 }

@@ -8,11 +8,11 @@ import {systemOf} from "./system.js";
  * @type {(program: BufferSource | WebAssembly.Module) => Promise<(line: string) => string>}
  */
 export async function loadEngine(program) {
-  let printed = "", told = "";
+  let printed = "", reply = "";
   const bytes = () => new Uint8Array(core.memory.buffer);
 
   // Copies the text for the next call into the engine's memory.
-  function give(text) {
+  function passText(text) {
     const encoded = new TextEncoder().encode(text);
     const at = core.room(encoded.length);  // The memory may grow, so this comes first.
     bytes().set(encoded, at);
@@ -32,7 +32,7 @@ export async function loadEngine(program) {
     }
     bytes().set(memory);
     core.__stack_pointer.value = stack;
-    if (step >= 0) give(printed.trimEnd().split("\n").at(-1));
+    if (step >= 0) passText(printed.trimEnd().split("\n").at(-1));
     return step;
   }
 
@@ -42,14 +42,14 @@ export async function loadEngine(program) {
     wasi_snapshot_preview1: systemOf(() => core.memory, (text) => printed += text),
     page: {
       rehearse,
-      tell: (at, size) => told = new TextDecoder().decode(bytes().subarray(at, at + size)),
+      tell: (at, size) => reply = new TextDecoder().decode(bytes().subarray(at, at + size)),
     },
   });
   const core = /** @type {any} */ (instance.exports);
   core._initialize();
   return (line) => {
-    give(line);
+    passText(line);
     core.answer();
-    return told;
+    return reply;
   };
 }

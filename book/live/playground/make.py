@@ -42,10 +42,11 @@ def make_page(out: pathlib.Path) -> None:
 
 def make_playground(builder: Builder, out: pathlib.Path) -> None:
     make_page(out)
-    # The last stages take longest.
-    for program in [one for stage in reversed(wasm.PLAYABLE)
-                    for one in wasm.build(builder, stage, out)]:
-        program.result()
+    programs = []
+    for stage in reversed(wasm.PLAYABLE):  # The last stages take longest, so they start first.
+        programs += wasm.build(builder, stage, out)
+    for program in programs:
+        program.result()  # Waits for the build, and raises its error.
 
 
 def _names_in(mission: missions.Mission) -> dict[str, list[str]]:

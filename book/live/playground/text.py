@@ -33,7 +33,8 @@ def with_runs(page: str, top: str, has_engines: bool) -> str:
     for question in reversed(questions):
         text = "\n".join(lines[question.start:question.end])
         lines[question.start:question.end] = [_without_set_up(text, top)]
-    return "\n".join(lines) + _HEAD.format(top=top) * bool(has_engines and recordings)
+    head = _HEAD.format(top=top) if has_engines and recordings else ""
+    return "\n".join(lines) + head
 
 
 def _run_of(block: Recording, questions: list[Prediction]) -> str:

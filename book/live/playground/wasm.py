@@ -46,6 +46,7 @@ def build(builder: Builder, stage: str, out: pathlib.Path) -> list[Object]:
     number = STAGES.index(stage)
     programs = {name_of(number, changes): changed_files(site.COURSE, changes)
                 for changes in [[], *_changes_of_questions(number)]}
+    # A file that any question changes is compiled separately, once for each of its versions.
     apart = sorted({path for texts in programs.values() for path in texts})
     shared = [*engine_of(builder, stage).values(), builder.compile(
         f"playground/{stage}/core.o", stage, [one for one in core_of(stage) if one not in apart])]

@@ -10,23 +10,30 @@ import {serversOf} from "../levels/servers.js";
 import {inThread} from "./checker.js";
 import {button, tag} from "./dom.js";
 
-const PATIENCE_MS = 10000, MOVE_MS = 1100;
-const isStill = matchMedia("(prefers-reduced-motion: reduce)");
+const TIME_LIMIT_MS = 10000, MOVE_MS = 1100;
+const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
 
-/** Returns [CSS class, heading, sentence, number of the step that shows the outcome]. */
+/** Returns how to show a run's outcome. `decisive` is the number of the step that shows it. */
 function outcomeOf({states, first}, passes) {
   const last = states.length - 1, {won} = states[last];
-  if (won) return ["bad", "✗ The attack still works", winText(won), last];
+  if (won) {
+    return {className: "bad", heading: "✗ The attack still works", sentence: winText(won),
+      decisive: last};
+  }
   const crash = states.findIndex(({nodes}) => nodes.some(({stopped}) => stopped));
-  if (crash >= 0) return ["bad", "✗ A node crashes with your function", "", crash];
-  const where = first > 0 ? `Your function stops it at move ${first}.` : "";
-  return passes ? ["good", "✓ The attack fails", where, Math.max(first, 0)]
-    : ["", "You stop this attack, but a check above still fails", where, Math.max(first, 0)];
+  if (crash >= 0) {
+    return {className: "bad", heading: "✗ A node crashes with your function", sentence: "",
+      decisive: crash};
+  }
+  return {className: passes ? "good" : "",
+    heading: passes ? "✓ The attack fails" : "You stop this attack, but a check above still fails",
+    sentence: first > 0 ? `Your function stops it at move ${first}.` : "",
+    decisive: Math.max(first, 0)};
 }
 
 export class Attack {
   #timer = 0;
-  #turn = 0;  // Counts the requests, because only the latest may draw.
+  #latestRequest = 0;  // Counts the requests, because only the latest may draw.
 
   /** `level` is an entry of levels.json. */
   constructor(box, level) {
@@ -41,9 +48,9 @@ export class Attack {
     box.hidden = false;
   }
 
-  #say(mood, heading, about, hasBoard) {
+  #say(className, heading, about, hasBoard) {
     clearTimeout(this.#timer);
-    this.box.className = mood;
+    this.box.className = className;
     this.heading.textContent = heading;
     this.about.textContent = about;
     this.stage.hidden = !hasBoard;
@@ -54,33 +61,33 @@ export class Attack {
    * null if a later request has begun.
    */
   async #run(program) {
-    const {level} = this, turn = ++this.#turn;
+    const {level} = this, request = ++this.#latestRequest;
     // The candidates are the last win, the last game (all that an earlier release stored), and the
     // level's solution.
     const games = [lastWinOf(level), progressOf(level).moves, listed(level.solution)];
-    const run = await inThread("attacker.js", {level, games, program}, PATIENCE_MS);
-    if (turn !== this.#turn) return null;
+    const run = await inThread("attacker.js", {level, games, program}, TIME_LIMIT_MS);
+    if (request !== this.#latestRequest) return null;
     // The nodes cache each step that they have taken, so drawing a move needs no WebAssembly.
-    for (const s of run?.states ?? []) s.servers = serversOf(level, null);
+    for (const state of run?.states ?? []) state.servers = serversOf(level, null);
     const isOwn = run?.game < games.length - 1;
     const whose = isOwn ? `your ${run.count} moves from` : `the ${run?.count} moves that win`;
     return {...run, isEndless: !run, isOwn, whose: `${whose} “${level.title}”`};
   }
 
   /** Shows the attack on the level's own bug, before any tests have run. */
-  async rest() {
+  async showIdle() {
     const run = await this.#run(null);
     if (!run) return;
     if (!run.states) return this.#say("", "The level's board could not be loaded", "", false);
     this.#say("", run.isOwn ? "Your attack" : "The attack",
       `This is what ${run.whose} did. Run the tests, and they are played against your function.`,
       true);
-    this.#offer(run, run.count, run.count);
+    this.#showSteps(run, run.count, run.count);
   }
 
   /** Hides the board while the tests run. */
   wait() {
-    ++this.#turn;
+    ++this.#latestRequest;
     this.#say("", "The attack waits for your function", "", false);
   }
 
@@ -96,22 +103,22 @@ export class Attack {
       return this.#say("bad", "✗ The attack can't be played", "With your function, the cluster " +
         "crashes, or does not reach the position in which the level begins.", false);
     }
-    const [mood, heading, sentence, decisive] = outcomeOf(run, passes);
-    this.#say(mood, heading, `These are ${run.whose}. ${sentence}`, true);
-    this.#offer(run, decisive, isStill.matches ? decisive : 0);
+    const {className, heading, sentence, decisive} = outcomeOf(run, passes);
+    this.#say(className, heading, `These are ${run.whose}. ${sentence}`, true);
+    this.#showSteps(run, decisive, reducedMotion.matches ? decisive : 0);
   }
 
   /** Plays from the step `from` to the step `decisive`, and adds buttons to step through all. */
-  #offer(run, decisive, from) {
+  #showSteps(run, decisive, from) {
     const place = tag("b"), last = run.states.length - 1;
     let shown = 0;
-    const show = (step, goesOn = false) => {
+    const show = (step, autoplay = false) => {
       clearTimeout(this.#timer);
       this.#draw(run, step, step === shown + 1 && step !== from);
       shown = step;
       place.textContent = step ? `Move ${step} of ${run.count}` : "The start";
       this.box.dataset.phase = step === decisive ? "decisive" : "";
-      if (goesOn && step < decisive) this.#timer = setTimeout(show, MOVE_MS, step + 1, true);
+      if (autoplay && step < decisive) this.#timer = setTimeout(show, MOVE_MS, step + 1, true);
     };
     const arrow = (text, ariaLabel, by) => Object.assign(
       button(text, () => show(Math.max(0, Math.min(last, shown + by)))), {ariaLabel});
@@ -124,16 +131,16 @@ export class Attack {
   }
 
   #draw({states, first}, step, isAnimated) {
-    const s = states[step], isSkipped = s === states[step - 1];
-    this.board.draw(s);
+    const state = states[step], isSkipped = state === states[step - 1];
+    this.board.draw(state);
     this.board.ring.querySelector(".stamp small")?.replaceChildren("A guarantee is broken");
     this.said.textContent = !step ? "" : isSkipped ? "This move is not possible here."
-      : reportOf(s).join(" ");
+      : reportOf(state).join(" ");
     if (isAnimated && !isSkipped) showMove(this.board);
     if (step !== first || !step || isSkipped || states.at(-1).won) return;
     // Highlights the node that first acts differently from the bug, and its responses to
     // candidates.
-    const {now, sent} = stepOf(s);
+    const {now, sent} = stepOf(state);
     this.board.ring.querySelector(`.node.at-${now?.id}`)?.classList.add("stops");
     for (const [{message}, element] of this.board.traffic.messages) {
       element.classList.toggle("stops", message.kind === "vote" && sent.includes(message));

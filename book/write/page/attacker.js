@@ -13,8 +13,8 @@ const routeOf = ({verb, id, packet}) => {
 
 // Returns the move in `state` that corresponds to a move of the original game, if there is one.
 // Another function sends other messages, so a message may have another position in its queue.
-function twinOf({before, move}, s) {
-  return [moveIn(s, textOf(before, move)), ...movesFrom(s)]
+function correspondingMove({before, move}, state) {
+  return [moveIn(state, textOf(before, move)), ...movesFrom(state)]
     .find((one) => one && routeOf(one) === routeOf(move));
 }
 
@@ -22,9 +22,9 @@ function twinOf({before, move}, s) {
 function statesOn(core, won) {
   const states = [begin(won.level, serversOf(won.level, core))];
   for (const original of pathTo(won).slice(1)) {
-    const s = states.at(-1), move = twinOf(original, s);
-    if (s.won) break;
-    states.push(move ? play(s, move) : s);
+    const state = states.at(-1), move = correspondingMove(original, state);
+    if (state.won) break;
+    states.push(move ? play(state, move) : state);
   }
   return states;
 }
@@ -36,13 +36,14 @@ function statesOn(core, won) {
  */
 async function attack({level, games, program}) {
   const start = begin(level, serversOf(level, await fetchCore(`../levels/${coreOf(level)}`)));
-  const ends = games.map((moves) => playAll(start, moves)), game = ends.findIndex((s) => s?.won);
+  const ends = games.map((moves) => playAll(start, moves));
+  const game = ends.findIndex((state) => state?.won);
   const originals = pathTo(ends[game]);
   const core = program && await load(program);
   postMessage({isLoaded: true});
   const states = core ? statesOn(core, ends[game]) : originals;
-  const first = states.findIndex((s, i) => pictureOf(s) !== pictureOf(originals[i]));
-  for (const s of states) delete s.servers;  // A message can't carry functions.
+  const first = states.findIndex((state, i) => pictureOf(state) !== pictureOf(originals[i]));
+  for (const state of states) delete state.servers;  // A message can't carry functions.
   return {game, count: originals.length - 1, states, first};
 }
 

@@ -18,13 +18,13 @@ const flagsOf = (stage) => [`operations/${stage}`, stage, `${stage}/raft`, `${st
 export class BuildError extends Error {}
 
 /** Runs a tool, and returns the file that it makes. */
-async function make(tool, command, files) {
+async function runTool(tool, command, files) {
   let said = "";
   const text = new TextDecoder();
-  const hear = (bytes) => { if (bytes) said += text.decode(bytes, {stream: true}); };
+  const collect = (bytes) => { if (bytes) said += text.decode(bytes, {stream: true}); };
   try {
     return (await tool([...command, "-o", "result"], files,
-      {stdout: hear, stderr: hear, decodeASCII: false})).result;
+      {stdout: collect, stderr: collect, decodeASCII: false})).result;
   } catch (error) {
     throw said ? new BuildError(said) : error;
   }
@@ -32,10 +32,10 @@ async function make(tool, command, files) {
 
 /** Precompiles given.h. pack.mjs calls this when the site is built. */
 export const compileGiven = ({runClang}, files) =>
-  make(runClang, ["clang++", ...FLAGS, "-x", "c++-header", "given.h"], files);
+  runTool(runClang, ["clang++", ...FLAGS, "-x", "c++-header", "given.h"], files);
 
 /** Compiles on top of the precompiled header `given`. */
-export const compileOn = ({runClang}, given, files, ...options) => make(runClang,
+export const compileOn = ({runClang}, given, files, ...options) => runTool(runClang,
   ["clang++", ...FLAGS, "-include-pch", given, "-Xclang", "-fno-validate-pch", ...options], files);
 
 /**
@@ -50,7 +50,7 @@ export async function linkWith({runLLVM}, part, objects, ...options) {
   const all = {...objects};
   for (const name of LIBRARY) all[name] = await part(`system/${name}`);
   // With the stack first in memory, a stack overflow traps, and overwrites no data.
-  return make(runLLVM, ["wasm-ld", "--entry=_initialize", "--stack-first", "-z",
+  return runTool(runLLVM, ["wasm-ld", "--entry=_initialize", "--stack-first", "-z",
     "stack-size=1000000", ...options, ...Object.keys(all)], all);
 }
 

@@ -1,6 +1,6 @@
 // Creates a WebAssembly instance for one test. So each test has fresh memory, and a JavaScript
 // exception can end it anywhere. By default, all system calls (WASI) but fd_write fail.
-const BAD_FILE = 8;
+const BAD_FILE = 8;  // WASI's EBADF.
 
 /**
  * Returns the exports of a new instance. `page` has the functions that its C++ imports, and `more`

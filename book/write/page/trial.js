@@ -12,7 +12,7 @@ const ABANDONED = Symbol();
 
 // Pairs of a pattern for a WebAssembly trap, and its explanation for the learner.
 /** @type {[RegExp, string][]} */
-const ENDS = [
+const TRAP_MESSAGES = [
   [/unreachable/i, "The program aborted: it used a missing value or an index outside an array, or " +
     "reached the end of the function without a return."],
   [/out of bounds|null function|signature/i, "Invalid memory access."],
@@ -23,7 +23,7 @@ const ENDS = [
 /** Returns whether the output shows that the test has called a function not yet written. */
 export const isUnwritten = (printed) => printed.endsWith("practice: not written yet\n");
 
-const TAPE = 9;  // The file descriptor to which trial.cc writes the trace.
+const TRACE_FD = 9;  // The file descriptor to which trial.cc writes the trace.
 
 /**
  * Runs a test. Returns its failure message as `said` ("" if it passes), and its output as
@@ -35,7 +35,7 @@ const TAPE = 9;  // The file descriptor to which trial.cc writes the trace.
  * @param {string} test
  */
 export function runTest(program, test, callsMax = -1, onTrial = () => {}) {
-  let printed = "", words = "", tape = "", host = /** @type {any} */ (null);
+  let printed = "", lastOutput = "", tape = "", host = /** @type {any} */ (null);
   const bytes = (at, size) => new Uint8Array(host.memory.buffer, at, size);
   const text = (at, size) => new TextDecoder().decode(bytes(at, size));
   const page = {
@@ -45,18 +45,18 @@ export function runTest(program, test, callsMax = -1, onTrial = () => {}) {
     // process. Returns the length of its output if it has died, and otherwise 0.
     ends(act, what) {
       const before = bytes(0, undefined).slice(), soFar = printed;
-      printed = words = "";
+      printed = lastOutput = "";
       try {
         host.__indirect_function_table.get(act)(what);
       } catch (error) {
         if (isUnwritten(printed)) throw error;
-        words = printed;
+        lastOutput = printed;
       }
       bytes(0, undefined).set(before);
       printed = soFar;
-      return words.length;
+      return lastOutput.length;
     },
-    last_words(at) { bytes(at, words.length).set(new TextEncoder().encode(words)); },
+    last_words(at) { bytes(at, lastOutput.length).set(new TextEncoder().encode(lastOutput)); },
     attempt(act, what) {
       try {
         host.__indirect_function_table.get(act)(what);
@@ -71,7 +71,7 @@ export function runTest(program, test, callsMax = -1, onTrial = () => {}) {
       onTrial();
     },
   };
-  const print = (said, file) => { if (file === TAPE) tape += said; else printed += said; };
+  const print = (said, file) => { if (file === TRACE_FD) tape += said; else printed += said; };
   try {
     host = instanceOf(program, page, print, {
       proc_exit(status) { throw new Failed(printed || `It ends the process: exit(${status})`); },
@@ -90,7 +90,7 @@ export function runTest(program, test, callsMax = -1, onTrial = () => {}) {
     const more = {tape, calls: host.calls?.()};
     if (error instanceof Missing) return {said: "", printed, missing: error.message};
     if (error instanceof Failed) return {said: error.message, printed, ...more};
-    const said = ENDS.find(([name]) => name.test(error.message))?.[1] ||
+    const said = TRAP_MESSAGES.find(([name]) => name.test(error.message))?.[1] ||
       error.message || "It throws an exception.";
     // A failed CHECK at the end of the output explains the trap better.
     const [check] = printed.match(/\S+: CHECK failed: .*\n$/) || [];

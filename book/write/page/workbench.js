@@ -1,6 +1,6 @@
 // The base class of the pages for an exercise and for a hunt: the editor with the learner's text,
 // which kept.js stores; one run at a time; the verdict; and the link to the next step.
-import {Absent, Stopped, build, stop} from "./checker.js";
+import {CompilerUnavailable, Stopped, build, stop} from "./checker.js";
 import {carryLink} from "../live/carry.js";
 import {$, tag} from "./dom.js";
 import {makeEditor} from "./editor.js";
@@ -8,11 +8,11 @@ import {decode, kept} from "./kept.js";
 import {nextLink, onWay, placeOf} from "../live/path.js";
 import {folded, offerHints} from "./prose.js";
 import {copyOnClick} from "../live/share.js";
-import {sayAbsence} from "./verdict.js";
+import {sayNoCompiler} from "./verdict.js";
 
-export const table = async (name) => (await fetch(`${name}.json`)).json();
+export const loadJson = async (name) => (await fetch(`${name}.json`)).json();
 
-const steps = await table("steps"), next = $("next");
+const steps = await loadJson("steps"), next = $("next");
 const isPhone = matchMedia("(pointer: coarse)").matches;
 
 /** Shows a progress message. */
@@ -48,7 +48,7 @@ export class Workbench {
    * @type {{text?: string, fails?: string, rule?: string} | null}
    */
   shown = null;
-  #doing = Promise.resolve();
+  #currentJob = Promise.resolve();
   #isPrepared = false;
 
   /** `task` is the exercise or hunt. `sent` is a text that has come with the address. */
@@ -69,13 +69,13 @@ export class Workbench {
     $("size").hidden = kept.hasCompiler();
     offerHints($("hints"), task.hints, "Hint");
     this.offer("The solution", task.solution);
-    if (!kept.hasCompiler() && !sent) this.#offerWaysOut();
+    if (!kept.hasCompiler() && !sent) this.#offerAlternatives();
     this.#listen();
-    this.#follow();
+    this.#syncWithStorage();
   }
 
   /** Offers to go on with the puzzles, or on a laptop. Only a narrow screen shows this. */
-  #offerWaysOut() {
+  #offerAlternatives() {
     const playOn = Object.assign(nextLink(this.step.level), {textContent: "Play on"});
     playOn.classList.replace("next", "go");
     $("laptop").before(playOn);
@@ -98,7 +98,7 @@ export class Workbench {
     $("former").onchange = () => this.replace($("former").value);
     $("steps").onchange = () => { location.href = $("steps").value; };
     for (const type of ["storage", "focus", "pageshow"]) {
-      addEventListener(type, () => this.#follow());
+      addEventListener(type, () => this.#syncWithStorage());
     }
     addEventListener("beforeunload", (event) => { if (!kept.isSafe()) event.preventDefault(); });
   }
@@ -116,7 +116,7 @@ export class Workbench {
   }
 
   prepareOnce() {
-    if (!this.#isPrepared) this.prepare().catch(() => {});  // A run says why it fails.
+    if (!this.#isPrepared) this.prepare().catch(() => {});  // A later run reports the error.
     this.#isPrepared = true;
   }
 
@@ -135,7 +135,7 @@ export class Workbench {
   }
 
   /** Shows the text and the progress that another tab has stored. */
-  #follow() {
+  #syncWithStorage() {
     const {text = this.latest} = kept.of(this.task.id);
     if (text !== this.latest && !location.hash) this.editor.show(this.latest = text);
     this.#drawSteps();
@@ -150,11 +150,11 @@ export class Workbench {
       choice.lastChild.append(new Option(`${kept.of(id).isDone ? "✓ " : ""}${name}`, href));
     }
     choice.value = this.step.href;
-    if (!next.firstChild) this.#leadOn(false);
+    if (!next.firstChild) this.#drawNextLink(false);
   }
 
   /** Draws the link to the next step: prominently in a good verdict, or else below the help. */
-  #leadOn(isDone) {
+  #drawNextLink(isDone) {
     const {note} = onWay(this.step.next), onward = nextLink(this.step.next);
     onward.classList.toggle("go", isDone);
     next.replaceChildren(...note ? [tag("b", note)] : [], onward);
@@ -197,7 +197,7 @@ export class Workbench {
     write(box);
     box.hidden = !box.firstChild;
     box.scrollTop = 0;
-    this.#leadOn(kind === "good");
+    this.#drawNextLink(kind === "good");
     this.#drawState();
   }
 
@@ -220,25 +220,25 @@ export class Workbench {
     try {
       await this.check(this.editor.text());
     } finally {
-      if ($("verdict").hidden) this.rest();
+      if ($("verdict").hidden) this.showIdle();
     }
   }
 
   /** Cancels the current job, and then runs act(), with the "Run" button disabled. */
   async busy(act) {
     if ($("run").disabled) stop();
-    this.#doing = this.#doing.then(async () => {
+    this.#currentJob = this.#currentJob.then(async () => {
       $("run").disabled = true;
-      await act().catch((error) => this.#excuse(error));
+      await act().catch((error) => this.#showError(error));
       $("run").disabled = false;
       say("");
     });
-    await this.#doing;
+    await this.#currentJob;
   }
 
-  #excuse(error) {
+  #showError(error) {
     if (error instanceof Stopped) return;
-    this.show("bad", (box) => error instanceof Absent ? sayAbsence(box, error)
+    this.show("bad", (box) => error instanceof CompilerUnavailable ? sayNoCompiler(box, error)
       : tag("h2", `This page has failed. Reload it. The error: ${error.message}`, "", box));
   }
 }

@@ -22,10 +22,10 @@ export const hasCompiler = () => Boolean(stored("compiler"));
  * together, or after stopCompiling(). `say` gets progress messages.
  */
 export async function programWith(texts, say) {
-  const table = async (name) => (await fetch(`../write/${name}.json`)).json();
+  const loadJson = async (name) => (await fetch(`../write/${name}.json`)).json();
   const [{build}, {withTodaysNames}, {kept}, exercises, earlier] = await Promise.all([
     import("../write/checker.js"), import("../write/earlier.js"), import("../write/kept.js"),
-    table("exercises"), table("earlier")]);
+    loadJson("exercises"), loadJson("earlier")]);
   const works = exercises.filter(({id}) => texts.has(id))
     .map((exercise) => ({exercise, text: withTodaysNames(texts.get(exercise.id), earlier)}));
   const {program, said} = await build({works, program: "playground"}, (bytes) => {

@@ -47,7 +47,7 @@ export class Mission {
     won.hidden = true;
     screen.verdict.after(won);
     screen.names = names;
-    screen.ownWords = new Map([["hint", () => this.#hint()], ["again", this.startOver],
+    screen.pageCommands = new Map([["hint", () => this.#hint()], ["again", this.startOver],
       ["solution", () => this.#solve()]]);
     screen.listener = (reports) => {
       const {verdict} = reports.at(-1), wasHidden = won.hidden;

@@ -5,8 +5,8 @@ import {finishedIn, hasCompiler, programWith, stopCompiling} from "./functions.j
 import {Screen} from "./screen.js";
 import {Session} from "./session.js";
 
-const table = async (name) => (await fetch(`${name}.json`)).json();
-const {stages, missions} = await table("places");
+const loadJson = async (name) => (await fetch(`${name}.json`)).json();
+const {stages, missions} = await loadJson("places");
 const options = new URLSearchParams(location.search);
 const chosen = missions.find(({name}) => name === options.get("mission"));
 const stageOf = (wanted) => stages.find(({number}) => number === Number(wanted));
@@ -16,7 +16,7 @@ let program = /** @type {string | WebAssembly.Module} */ (`stage${stage.number}.
 let session = null;
 
 /** Fills the header's menu of missions and stages. */
-function drawPlaces() {
+function drawMenu() {
   const group = (label, all) =>
     Object.assign(tag("optgroup", "", "", $("places")), {label}).append(...all);
   group("Missions", missions.map(({name, title}) => new Option(title, `?mission=${name}`)));
@@ -38,7 +38,7 @@ function freePlay() {
 
 async function missionOf({name}) {
   const [{Mission}, mission] =
-    await Promise.all([import("./mission.js"), table(`mission-${name}`)]);
+    await Promise.all([import("./mission.js"), loadJson(`mission-${name}`)]);
   return new Mission(mission, stage, start);
 }
 
@@ -73,7 +73,7 @@ async function startWithOwnFunctions() {
   await start();
 }
 
-drawPlaces();
+drawMenu();
 const game = chosen ? await missionOf(chosen) : freePlay();
 document.title = document.title.replace(/^[^–]*/, () => `${$("title").textContent} `);
 if (finished.size && hasCompiler()) {

@@ -13,7 +13,7 @@ export class Screen {
    * Commands that the page handles itself, without the engine.
    * @type {Map<string, () => void>}
    */
-  ownWords = new Map();
+  pageCommands = new Map();
   /** The keys and values that the buttons offer. @type {{keys?: string[], values?: string[]}} */
   names = {};
   #cluster = null;  // as the table shows it
@@ -23,7 +23,7 @@ export class Screen {
   constructor(box, session) {
     this.box = box;
     this.session = session;
-    this.stories = tag("div", "", "stories");
+    this.transcript = tag("div", "", "stories");
     this.table = tag("div", "", "nodes");
     this.verdict = tag("p", "", "judged none");
     this.verdict.setAttribute("role", "status");
@@ -36,15 +36,15 @@ export class Screen {
    */
   async play(script, before = []) {
     for (const line of before) this.#cluster = (await this.session.run(line)).at(-1).cluster;
-    const told = [];
+    const shownReports = [];
     for (const line of script) {
       const reports = await this.session.run(line), last = reports.at(-1);
-      const isScene = reports.length > 1;
-      told.push({...last, command: line, ...isScene && {story: [], answers: []}});
+      const isSetUp = reports.length > 1;
+      shownReports.push({...last, command: line, ...isSetUp && {story: [], answers: []}});
     }
     this.box.classList.add("playground");
-    this.box.replaceChildren(this.stories, this.table, this.verdict);
-    if (told.length) this.#show(told);
+    this.box.replaceChildren(this.transcript, this.table, this.verdict);
+    if (shownReports.length) this.#show(shownReports);
   }
 
   /** Runs a "judge" command, which sets the goal, and keeps it out of the transcript. */
@@ -59,17 +59,17 @@ export class Screen {
     this.#prompt = new Prompt(tag("div", "", "prompt", this.box), help, this.names,
       (line) => this.run(line));
     this.box.classList.add("taken");
-    Object.assign(this.stories, {tabIndex: 0, ariaLabel: "What has happened"});
-    this.stories.setAttribute("role", "log");
-    this.stories.scrollTop = this.stories.scrollHeight;
+    Object.assign(this.transcript, {tabIndex: 0, ariaLabel: "What has happened"});
+    this.transcript.setAttribute("role", "log");
+    this.transcript.scrollTop = this.transcript.scrollHeight;
     this.#drawPrompt();
     return this.#prompt.input;
   }
 
   /** Carries out a line, as if the visitor had typed it. Returns its reports. */
   async run(line) {
-    if (this.ownWords.has(line)) {
-      this.ownWords.get(line)();
+    if (this.pageCommands.has(line)) {
+      this.pageCommands.get(line)();
       return [];
     }
     this.box.ariaBusy = "true";
@@ -84,12 +84,12 @@ export class Screen {
   }
 
   #show(reports) {
-    const rows = reports.map((report) => drawReport(this.stories, report));
+    const rows = reports.map((report) => drawReport(this.transcript, report));
     const {cluster, verdict} = reports.at(-1);
     if (verdict) this.#drawVerdict(verdict);  // An engine that has failed gives none.
     drawTable(this.table, cluster, this.#cluster);
     this.#cluster = cluster;
-    this.stories.scrollTop = rows.at(-1).offsetTop;
+    this.transcript.scrollTop = rows.at(-1).offsetTop;
     this.#drawPrompt();
   }
 

@@ -3,7 +3,7 @@
 
 // The engine itself stops a loop in a learner's function: see playground_page.cc. This limit is for
 // a loop in the course's code, which a wrong function can cause.
-const PATIENCE_MS = 30000;
+const TIME_LIMIT_MS = 30000;
 
 export class Session {
   #worker = /** @type {Worker} */ (null);
@@ -25,7 +25,7 @@ export class Session {
     return this.#last = this.#last.catch(() => {}).then(() => this.#run(line));
   }
 
-  /** Ends the thread. Another line would start it again. */
+  /** Terminates the worker. The next run() starts it again. */
   close() {
     this.#worker?.terminate();
     this.#worker = null;
@@ -33,7 +33,7 @@ export class Session {
 
   async #run(line) {
     if (!this.#worker) await this.#start();
-    const {json, error} = await this.#ask(line, PATIENCE_MS);
+    const {json, error} = await this.#ask(line, TIME_LIMIT_MS);
     if (json === undefined) {
       this.close();
       return [{command: line, story: [], answers: [], help: [], cluster: this.#cluster,
@@ -55,10 +55,10 @@ export class Session {
     }
   }
 
-  #ask(message, patienceMs = 0) {
+  #ask(message, limitMs = 0) {
     return new Promise((resolve) => {
-      const timer = patienceMs && setTimeout(resolve, patienceMs,
-        {error: `was stopped after ${patienceMs / 1000} seconds: a function does not return`});
+      const timer = limitMs && setTimeout(resolve, limitMs,
+        {error: `was stopped after ${limitMs / 1000} seconds: a function does not return`});
       const end = (result) => {
         clearTimeout(timer);
         resolve(result);

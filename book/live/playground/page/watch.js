@@ -26,7 +26,10 @@ async function scriptFor(program, judge, scripts) {
   return scripts[0] ?? WITHOUT_SCRIPT;
 }
 
-/** Fills `box`. `program` has a function of the exercise `id`. Returns the prompt's input. */
+/**
+ * Draws the playground into `box`, and returns the prompt's input. `program` contains the learner's
+ * function for the exercise `id`.
+ */
 export async function watch(box, program, id) {
   const {judge, scripts} = await (await fetch(new URL("watch.json", import.meta.url))).json();
   const {text, lines} = await scriptFor(program, judge, scripts[id]);

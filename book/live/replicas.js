@@ -5,7 +5,8 @@
 // The visitor edits the program while the cluster runs. So each entry keeps the program text with
 // which it was first applied, and whether that failed. A restarted node then repeats the steps of
 // the others, whatever is in the editor now.
-const PATIENCE_MS = 3000;
+const TIME_LIMIT_MS = 3000;
+const CLOCK_SKEW_MS = 34e9;  // About 13 months, so that the nodes' dates and times differ.
 
 /** The text of the visitor's program; empty if there is none. */
 export let program = "";
@@ -52,12 +53,12 @@ function serve(load, names, clockOffset) {
 // Starts the worker of a replica. The visitor's text begins in line 1, so errors have its line
 // numbers. It is the body of a function, so its names hide none of ours. Each node's clock is off
 // by another amount, which exposes a program that reads the time.
-function threadOf(id, text) {
+function startWorker(id, text) {
   const names = [...text.matchAll(/^(?:const|let|var)\s+([\p{L}\d_$]+)/gmu)].map(([, name]) => name);
   return new Worker(`data:text/javascript,${encodeURIComponent(`function load() { ${text}
     ;return function () { return eval(arguments[0]); };
   }
-  (${serve})(load, ${JSON.stringify(names)}, ${id * 34e9 + id});`)}`);
+  (${serve})(load, ${JSON.stringify(names)}, ${id * CLOCK_SKEW_MS + id});`)}`);
 }
 
 // Replays the commands `earlier` on a replica, and returns its answer to the command `line`. The
@@ -67,8 +68,8 @@ const ask = ({thread, text}, earlier, line) => new Promise((done) => {
   const end = (result) => { clearTimeout(timer); done(result); };
   thread.onmessage = ({data}) => {
     if (data !== "started") return end(data);
-    return timer = setTimeout(end, PATIENCE_MS, {error: "It did not return within " +
-      `${PATIENCE_MS / 1000} seconds. Is there an endless loop?`});
+    return timer = setTimeout(end, TIME_LIMIT_MS, {error: "It did not return within " +
+      `${TIME_LIMIT_MS / 1000} seconds. Is there an endless loop?`});
   };
   thread.onerror = (event) => {
     event.preventDefault();
@@ -93,29 +94,29 @@ export function forgetAll() {
 }
 
 /**
- * The replica of node `id` applies a command, after all before it. Then `tell` gets its
- * answer, and how many commands were `replayed` because the text has changed.
+ * Applies a command to the replica of node `id`, after all earlier commands. Then `tell` gets the
+ * answer, and how many commands were `replayed` because the program has changed.
  */
 export async function execute(id, index, line, tell) {
   if (!entries.has(index)) entries.set(index, {text: program});
   const entry = entries.get(index), replica = replicas[id] ||= {applied: []}, {latest} = replica;
-  const isOver = () => replicas[id] !== replica;
+  const isDiscarded = () => replicas[id] !== replica;
   const reset = () => { replica.thread = replica.thread?.terminate(); };
   replica.latest = (async () => {
     await latest;
-    if (isOver()) return;
+    if (isDiscarded()) return;
     if (replica.text !== entry.text) reset();
     const earlier = replica.thread ? [] : replica.applied.map((one) => one.line);
     let result = entry.outcome;
     if (!result?.error) {
       replica.text = entry.text;
-      replica.thread ||= threadOf(id, entry.text);
+      replica.thread ||= startWorker(id, entry.text);
       result = await ask(replica, earlier, line);
     }
-    if (isOver()) return;
-    entry.outcome ||= result;  // The first replica decides for all whether it counts.
+    if (isDiscarded()) return;
+    entry.outcome ||= result;  // The first replica decides for all whether the command has failed.
     if (entry.outcome.error) result = entry.outcome;
-    if (result.error) reset();  // It may have made half of a change.
+    if (result.error) reset();  // A failed command may have changed part of the state.
     const replayed = replica.applied.at(-1)?.text === entry.text ? 0 : replica.applied.length;
     if (!entry.outcome.error) replica.applied.push({line, text: entry.text});
     tell({node: id, index, line, replayed, ...result});

@@ -30,7 +30,7 @@ function makeButtons() {
 }
 
 /** Turns the nodes into buttons. Returns a function that undoes this. */
-export function makeToy() {
+export function makeNodesClickable() {
   const observer = new MutationObserver(makeButtons);
   observer.observe($("picture"), {subtree: true, attributeFilter: ["class"]});
   $("picture").setAttribute("role", "group");

@@ -37,19 +37,24 @@ def kind_of(step: Step) -> str:
     return "reading" if step.kind == "read" else step.kind
 
 
-def term_of(step: Step) -> str:
+def color_of(step: Step) -> str:
     """Returns the CSS class that colors the step's chapter: t0 to t5, the colors of Raft's
     terms."""
-    return f"t{next(at for at, steps in enumerate(chapters().values()) if step in steps) % 6}"
+    position = next(at for at, steps in enumerate(chapters().values()) if step in steps)
+    return f"t{position % 6}"
 
 
 def entry_html(step: Step, is_current: bool = False, text: str = "") -> str:
     """Returns a step's progress marker. Its data attributes tell isDone() of progress.js where the
     browser stores the step's result."""
-    judge = (f' data-level="{step.name}"' if step.kind == "level" else
-             ' data-editor="1"' if step.kind in ("exercise", "hunt") and step.in_browser else "")
-    return (f'<span class="entry {term_of(step)}" role="img" data-step="{step.id}"{judge}'
-            f'{" aria-current=step" * is_current}>{text}</span>')
+    attributes = f'data-step="{step.id}"'
+    if step.kind == "level":
+        attributes += f' data-level="{step.name}"'
+    elif step.kind in ("exercise", "hunt") and step.in_browser:
+        attributes += ' data-editor="1"'
+    if is_current:
+        attributes += " aria-current=step"
+    return f'<span class="entry {color_of(step)}" role="img" {attributes}>{text}</span>'
 
 
 def log_html(steps: Iterable[Step], current: Step | None = None) -> str:

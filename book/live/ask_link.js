@@ -18,12 +18,12 @@ export async function openStory(packed = location.hash.slice(1)) {
   const {text} = card(told.title, "", button("Replay", () => openStory(packed), "go"));
   // On a phone, this class puts the logs before the picture.
   $("scene").classList.toggle("logs", Boolean(told.story[0].logs));
-  const follow = () => {
+  const updateCard = () => {
     const {term} = leadershipOf(view.state), now = told.story.findLast((one) => one.term <= term);
     text.textContent = now ? `Term ${now.term}: ${now.text}` : "Watch the logs.";
-    if (text.isConnected) rest(follow);
+    if (text.isConnected) rest(updateCard);
   };
-  follow();
+  updateCard();
   return true;
 }
 
