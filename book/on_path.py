@@ -24,7 +24,7 @@ TESTS_OF_STAGES = _TOCTREE % ("", "../stage*/TESTS")  # The menu folds them into
 _UNLISTED = {"Networks": ["common/net/README"], "Testing": ["tests/*", "tests/playground/README"],
              "Reference": ["stage*/EXTRAS", "book/scenes", "learn/levels/README", "learn/practice/exercises/README",
                            "common/README", "learn/README", "library/README", "tools/README",
-                           "examples/*/*"]}
+                           "book/README", "examples/*/*"]}
 
 
 def with_steps(name: str, page: str) -> str:
