@@ -4,9 +4,9 @@
 
 #include <variant>
 
+#include "../operations/stage8_membership/guard/raft_duplicate_id.cc"
 #include "../operations/stage8_membership/guard/raft_guard.cc"
 #include "../operations/stage8_membership/guard/raft_lost_data.cc"
-#include "../operations/stage8_membership/guard/raft_namesake.cc"
 #include "fields.h"
 
 namespace raft {

@@ -113,7 +113,7 @@ class Guard {
   bool candidate_has_lost_data(const Letter& request) const;
   Index committed_index(const RaftNode& node) const;
 
-  // raft_namesake.cc
+  // raft_duplicate_id.cc
   void note_process(NodeId id, std::uint32_t process) {
     if (process != 0) processes_[id] = process;  // 0: of an older program
   }
