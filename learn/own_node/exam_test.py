@@ -1,5 +1,5 @@
-"""The examiner finds nothing wrong in a right node, and names each rule that a wrong one
-breaks."""
+"""Tests the examiner of Raft nodes: a correct node passes, and a broken one gets a report that
+names the rule."""
 import json
 import os
 import pathlib
@@ -15,15 +15,15 @@ import unittest.mock
 import xml.etree.ElementTree as xml
 
 from learn.own_node import exam, pack, program
-from learn.own_node.raft import examiner, replay, wander
+from learn.own_node.raft import examiner, fuzz, replay
+from learn.own_node.raft.fuzz import FuzzCase, generate_moves
 from learn.own_node.raft.node import ANSWER, REQUESTS, Node, parse_answer
 from learn.own_node.raft.process import Process
-from learn.own_node.raft.wander import Talk, draw
 from learn.own_node.verdict import NoAnswer
 
 RIGHT = (pathlib.Path(__file__).parent / "solutions/raft.py").read_text(encoding="utf-8")
 
-# The rule, what stands in the right node, and what the wrong one has in its place.
+# Each mistake has the rule that it breaks, a text in the correct node, and that text's replacement.
 MISTAKES = [
     ("RequestVote 1", '(event["term"] == self.current_term and is', "(is"),
     ("RequestVote 2", "self.voted_for in (None, event", "(True or event"),
@@ -58,11 +58,12 @@ MISTAKES = [
     ("§7, slow followers", "if index < self.first():\n            self",
      "index = max(index, self.first())\n        if False:\n            self"),
     ("Candidates 2", "2 * nodes > len(self.peers) + 1", "2 * nodes > len(self.peers) + 2"),
-    # Java compares greater numbers with == by their place in memory.
+    # In Java, == compares boxed integers from 128 on by identity.
     ("§7, Fig. 12", "if index == self.first():", "if index == self.first() < 128:"),
 ]
 
-# The paper leaves open when a node sends its messages, and says what is committed.
+# Variants of the correct node that Raft also allows. Each replaces the text RETURN. In the first,
+# the node defers its messages and its commit index to the next tick.
 RETURN = '''return {"term": self.current_term, "commit_index": self.commit_index,
                 "send": self.sent, **result}'''
 LATER_RETURN = '''self.later = [*getattr(self, "later", []), *self.sent]
@@ -71,7 +72,7 @@ LATER_RETURN = '''self.later = [*getattr(self, "later", []), *self.sent]
             answer.update(commit_index=self.commit_index, send=self.later)
             self.later = []
         return answer'''
-# And a leader that nobody hears may give up (diss. §6.2).
+# A leader that gets no responses may step down (diss. §6.2).
 RESIGN = '''self.silent = "result" not in event["type"] and (
             getattr(self, "silent", 0) + (event["type"] == "tick"))
         if self.silent > self.election_ticks[1] and self.role == "leader":
@@ -84,7 +85,7 @@ RESUME = '''if self.voted_for == self.id and not hasattr(self, "votes"):
 
 
 class InThisProcess:
-    """A node.Program. What examines needs no process."""
+    """Implements node.Program without a child process: it runs a node's source in the test."""
 
     def __init__(self, source: str, directory: str) -> None:
         self.code = compile(source, "node.py", "exec")
@@ -107,7 +108,7 @@ class InThisProcess:
 
 
 def examine(source: str) -> str:
-    """The first report, and before it the rule."""
+    """Returns the claim and the report of the node's first failure, or "" if it passes."""
     with tempfile.TemporaryDirectory() as directory:
         for verdict in examiner.examine(lambda: InThisProcess(source, directory), exam.read):
             if verdict.report:
@@ -115,29 +116,29 @@ def examine(source: str) -> str:
     return ""
 
 
-@unittest.mock.patch("os.fsync")  # No power is lost here.
+@unittest.mock.patch("os.fsync")  # No test cuts the power, so fsync would only cost time.
 class ExamTest(unittest.TestCase):
-    def test_a_right_node_passes(self, _fsync: object) -> None:
+    def test_a_correct_node_passes(self, _fsync: object) -> None:
         self.assertEqual(RIGHT.count(RETURN), 1)
         for answer in RETURN, LATER_RETURN, RESIGN, RESUME:
-            with self.subTest(answer), unittest.mock.patch.object(wander, "TALKS", 60):
+            with self.subTest(answer), unittest.mock.patch.object(fuzz, "FINAL_CASES", 60):
                 self.assertEqual("", examine(RIGHT.replace(RETURN, answer)))
 
-    def test_a_wrong_node_hears_which_rule_it_breaks(self, _fsync: object) -> None:
+    def test_the_report_names_the_rule_that_a_node_breaks(self, _fsync: object) -> None:
         for place, right, wrong in MISTAKES:
             with self.subTest(place, wrong=wrong):
                 self.assertEqual(RIGHT.count(right), 1)
                 self.assertRegex(examine(RIGHT.replace(right, wrong)),
                                  rf"^\d+\. {place}: ")
 
-    def test_what_a_node_was_told_in_a_cluster_is_judged_again(self, _fsync: object) -> None:
+    def test_replayed_events_fail_only_a_broken_node(self, _fsync: object) -> None:
         with tempfile.TemporaryDirectory() as directory:
             wrong = RIGHT.replace("match >= index for", "True for")
             mistakes = []
             for seed in range(20):
-                talk = Talk(InThisProcess(RIGHT, directory), seed, draw(seed, 40))
-                self.assertIsNone(talk.run())
-                events = [event for event, _ in talk.node.talk]
+                case = FuzzCase(InThisProcess(RIGHT, directory), seed, generate_moves(seed, 40))
+                self.assertIsNone(case.run())
+                events = [event for event, _ in case.node.transcript]
                 part = [event for event in events if random.random() < 0.7 or event is events[0]]
                 for told in events, part:
                     self.assertIsNone(
@@ -147,22 +148,22 @@ class ExamTest(unittest.TestCase):
 
 
 class AnswerTest(unittest.TestCase):
-    """Whatever a program prints, its author hears what is wrong with it."""
+    """Any output of a program is either parsed, or reported with an explanation."""
 
     def test_any_line_is_an_answer_or_a_mistake(self) -> None:
-        chance = random.Random(1)
+        rng = random.Random(1)
         values = [None, True, 0, -1, 2.0, 1.5, "x", "\ud800", [], {}, [1], [{}], {"term": 1},
                   [{**dict.fromkeys(fields, 1), "type": kind, "entries": None, "data": None}
                    for kind, fields in REQUESTS.items()],
                   [{"type": []}], float("nan"), 10 ** 30]
         answers = 0
         for _ in range(5000):
-            fields = {name: chance.choice(values)
-                      for name in chance.sample([*ANSWER, "other"], chance.randint(0, 3))}
+            fields = {name: rng.choice(values)
+                      for name in rng.sample([*ANSWER, "other"], rng.randint(0, 3))}
             line = json.dumps(fields)
-            if chance.random() < 0.2:
-                cut = chance.randrange(len(line))
-                line = line[:cut] + chance.choice(["", "[" * 9999, "\0", "}"]) + line[cut + 1:]
+            if rng.random() < 0.2:
+                cut = rng.randrange(len(line))
+                line = line[:cut] + rng.choice(["", "[" * 9999, "\0", "}"]) + line[cut + 1:]
             try:
                 answer = parse_answer(line)
             except NoAnswer:
@@ -172,7 +173,7 @@ class AnswerTest(unittest.TestCase):
                 self.assertIs(type(answer[name]), ANSWER[name])
         self.assertGreater(answers, 500)
 
-    def test_each_way_to_say_nothing_has_its_sentence(self) -> None:
+    def test_each_kind_of_missing_response_has_its_message(self) -> None:
         program.MEMORY_BYTES_MAX = 1 << 28
         for source, sentence in [
                 ("", "exited with status 0"),
@@ -193,7 +194,7 @@ class AnswerTest(unittest.TestCase):
                 process = Process([sys.executable, "-EX", "utf8", "-c", source],
                                   pathlib.Path(directory, "files"))
                 node = Node(process)
-                Process.patience_s = 1 if "flushes" in sentence else 60
+                Process.time_limit_s = 1 if "flushes" in sentence else 60
                 with self.assertRaisesRegex(NoAnswer, sentence):
                     node.start()
                     for _ in range(9):
@@ -202,7 +203,7 @@ class AnswerTest(unittest.TestCase):
 
 
 class PackedTest(unittest.TestCase):
-    def test_the_file_to_download_begins_a_node_and_examines_it(self) -> None:
+    def test_the_packed_file_writes_a_starter_and_examines_it(self) -> None:
         with tempfile.TemporaryDirectory() as directory:
             def run(*words: str, **options: object) -> str:
                 return subprocess.run([sys.executable, *words], cwd=directory, text=True,
@@ -230,8 +231,8 @@ class PackedTest(unittest.TestCase):
             self.assertEqual('{"term": 2, "vote_granted": true}', answers[3])
 
 
-# Both go on after the end of their input. The second one has a session of its own.
-GUEST = """
+# A program that starts a copy of itself in a new session. Both keep running after stdin ends.
+STUBBORN_PROGRAM = """
 import subprocess, sys
 if len(sys.argv) == 1:
     subprocess.Popen([sys.executable, __file__, "again"], start_new_session=True)
@@ -243,16 +244,16 @@ while True:
 """
 
 
-class GuestTest(unittest.TestCase):
-    """A learner's program is one: whatever ends first, nothing of it is left but its verdicts."""
+class CleanupTest(unittest.TestCase):
+    """However the examiner ends, it leaves its verdicts and none of the learner's processes."""
 
-    def test_nothing_outlives_the_examiner_and_the_verdicts_do(self) -> None:
+    def test_a_signal_ends_all_processes_and_keeps_the_verdicts(self) -> None:
         for end, status in ((signal.SIGINT, 1), (signal.SIGHUP, 129), (signal.SIGTERM, 143),
                             (signal.SIGKILL, -9)):
             with self.subTest(end), tempfile.TemporaryDirectory() as name:
                 verdicts = pathlib.Path(name, "results/verdicts.xml")
                 pack.pack(f"{name}/raft-exam.pyz")
-                pathlib.Path(name, "my node.py").write_text(GUEST, encoding="utf-8")
+                pathlib.Path(name, "my node.py").write_text(STUBBORN_PROGRAM, encoding="utf-8")
                 with subprocess.Popen([sys.executable, "raft-exam.pyz", f"--junit={verdicts}",
                                        sys.executable, "my node.py"], cwd=name,
                                       stdout=subprocess.DEVNULL,
@@ -261,7 +262,8 @@ class GuestTest(unittest.TestCase):
                                len(xml.parse(verdicts).getroot()) > 0):
                         time.sleep(0.05)
                     examiner.send_signal(end)
-                    examiner.communicate(timeout=50)  # All that runs has its stderr.
+                    # This waits for every process that shares the stderr.
+                    examiner.communicate(timeout=50)
                 self.assertEqual(status, examiner.returncode)
                 self.assertGreater(len(xml.parse(verdicts).getroot()), 0)
 

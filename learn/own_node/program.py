@@ -1,5 +1,6 @@
-"""A process of the learner's program, on Linux, a Mac or Windows. It may do anything:
-hang, print or allocate without end, and leave others behind."""
+"""Runs the learner's program as a child process, on Linux, macOS or Windows.
+
+The program may hang, print or allocate without end, or leave other processes behind."""
 from __future__ import annotations
 
 import contextlib
@@ -16,23 +17,25 @@ from learn import processes
 from learn.own_node.verdict import NoAnswer
 
 IS_LINUX = sys.platform == "linux"
-LOOK_S = 1.0  # at what it uses, while it answers
+CHECK_INTERVAL_S = 1.0  # the interval between checks of the program's memory and processes
 LINE_BYTES_MAX = 4 << 20
-MEMORY_BYTES_MAX = 4 << 30  # of each process: what it uses, not what it reserves; on Linux
+MEMORY_BYTES_MAX = 4 << 30  # the resident memory of each process; checked only on Linux
 
 
 def split(words: List[str]) -> List[str]:
-    """A command, which was given as one word or as several. On Windows, cmd.exe does not
-    know the quotes '…', and paths have backslashes."""
+    """Returns the arguments of a command that was given as one quoted word, or as several.
+
+    On Windows, cmd.exe does not remove single quotes, and paths contain backslashes."""
     if len(words) == 1 or words[0].startswith("'"):
         words = shlex.split(words[0]) if os.name != "nt" else [
             word.strip('"') for word in shlex.split(" ".join(words).strip("'"), posix=False)]
-    name, is_set, _ = words[0].partition("=")  # LOG=debug python3 my_node.py
-    return ["env"] * bool(is_set and name.isidentifier()) + words
+    name, equals, _ = words[0].partition("=")
+    sets_variable = equals and name.isidentifier()  # as in: LOG=debug python3 my_node.py
+    return ["env", *words] if sets_variable else words
 
 
 class Child:
-    """A command's process, with all that it starts."""
+    """A child process, together with the processes that it starts."""
     processes_max = 200
 
     def __init__(self, command: List[str]) -> None:
@@ -40,28 +43,30 @@ class Child:
         self.process: Optional[subprocess.Popen[bytes]] = None
 
     def spawn(self, words: List[str], errors: Optional[int]) -> subprocess.Popen[bytes]:
+        """Starts the process, with pipes for stdin and stdout. `errors` is Popen's stderr."""
         try:
             self.process = processes.start(words, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
                                            stderr=errors)
         except OSError as error:
             raise NoAnswer(f"{self.command[0]} does not start: {error.strerror}") from None
-        self.next_look = time.monotonic() + LOOK_S
+        self.next_check = time.monotonic() + CHECK_INTERVAL_S
         return self.process
 
     def kill(self) -> None:
         if self.process:
             processes.end(self.process)
-            with contextlib.suppress(OSError):  # What it has not read is lost.
+            # The pipe may still hold input that nobody will read.
+            with contextlib.suppress(OSError):
                 self.process.stdin.close()  # type: ignore[union-attr]
             self.process = None
 
     def group(self) -> List[pathlib.Path]:
-        """Its processes' directories in /proc, which only Linux has."""
+        """Returns the directories in /proc of the program's processes; none outside Linux."""
         return processes.group(self.process.pid) if IS_LINUX and self.process else []
 
-    def look(self) -> None:
-        """At what it uses, with those that it has started. Only Linux tells."""
-        self.next_look = time.monotonic() + LOOK_S
+    def check_resources(self) -> None:
+        """Raises NoAnswer if the program uses too many processes or too much memory (Linux)."""
+        self.next_check = time.monotonic() + CHECK_INTERVAL_S
         members, pages = self.group(), 0
         for entry in members:
             with contextlib.suppress(OSError):
@@ -84,7 +89,8 @@ class Child:
 
 
 def read_lines(output: IO[bytes], lines: queue.Queue[bytes]) -> None:
-    """An empty line is the end. What prints without end has to wait."""
+    """Queues each line of `output`, and then b"". It stops early if ten lines are waiting, so that
+    a program that prints without end blocks."""
     line = b"\n"
     while line.endswith(b"\n") and lines.qsize() < 10:
         line = output.readline(LINE_BYTES_MAX)

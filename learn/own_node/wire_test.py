@@ -1,5 +1,5 @@
-"""Correct programs pass each step of docs/own_network.md, and the examiner does what that page
-says. wire_mistakes_test.py shows that each step can fail."""
+"""Tests the examiner in wire/: correct programs pass each step of docs/own_network.md, and the
+command behaves as that page says. wire_mistakes_test.py shows that each step can fail."""
 import pathlib
 import re
 import subprocess
@@ -45,7 +45,7 @@ class PackedTest(unittest.TestCase):
             [sys.executable, "raft-exam.pyz", "--server", *options, sys.executable, "my_server.py"],
             cwd=self.directory, text=True, capture_output=True, check=False)
 
-    def test_the_server_of_the_page_learns_what_to_do_next(self):
+    def test_the_first_server_of_the_page_fails_step_2_with_a_hint(self):
         first = self.examine(FIRST_SERVER)
         self.assertEqual(1, first.returncode)
         self.assertRegex(first.stdout, r"(?s)^ok  1\. Listening: [^\n]*\nNO  2\. End of stream: .*"
@@ -66,8 +66,8 @@ class PackedTest(unittest.TestCase):
 class FuzzTest(unittest.TestCase):
     def test_the_seed_decides_the_conversations(self):
         for kind in KINDS.values():
-            self.assertEqual(kind.draw(1), kind.draw(1))
-            self.assertNotEqual(kind.draw(1), kind.draw(2))
+            self.assertEqual(kind.generate(1), kind.generate(1))
+            self.assertNotEqual(kind.generate(1), kind.generate(2))
 
     def test_shrinking_keeps_only_the_moves_that_the_failure_needs(self):
         self.assertEqual([3, 40, 41], fuzz.shrink([*range(80)],

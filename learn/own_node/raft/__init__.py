@@ -1,8 +1,12 @@
-"""The examiner of Raft nodes: docs/own_node.md. In reading order:
+"""The examiner of Raft nodes: the conformance test of docs/own_node.md. In reading order:
 
-node         events and responses; process runs the learner's program behind them
-known_log, known_node, judge   the state that a node has shown, and what Raft allows next
-conversation plays the other nodes of the cluster
-rules, wander, replay   conversations: one for each rule, from a seed, and from a real cluster
-examiner     runs them, and makes a verdict of each
+node         the events that a node gets, and the responses that it prints
+process      runs the learner's program as a child process
+known_log, known_node   a model of the node's state, derived from its events and responses
+judge        checks each response against that model
+conversation sends a sequence of events to the node, and simulates the rest of its cluster
+rules        a scripted test case for each rule of Raft
+fuzz         random test cases
+replay       repeats the events of a saved failure
+examiner     runs the test cases, and reports a verdict for each rule
 """

@@ -1,5 +1,7 @@
-"""A node is told what the others of its cluster say. The judge sees each answer, and the others are
-played."""
+"""Drives the node under test, and simulates the other nodes of its cluster.
+
+A conversation is a sequence of events that the node gets, with its responses. The judge (judge.py)
+checks every response. rules.py and fuzz.py build their test cases on this class."""
 from __future__ import annotations
 
 import contextlib
@@ -7,14 +9,17 @@ import json
 from typing import Callable, Dict, List, Optional, Set, Tuple
 
 from learn.own_node.raft.judge import Judge
+from learn.own_node.raft.known_log import Diagnosis
 from learn.own_node.raft.node import Entry, Log, Node, parse_answer
 from learn.own_node.verdict import Fields, Mistake, NoAnswer
 
-TORN_BLOCKS = 200  # of a file, where a write ends
+# A limit on file size, in blocks of 512 bytes. It interrupts a long write, and so tears it.
+TORN_BLOCKS = 200
+EXCHANGE_ROUNDS_MAX = 200
 
 
 class Peer:
-    """Another node. It does what Figure 2 says."""
+    """A simulated node of the same cluster, which follows Figure 2."""
 
     def __init__(self, number: int) -> None:
         self.number = number
@@ -24,24 +29,25 @@ class Peer:
         self.votes: Set[int] = set()
         self.match_index: Dict[int, int] = {}
 
-    def last(self) -> Tuple[int, int]:
+    def last_term_and_index(self) -> Tuple[int, int]:
+        """Returns the term and index of the last entry, or (0, 0). Raft ranks logs by this pair."""
         entries = self.log.entries
         return entries[-1][0] if entries else 0, len(entries)
 
-    def learn(self, term: int) -> bool:
-        """Whether it is the present one."""
+    def update_term(self, term: int) -> bool:
+        """Adopts `term` if it is later. Returns whether `term` is now the current term."""
         if term > self.term:
             self.term, self.voted_for, self.leads = term, 0, False
         return term == self.term
 
-    def hear(self, request: Fields) -> Fields:
-        """Returns the result."""
-        is_current = self.learn(request["term"])
+    def handle_request(self, request: Fields) -> Fields:
+        """Handles an RPC, and returns the result event for its sender."""
+        is_current = self.update_term(request["term"])
         answer: Fields = {"term": self.term}
         if request["type"] == "request_vote":
             answer["vote_granted"] = (
                 is_current and self.voted_for in (0, request["from"]) and
-                (request["last_log_term"], request["last_log_index"]) >= self.last())
+                (request["last_log_term"], request["last_log_index"]) >= self.last_term_and_index())
             if answer["vote_granted"]:
                 self.voted_for = request["from"]
         if request["type"] == "append_entries":
@@ -53,16 +59,21 @@ class Peer:
                 request.get("leader_commit", result["match_index"]), result["match_index"]))
         return result
 
-    # --- It stands and leads ---
+    # --- As a candidate and as a leader ---
 
-    def stand(self, term: int) -> Fields:
+    def campaign(self, term: int) -> Fields:
+        """Becomes a candidate in `term`, and returns its RequestVote."""
         self.term, self.voted_for, self.leads = term, self.number, False
         self.votes, self.match_index = {self.number}, {}
-        return request_vote(self.number, term, self.last()[::-1])
+        return self.vote_request(term)
 
-    def take(self, result: Fields, is_majority: Callable[[Set[int]], bool]) -> None:
-        """A result."""
-        if not self.learn(result["term"]):
+    def vote_request(self, term: int) -> Fields:
+        last_term, last_index = self.last_term_and_index()
+        return request_vote(self.number, term, (last_index, last_term))
+
+    def handle_result(self, result: Fields, is_majority: Callable[[Set[int]], bool]) -> None:
+        """Counts a vote or a replica. The peer may become the leader, or commit entries."""
+        if not self.update_term(result["term"]):
             return
         if result.get("vote_granted"):
             self.votes.add(result["from"])
@@ -73,11 +84,13 @@ class Peer:
             self.match_index[result["from"]] = max(self.match_index.get(result["from"], 0),
                                                    result["match_index"])
             for index in range(self.commit_index + 1, result["match_index"] + 1):
-                if self.log.entries[index - 1][0] == self.term and is_majority({self.number, *(
-                        peer for peer, match in self.match_index.items() if match >= index)}):
+                replicas = {peer for peer, match in self.match_index.items() if match >= index}
+                is_of_this_term = self.log.entries[index - 1][0] == self.term
+                if is_of_this_term and is_majority({self.number, *replicas}):
                     self.commit_index = index
 
     def append_entries(self, prev: int, end: int) -> Fields:
+        """Returns an AppendEntries with the entries in (prev, end]."""
         entries = self.log.entries
         return append_entries(self.number, self.term, (prev, entries[prev - 1][0] if prev else 0),
                               entries[prev:end], self.commit_index)
@@ -89,12 +102,14 @@ class Peer:
 
 
 def request_vote(candidate: int, term: int, last: Tuple[int, int]) -> Fields:
+    """Returns a RequestVote event. `last` is the index and term of the candidate's last entry."""
     return {"type": "request_vote", "from": candidate, "term": term, "candidate_id": candidate,
             "last_log_index": last[0], "last_log_term": last[1]}
 
 
 def append_entries(leader: int, term: int, prev: Tuple[int, int], entries: List[Entry],
                    commit: int = 0) -> Fields:
+    """Returns an AppendEntries event. `prev` is the index and term before the new entries."""
     return {"type": "append_entries", "from": leader, "term": term, "leader_id": leader,
             "prev_log_index": prev[0], "prev_log_term": prev[1],
             "entries": [{"term": term, "command": text} for term, text in entries],
@@ -102,27 +117,29 @@ def append_entries(leader: int, term: int, prev: Tuple[int, int], entries: List[
 
 
 class Conversation:
+    """Sends events to one node. Each method raises Mistake if the node breaks a rule."""
     def __init__(self, node: Node) -> None:
         self.node = node
         start = node.first_event
         self.judge = Judge(start["id"], start["nodes"], start["election_ticks"])
         self.peers: Dict[int, Peer] = {peer: Peer(peer) for peer in self.judge.peers}
-        self.requests: List[Fields] = []  # that the node has sent
+        self.requests: List[Fields] = []  # the RPCs that the node has sent, not yet delivered
         self.last_read = 0
-        self.reads: Dict[int, int] = {}  # that it must answer, and its term then
+        # The id of each read that the node must serve, and the term in which it arrived.
+        self.reads: Dict[int, int] = {}
 
     def start(self, file_blocks_max: int = 0) -> None:
-        """For the first time, or after kill -9."""
+        """Starts the node, or kills and restarts it. See node.Program for the limit."""
         memory = self.node.start(file_blocks_max)
-        self.judge.see(self.node.talk[-1][0], memory)
+        self.judge.check(self.node.transcript[-1][0], memory)
 
     def tell(self, event: Fields) -> Fields:
-        """Returns the result of a request."""
+        """Sends an event, and checks the response. Returns the result of an RPC, else {}."""
         answer = self.node.tell(event)
         me = self.judge.number
         self.requests += [{**request, "from": me, "candidate_id": me, "leader_id": me}
                           for request in answer["send"]]
-        return self.judge.see(event, answer)
+        return self.judge.check(event, answer)
 
     def tick(self, times: int = 1) -> None:
         for _ in range(times):
@@ -133,25 +150,28 @@ class Conversation:
 
     def read(self) -> None:
         self.last_read += 1
-        if self.judge.role == "leader" and self.judge.is_open():
+        if self.judge.role == "leader" and self.judge.has_committed_in_term():
             self.reads[self.last_read] = self.judge.term
         self.tell({"type": "read", "id": self.last_read})
 
     def interrupt(self, event: Fields) -> None:
-        """It ends while it writes: the event may have happened or not."""
-        judge, durable = self.judge, self.judge.log.durable
+        """Tears the write that `event` causes, and checks that the node recovers.
+
+        After the restart, the node may or may not remember the event."""
+        judge, durable = self.judge, self.judge.log.durable_index
         with contextlib.suppress(NoAnswer):
             self.start(TORN_BLOCKS)
             self.node.tell(event)
         if event["type"] == "request_vote":
-            judge.enter(max(judge.term, event["term"]))
+            judge.enter_term(max(judge.term, event["term"]))
         else:
-            judge.see(event, parse_answer(json.dumps({"term": judge.term, "success": True})))
-        judge.log.durable = min(durable, judge.log.durable)
+            judge.check(event, parse_answer(json.dumps({"term": judge.term, "success": True})))
+        judge.log.durable_index = min(durable, judge.log.durable_index)
         try:
             self.start()
             self.tell(request_vote(judge.peers[0], judge.term + 1, (0, 0)))
-            self.start()  # What it wrote behind half a line must count.
+            # A record that the node has written after the torn line must also survive.
+            self.start()
         except Mistake as mistake:
             mistake.hint = "rewrites its file in place, or reads a torn line as a whole one. " \
                 "Append to the file; or write a new one, and rename it over the old one"
@@ -161,63 +181,72 @@ class Conversation:
         requests, self.requests = self.requests, []
         return requests
 
-    def deliver(self, requests: List[Fields], *heard: int) -> List[Fields]:
-        """They arrive at these nodes, and so do the results."""
-        results = [self.peers[request["to"]].hear(request)
-                   for request in requests if request["to"] in heard]
+    def deliver(self, requests: List[Fields], *reachable: int) -> List[Fields]:
+        """Delivers the requests that are addressed to `reachable`, and sends the node the results.
+        Returns those results."""
+        results = [self.peers[request["to"]].handle_request(request)
+                   for request in requests if request["to"] in reachable]
         for result in results:
             self.tell(result)
         return results
 
-    def exchange(self, *heard: int) -> None:
-        """All that the node sends to these, until it is content."""
-        for _ in range(200):
-            results = self.deliver(self.take_requests(), *heard)
+    def exchange(self, *reachable: int) -> None:
+        """Delivers requests and results until the node sends no more to `reachable`."""
+        for _ in range(EXCHANGE_ROUNDS_MAX):
+            results = self.deliver(self.take_requests(), *reachable)
             if not results:
                 return
         raise Mistake("it sends more requests after each result, forever", *self.why_behind(
             min(len(self.peers[result["from"]].log.entries) for result in results)))
 
-    def calm(self, *heard: int) -> None:
-        """A leader that a majority hears gets ahead."""
+    def converge(self, *reachable: int) -> None:
+        """Checks liveness: a leader must replicate and commit its log, and serve its reads.
+
+        REQUIRES: `reachable` and the node together are a majority."""
         judge = self.judge
-        if judge.role != "leader" or judge.is_tired:
+        if judge.role != "leader" or judge.may_step_down:
             return
         term, missing = judge.term, None
         for _ in range(20 + 2 * self.node.first_event["heartbeat_ticks"] * len(judge.log.entries)):
             self.tick()
-            self.exchange(*heard)
-            missing = self.missing([self.peers[peer] for peer in heard])
+            self.exchange(*reachable)
+            missing = self.unfinished_work([self.peers[peer] for peer in reachable])
             if judge.term != term or not missing:
                 return
         assert missing
-        raise Mistake(f"expected {missing[1]}. Nodes {heard} have long responded to everything",
-                      missing[0], missing[2])
+        raise Mistake(f"expected {missing.expected}. Nodes {reachable} have long responded to "
+                      "everything", missing.rule, missing.hint)
 
     def why_behind(self, index: int) -> Tuple[str, str]:
+        """Returns the rule and the hint for a follower whose log stays at length `index`."""
         if index <= self.judge.log.snapshot_index > 0:
             return "snapshot_for_a_follower", "sends no install_snapshot, or stops after it"
         return "repair", 'sends the same again after a rejection, or its own "match_index" does ' \
             "not start at 0. That of the result says where the logs may match"
 
-    def missing(self, heard: List[Peer]) -> Optional[Tuple[str, str, str]]:
-        entries, wanted = self.judge.log.entries, f'"commit_index": {len(self.judge.log.entries)}'
-        for peer in heard:
+    def unfinished_work(self, followers: List[Peer]) -> Optional[Diagnosis]:
+        """Returns the first duty that the leader has not yet fulfilled, or None."""
+        judge, entries = self.judge, self.judge.log.entries
+        for peer in followers:
             if peer.log.entries != entries:
                 rule, hint = self.why_behind(len(peer.log.entries))
-                return rule, (f"at node {peer.number} the {len(entries)} entries of this leader. "
-                              f"It has {len(peer.log.entries)}, or others"), hint
-        if self.judge.commit_index < len(entries) or not self.judge.is_open():
-            return ("commit_by_majority", wanted, "does not count itself") if (
-                self.judge.log.term_at(len(entries)) == self.judge.term) else (
+                return Diagnosis(rule, f"at node {peer.number} the {len(entries)} entries of this "
+                                 f"leader. It has {len(peer.log.entries)}, or others", hint)
+        if judge.commit_index < len(entries) or not judge.has_committed_in_term():
+            if judge.log.term_at(len(entries)) == judge.term:
+                return Diagnosis("commit_by_majority", f'"commit_index": {len(entries)}',
+                                 "does not count itself")
+            return Diagnosis(
                 "no_op", f"an entry after {len(entries)}, and that it is committed",
                 "waits for a command. A no-op, whose command is empty, opens its term")
-        for peer in heard:
+        for peer in followers:
             if peer.commit_index < len(entries):
-                return ("commit_by_majority", f"in append_entries to node {peer.number} "
-                        f"{wanted.replace('commit_index', 'leader_commit')}",
-                        "sends it only together with entries")
+                return Diagnosis(
+                    "commit_by_majority",
+                    f'in append_entries to node {peer.number} "leader_commit": {len(entries)}',
+                    "sends it only together with entries")
         for read, term in self.reads.items():
-            if term == self.judge.term and read not in self.judge.confirmed_reads:
-                return "late_read", f'{read} in "reads"', "forgets reads that it can't serve yet"
+            if term == judge.term and read not in judge.confirmed_reads:
+                return Diagnosis("late_read", f'{read} in "reads"',
+                                 "forgets reads that it can't serve yet")
         return None

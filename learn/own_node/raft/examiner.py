@@ -1,4 +1,6 @@
-"""The whole examination, for whoever can run a program: exam.py does, with processes."""
+"""Tests a Raft node against each rule in the table of docs/own_node.md, and reports verdicts.
+
+The caller decides how the node runs: exam.py starts processes, and the tests run it in-process."""
 from __future__ import annotations
 
 import itertools
@@ -6,80 +8,96 @@ import json
 import re
 from typing import Callable, Dict, Iterator, List, NamedTuple, Optional
 
+from learn.own_node.raft.fuzz import MOVES_AFTER_RULE, fuzz
 from learn.own_node.raft.node import Node, Program
-from learn.own_node.raft.replay import Found, replay
-from learn.own_node.raft.rules import STEPS, Rules
-from learn.own_node.raft.wander import STAGES, converse
+from learn.own_node.raft.replay import Failure, replay
+from learn.own_node.raft.rules import STEPS, ScriptedTest
 from learn.own_node.verdict import Fields, Mistake, NoAnswer, Verdict, plain
 
-STEPS_MAX = 12  # that are shown
-CHARACTERS_MAX = 1500  # of each line
+EVENTS_MAX = 12  # A report shows only this many events, the last ones.
+CHARACTERS_MAX = 1500  # A report cuts a longer line.
 
 
 class Rule(NamedTuple):
-    claim: str
-    cause: str  # of what goes wrong without it
-    code: str   # of the course
+    claim: str  # the rule's number, its place in the paper, and its text
+    cause: str  # the failure that the rule prevents
+    code: str  # the place where the course implements the rule
 
 
 def examine(launch: Callable[[], Program], read: Callable[[str], str],
             again: Optional[Dict[str, List[Fields]]] = None, seed: int = 0) -> Iterator[Verdict]:
-    """One verdict for each rule. `read` gets pages of the course. `again` has the names of the
-    verdicts that are wanted, and what the node was told."""
+    """Yields a verdict for each rule.
+
+    `launch` makes a program with a new directory, and `read` returns a file of the course by its
+    path. `again` restricts the run to saved failures: it maps the name of each to its events."""
     rules = read_rules(read)
     names = [*rules]
-    program = launch()  # Always the same, so there are files of a node that was there before.
+    # All scripted tests share one directory, so a new node finds an earlier node's files there.
+    program = launch()
     claims = {name: rule.claim for name, rule in rules.items()}
     for name in (again or {}).keys() - rules.keys():
         claims[name] = f"It responds to the events in {name}.jsonl as Raft allows."
-    passed: List[str] = []  # Their conversations follow.
+    # These rules have passed their scripted tests, but the next fuzzing may still break them.
+    passed: List[str] = []
     for number, name in enumerate(claims):
         if again and name not in again:
             continue
-        found = try_rule(names[number:], program, seed)
-        if again and not found:
-            found = replay(again[name], launch, seed)
-        elif not found and name in STAGES:
-            found = converse(launch, seed, names[:number + 1])
-        elif not found:
+        failure = try_rule(names[number:], program, seed)
+        if again and not failure:
+            failure = replay(again[name], launch, seed)
+        elif not failure and name in MOVES_AFTER_RULE:
+            failure = fuzz(launch, seed, names[:number + 1])
+        elif not failure:
             passed.append(name)
             continue
-        broken = found[1].rule or name if found else ""
-        yield from (Verdict(claims[other], other, "", [])
-                    for other in passed + [name] * (not found) if other != broken)
-        if found:
-            yield Verdict(claims[broken], broken, explain(*found, rules.get(broken)),
-                          [event for event, _ in found[0].talk])
+        if not failure:
+            yield from (Verdict(claims[other], other, "", []) for other in [*passed, name])
+        else:
+            broken = failure.mistake.rule or name
+            yield from (Verdict(claims[other], other, "", [])
+                        for other in passed if other != broken)
+            report = explain(failure.node, failure.mistake, rules.get(broken))
+            events = [event for event, _ in failure.node.transcript]
+            yield Verdict(claims[broken], broken, report, events)
         passed = []
 
 
 def read_rules(read: Callable[[str], str]) -> Dict[str, Rule]:
-    """By name, in the order in which one writes them."""
-    paper = {place: rest for place, *rest in re.findall(
-        r"^\| ([^|]+) \| ([^|]+) \| \d \| \[.*?\]\((\S+)", read("docs/paper.md"), re.MULTILINE)}
-    return {name: Rule(f"{number}. {place}: {paper[place][0]}", cause,
-                       re.sub(r"^\.\./(.*)#L", r"\1:", paper[place][1]))
-            for number, place, cause, name in re.findall(
-                r"\| (\d+) \| (.+) \| (.+) \| `(\w+)` \|", read("docs/own_node.md"))}
+    """Returns the rules by name, in the order in which a learner implements them."""
+    # A row of paper.md: | place in the paper | text | stage | [label](link to the code) ...
+    paper_rows = re.findall(r"^\| ([^|]+) \| ([^|]+) \| \d \| \[.*?\]\((\S+)",
+                            read("docs/paper.md"), re.MULTILINE)
+    paper = {place: (text, link) for place, text, link in paper_rows}
+    # A row of own_node.md: | number | place in the paper | failure without the rule | `name` |
+    rows = re.findall(r"\| (\d+) \| (.+) \| (.+) \| `(\w+)` \|", read("docs/own_node.md"))
+    rules = {}
+    for number, place, cause, name in rows:
+        text, link = paper[place]
+        file_and_line = re.sub(r"^\.\./(.*)#L", r"\1:", link)
+        rules[name] = Rule(f"{number}. {place}: {text}", cause, file_and_line)
+    return rules
 
 
-def try_rule(names: List[str], program: Program, seed: int) -> Optional[Found]:
-    """The first one. The others come later: their author has perhaps not written them."""
-    if not STEPS.keys() & names[:1]:
+def try_rule(names: List[str], program: Program, seed: int) -> Optional[Failure]:
+    """Runs the scripted test of the rule names[0], if there is one, and returns its failure.
+
+    A violation of the other `names` is ignored: the learner may not have implemented them yet."""
+    if not names or names[0] not in STEPS:
         return None
-    rules = Rules(Node(program, seed=seed))
+    rules = ScriptedTest(Node(program, seed=seed))
     try:
-        rules.follow(STEPS[names[0]])
+        rules.run(STEPS[names[0]])
     except Mistake as mistake:
         if mistake.rule not in names[1:]:
-            return rules.node, mistake
+            return Failure(rules.node, mistake)
     finally:
         rules.node.program.kill()
     return None
 
 
 def explain(node: Node, mistake: Mistake, rule: Optional[Rule]) -> str:
-    lines = [conversation(node), "", f"    {shorten(str(mistake))}.", ""]
+    """Returns the report of a failure: the last events, the mistake, and hints."""
+    lines = [format_transcript(node), "", f"    {shorten(str(mistake))}.", ""]
     if mistake.hint:
         lines.append(f"Perhaps your node {mistake.hint}.")
     if isinstance(mistake, NoAnswer):
@@ -89,16 +107,16 @@ def explain(node: Node, mistake: Mistake, rule: Optional[Rule]) -> str:
     return "\n".join(lines).rstrip()
 
 
-def conversation(node: Node) -> str:
-    """The last steps. Those that are alike, as ticks are, stand there once."""
+def format_transcript(node: Node) -> str:
+    """Returns the last events and responses as text. Repeats, such as ticks, appear once."""
     steps = []
     for step, same in itertools.groupby(
             ("   kill -9\n" if event.get("restart") else "")
             + f"-> {shorten(json.dumps(event))}\n<- {shorten(answer)}"
-            for event, answer in node.talk):
+            for event, answer in node.transcript):
         times = len(list(same))
         steps.append(step + (f"   ({times} times)" if times > 1 else ""))
-    return "\n".join(steps[-STEPS_MAX:])
+    return "\n".join(steps[-EVENTS_MAX:])
 
 
 def shorten(line: str) -> str:

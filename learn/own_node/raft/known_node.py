@@ -1,33 +1,51 @@
-"""What is known of a node, by what it was told and has answered. Where the paper leaves no choice,
-it must answer just so. Where it does, as for when to write what, this learns from the answer."""
+"""The examiner's model of the node under test, derived from its events and responses.
+
+Where the paper leaves no choice, the model checks the response. Where the node has a choice, such
+as when to write to disk, the model follows the response. Judge (judge.py) calls the method on_TYPE
+for each event. Names such as "one_vote" are rules in the table of docs/own_node.md."""
 from __future__ import annotations
 
-from typing import Dict, List, Sequence, Set, Tuple
+from typing import Dict, List, NamedTuple, Sequence, Set, Tuple
 
 from learn.own_node.raft.known_log import KnownLog, expect
 from learn.own_node.raft.node import Entry
 from learn.own_node.verdict import Fields
 
-NEVER = -10 ** 9
+NEVER = -10 ** 9  # a tick long before the start
+
+
+class PersistentState(NamedTuple):
+    """The state that must survive a crash."""
+    term: int
+    voted_for: int
+    snapshot_index: int
+    durable_index: int
+    last_durable_entry: List[Entry]  # at most one entry, which implies all earlier ones
 
 
 class Followers:
-    """What a candidate or a leader may know of the others, by their results in its term."""
+    """The knowledge that a candidate or leader can have of its peers, from the results of RPCs.
+
+    Ticks measure time. Steps count events, and so order the events within a tick."""
 
     def __init__(self, peers: List[int], now: int, sent: int) -> None:
-        """`now` and `sent`, when they were last asked, are in ticks."""
+        """`now` and `sent` are the initial ticks of each peer's last result and last request."""
         self.votes: Set[int] = set()
-        self.late_votes: Set[int] = set()  # of other terms
+        self.late_votes: Set[int] = set()  # the peers whose votes were for other terms
         self.match_index = dict.fromkeys(peers, 0)
-        self.late_index = dict.fromkeys(peers, 0)  # as results of older terms say
-        self.sent = dict.fromkeys(peers, sent)
-        self.answered = dict.fromkeys(peers, now)
-        # The step since which one has surely answered.
+        self.late_index = dict.fromkeys(peers, 0)  # the match_index in results of other terms
+        self.sent = dict.fromkeys(peers, sent)  # the tick of the last request to each peer
+        self.answered = dict.fromkeys(peers, now)  # the tick of each peer's last result
+        # For each peer, the latest step such that it has responded to a request sent at or after
+        # it.
         self.confirmed = dict.fromkeys(peers, 0)
-        self.rounds: Dict[Tuple[int, int], int] = {}  # of each node: when it was first sent
-        self.created: Dict[int, int] = {}  # when an entry was there
+        # For each peer and read_round, the step at which the node first sent that round to it.
+        self.rounds: Dict[Tuple[int, int], int] = {}
+        # By index, the step at which the leader's new entry appeared.
+        self.created: Dict[int, int] = {}
 
-    def hear(self, result: Fields, now: int) -> None:
+    def record_result(self, result: Fields, now: int) -> None:
+        """Records a result of AppendEntries or InstallSnapshot."""
         peer, index = result["from"], result["match_index"]
         self.answered[peer] = now
         since = self.rounds.get((peer, result["read_round"]), 0) if "read_round" in result else 0
@@ -37,7 +55,8 @@ class Followers:
         self.confirmed[peer] = max(self.confirmed[peer], since)
 
 
-def who(values: Dict[int, int], at_least: int) -> Set[int]:
+def peers_with(values: Dict[int, int], at_least: int) -> Set[int]:
+    """Returns the peers whose value is `at_least` or more."""
     return {peer for peer, value in values.items() if value >= at_least}
 
 
@@ -49,82 +68,95 @@ class KnownNode:
         self.ticks_min, self.ticks_max = election_ticks
         self.now = 0    # in ticks
         self.steps = 0  # in events
-        self.term = self.told_term = 0
+        self.term = 0
+        self.shown_term = 0  # the latest term that the node has shown, which it may not forget
         self.voted_for = 0
-        self.votes: Dict[int, int] = {}  # of earlier terms, to which a crash may lead back
-        self.entered, self.may_have_stood = 0, False  # this term
+        self.votes: Dict[int, int] = {}  # its vote in each earlier term: a crash may lead back
+        self.term_start_tick = 0  # the tick at which the current term began
+        self.may_have_campaigned = False  # It may have begun this term itself, as a candidate.
         self.log = KnownLog()
-        self.others = self.earlier = Followers(self.peers, 0, 0)  # while it leads, and before
-        self.agreed = 0         # So far its log is that of its term's leader.
-        self.leader_commit = 0  # the latest that it has heard
-        self.committed = 0      # It may know that these are,
-        self.commit_due = 0     # and must say so of these.
-        self.reads: Dict[int, int] = {}  # and the steps when they came
-        self.earned_reads: Set[int] = set()  # which it may answer whenever it likes
-        self.confirmed_reads = {0}
-        self.begin()
+        # The node's knowledge of its peers now, and from the last time that it led.
+        self.others = self.earlier_others = Followers(self.peers, 0, 0)
+        self.matched_index = 0  # Up to this index, its log matches that of the current leader.
+        self.leader_commit = 0  # the highest that any leader has sent
+        self.commit_allowed = 0  # the highest commit index that the node may report
+        self.commit_due = 0  # the commit index that it must report soon
+        self.reads: Dict[int, int] = {}  # for the id of each read, the step at which it arrived
+        # The reads that a majority had confirmed when its term ended. It may serve them later.
+        self.earned_reads: Set[int] = set()
+        self.confirmed_reads = {0}  # the reads that it has served
+        self.reset_volatile_state()
 
-    def begin(self) -> None:
-        """A life of the program."""
-        self.role, self.has_leader, self.is_tired = "follower", False, False
-        self.forgetful = "vote_after_a_crash" if self.voted_for else "one_vote"
-        self.commit_index = self.commit_due = self.last_due = 0
-        self.progress = self.now  # when it had said all that was due
-        # What puts off an election, for sure and perhaps; and what never does.
-        self.heard = self.perhaps_heard = self.disturbed = self.now
+    def reset_volatile_state(self) -> None:
+        """Resets the state that a restart loses."""
+        self.role = "follower"
+        self.has_leader = False  # It has heard from the leader of its term.
+        self.may_step_down = False  # It leads, but no majority has responded for a timeout.
+        # The rule that a second vote in this term would break.
+        self.second_vote_rule = "vote_after_a_crash" if self.voted_for else "one_vote"
+        self.commit_index = self.commit_due = 0
+        # The commit index that the judge is waiting for, and the tick at which that wait began.
+        self.commit_awaited, self.awaited_since = 0, self.now
+        # The last ticks at which the node had to reset its election timer, and was allowed to.
+        self.timer_reset_tick = self.timer_maybe_reset_tick = self.now
+        self.last_input_tick = self.now  # the tick of the last event other than a tick
 
-    def remember(self, memory: Fields, is_restart: bool) -> None:
-        """The answer to "start"."""
+    def check_recovery(self, memory: Fields, is_restart: bool) -> None:
+        """Checks the state that the node reports in `memory`, its response to "start"."""
         if not is_restart:
             expect(not memory.get("term") and not memory["log"], "",
                    '"term": 0 and an empty "log": "restart" is false, so the node is new, '
                    "whatever its directory holds", "reads the files of an earlier node")
         term = memory.get("term", self.term)
-        if term == self.term + 1 and self.is_due():
-            self.enter(term)
-        expect(self.told_term <= term <= self.term, "vote_after_a_crash", f'"term": {self.term}',
+        if term == self.term + 1 and self.may_campaign():
+            self.enter_term(term)
+        expect(self.shown_term <= term <= self.term, "vote_after_a_crash", f'"term": {self.term}',
                "keeps its term in memory only, writes it only with a vote, or does not append it "
                "to its newest file")
         self.log.restart(memory)
         if term < self.term:
             self.voted_for = self.votes.get(term, 0)
         self.term = term
-        self.begin()
+        self.reset_volatile_state()
 
-    def memory(self) -> Tuple[int, int, int, int, List[Entry]]:
-        """What a crash must not change: the last entry tells of the others."""
+    def persistent_state(self) -> PersistentState:
         log = self.log
-        last = log.entries[:log.durable][-1:]
-        return self.told_term, self.voted_for, log.snapshot_index, log.durable, last
+        return PersistentState(self.shown_term, self.voted_for, log.snapshot_index,
+                               log.durable_index, log.entries[:log.durable_index][-1:])
 
-    def is_due(self) -> bool:
-        """It may stand. So may a leader that nobody hears, or that has not counted its votes."""
-        return (self.is_tired or not self.others.rounds if self.role == "leader" else
-                self.now - self.heard >= self.ticks_min - 1)
+    def may_campaign(self) -> bool:
+        """Returns whether the node may start an election now.
 
-    def enter(self, term: int) -> None:
-        self.may_have_stood = term == self.term + 1 and self.is_due()
-        self.entered = self.now
+        A leader may do so if it may step down, or if it has not yet acted as the leader."""
+        return (self.may_step_down or not self.others.rounds if self.role == "leader" else
+                self.now - self.timer_reset_tick >= self.ticks_min - 1)
+
+    def enter_term(self, term: int) -> None:
+        """Records that the node has become a follower in a later term."""
+        self.may_have_campaigned = term == self.term + 1 and self.may_campaign()
+        self.term_start_tick = self.now
         if self.role == "leader":
-            self.earned_reads |= {read for read, since in self.reads.items()
-                                  if self.is_majority(self.heard_by(since)) and self.is_open()}
+            self.earned_reads |= {
+                read for read, since in self.reads.items()
+                if self.is_majority(self.confirmed_by(since)) and self.has_committed_in_term()}
         self.votes[self.term] = self.voted_for
         self.term, self.voted_for = term, 0
-        self.agreed = self.committed
+        self.matched_index = self.commit_allowed
         if self.role == "leader":
-            self.heard = NEVER  # It had no timeout.
-            # Perhaps its own copy was still on its way to the disk.
-            self.commit_due = self.last_due = self.commit_index
+            self.timer_reset_tick = NEVER  # A leader runs no election timer.
+            # The leader's own replica may not have been durable yet, so no further commit is due.
+            self.commit_due = self.commit_awaited = self.commit_index
         self.follow(NEVER)
 
     def follow(self, heard: int) -> None:
+        """Makes the node a follower. `heard` is now if its leader has spoken, else NEVER."""
         self.has_leader = heard == self.now
-        self.forgetful = "vote_after_a_defeat" if self.has_leader else self.forgetful
+        self.second_vote_rule = "vote_after_a_defeat" if self.has_leader else self.second_vote_rule
         self.role = "follower"
-        self.heard = max(self.heard, heard)
-        self.perhaps_heard = self.now
+        self.timer_reset_tick = max(self.timer_reset_tick, heard)
+        self.timer_maybe_reset_tick = self.now
 
-    # --- Requests of others ---
+    # --- RPCs from peers ---
 
     def on_request_vote(self, event: Fields, answer: Fields) -> Fields:
         candidate = event["from"]
@@ -135,7 +167,7 @@ class KnownNode:
             expect(granted is False, "late_candidate",
                    f'"vote_granted": false: its term is {self.term}', "does not compare terms")
         elif self.voted_for not in (0, candidate):
-            rule, hint = self.forgetful, "does not remember which candidate it voted for"
+            rule, hint = self.second_vote_rule, "does not remember which candidate it voted for"
             if rule == "vote_after_a_crash":
                 hint = "has no file with its vote. Write it before you respond, and with a snapshot"
             elif rule == "vote_after_a_defeat":
@@ -145,16 +177,17 @@ class KnownNode:
                 hint = "forgets its vote for itself. Only a later term is a reason"
             expect(granted is False, rule, '"vote_granted": false: in this term it has voted for '
                    f"node {self.voted_for}", hint)
-        elif last < self.log.shortest():
-            term, index = self.log.shortest()
+        elif last < self.log.shortest_last():
+            term, index = self.log.shortest_last()
             expect(granted is False, "better_log", '"vote_granted": false: its last entry has '
                    f"index {index} and term {term}", "compares the lengths first. Compare the last "
                    "entries' terms, and the lengths only if those are equal"
                    if last[1] >= index else "compares the terms only, forgets its snapshot, or has "
                    "deleted entries: only a leader's entry of another term is a reason")
-        elif not granted and (self.has_leader or self.may_have_stood and not self.voted_for):
-            pass  # Nobody else can win this term. Or its own requests are still on their way.
-        elif last >= self.log.longest():
+        elif not granted and (self.has_leader or self.may_have_campaigned and not self.voted_for):
+            # No other candidate can win this term, or the node may have voted for itself unseen.
+            pass
+        elif last >= self.log.longest_last():
             rule = "better_log" if self.log.entries and not self.voted_for else "one_vote"
             expect(granted is True, rule,
                    '"vote_granted": true: it has voted for no other node in this term, and the '
@@ -162,8 +195,10 @@ class KnownNode:
                    if self.voted_for else "keeps its vote of an older term, heeds an older leader, "
                    "rejects a log as up to date as its own, or has entries twice")
         if granted:
-            self.heard = self.heard if self.voted_for else self.now
-            self.voted_for, self.perhaps_heard, self.forgetful = candidate, self.now, "one_vote"
+            if not self.voted_for:  # A repeated vote need not reset the timer.
+                self.timer_reset_tick = self.now
+            self.timer_maybe_reset_tick = self.now
+            self.voted_for, self.second_vote_rule = candidate, "one_vote"
         return self.log.store({**event, "to": self.number}, answer)
 
     def on_append_entries(self, event: Fields, answer: Fields) -> Fields:
@@ -180,13 +215,14 @@ class KnownNode:
         self.follow(self.now)
         if not success:
             return self.log.store(event, answer)
-        result = self.log.take(event, answer, prev, end)
+        result = self.log.accept(event, answer, prev, end)
         self.agree(end, min(event["leader_commit"], end))
         return result
 
     def agree(self, index: int, commit_due: int) -> None:
-        self.agreed = max(self.agreed, index)
-        self.committed = max(self.committed, min(self.agreed, self.leader_commit))
+        """Records that the log matches the leader's up to `index`, and which commit is due."""
+        self.matched_index = max(self.matched_index, index)
+        self.commit_allowed = max(self.commit_allowed, min(self.matched_index, self.leader_commit))
         self.commit_due = max(self.commit_due, commit_due)
 
     def on_install_snapshot(self, event: Fields, answer: Fields) -> Fields:
@@ -197,14 +233,15 @@ class KnownNode:
         self.follow(self.now)
         is_new = not self.log.matches(index, event["last_included_term"])
         if is_new:
-            self.log.least = self.log.durable = 0
-        result = self.log.take(event, answer, 0, index)
+            self.log.length_min = self.log.durable_index = 0
+        result = self.log.accept(event, answer, 0, index)
         self.log.snapshot_index = max(self.log.snapshot_index, index)
         self.leader_commit = max(self.leader_commit, index)
-        self.agree(index, index * is_new)  # InstallSnapshot 6 commits nothing.
+        # A snapshot that matches the log need not commit anything (InstallSnapshot 6).
+        self.agree(index, index if is_new else 0)
         return result
 
-    # --- Results ---
+    # --- Results of the node's RPCs ---
 
     def on_request_vote_result(self, event: Fields, _answer: Fields) -> None:
         if event["vote_granted"] and event["term"] != self.term:
@@ -214,9 +251,10 @@ class KnownNode:
             self.count_votes("candidate")
 
     def count_votes(self, role: str) -> None:
-        stands = self.role == role and self.voted_for == self.number and not self.has_leader
-        if stands and self.is_majority(self.others.votes) and self.log.lost_term != self.term:
-            self.role, self.is_tired = "leader", False
+        """Makes the node the leader if it is in `role`, has campaigned, and has a majority."""
+        is_candidate = self.role == role and self.voted_for == self.number and not self.has_leader
+        if is_candidate and self.is_majority(self.others.votes) and self.log.lost_term != self.term:
+            self.role, self.may_step_down = "leader", False
             self.log.noops_term, self.log.noops = self.term, 1
             self.others = Followers(self.peers, self.now, self.now)
 
@@ -224,27 +262,29 @@ class KnownNode:
         if event["term"] != self.term:
             self.others.late_index[event["from"]] = event["match_index"]
         elif self.role == "leader":
-            self.others.hear(event, self.now)
-            self.committed = max(self.committed, self.common_index())
-            self.commit_due = max(self.commit_due, self.common_index())
+            self.others.record_result(event, self.now)
+            self.commit_allowed = max(self.commit_allowed, self.majority_index())
+            self.commit_due = max(self.commit_due, self.majority_index())
 
     on_install_snapshot_result = on_append_entries_result
 
-    def common_index(self) -> int:
-        """The last entry of its term that a majority has (Leaders 4)."""
+    def majority_index(self) -> int:
+        """Returns the last index of this term that a majority has (Leaders 4), or 0 if that is not
+        above commit_due."""
         for index in range(len(self.log.entries), self.commit_due, -1):
             if self.log.term_at(index) == self.term and self.is_majority(
-                    {self.number, *who(self.others.match_index, index)}):
+                    {self.number, *peers_with(self.others.match_index, index)}):
                 return index
         return 0
 
-    def is_open(self) -> bool:
-        """It may have committed an entry of its term."""
-        return self.log.term_at(self.committed) == self.term
+    def has_committed_in_term(self) -> bool:
+        """Returns whether the node may have committed an entry of its current term."""
+        return self.log.term_at(self.commit_allowed) == self.term
 
-    def heard_by(self, since: int) -> Set[int]:
-        """Those that have surely answered what it has sent since this step."""
-        return {self.number, *who(self.others.confirmed, since)}
+    def confirmed_by(self, since: int) -> Set[int]:
+        """Returns the node and the peers that have responded to a request of step `since` or
+        later."""
+        return {self.number, *peers_with(self.others.confirmed, since)}
 
     def is_majority(self, nodes: Set[int]) -> bool:
         return 2 * len(nodes) > self.size
@@ -256,8 +296,8 @@ class KnownNode:
         if self.role != "leader":
             return expect(not index, "commands", 'no "index": this node does not lead',
                           "also takes commands as a follower")
-        if not index and (self.is_tired or not self.is_open()):
-            return None  # It may refuse, as it may not know yet that it leads.
+        if not index and (self.may_step_down or not self.has_committed_in_term()):
+            return None  # A leader may ignore commands until it has committed an entry of its term.
         last = len(self.log.entries)
         expect(last < index <= last + 1 + self.log.noops, "commands",
                f'"index": {last + 1}, where the command is in the log: this node leads',
@@ -273,8 +313,9 @@ class KnownNode:
 
     def on_read(self, event: Fields, _answer: Fields) -> None:
         self.reads[event["id"]] = self.steps
-        self.log.noops += self.role == "leader"  # A read may go through the log.
+        if self.role == "leader":
+            self.log.noops += 1  # A leader may append a no-op to confirm a read.
 
     def on_snapshot(self, event: Fields, _answer: Fields) -> None:
         self.log.snapshot_index = max(self.log.snapshot_index, event["last_included_index"])
-        self.log.told, self.log.keeps = event["last_included_index"], "same_history"
+        self.log.accepted_index, self.log.keep_rule = event["last_included_index"], "same_history"

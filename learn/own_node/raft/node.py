@@ -1,5 +1,7 @@
-"""A node under examination: an event goes in, an answer comes back. The examiner has no process,
-file or clock of its own: all of that is behind a Program."""
+"""The protocol of the node under test: it reads a JSON event, and prints a JSON response.
+
+docs/own_node.md defines the fields. All access to processes, files and clocks is behind the
+interface Program, so that tests can run a node in-process."""
 from __future__ import annotations
 
 import json
@@ -9,12 +11,12 @@ from learn.own_node.verdict import Fields, Mistake, NoAnswer
 
 Entry = Tuple[int, str]  # term and command
 
-# As the course's nodes have them: a tick has 10 ms.
+# The timeouts of the course's own nodes, in ticks of 10 ms.
 ELECTION_TICKS = 15, 30
 HEARTBEAT_TICKS = 5
-LONG_BYTES = 60_000  # Some buffers end there.
+LONG_BYTES = 60_000  # A longer line may exceed a line reader's default limit of 64 KiB.
 
-# What the requests of Figures 2 and 13 must have, and of which type.
+# The required fields of each RPC (Figures 2 and 13), and their types.
 REQUESTS: Dict[str, Dict[str, type]] = {
     "request_vote": {"to": int, "term": int, "last_log_index": int, "last_log_term": int},
     "append_entries": {"to": int, "term": int, "prev_log_index": int, "prev_log_term": int,
@@ -22,8 +24,9 @@ REQUESTS: Dict[str, Dict[str, type]] = {
     "install_snapshot": {"to": int, "term": int, "last_included_index": int,
                          "last_included_term": int, "data": str},
 }
+# The fields that a response may have, and their types.
 ANSWER: Dict[str, type] = {"term": int, "vote_granted": bool, "success": bool, "commit_index": int,
-          "index": int, "log": list, "snapshot": dict, "reads": list, "send": list}
+                           "index": int, "log": list, "snapshot": dict, "reads": list, "send": list}
 ENTRY = {"term": int, "command": str}
 SNAPSHOT = {"last_included_index": int, "last_included_term": int, "data": str}
 TYPES = {int: "a whole number", bool: "true or false", list: "a list", str: "a string",
@@ -31,9 +34,11 @@ TYPES = {int: "a whole number", bool: "true or false", list: "a list", str: "a s
 
 
 class Program(Protocol):
-    """Runs the learner's program. start(), write() and read() may raise NoAnswer. If its files
-    can't grow beyond so many blocks of 512 bytes, it ends while it writes."""
-    directory: str  # what its files are in, and stay in
+    """Runs the learner's program. start(), write() and read() may raise NoAnswer.
+
+    `file_blocks_max`, unless 0, limits the size of its files, in blocks of 512 bytes. A write
+    beyond the limit is torn, as by a crash."""
+    directory: str  # holds the node's files, also across restarts
 
     def start(self, file_blocks_max: int = 0) -> None: ...
     def kill(self) -> None: ...
@@ -42,7 +47,7 @@ class Program(Protocol):
 
 
 class Node:
-    """One of a cluster: its program may die and start again, and knows what is in its files."""
+    """The node under test. It may be killed and restarted, and keeps only its files."""
 
     def __init__(self, program: Program, number: int = 1, size: int = 5,
                  election_ticks: Tuple[int, int] = ELECTION_TICKS,
@@ -52,19 +57,20 @@ class Node:
             "type": "start", "id": number, "nodes": [*range(1, size + 1)],
             "directory": program.directory, "restart": False,
             "election_ticks": election_ticks, "heartbeat_ticks": heartbeat_ticks, "seed": seed}
-        self.talk: List[Tuple[Fields, str]] = []  # events and answers
+        self.transcript: List[Tuple[Fields, str]] = []  # each event, and its response
 
     def start(self, file_blocks_max: int = 0) -> Fields:
-        """For the first time, or after kill -9. Returns what it remembers."""
+        """Starts the program, or kills and restarts it. Returns the state that it has recovered."""
         self.program.kill()
         self.program.start(file_blocks_max)
-        self.first_event["seed"] += 1  # Another one for each life.
+        self.first_event["seed"] += 1  # Each restart gets a new seed.
         memory = self.tell(dict(self.first_event))
         self.first_event["restart"] = True
         return memory
 
     def tell(self, event: Fields) -> Fields:
-        self.talk.append((event, ""))
+        """Sends an event, and returns the parsed response."""
+        self.transcript.append((event, ""))
         self.program.write(json.dumps(event))
         try:
             line = self.program.read()
@@ -72,19 +78,19 @@ class Node:
             if len(json.dumps(event)) > LONG_BYTES:
                 mistake.hint = "limits the length of a line. Entries can be long"
             raise
-        self.talk[-1] = event, line
+        self.transcript[-1] = event, line
         return parse_answer(line)
 
 
 def parse_answer(line: str) -> Fields:
-    """All fields of the result have the types that the protocol says."""
+    """Parses a response. Raises NoAnswer unless its fields have the protocol's types."""
     try:
         answer = json.loads(line)
     except (ValueError, RecursionError):
         answer = None
     if not isinstance(answer, dict):
         raise NoAnswer("that is not a JSON object. Write debug output to stderr")
-    check_types(answer, ANSWER, "the response", is_whole=False)
+    check_types(answer, ANSWER, "the response", are_required=False)
     for entry in answer["log"]:
         check_types(entry, ENTRY, 'an entry in "log"')
     if "snapshot" in answer:
@@ -100,7 +106,9 @@ def parse_answer(line: str) -> Fields:
     return answer
 
 
-def check_types(fields: Any, types: Dict[str, type], name: str, is_whole: bool = True) -> None:
+def check_types(fields: Any, types: Dict[str, type], name: str, are_required: bool = True) -> None:
+    """Checks the types of `fields`, and normalizes them in place: 2.0 becomes 2, and a missing list
+    or string becomes empty. If `are_required`, any other missing field is an error."""
     if not isinstance(fields, dict):
         raise NoAnswer(f"{name} is not an object")
     for field, wanted in types.items():
@@ -110,7 +118,7 @@ def check_types(fields: Any, types: Dict[str, type], name: str, is_whole: bool =
         if value is None and (wanted in (list, str)):
             value = wanted()  # Go writes null for an empty list.
         if value is None:
-            if is_whole:
+            if are_required:
                 raise NoAnswer(f'{name} has no "{field}"', "", "looks up an entry that is not there"
                                if field == "prev_log_term" else "")
             fields.pop(field, None)
@@ -122,13 +130,13 @@ def check_types(fields: Any, types: Dict[str, type], name: str, is_whole: bool =
 
 
 class Log:
-    """Each entry since the first one. A snapshot's data are the entries that it replaces."""
+    """A whole log, from index 1. A snapshot's data is the JSON of the entries that it replaces."""
 
     def __init__(self, entries: Iterable[Entry] = ()) -> None:
         self.entries = list(entries)
 
     def remember(self, memory: Fields) -> None:
-        """What a node says when it starts."""
+        """Loads the snapshot and the log from a node's response to "start"."""
         self.entries = entries_of(memory.get("snapshot", {"last_included_index": 0}))
         self.entries += [(entry["term"], entry["command"]) for entry in memory["log"]]
 
@@ -137,13 +145,15 @@ class Log:
                               self.entries[index - 1][0] == term)
 
     def snapshot(self, index: int) -> Fields:
+        """Returns the event that lets a node replace the entries up to `index` with a snapshot."""
         return {"type": "snapshot", "last_included_index": index,
                 "data": json.dumps(self.entries[:index])}
 
     def store(self, request: Fields, answer: Fields) -> Fields:
-        """The node with this log has answered so. Returns the event for the one that has
-        asked. Here a result is a message of its own, so it says what the paper's leader
-        knows: up to where the logs match, or may match."""
+        """Applies an RPC to this log, given its node's response. Returns the sender's result event.
+
+        Unlike in the paper, a result is a message of its own. So it includes match_index: the last
+        index at which the logs match, or after a rejection may match."""
         result = {name: answer[name] for name in ("vote_granted", "success") if name in answer}
         result.update({"type": request["type"] + "_result", "from": request["to"],
                        "term": answer.get("term", 0)})
@@ -155,7 +165,7 @@ class Log:
                     if not self.matches(index, entry["term"]):
                         self.entries[index - 1:] = [(entry["term"], entry["command"])]
                 result["match_index"] = prev + len(request["entries"])
-            # To the leader of an older term, this says nothing of a read in the present one.
+            # A result for a request of an older term must not confirm a read of the current term.
             is_current = result["term"] == request["term"]
             result["read_round"] = request["read_round"] if is_current else 0
         if request["type"] == "install_snapshot":
@@ -168,7 +178,7 @@ class Log:
 
 
 def entries_of(snapshot: Fields) -> List[Entry]:
-    """The data are the examiner's own, if the node has not changed them."""
+    """Decodes a snapshot's data. Raises Mistake if they are not the entries up to its index."""
     index = snapshot["last_included_index"]
     try:
         entries = [(int(term), str(command))

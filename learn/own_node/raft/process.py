@@ -1,4 +1,4 @@
-"""The process of a learner's node: a line goes in, and a line comes back."""
+"""Runs a learner's Raft node as a child process, which prints one line for each line of input."""
 from __future__ import annotations
 
 import contextlib
@@ -14,15 +14,17 @@ from typing import List
 from learn.own_node.program import Child, read_lines
 from learn.own_node.verdict import NoAnswer
 
-ANSWER_S = 60  # `go run` compiles first, and the machine may be busy
-HINT_S = 4
+ANSWER_S = 60  # the time limit of a response: `go run` compiles first, and the machine may be busy
+HINT_S = 4  # After this long without a response, the examiner prints a hint.
 POLL_S = 0.1
 
 
 class Process(Child):
-    """A node.Program."""
-    patience_s = float(ANSWER_S)  # It is less after each silence, but enough for the
-    slowest_s = 0.0               # slowest answer of all.
+    """Implements node.Program with a child process."""
+    # All instances share these. The time limit shrinks each time that it expires, but read()
+    # always allows several times as long as the slowest response so far.
+    time_limit_s = float(ANSWER_S)
+    slowest_s = 0.0
 
     def __init__(self, command: List[str], directory: pathlib.Path) -> None:
         super().__init__(command)
@@ -37,19 +39,20 @@ class Process(Child):
         output = self.spawn(words, errors).stdout
         self.lines: queue.Queue[bytes] = queue.Queue()
         threading.Thread(target=read_lines, args=(output, self.lines), daemon=True).start()
-        self.has_answered = False  # Before, it may say why it does not start.
+        # Extra lines before the first response may explain a failure to start.
+        self.has_answered = False
 
     def write(self, line: str) -> None:
         assert self.process and self.process.stdin
         if self.has_answered and not self.lines.empty() and self.lines.queue[0]:
             raise NoAnswer("it printed an extra line, which responds to no event: "
                            + self.lines.get().decode("utf-8", "replace").strip())
-        with contextlib.suppress(OSError):  # The end of its output says so, too.
+        with contextlib.suppress(OSError):  # If the program has exited, read() reports that.
             self.process.stdin.write(line.encode() + b"\n")
             self.process.stdin.flush()
 
     def read(self) -> str:
-        timeout_s = max(Process.patience_s, 1 + 4 * Process.slowest_s)
+        timeout_s = max(Process.time_limit_s, 1 + 4 * Process.slowest_s)
         waited_s = 0.0
         while True:
             try:
@@ -57,7 +60,7 @@ class Process(Child):
                 break
             except queue.Empty:
                 waited_s += POLL_S
-            self.look()
+            self.check_resources()
             if waited_s >= timeout_s:
                 raise NoAnswer(self.describe_silence(timeout_s))
             if waited_s - POLL_S < HINT_S <= waited_s:
@@ -65,8 +68,8 @@ class Process(Child):
                       "output?", file=sys.stderr)
         Process.slowest_s = max(Process.slowest_s, waited_s)
         self.has_answered = True
-        if time.monotonic() > self.next_look:
-            self.look()
+        if time.monotonic() > self.next_check:
+            self.check_resources()
         if not line:
             raise NoAnswer(self.how_it_ended())
         answer = line.decode("utf-8-sig", "replace").strip()
@@ -80,9 +83,9 @@ class Process(Child):
         return answer
 
     def describe_silence(self, timeout_s: float) -> str:
-        """An answer that waits in the program's memory comes with the end of its input."""
+        """Explains a missing response. Closing stdin makes a program flush its buffered output."""
         assert self.process and self.process.stdin
-        Process.patience_s = min(Process.patience_s, 20) / 2
+        Process.time_limit_s = min(Process.time_limit_s, 20) / 2
         with contextlib.suppress(OSError, queue.Empty):
             self.process.stdin.close()
             if self.lines.get(timeout=3):

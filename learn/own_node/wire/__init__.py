@@ -1,10 +1,13 @@
-"""The examiner of servers, clients and relays: docs/own_network.md. In reading order:
+"""The examiner of servers, clients and relays: the conformance test of docs/own_network.md.
 
-process      the learner's program, and how long the examiner waits for it
-connection   the examiner's end of a TCP connection, and a picture of what it carries
-words        keys, values and lines that resemble the protocol
-step         what the steps of all three kinds share
-server, relay, client   the steps; those of a client play a scripted_server
-fuzz         conversations from a seed, and how a failing one is shrunk
+A step is one test, and one row of that page's tables. In reading order:
+
+process      runs the learner's program, and limits how long the examiner waits for it
+connection   the examiner's end of a TCP connection, and a trace of its traffic
+words        test data: keys, values and lines that resemble the protocol
+step         the sockets, checks and report that all steps share
+server, relay, client   the steps for each kind of program
+scripted_server         the fake server of the client's steps
+fuzz         random test cases, and the shrinking of a failure
 verdicts     runs the steps that the page lists
 """

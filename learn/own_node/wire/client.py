@@ -1,4 +1,8 @@
-"""The steps of a client. Its server is slow, dies or freezes at the worst moment."""
+"""The steps that test a learner's client: one method for each row in docs/own_network.md.
+
+The fake server (scripted_server.py) is slow, dies or freezes at the worst moment. Before each
+check, a step sets `hint`, which completes the sentence "Perhaps your client ..." if the check
+fails."""
 from __future__ import annotations
 
 import socket
@@ -7,7 +11,7 @@ import time
 from learn.own_node.verdict import Mistake
 from learn.own_node.wire.connection import (BUFFER_SIZES, ENDS, LARGE, NOT_FOUND, Connection, found,
                                             line_of)
-from learn.own_node.wire.process import Doubt
+from learn.own_node.wire.process import TimingMistake
 from learn.own_node.wire.scripted_server import (EARLY_S, LATE_S, LONG_MS, NOT_EXECUTED, OUTAGE_S,
                                                  PAUSE_MAX_S, RESPONSE, SHORT_MS, UNKNOWN, Call,
                                                  ScriptedServer, ignore)
@@ -72,20 +76,21 @@ class ClientStep(ScriptedServer):
 
     def lost_response(self) -> None:
         self.start("")
-        for act in (*ENDS, self.cut_short(Connection.close)):
+        for action in (*ENDS, self.cut_short(Connection.close)):
             self.hint = "does not expect that a read returns 0 bytes or fails before the newline"
             for _ in range(2):  # on a connection that has been used, and on a new one
-                self.call(act, put="blue").expect(UNKNOWN)
+                self.call(action, put="blue").expect(UNKNOWN)
             self.hint = "keeps the dead connection, or the bytes that it has read from it"
             self.call(put="red").expect(RESPONSE)
         self.hint = "searches the whole request for a word. Only the field op says what it is"
         for word in (*PROTOCOL_WORDS, "budget", "{op:get}", "".join(METACHARACTERS)):
             self.call(Connection.close, put=word).expect(UNKNOWN)
             self.call(Connection.close, put="blue", key=word).expect(UNKNOWN)
-            self.call().expect(RESPONSE)  # Or its pauses may grow.
+            self.call().expect(RESPONSE)  # A success keeps the client's backoff from growing.
 
     def broken_pipe(self) -> None:
         def vanish() -> None:
+            """Breaks the connection as soon as the start of the request has arrived."""
             if not self.connections[0].unread:
                 return self.after(0, vanish)
             self.connections[0].break_pipe()
@@ -109,7 +114,7 @@ class ClientStep(ScriptedServer):
         self.call(put="red").expect(RESPONSE)
         self.program.kill()
         self.die()
-        self.picture.draw("the client starts again")
+        self.trace.record("the client starts again")
         self.hint = "connects when it starts, and does not expect that this fails"
         self.launch(LONG_MS)
         self.after(0.1, self.program.settle, self.program.settle, self.listen)
@@ -136,11 +141,11 @@ class ClientStep(ScriptedServer):
             return tries[1] - tries[0]
 
         def overloaded(connection: Connection) -> None:
-            """Beyond OUTAGE_S, it waits to see where a pause of more than a second leads."""
+            """Closes each connection for OUTAGE_S, and for longer if a pause exceeds a second."""
             times.append(time.monotonic())
             pause_s, down_s = times[-1] - times[-2], times[-1] - times[0]
             if pause_s > PAUSE_MAX_S:
-                raise Doubt(f"it pauses for {pause_s:.1f} s")
+                raise TimingMistake(f"it pauses for {pause_s:.1f} s")
             is_down = down_s < OUTAGE_S * (3 if pause_s > PAUSE_MAX_S / 2 else 1)
             if is_down:
                 connection.close()
@@ -153,8 +158,8 @@ class ClientStep(ScriptedServer):
         self.call(overloaded).expect(RESPONSE)
         self.hint = "keeps its long pause after a success. Start each call with the short one"
         if all(first_pause_s() > 3 * usual_s + 0.1 for _ in range(5)):
-            raise Doubt(f"its first pause was {usual_s * 1000:.0f} ms before the outage, and is "
-                        "much longer in each of five calls after it")
+            raise TimingMistake(f"its first pause was {usual_s * 1000:.0f} ms before the outage, "
+                                "and is much longer in each of five calls after it")
         needs_linux("see the pause after a refused connect")
         self.die()
         self.hint = "does not pause after a refused connect"
@@ -164,12 +169,13 @@ class ClientStep(ScriptedServer):
     def timeout(self) -> None:
         def unanswered_put() -> Call:
             self.succeed()
-            time.sleep(0.4)  # A timer or a deadline left over from that call ends the next early.
+            # A timer or deadline left over from that call would now end the next call early.
+            time.sleep(0.4)
             began = time.monotonic()
 
             def watch(connection: Connection) -> None:
                 if connection.is_over and time.monotonic() < began + EARLY_S:
-                    raise Doubt("it closes the connection long before the timeout")
+                    raise TimingMistake("it closes the connection long before the timeout")
                 self.after(0, lambda: watch(connection))
             return self.call(watch, put="blue")
         self.start("retries forever, pauses beyond the timeout, or forgets that it has sent "
@@ -187,32 +193,34 @@ class ClientStep(ScriptedServer):
     def deadline(self) -> None:
         def drip(connection: Connection) -> None:  # JSON may start with any number of spaces.
             if not connection.is_over:
-                connection.push(b" ")
+                connection.try_send(b" ")
                 self.after(0.1, lambda: drip(connection))
         self.start("has a timeout for each try. Compute one deadline for the whole call", SHORT_MS)
-        self.in_time(lambda: self.call(lambda one: self.after(0.33, one.close), ignore),
+        self.in_time(lambda: self.call(lambda connection: self.after(0.33, connection.close),
+                                       ignore),
                      UNKNOWN, NOT_EXECUTED)
         self.hint = "has a timeout for each read. Give each read only the time that is left"
         self.in_time(lambda: self.call(drip, put="blue"), UNKNOWN)
         self.hint = "has no timeout for a write, which blocks when the buffers are full"
         self.is_frozen = True
-        self.picture.draw("the server stops reading")
+        self.trace.record("the server stops reading")
         self.in_time(lambda: self.call(put=LARGE), UNKNOWN, NOT_EXECUTED, late_s=2 * LATE_S)
-        needs_linux("leave a connect unanswered")  # Others may refuse it when the queue is full.
+        # Other systems may refuse a connect when the accept queue is full.
+        needs_linux("leave a connect unanswered")
         self.die()
         self.listen(backlog=1)
         for other in (self.cleanup.enter_context(socket.socket()) for _ in range(4)):
             other.setblocking(False)
             other.connect_ex((HOST, self.own_port))
-        self.picture.draw("but its accept queue is full: a connect gets no response")
+        self.trace.record("but its accept queue is full: a connect gets no response")
         self.hint = "has no timeout for connect(), or forgets that it has sent nothing"
         self.in_time(lambda: self.call(put="red"), NOT_EXECUTED)
 
     def late_response(self) -> None:
         self.start("keeps the connection or its buffer after a timeout. The late response does "
                    "not say which request it belongs to: close the connection", SHORT_MS)
-        for act, value in (ignore, None), (ignore, "blue"), (self.cut_short(ignore), None):
-            self.call(act, put=value).expect(UNKNOWN, NOT_EXECUTED)
+        for action, value in (ignore, None), (ignore, "blue"), (self.cut_short(ignore), None):
+            self.call(action, put=value).expect(UNKNOWN, NOT_EXECUTED)
             self.succeed()
 
     def endless_response(self) -> None:
@@ -225,7 +233,7 @@ class ClientStep(ScriptedServer):
             self.program.settle()
             assert self.program.process
             if (self.program.process.poll() or 0) > 0:
-                return  # It exits with an error, as its library may do at the limit.
+                return  # The client may exit with an error, as some libraries do at their limit.
             raise
         self.hint = "keeps the connection, although it has lost the start of the line"
         self.call().expect(RESPONSE)
@@ -281,7 +289,7 @@ class ClientStep(ScriptedServer):
         self.hint = "retries a write at once after EAGAIN. Wait until there is room"
         self.call().expect(RESPONSE)
         self.is_frozen = True
-        self.picture.draw("the server stops reading for a moment")
+        self.trace.record("the server stops reading for a moment")
         self.after(0.05, self.program.check_sleeps, lambda: setattr(self, "is_frozen", False))
         self.call(put=LARGE).expect(RESPONSE)
 

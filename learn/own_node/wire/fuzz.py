@@ -1,7 +1,8 @@
-"""Conversations that are drawn from a seed, and how a failing one is shrunk.
+"""The fuzzer of servers, clients and relays: it generates test cases, and shrinks a failing one.
 
-A conversation is a list of moves. Each move has its own seed, which decides its connection, its
-sizes and its cuts. So any moves can be left out, and the rest still make a conversation."""
+A test case is a list of moves, such as "send" or "reset". Each move has its own seed, which chooses
+its connection, its sizes, and where its data is split. So any sublist of a test case is also a
+valid test case."""
 from __future__ import annotations
 
 import dataclasses
@@ -14,26 +15,26 @@ from learn.own_node.wire.client import ClientStep
 from learn.own_node.wire.connection import (BAD_REQUEST, ENDS, NOT_FOUND, OK, Connection, found,
                                             get, put)
 from learn.own_node.wire.relay import Link, RelayStep
-from learn.own_node.wire.scripted_server import RESPONSE, UNKNOWN, Act
+from learn.own_node.wire.scripted_server import RESPONSE, UNKNOWN, Action
 from learn.own_node.wire.server import ServerStep, ask
 from learn.own_node.wire.step import Step
-from learn.own_node.wire.words import BAD_LINES, EXTRA_FIELDS, NEAR_MISSES, draw_value
+from learn.own_node.wire.words import BAD_LINES, EXTRA_FIELDS, NEAR_MISSES, random_value
 
-CONVERSATIONS = 3
-SHRINK_S = 10
+TEST_CASES = 3
+SHRINK_S = 10  # the time limit of shrinking
 
 
 class Fuzz(Step):
-    """Has a method move_NAME for each name in `moves`."""
-    moves = ""  # Frequent ones stand there several times.
-    length = 0  # of a conversation
-    played = 0
+    """The base class of the fuzzers. A subclass has a method move_NAME for each name in `moves`."""
+    moves = ""  # names, separated by spaces; a repeated name makes its move more frequent
+    length = 0  # the number of moves in a test case
+    played = 0  # the number of moves that have been started
 
     @classmethod
-    def draw(cls, seed: int) -> List[List[Fields]]:
-        chance = random.Random(seed)
-        return [[{"move": chance.choice(cls.moves.split()), "seed": chance.getrandbits(30)}
-                 for _ in range(cls.length)] for _ in range(CONVERSATIONS)]
+    def generate(cls, seed: int) -> List[List[Fields]]:
+        rng = random.Random(seed)
+        return [[{"move": rng.choice(cls.moves.split()), "seed": rng.getrandbits(30)}
+                 for _ in range(cls.length)] for _ in range(TEST_CASES)]
 
     def play(self, moves: List[Fields]) -> None:
         self.begin()
@@ -46,7 +47,7 @@ class Fuzz(Step):
         raise NotImplementedError
 
     def finish(self) -> None:
-        """Checks what is still on its way."""
+        """Checks the data that is still in flight after the last move."""
 
     def move_pause(self, _: random.Random) -> None:
         self.program.settle()
@@ -54,17 +55,18 @@ class Fuzz(Step):
 
 @dataclasses.dataclass
 class Client:
-    """Each has its own key, so the order among clients does not matter."""
+    """A simulated client. Each uses its own key, so the order among clients does not matter."""
     connection: Connection
-    value: Optional[str] = None
-    unsent: bytes = b""
-    responses: List[Fields] = dataclasses.field(default_factory=list)  # also to what is unsent
+    value: Optional[str] = None  # the value that its key should have
+    unsent: bytes = b""  # the requests that it has queued
+    responses: List[Fields] = dataclasses.field(default_factory=list)  # expected, also for `unsent`
 
     def send(self, size: int) -> None:
-        self.connection.send(self.unsent[:size], self.connection.take_in)
+        self.connection.send(self.unsent[:size], self.connection.drain)
         self.unsent = self.unsent[size:]
 
     def read(self) -> None:
+        """Checks the responses to all requests that have been sent completely."""
         due = len(self.responses) - self.unsent.count(b"\n")
         ask(self.connection, b"", *self.responses[:due])
         del self.responses[:due]
@@ -78,46 +80,47 @@ class ServerFuzz(Fuzz, ServerStep):
         self.clients = {0: Client(self.start("mishandles this order of events. Follow each "
                                              "buffer through the picture"))}
 
-    def choose(self, chance: random.Random) -> Client:
-        slot = chance.randrange(3)
-        if slot not in self.clients or self.clients[slot].connection.end.fileno() < 0:
+    def choose(self, rng: random.Random) -> Client:
+        """Returns one of three clients, and connects it if it is new or has been closed."""
+        slot = rng.randrange(3)
+        if slot not in self.clients or self.clients[slot].connection.sock.fileno() < 0:
             self.clients[slot] = Client(self.connect())
         return self.clients[slot]
 
-    def move_send(self, chance: random.Random) -> None:
-        client = self.choose(chance)
+    def move_send(self, rng: random.Random) -> None:
+        client = self.choose(rng)
         key = client.connection.name
-        for op in chance.choices(["put", "get", "bad"], [3, 4, 1], k=chance.randint(0, 4)):
+        for op in rng.choices(["put", "get", "bad"], [3, 4, 1], k=rng.randint(0, 4)):
             if op == "put":
-                client.value = draw_value(chance)
+                client.value = random_value(rng)
                 request, response = put(key, client.value), OK
             elif op == "get":
                 request = get(key)
                 response = NOT_FOUND if client.value is None else found(client.value)
             else:
-                request, response = chance.choice(BAD_LINES + NEAR_MISSES) + b"\n", BAD_REQUEST
+                request, response = rng.choice(BAD_LINES + NEAR_MISSES) + b"\n", BAD_REQUEST
             client.unsent += request
             client.responses.append(response)
         size = len(client.unsent)
-        client.send(chance.choice([size, max(0, size - 1), chance.randint(0, size)]))
+        client.send(rng.choice([size, max(0, size - 1), rng.randint(0, size)]))
 
-    def move_read(self, chance: random.Random) -> None:
-        self.choose(chance).read()
+    def move_read(self, rng: random.Random) -> None:
+        self.choose(rng).read()
 
-    def move_half_close(self, chance: random.Random) -> None:
-        client = self.choose(chance)
+    def move_half_close(self, rng: random.Random) -> None:
+        client = self.choose(rng)
         client.connection.half_close()
         client.read()
         client.connection.wait_for_end()
         client.connection.close()
 
-    def move_reset(self, chance: random.Random) -> None:
-        client = self.choose(chance)
-        chance.choice(ENDS)(client.connection)
+    def move_reset(self, rng: random.Random) -> None:
+        client = self.choose(rng)
+        rng.choice(ENDS)(client.connection)
 
     def finish(self) -> None:
         for client in self.clients.values():
-            if client.connection.end.fileno() >= 0:
+            if client.connection.sock.fileno() >= 0:
                 client.send(len(client.unsent))
                 client.read()
 
@@ -129,34 +132,36 @@ class ClientFuzz(Fuzz, ClientStep):
     def begin(self) -> None:
         self.start("keeps a buffer, a flag or a connection from one try or call to the next")
 
-    def draw_success(self, chance: random.Random) -> Act:
+    def random_success(self, rng: random.Random) -> Action:
+        """Returns an action that sends the response in up to four pieces."""
         def in_pieces(connection: Connection) -> None:
-            for _ in range(chance.randint(0, 3)):
-                size = len(self.owed[connection])
-                self.respond(connection, chance.choice([size - 1, chance.randrange(size)]))
+            for _ in range(rng.randint(0, 3)):
+                size = len(self.pending[connection])
+                self.respond(connection, rng.choice([size - 1, rng.randrange(size)]))
                 self.program.settle()
             self.respond(connection)
         return in_pieces
 
-    def draw_failure(self, chance: random.Random) -> Act:
-        return self.cut_short(chance.choice(ENDS), chance.choice([0, 1, 6, -2]))
+    def random_failure(self, rng: random.Random) -> Action:
+        """Returns an action that ends the connection before the response is complete."""
+        return self.cut_short(rng.choice(ENDS), rng.choice([0, 1, 6, -2]))
 
-    def move_get(self, chance: random.Random, *failures: Act) -> None:
-        response = found(draw_value(chance)) if chance.random() < 0.8 else NOT_FOUND
-        self.call(*failures, self.draw_success(chance), response=response,
-                  extra=chance.choice(EXTRA_FIELDS)).expect(RESPONSE)
+    def move_get(self, rng: random.Random, *failures: Action) -> None:
+        response = found(random_value(rng)) if rng.random() < 0.8 else NOT_FOUND
+        self.call(*failures, self.random_success(rng), response=response,
+                  extra=rng.choice(EXTRA_FIELDS)).expect(RESPONSE)
 
-    def move_put(self, chance: random.Random) -> None:
-        self.call(self.draw_success(chance), put=draw_value(chance)).expect(RESPONSE)
+    def move_put(self, rng: random.Random) -> None:
+        self.call(self.random_success(rng), put=random_value(rng)).expect(RESPONSE)
 
-    def move_lose_get(self, chance: random.Random) -> None:
-        self.move_get(chance, *[self.draw_failure(chance) for _ in range(chance.randint(1, 2))])
+    def move_lose_get(self, rng: random.Random) -> None:
+        self.move_get(rng, *[self.random_failure(rng) for _ in range(rng.randint(1, 2))])
 
-    def move_lose_put(self, chance: random.Random) -> None:
-        self.call(self.draw_failure(chance), put=draw_value(chance)).expect(UNKNOWN)
+    def move_lose_put(self, rng: random.Random) -> None:
+        self.call(self.random_failure(rng), put=random_value(rng)).expect(UNKNOWN)
 
-    def move_hang_up(self, chance: random.Random) -> None:
-        self.hang_up(chance.choice(ENDS))
+    def move_hang_up(self, rng: random.Random) -> None:
+        self.hang_up(rng.choice(ENDS))
 
 
 class RelayFuzz(Fuzz, RelayStep):
@@ -167,28 +172,29 @@ class RelayFuzz(Fuzz, RelayStep):
         self.links: Dict[int, Link] = {0: self.start(
             "mishandles this order of events. Follow each buffer and socket through the picture")}
 
-    def choose(self, chance: random.Random, is_last_use: bool = False) -> Link:
-        slot = chance.randrange(3)
+    def choose(self, rng: random.Random, is_last_use: bool = False) -> Link:
+        """Returns one of three links. With `is_last_use`, a new link takes its place next time."""
+        slot = rng.randrange(3)
         if slot not in self.links:
             self.links[slot] = self.link()
         return self.links.pop(slot) if is_last_use else self.links[slot]
 
-    def move_send(self, chance: random.Random) -> None:
-        chance.choice(self.choose(chance)).send(draw_value(chance).encode()[1:])
+    def move_send(self, rng: random.Random) -> None:
+        rng.choice(self.choose(rng)).send(random_value(rng).encode()[1:])
 
-    def move_read(self, chance: random.Random) -> None:
-        chance.choice(self.choose(chance)).check()
+    def move_read(self, rng: random.Random) -> None:
+        rng.choice(self.choose(rng)).check()
 
-    def move_half_close(self, chance: random.Random) -> None:
-        up, down = self.choose(chance, is_last_use=True)
+    def move_half_close(self, rng: random.Random) -> None:
+        up, down = self.choose(rng, is_last_use=True)
         up.source.half_close()
-        down.send(draw_value(chance).encode())
+        down.send(random_value(rng).encode())
         up.check()
         up.sink.wait_for_end()
         down.finish(Connection.close)
 
-    def move_reset(self, chance: random.Random) -> None:
-        stream = chance.choice(self.choose(chance, is_last_use=True))
+    def move_reset(self, rng: random.Random) -> None:
+        stream = rng.choice(self.choose(rng, is_last_use=True))
         stream.source.reset()
         stream.sink.wait_for_end()
         stream.sink.close()
@@ -200,7 +206,7 @@ class RelayFuzz(Fuzz, RelayStep):
 
 
 def shrink(moves: List[Fields], fails: Callable[[List[Fields]], bool]) -> List[Fields]:
-    """Leaves out moves that the failure does not need: first in large runs, at last one by one."""
+    """Removes the moves that a failure does not need: first in large chunks, finally one by one."""
     deadline, size = time.monotonic() + SHRINK_S, len(moves)
     while size := size // 2:
         at = 0

@@ -1,5 +1,8 @@
-"""The steps of a relay. The examiner plays both ends: clients A, B, C, and their server's
-connections a, b, c."""
+"""The steps that test a learner's relay: one method for each row in docs/own_network.md.
+
+The examiner acts as both sides: the clients A, B, C, and the server's connections a, b, c. Before
+each check, a step sets `hint`, which completes the sentence "Perhaps your relay ..." if the check
+fails."""
 from __future__ import annotations
 
 import os
@@ -13,7 +16,7 @@ from learn.own_node.wire.step import (FLOOD_BYTES, IDLE_S, NOT_RENEWED, UNREAD_M
                                       Uses, needs_linux)
 from learn.own_node.wire.words import BAD_LINES, NEAR_MISSES, WORDS
 
-BLOCK = LARGE.encode()[1:]  # No buffer's size divides its size.
+BLOCK = LARGE.encode()[1:]  # An odd size lines up with no buffer.
 
 
 class Stream:
@@ -21,46 +24,47 @@ class Stream:
 
     def __init__(self, source: Connection, sink: Connection) -> None:
         self.source, self.sink = source, sink
-        self.owed = bytearray()  # sent, and not yet checked
+        self.pending = bytearray()  # the bytes that were sent, but not yet checked at the sink
 
     def send(self, data: bytes) -> None:
-        self.owed += data
-        self.source.send(data, self.sink.take_in)
+        self.pending += data
+        self.source.send(data, self.sink.drain)
 
     def flood(self, bytes_max: int = UNREAD_MIB * MIB) -> int:
-        self.sink.draw("", "does not read yet")
+        """Sends without reading at the sink, until the relay stops reading. Returns the size."""
+        self.sink.record("", "does not read yet")
         sent = self.source.flood(BLOCK, bytes_max)
-        self.owed += (BLOCK * (sent // len(BLOCK) + 1))[:sent]
+        self.pending += (BLOCK * (sent // len(BLOCK) + 1))[:sent]
         self.sink.program.settle()
         return sent
 
     def check(self) -> None:
-        """All that was sent arrives, and nothing else."""
+        """Checks that exactly the bytes that were sent arrive at the sink."""
         sink = self.sink
-        while self.owed or sink.unread:
-            if not self.owed.startswith(sink.unread):
-                same = len(os.path.commonprefix([bytes(self.owed), bytes(sink.unread)]))
-                raise Mistake(f"expected {show(self.owed[same:]) or 'nothing'} on {sink.name}\n"
+        while self.pending or sink.unread:
+            if not self.pending.startswith(sink.unread):
+                same = len(os.path.commonprefix([bytes(self.pending), bytes(sink.unread)]))
+                raise Mistake(f"expected {show(self.pending[same:]) or 'nothing'} on {sink.name}\n"
                               f"    but got  {show(sink.unread[same:])}")
-            del self.owed[:len(sink.unread)]
+            del self.pending[:len(sink.unread)]
             sink.unread.clear()
-            if self.owed:
-                wish = f"{len(self.owed):,} more bytes on {sink.name}"
+            if self.pending:
+                expected = f"{len(self.pending):,} more bytes on {sink.name}"
                 if sink.is_over:
-                    sink.ended_before(wish)
-                sink.program.wait(wish, sink.pull)
+                    sink.ended_before(expected)
+                sink.program.wait(expected, sink.try_receive)
 
     def carry(self, data: bytes) -> None:
         self.send(data)
         self.check()
 
     def trickle(self) -> None:
-        """One more byte shows that the connection is in use, on both sides of the relay."""
+        """Sends one byte, which makes the connection active on both sides of the relay."""
         self.carry(b".")
         self.sink.note_traffic()
 
     def finish(self, end: Callable[[Connection], None]) -> None:
-        """The source ends its connection. The sink sees that, and closes."""
+        """Ends the source with `end`, checks that the sink sees the end, and closes the sink."""
         end(self.source)
         self.check()
         self.sink.wait_for_end()
@@ -69,10 +73,12 @@ class Stream:
 
 
 class Link(NamedTuple):
+    """Both directions of one client's connection through the relay."""
     up: Stream  # from the client to the server
     down: Stream
 
     def exchange(self) -> Link:
+        """Checks a line in each direction. Returns this link, for chaining."""
         self.up.carry(f"ping {self.up.source.name}\n".encode())
         self.down.carry(f"pong {self.up.source.name}\n".encode())
         return self
@@ -82,6 +88,7 @@ class RelayStep(ListenerStep):
     kind = "relay"
 
     def start(self, hint: str) -> Link:
+        """Starts the server and the relay, sets `hint`, and returns the first link."""
         self.unpaired: List[Connection] = []  # the server's connections that have no client yet
         self.listen()
         self.hint = "does not start, or listens elsewhere. Its last two arguments are the ports"
@@ -91,8 +98,8 @@ class RelayStep(ListenerStep):
         return link
 
     def link(self, client: Optional[Connection] = None, is_hasty: bool = False) -> Link:
-        """Finds the other end of a client's connection by the greeting that comes out of it. A hasty
-        client half-closes right after its greeting."""
+        """Pairs a client, by default a new one, with the server's connection that gets its
+        greeting. With `is_hasty`, the client half-closes right after the greeting."""
         client = client or self.connect()
         greeting = f"hello {client.name}\n".encode()
         client.send(greeting)
@@ -105,17 +112,19 @@ class RelayStep(ListenerStep):
         return Link(Stream(client, server), Stream(server, client))
 
     def find(self, greeting: bytes) -> Optional[Connection]:
+        """Polls the server's sockets once. Returns the connection with `greeting`, if any."""
         assert self.listener
-        ends = [self.listener, *(server.end for server in self.unpaired)]
-        ready = select.select(ends, [], [], POLL_S)[0]
-        for server in [one for one in self.unpaired if one.end in ready]:
-            server.take_in()
+        socks = [self.listener, *(server.sock for server in self.unpaired)]
+        ready = select.select(socks, [], [], POLL_S)[0]
+        for server in [server for server in self.unpaired if server.sock in ready]:
+            server.drain()
             if server.is_over:
                 server.close()
                 self.unpaired.remove(server)
         if self.listener in ready and (new := self.accept("a")):
             self.unpaired.append(new)
-        return next((one for one in self.unpaired if one.unread.startswith(greeting)), None)
+        greeted = (server for server in self.unpaired if server.unread.startswith(greeting))
+        return next(greeted, None)
 
     # --- The steps ---
 
@@ -224,7 +233,7 @@ class RelayStep(ListenerStep):
         up, down = self.link()
         up.source.half_close()
         up.sink.wait_for_end()
-        down.flood(MIB // 2)  # The relay can hand it all to its kernel, and close.
+        down.flood(MIB // 2)  # This fits into the kernel's buffers, so the relay can close early.
         down.source.close()
         self.program.settle()
         down.check()
@@ -270,7 +279,7 @@ class RelayStep(ListenerStep):
                 for _ in range(3):
                     self.link().exchange()[direction].finish(end)
                 self.check_sockets(before + 2)
-            for _ in range(3):  # This time a write fails, and no read.
+            for _ in range(3):  # This time, the relay sees a write fail, and not a read.
                 stream = self.link()[direction]
                 stream.flood()
                 stream.sink.reset()
@@ -281,14 +290,15 @@ class RelayStep(ListenerStep):
     def thread_leak(self) -> None:
         def send_nothing() -> None:
             self.connect().close()
-            if self.cycles % 4 == 3:  # More would not fit into its backlog.
+            if self.cycles % 4 == 3:  # More connections would not fit into the relay's backlog.
                 self.link().up.finish(Connection.close)
 
         def leave_early() -> None:
             up, down = self.link()
             up.source.close()
             up.sink.wait_for_end()
-            down.source.push(BLOCK)  # Its first write brings a reset, and a later one fails.
+            # The relay's first write to the client causes a reset, and a later write fails.
+            down.source.try_send(BLOCK)
             down.source.close()
         needs_linux("count a program's threads")
         self.start("keeps something of each connection: a thread that never ends, a thread or a "
@@ -338,12 +348,12 @@ class RelayStep(ListenerStep):
         uses: Uses = {NOT_RENEWED: both_ways, one_way: one_way_each, grace: streaming.down.trickle}
         self.keep_busy(uses)
         self.hint = "has a timeout of less than 5 s on a socket, perhaps left over from connect()"
-        silent.up.source.draw("", f"has been silent for {IDLE_S} s")
+        silent.up.source.record("", f"has been silent for {IDLE_S} s")
         silent.exchange()
         self.hint = "gives a side less than 5 s to read what waits for it"
         stalled.down.check()
         self.hint = grace
-        slow.up.source.draw("", f"half-closed {IDLE_S} s ago")
+        slow.up.source.record("", f"half-closed {IDLE_S} s ago")
         slow.down.carry(b"a slow response\n")
         self.keep_busy(uses)
         self.hint = one_way
@@ -369,7 +379,7 @@ class RelayStep(ListenerStep):
         def turn_away() -> None:
             client = self.connect()
             client.send(b"anybody there?\n")
-            self.program.wait(f"that it closes {client.name}", client.pull, 3)
+            self.program.wait(f"that it closes {client.name}", client.try_receive, 3)
             client.close()
         link = self.start("does not expect that connect() fails. Close the client's connection, "
                           "and keep accepting")
@@ -386,15 +396,15 @@ class RelayStep(ListenerStep):
         self.stop_listening()
         self.hint = "keeps a slot, a thread or a buffer of each client whose connect() has failed"
         self.check_leaks(turn_away, "clients that came while the server was down")
-        self.picture.draw(f"{self.cycles} clients have come while the server was down")
+        self.trace.record(f"{self.cycles} clients have come while the server was down")
         self.listen()
         self.link().exchange()
         self.program.kill()
         self.stop_listening()
-        self.picture.draw("the relay starts again")
+        self.trace.record("the relay starts again")
         self.hint = ("needs the server when it starts. Nodes start in any order: connect to the "
                      "server only for a client")
-        self.port = 0  # The step `restart` examines the old one.
+        self.port = 0  # This picks a new port: only the step `restart` tests reusing one.
         self.launch(self.own_port).close()
         turn_away()
         self.listen()

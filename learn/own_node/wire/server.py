@@ -1,4 +1,7 @@
-"""The steps of a server. The examiner plays clients that are awkward, but within their rights."""
+"""The steps that test a learner's server: one method for each row in docs/own_network.md.
+
+The examiner acts as clients that are awkward, but keep the protocol. Before each check, a step sets
+`hint`, which completes the sentence "Perhaps your server ..." if the check fails."""
 from __future__ import annotations
 
 import itertools
@@ -11,10 +14,12 @@ from learn.own_node.wire.step import (FLOOD_BYTES, IDLE_S, NOT_RENEWED, UNREAD_M
                                       Uses, needs_linux)
 from learn.own_node.wire.words import BAD_LINES, NEAR_MISSES, WORDS
 
-BUSY_MIB = 30  # A client that reads 1 MiB a tick keeps the server writing for twice IDLE_S.
+# A client that reads 1 MiB every TICK_S needs more than twice IDLE_S for this many MiB.
+BUSY_MIB = 30
 
 
 def ask(client: Connection, requests: bytes, *responses: Fields) -> Connection:
+    """Sends `requests`, and checks that `responses` arrive. Returns `client`, for chaining."""
     client.send(requests)
     for response in responses:
         compare(client.line(), response)
@@ -26,18 +31,19 @@ class ServerStep(ListenerStep):
     growth_cycles = 2200
 
     def start(self, hint: str, value: str = "") -> Connection:
-        """If there is a value, the key k has it."""
+        """Starts the server, sets `hint`, and returns a client. Puts `value`, if any, under "k"."""
         self.hint = "does not start, or listens elsewhere. The port is its last argument"
         client, self.hint = self.launch(), hint
         return ask(client, put("k", value), OK) if value else client
 
     def visit(self, value: str = "v") -> Connection:
+        """Connects a new client, checks that "k" has `value`, and returns the client."""
         return ask(self.connect(), get("k"), found(value))
 
     def stop_reading(self, client: Connection) -> Connection:
-        """REQUIRES: k has the value LARGE."""
+        """Requests more than the kernel can buffer, and reads nothing. REQUIRES: "k" is LARGE."""
         client.send(get("k") * UNREAD_MIB)
-        client.draw("", f"does not read its {UNREAD_MIB} MiB of responses yet")
+        client.record("", f"does not read its {UNREAD_MIB} MiB of responses yet")
         self.program.settle()
         return client
 
@@ -80,7 +86,7 @@ class ServerStep(ListenerStep):
             request = put("k", value)
             for cut in range(1, len(request)):
                 self.hint = first_hint
-                # The first response proves that the piece behind its request has been read.
+                # The first response proves that the server has read the piece after its request.
                 ask(client, put("k", "-") + request[:cut], OK)
                 self.hint = hint
                 ask(ask(client, request[cut:], OK), get("k"), found(value))
@@ -235,9 +241,9 @@ class ServerStep(ListenerStep):
         client = self.start("has a limit of less than 2 MiB", "v")
         ask(client, b"x" * 1_900_000 + b"\n", BAD_REQUEST)
         self.hint = "collects bytes until a newline arrives, without a limit"
-        client.send(put("k", LARGE * 3)[:-3], client.take_in)
+        client.send(put("k", LARGE * 3)[:-3], client.drain)
         self.program.wait("that it closes the connection after 2 MiB of one line",
-                          lambda: client.unread or client.pull())
+                          lambda: client.unread or client.try_receive())
         self.hint = "keeps the connection, although it has lost the start of the line"
         ask(client, b"\n" + get("k")).half_close()
         client.wait_for_end()
@@ -253,12 +259,12 @@ class ServerStep(ListenerStep):
         allowed = [found(value) for value in values]
         work = [(client, (put("k", value) + get("k") * 2) * 4)
                 for client, value in zip(self.burst(), values)]
-        enough_s = self.program.worked_s() + 0.3
+        enough_s = self.program.cpu_s() + 0.3  # The test stops after this much CPU time.
         for _ in range(40):
-            if self.program.worked_s() > enough_s:
+            if self.program.cpu_s() > enough_s:
                 break
             for client, requests in work:
-                client.send(requests, client.take_in)
+                client.send(requests, client.drain)
             for client, _ in work * 4:
                 compare(ask(client, b"", OK).line(), *allowed)
                 compare(client.line(), *allowed)
@@ -268,15 +274,15 @@ class ServerStep(ListenerStep):
         self.start("does not close the socket on every path: also after an error in a read or a "
                    "write, inside a line, and after a line that is too long", LARGE)
         before = self.program.sockets()
-        for last_words in b"", get("k")[:9], get("k") * UNREAD_MIB, LARGE.encode() * 3:
+        for last_bytes in b"", get("k")[:9], get("k") * UNREAD_MIB, LARGE.encode() * 3:
             for end in ENDS:
                 for _ in range(3):
-                    end(ask(ask(self.connect(), get("size"), NOT_FOUND), last_words))
+                    end(ask(ask(self.connect(), get("size"), NOT_FOUND), last_bytes))
                 self.check_sockets(before + 2)
 
     def thread_leak(self) -> None:
-        def end_after(last_words: bytes) -> None:
-            client = ask(self.connect(), last_words)
+        def end_after(last_bytes: bytes) -> None:
+            client = ask(self.connect(), last_bytes)
             client.half_close()
             client.wait_for_end()
             client.close()
@@ -285,7 +291,7 @@ class ServerStep(ListenerStep):
 
         def leave_early() -> None:
             self.leave_early(get("k") * 3)
-            if self.cycles % 4 == 3:  # More would not fit into its backlog.
+            if self.cycles % 4 == 3:  # More connections would not fit into the server's backlog.
                 self.visit().close()
         needs_linux("count a program's threads")
         self.start("keeps something of each connection: a thread that never ends, one that is "
@@ -321,7 +327,7 @@ class ServerStep(ListenerStep):
     def idle(self) -> None:
         def read_on() -> None:
             ask(reader, b"", found(LARGE))
-            if next(reads) % 6 == 0:  # That is more than the buffers hold.
+            if next(reads) % 6 == 0:  # The buffers hold less, so the server has just written.
                 reader.note_traffic()
         used = self.start("does not respond to a put", "v")
         ask(used, put("large", LARGE), OK)
@@ -337,11 +343,11 @@ class ServerStep(ListenerStep):
         self.keep_busy(uses)
         self.hint = "has a timeout of less than 5 s on its sockets"
         for client, request in (used, get("k")), (silent, get("k")), (unfinished, get("k")[9:]):
-            client.draw("", f"has been silent for {IDLE_S} s")
+            client.record("", f"has been silent for {IDLE_S} s")
             ask(client, request, found("v"))
         self.hint = ("gives a client less than 5 s to read its responses, perhaps only after a "
                      "half-close. A client that has sent its FIN still reads")
-        late.draw("", f"half-closed {IDLE_S} s ago, and reads its responses only now")
+        late.record("", f"half-closed {IDLE_S} s ago, and reads its responses only now")
         ask(late, b"", *[found(LARGE)] * UNREAD_MIB)
         self.keep_busy(uses)
         self.hint = NOT_RENEWED

@@ -1,4 +1,6 @@
-"""What the steps of servers, clients and relays share: sockets, checks and the report."""
+"""The base classes of the steps for servers, clients and relays: sockets, checks and the report.
+
+A step is one test of the learner's program, and one row of a table in docs/own_network.md."""
 from __future__ import annotations
 
 import collections
@@ -11,21 +13,24 @@ from typing import Callable, Counter, Dict, List, Optional
 from learn import processes
 from learn.own_node.program import IS_LINUX
 from learn.own_node.verdict import Mistake, plain
-from learn.own_node.wire.connection import Connection, Picture
-from learn.own_node.wire.process import CLOCK_S, MIB, POLL_S, START_S, Doubt, Program, Skip
+from learn.own_node.wire.connection import Connection, Trace
+from learn.own_node.wire.process import (MIB, POLL_S, START_S, WALL_LIMIT_S, Program, Skip,
+                                         TimingMistake)
 
 HOST = "127.0.0.1"
-IDLE_S = 3.2  # well below IDLE_TIMEOUT_S. Twice as much is well above it.
-TICK_S = 0.3  # between two uses of a busy connection
-CYCLES = 300  # more than a table of 256 slots holds
-CYCLES_S = 2.0  # of a program's sleep, in one run of cycles
+SIGPIPE = 13  # The module signal lacks it on Windows.
+IDLE_S = 3.2  # well below the idle timeout of 5 s, while twice as much is well above it
+TICK_S = 0.3  # the interval between two uses of a busy connection
+CYCLES = 300  # the repetitions in a leak check: more than a table of 256 slots holds
+CYCLES_S = 2.0  # A batch of cycles stops early once the program has slept this long.
 UNREAD_MIB = 12  # more than Linux buffers for a peer that does not read
-FLOOD_BYTES = 96 * MIB  # more than it buffers on the whole way through a program
+FLOOD_BYTES = 96 * MIB  # more than Linux buffers on both sides of a program
 STALL_S = 0.03  # Linux delays an ACK for 40 ms or more.
 NOT_RENEWED = ("has a timer that runs from the start of a connection. Restart it whenever a byte "
                "moves: only a connection that is silent for 5 s may be closed")
 
-Uses = Dict[str, Callable[[], object]]  # of connections, each by the hint for its failure
+# Functions that each use a connection. The key is the hint to show if that function fails.
+Uses = Dict[str, Callable[[], object]]
 
 
 def needs_linux(what: str) -> None:
@@ -34,29 +39,33 @@ def needs_linux(what: str) -> None:
 
 
 class Step:
-    """One run of one step, with a process of its own. A subclass has a method for each step, and
-    sets `hint` before each thing that it tries. A hint goes on after "Perhaps your server"."""
-    kind = ""  # of program
-    growth_cycles = 1400  # A pool of threads may grow for so long.
-    # As on a real network. With the large segments of loopback, a write would seldom wait.
+    """One run of one step, with a new process of the program.
+
+    A subclass has a method for each step, and sets `hint` before each check. A hint completes the
+    sentence "Perhaps your server ..."."""
+    kind = ""  # "server", "client" or "relay"
+    growth_cycles = 1400  # A thread pool may keep growing for this many cycles.
+    # These sizes resemble a real network. With loopback's large segments, a write seldom blocks.
     segment_bytes, window_bytes = 1460, MIB // 16
 
     def __init__(self, program: Program) -> None:
-        self.program, self.picture, self.hint = program, Picture(), ""
+        self.program, self.trace, self.hint = program, Trace(), ""
         self.connections: List[Connection] = []
-        self.counts: Counter[str] = collections.Counter()  # of connections, by first letter
+        # The connections so far, by their names' first letter.
+        self.counts: Counter[str] = collections.Counter()
         self.listener: Optional[socket.socket] = None
         self.cleanup = contextlib.ExitStack()
         self.cleanup.callback(program.kill)
-        self.own_port = 0  # where the examiner listens
-        self.cycles = 0  # that check_leaks() has completed
+        self.own_port = 0  # the port on which the examiner listens
+        self.cycles = 0  # the cycles that check_leaks() has completed
 
-    def adopt(self, end: socket.socket, first_letter: str, arrow: str) -> Connection:
+    def adopt(self, sock: socket.socket, first_letter: str, arrow: str) -> Connection:
+        """Wraps a new socket in a Connection, and names it: A, B, ..., Z, A1, B1, and so on."""
         number = self.counts[first_letter]
         self.counts[first_letter] += 1
         name = chr(ord(first_letter) + number % 26) + str(number // 26 or "")
-        connection = Connection(self.cleanup.enter_context(end), name, self.program, self.picture)
-        connection.draw(arrow, "connect")
+        connection = Connection(self.cleanup.enter_context(sock), name, self.program, self.trace)
+        connection.record(arrow, "connect")
         self.connections.append(connection)
         return connection
 
@@ -75,7 +84,7 @@ class Step:
         self.listener.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, self.window_bytes)
         if IS_LINUX:
             self.listener.setsockopt(socket.IPPROTO_TCP, socket.TCP_MAXSEG, self.segment_bytes)
-        self.picture.draw("the server listens")
+        self.trace.record("the server listens")
 
     def accept(self, first_letter: str) -> Optional[Connection]:
         assert self.listener
@@ -87,7 +96,7 @@ class Step:
         if self.listener:
             self.listener.close()
         self.listener = None
-        self.picture.draw("the server is down")
+        self.trace.record("the server is down")
 
     # --- Checks ---
 
@@ -97,11 +106,12 @@ class Step:
             return self.program.sockets() <= sockets_max
         if has_closed_them():
             return
-        self.picture.draw(f"it has {self.program.sockets()} open sockets")
+        self.trace.record(f"it has {self.program.sockets()} open sockets")
         self.program.wait(f"at most {sockets_max} open sockets", has_closed_them)
 
     def repeat(self, cycle: Callable[[], object], times: int) -> bool:
-        """Returns false if it has stopped early, because the program may pause in each cycle."""
+        """Calls `cycle` repeatedly. Returns False if it stops early because the program sleeps too
+        long, as it may if it pauses in each cycle."""
         enough_s = self.program.slept_s + CYCLES_S
         for _ in range(times):
             cycle()
@@ -111,9 +121,12 @@ class Step:
         return True
 
     def check_leaks(self, cycle: Callable[[], object], cycles: str) -> None:
-        """A lost slot shows when a cycle fails. Other leaks show as growth: a pool or a heap grows
-        for a while, but a leak never stops."""
+        """Repeats `cycle`, and raises Mistake if the program leaks. `cycles` names them in reports.
+
+        A leaked slot of a fixed table eventually makes a cycle fail. Other leaks show as growth: a
+        pool or a heap grows for a while, but a leak never stops."""
         self.program.settle()
+        # Threads, descriptors and MiB are simply added up below.
         first = last = self.program.footprint()
         self.cycles = 0
         while self.cycles < self.growth_cycles or sum(last) < sum(first) + 200:
@@ -127,17 +140,20 @@ class Step:
             before, last = last, self.program.footprint()
             if self.cycles >= CYCLES and sum(last) < sum(before) + 5:
                 return
-        raise Mistake(f"over {self.cycles} {cycles}, it keeps growing: " + ", ".join(
-            f"from {old} to {new} {unit}" for old, new, unit in zip(
-                first, last, ["threads", "descriptors", "MiB of virtual memory"]) if new > old))
+        units = ["threads", "descriptors", "MiB of virtual memory"]
+        growth = [f"from {old} to {new} {unit}"
+                  for old, new, unit in zip(first, last, units) if new > old]
+        raise Mistake(f"over {self.cycles} {cycles}, it keeps growing: " + ", ".join(growth))
 
     def check_stalls(self, receiver: Connection, exchange: Callable[[], object]) -> None:
-        """A busy machine makes exchanges slow, but does not put the program to sleep."""
+        """Raises TimingMistake if Nagle's algorithm and `receiver`'s delayed ACKs stall `exchange`.
+
+        A slow exchange counts only if the program slept: a busy machine does not cause that."""
         needs_linux("make the kernel delay its ACKs")
         quick, stalls = 0, []
         for _ in range(40):
-            # A young connection would acknowledge at once.
-            receiver.end.setsockopt(socket.IPPROTO_TCP, getattr(socket, "TCP_QUICKACK"), 0)
+            # Linux would otherwise acknowledge at once on a new connection.
+            receiver.sock.setsockopt(socket.IPPROTO_TCP, getattr(socket, "TCP_QUICKACK"), 0)
             began, slept_s = time.monotonic(), self.program.slept_s
             exchange()
             took_s = time.monotonic() - began
@@ -147,18 +163,19 @@ class Step:
             if took_s >= STALL_S and self.program.slept_s > slept_s:
                 stalls.append(took_s)
             if len(stalls) > 20:
-                raise Doubt(f"expected exchanges without a delay, but {len(stalls)} of them "
-                            f"stalled for {min(stalls) * 1000:.0f} ms or more")
+                raise TimingMistake(f"expected exchanges without a delay, but {len(stalls)} of "
+                                    f"them stalled for {min(stalls) * 1000:.0f} ms or more")
 
     def explain(self, mistake: Mistake) -> str:
+        """Returns the report: the trace, the mistake, the program's last output, and the hint."""
         if not self.program.process:
             return f"    {mistake}."
-        self.program.settle()  # It may be about to end, and to say why.
-        lines = [*self.picture.lines(), "", f"    {mistake}."]
+        self.program.settle()  # The program may be about to exit, and to print why.
+        lines = [*self.trace.lines(), "", f"    {mistake}."]
         if self.program.has_ended():
             time.sleep(5 * POLL_S)  # for its last output
-            is_sigpipe = self.program.process.poll() == -13
-            lines.append(f"    But {self.program.how_it_ended()}{' (SIGPIPE)' * is_sigpipe}.")
+            signal_name = " (SIGPIPE)" if self.program.process.poll() == -SIGPIPE else ""
+            lines.append(f"    But {self.program.how_it_ended()}{signal_name}.")
         if printed := [*self.program.printed]:
             lines += ["", "Its last output:"]
             lines += [f"  | {plain(line.decode('utf-8', 'replace'))}" for line in printed]
@@ -166,76 +183,84 @@ class Step:
 
 
 class ListenerStep(Step):
-    """For a program that listens: a server or a relay."""
+    """The base class of the steps for a program that listens: a server or a relay."""
     port = 0
 
     def launch(self, *more_arguments: int) -> Connection:
-        """Returns the first connection to it."""
+        """Starts the program, and returns the first connection to it."""
         if not self.port:
             with socket.socket() as free:
                 free.bind((HOST, 0))
                 self.port = free.getsockname()[1]
         self.program.run(self.port, *more_arguments)
         try:
-            return self.connect(START_S, CLOCK_S)  # `go run` compiles first.
+            return self.connect(START_S, WALL_LIMIT_S)  # `go run` compiles first.
         except Mistake as mistake:  # Another process may have taken the port.
-            raise Doubt(str(mistake)) from None
+            raise TimingMistake(str(mistake)) from None
 
     def dial(self) -> Optional[socket.socket]:
-        end = socket.socket()
-        end.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, MIB // 8)  # Or it would grow.
-        end.settimeout(0.2)
+        """Tries once to connect to the program."""
+        sock = socket.socket()
+        sock.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, MIB // 8)  # or the buffer would grow
+        sock.settimeout(0.2)
         with contextlib.suppress(OSError):
-            end.connect((HOST, self.port))
-            if end.getsockname() != end.getpeername():  # TCP lets a socket connect to itself.
-                return end
-        end.close()
+            sock.connect((HOST, self.port))
+            if sock.getsockname() != sock.getpeername():  # TCP lets a socket connect to itself.
+                return sock
+        sock.close()
         time.sleep(POLL_S / 2)
         return None
 
     def connect(self, *limits_s: float) -> Connection:
-        end = self.program.wait(f"that it listens at {HOST}:{self.port}", self.dial, *limits_s)
-        assert end
-        return self.adopt(end, "A", "->")
+        """Waits for a new connection. `limits_s` are the time limits of Program.wait()."""
+        sock = self.program.wait(f"that it listens at {HOST}:{self.port}", self.dial, *limits_s)
+        assert sock
+        return self.adopt(sock, "A", "->")
 
     def burst(self) -> List[Connection]:
-        """Connections that arrive together, and fit into the customary backlog of 5."""
-        ends = [self.dial() for _ in range(4)]
-        return [self.adopt(end, "A", "->") if end else self.connect() for end in ends]
+        """Opens four connections at once, which fit into the customary backlog of 5."""
+        socks = [self.dial() for _ in range(4)]
+        return [self.adopt(sock, "A", "->") if sock else self.connect() for sock in socks]
 
     def leave_early(self, request: bytes) -> None:
-        """A client sends and closes, and both arrive together. So the program's first write to it
-        brings a reset, and the second one fails. Only Linux can hold the bytes back."""
+        """Connects, sends `request` and closes, so that the bytes and the FIN arrive together.
+
+        The program's first write then causes a reset, and its second write fails. This needs
+        Linux's TCP_CORK."""
         client = self.connect()
-        client.end.setsockopt(socket.IPPROTO_TCP, getattr(socket, "TCP_CORK"), 1)
+        client.sock.setsockopt(socket.IPPROTO_TCP, getattr(socket, "TCP_CORK"), 1)
         client.send(request)
         client.close()
 
     def keep_busy(self, uses: Uses) -> None:
-        """For IDLE_S, does each use once a tick. The most ordinary one must come first."""
+        """Calls each of `uses` every TICK_S, for IDLE_S. The most ordinary use must come first."""
         end = time.monotonic() + IDLE_S
         while time.monotonic() < end:
             next_tick = min(time.monotonic() + TICK_S, end)
-            for done, (self.hint, use) in enumerate(uses.items()):
+            for position, (hint, use) in enumerate(uses.items()):
+                self.hint = hint
                 try:
                     use()
-                except Mistake:  # A timer that hits them all may have expired a moment ago.
-                    for self.hint, earlier in [*uses.items()][:done]:
-                        earlier()
-                    self.hint = [*uses][done]
+                except Mistake:
+                    # A timer that closes all connections may just have expired. If so, an earlier
+                    # use now also fails, and its hint is the better one.
+                    for earlier_hint, earlier_use in [*uses.items()][:position]:
+                        self.hint = earlier_hint
+                        earlier_use()
+                    self.hint = hint
                     raise
             time.sleep(max(0, next_tick - time.monotonic()))
 
     def crash(self, connection: Connection) -> None:
-        """The program's end closes first, so it is the one that stays in TIME_WAIT."""
+        """Kills the program. Its end of `connection` closes first, and so stays in TIME_WAIT."""
         if os.name == "nt":
             raise Skip("Windows lets a program bind a port that is in TIME_WAIT")
         assert self.program.process
         processes.kill(self.program.process)
         self.program.settle()
         self.program.kill()
-        self.picture.draw("kill -9, and a restart")
+        self.trace.record("kill -9, and a restart")
         self.hint = ("does not set SO_REUSEADDR before it binds. The old connection holds the "
                      "port for a minute, in the state TIME_WAIT")
-        connection.pull()
+        connection.try_receive()
         connection.close()

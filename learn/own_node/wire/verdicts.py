@@ -1,4 +1,7 @@
-"""Runs the steps that docs/own_network.md lists, and makes a verdict of each."""
+"""Runs the steps that docs/own_network.md lists, and reports a verdict for each.
+
+A step is one test of a learner's server, client or relay. Its name in the page's table is the name
+of its method."""
 from __future__ import annotations
 
 import posixpath
@@ -8,17 +11,18 @@ from typing import Dict, Iterator, List, NamedTuple, Optional, Type
 
 from learn.own_node.verdict import Fields, Mistake, Verdict
 from learn.own_node.wire.fuzz import ClientFuzz, Fuzz, RelayFuzz, ServerFuzz, shrink
-from learn.own_node.wire.process import Doubt, Program, Skip
+from learn.own_node.wire.process import Program, Skip, TimingMistake
 
 KINDS: Dict[str, Type[Fuzz]] = {"server": ServerFuzz, "client": ClientFuzz, "relay": RelayFuzz}
-PATIENCE_S, SECOND_PATIENCE_S = 1.0, 4.0  # while the program sleeps
+# The time that the program may sleep in one wait: in the first run of a step, and in its retry.
+SLEEP_LIMIT_S, RETRY_SLEEP_LIMIT_S = 1.0, 4.0
 
 
 class Row(NamedTuple):
-    """Of the page's table."""
+    """A row of the table of steps in docs/own_network.md."""
     number: str
     concept: str
-    detour: str
+    detour: str  # the link to the page that explains the concept
     claim: str
     consequence: str
     name: str
@@ -26,8 +30,8 @@ class Row(NamedTuple):
 
 class Failure(NamedTuple):
     report: str
-    moves: List[Fields]  # that were played
-    is_certain: bool
+    moves: List[Fields]  # the fuzzer's moves up to the failure
+    is_certain: bool  # False if timing could have caused the failure
 
 
 def read_rows(page: str, kind: str) -> List[Row]:
@@ -42,7 +46,9 @@ class Examiner:
 
     def examine(self, page: str, again: Optional[Dict[str, List[Fields]]] = None,
                 seed: int = 0) -> Iterator[Verdict]:
-        """`again` has the names of the steps that are wanted, and the moves of a conversation."""
+        """Yields a verdict for each step in `page`, the text of docs/own_network.md.
+
+        `again` restricts the run to saved failures: it maps each step's name to its saved moves."""
         for row in read_rows(page, self.kind):
             if again and row.name not in again:
                 continue
@@ -60,32 +66,38 @@ class Examiner:
             yield Verdict(claim, row.name, f"{failure.report}\nIn a cluster: {row.consequence}\n"
                           f"Read more: {detour}", failure.moves)
 
-    def run(self, name: str, moves: List[Fields], patience_s: float) -> Optional[Failure]:
-        step = KINDS[self.kind](Program(self.command, patience_s))
+    def run(self, name: str, moves: List[Fields], sleep_limit_s: float) -> Optional[Failure]:
+        step = KINDS[self.kind](Program(self.command, sleep_limit_s))
         with step.cleanup:
             try:
-                step.play(moves) if name == "fuzz" else getattr(step, name)()
+                if name == "fuzz":
+                    step.play(moves)
+                else:
+                    getattr(step, name)()
             except Mistake as mistake:
                 return Failure(step.explain(mistake), moves[:step.played],
-                               not isinstance(mistake, Doubt))
+                               not isinstance(mistake, TimingMistake))
         return None
 
     def confirm(self, name: str, moves: List[Fields]) -> Optional[Failure]:
-        failure = self.run(name, moves, PATIENCE_S)
+        """Runs a step, and retries it with a longer time limit if timing could explain a
+        failure."""
+        failure = self.run(name, moves, SLEEP_LIMIT_S)
         if not failure or failure.is_certain:
             return failure
         print(f"    (The step {name} has failed once. Trying it again, with more patience.)",
               file=sys.stderr)
-        return self.run(name, moves, SECOND_PATIENCE_S)
+        return self.run(name, moves, RETRY_SLEEP_LIMIT_S)
 
     def fuzz(self, saved: Optional[List[Fields]], seed: int) -> Optional[Failure]:
+        """Plays the saved test case, or else random ones. Returns the first failure, shrunk."""
         kind = KINDS[self.kind]
         if saved and not all(isinstance(move, dict) and move.get("move") in kind.moves.split() and
                              isinstance(move.get("seed"), int) for move in saved):
             sys.exit(f"raft-exam: failures/{self.kind}/fuzz.jsonl has a line that is not a move")
-        for moves in [saved] if saved else kind.draw(seed):
+        for moves in [saved] if saved else kind.generate(seed):
             if failure := self.confirm("fuzz", moves):
                 few = shrink(failure.moves,
-                             lambda some: bool(self.run("fuzz", some, PATIENCE_S / 4)))
+                             lambda some: bool(self.run("fuzz", some, SLEEP_LIMIT_S / 4)))
                 return self.confirm("fuzz", few) or failure
         return None

@@ -1,0 +1,332 @@
+"""The fuzzer of Raft nodes: it sends one node the messages of a correct cluster, in random order.
+
+A test case is a list of moves, such as "a peer campaigns" or "the node crashes". Each move has its
+own seed, and the simulated peers always follow Figure 2. So any sublist of a test case is also a
+valid test case, which lets shrink() minimize a failure."""
+from __future__ import annotations
+
+import concurrent.futures
+import random
+import threading
+from typing import Callable, Dict, List, NamedTuple, Optional, Tuple
+
+from learn.own_node.raft.conversation import Conversation, Peer
+from learn.own_node.raft.known_node import PersistentState
+from learn.own_node.raft.node import Node, Program
+from learn.own_node.raft.replay import Failure
+from learn.own_node.verdict import Fields, Mistake
+
+# Small numbers make ties and other coincidences frequent.
+CLUSTER_SIZES = 2, 3, 4, 5, 5, 5, 5, 6
+ELECTION_TICKS = 6, 10
+HEARTBEAT_TICKS = 1
+# Each command that clients send, and its relative frequency.
+COMMANDS = {"x": 6, "y": 6, 'say "é\n\\" ': 1, "🙂 " * 9: 1, "long " * 2000: 0.2}
+# The number of test cases, and of moves in each: after the last rule, and after earlier rules.
+FINAL_CASES, FINAL_MOVES = 250, 40
+EARLY_CASES, EARLY_MOVES = 12, 12
+WORKERS = 3
+
+
+class Move(NamedTuple):
+    name: str  # a method of FuzzCase
+    seed: int
+
+
+class FuzzCase(Conversation):
+    """One test case. `seed` chooses the cluster, the node's id, and the rate of delays."""
+
+    def __init__(self, program: Program, seed: int, moves: List[Move]) -> None:
+        self.seed, self.moves, self.rng = seed, moves, random.Random(seed)
+        size = self.rng.choice(CLUSTER_SIZES)
+        super().__init__(Node(program, self.rng.randint(1, size), size, ELECTION_TICKS,
+                              HEARTBEAT_TICKS, self.rng.getrandbits(20)))
+        self.delay_probability = self.rng.choice([0.1, 0.3, 0.6])
+        # All messages to the node. Delivered messages stay here, because they may arrive again.
+        self.messages: List[Fields] = []
+        self.crash_field = ""  # The node crashes when this field of PersistentState changes.
+
+    def run(self) -> Optional[Failure]:
+        """Plays the moves. After a failure, it discards the moves that it has not reached."""
+        played = 0
+        try:
+            self.start()
+            for move in self.moves:
+                played += 1
+                self.rng = random.Random(move.seed)
+                getattr(self, move.name)()
+        except Mistake as mistake:
+            self.moves = self.moves[:played]
+            return Failure(self.node, mistake)
+        finally:
+            self.node.program.kill()
+        return None
+
+    def tell(self, event: Fields) -> Fields:
+        """Also crashes the node if the event changes `crash_field`."""
+        before = self.judge.persistent_state()
+        result = super().tell(event)
+        after, field = self.judge.persistent_state(), self.crash_field
+        if field and getattr(after, field) != getattr(before, field):
+            self.crash_now()
+        return result
+
+    def crash_now(self) -> None:
+        """Kills and restarts the node. A late message then tests its memory."""
+        self.crash_field = ""
+        self.start()
+        self.late_message()
+
+    def send(self, message: Fields) -> None:
+        """Delivers a message now, or leaves it to late_message(), which may never pick it."""
+        self.messages.append(message)
+        if self.rng.random() >= self.delay_probability:
+            self.arrive(message)
+
+    def arrive(self, message: Fields) -> None:
+        """Delivers a message to the node, and the result of an RPC to its sender."""
+        result = self.tell(message)
+        if result:
+            self.peers[message["from"]].handle_result(result, self.judge.is_majority)
+
+    def random_peers(self, at_least: int = 0) -> List[int]:
+        count = self.rng.choice([at_least, len(self.peers),
+                                 self.rng.randint(at_least, len(self.peers))])
+        return self.rng.sample(sorted(self.peers), count)
+
+    def random_command(self) -> str:
+        return self.rng.choices([*COMMANDS], [*COMMANDS.values()])[0]
+
+    def latest_leader(self) -> Peer:
+        """Returns the leading peer with the latest term, or a follower if no peer leads."""
+        return max(self.peers.values(), key=lambda peer: (peer.leads, peer.term))
+
+    def hold_election(self, peer: Peer, voters: List[int]) -> Fields:
+        """Lets `peer` ask other peers for their votes. Returns its RequestVote."""
+        request = peer.campaign(max(peer.term + 1, self.judge.term + self.rng.choice([0, 0, 1])))
+        for voter in voters:
+            if voter != peer.number:
+                result = self.peers[voter].handle_request(request)
+                peer.handle_result(result, self.judge.is_majority)
+        return request
+
+    def send_entries(self, leader: Peer) -> None:
+        """Sends the node an AppendEntries that starts at a likely or a random index."""
+        entries = leader.log.entries
+        common = 0  # A real leader eventually finds the end of the common prefix.
+        for node_entry, leader_entry in zip(self.judge.log.entries, entries):
+            if node_entry != leader_entry:
+                break
+            common += 1
+        own = sum(term == leader.term for term, _ in entries)  # A new leader starts before these.
+        prev = self.rng.choice([common, common, len(entries), len(entries) - own,
+                                self.rng.randint(0, len(entries))])
+        self.send(leader.append_entries(prev, prev + self.rng.choice([0, 1, 2, 9])))
+
+    # --- Moves ---
+
+    def late_message(self) -> None:
+        """Delivers a rival's RequestVote of the node's term, or a delayed or duplicate message."""
+        term = self.judge.term
+        rivals = [peer for peer in self.peers.values() if peer.last_term_and_index()[0] < term]
+        rival = max(rivals, key=Peer.last_term_and_index, default=None)
+        if rival and rival.term < term and self.rng.random() < 0.4:
+            self.arrive(rival.campaign(term))
+        elif rival and self.judge.role == "follower" and self.rng.random() < 0.4:
+            self.tell(rival.vote_request(term))  # The rival has lost, and ignores the result.
+        elif self.messages:
+            recent = self.messages[-self.rng.choice([3, 9, 99]):]
+            self.arrive(self.rng.choice(recent))
+
+    def crash(self) -> None:
+        """Crashes the node now, or when a randomly chosen persistent field next changes."""
+        self.crash_field = self.rng.choice(PersistentState._fields)
+        if self.rng.random() < 0.3:
+            self.crash_now()
+
+    def peer_campaigns(self) -> None:
+        """Lets a random peer, or the peer with the most up-to-date log, start an election."""
+        peers = [*self.peers.values()]
+        peer = self.rng.choice([self.rng.choice(peers), max(peers, key=Peer.last_term_and_index)])
+        self.send(self.hold_election(peer, self.random_peers()))
+
+    def peer_leads(self) -> None:
+        """Lets a peer lead, append entries, and send the node an AppendEntries."""
+        peer = self.latest_leader()
+        if not peer.leads or self.rng.random() < 0.2:
+            # Elect any peer that can win without the node's vote. It may lack the node's entries.
+            peers = sorted(self.peers.values(), key=Peer.last_term_and_index)
+            votes_needed = min(len(self.peers), self.judge.size // 2 + 1)
+            peer = self.rng.choice(peers[votes_needed - 1:])
+            peer.term = max(other.term for other in peers)
+            self.send(self.hold_election(peer, [*self.peers]))
+        entries = peer.log.entries
+        for _ in range(self.rng.choice([0, 0, 1, 1, 2] * 9 + [120])):  # rarely a large batch
+            entries.append((peer.term, self.random_command()))
+        if self.rng.random() < 0.5:
+            for other in self.peers.values():
+                if other is not peer and peer.leads:
+                    result = other.handle_request(peer.append_entries(0, len(entries)))
+                    peer.handle_result(result, self.judge.is_majority)
+        if peer.leads:
+            self.send_entries(peer)
+
+    def peer_sends_snapshot(self) -> None:
+        """Sends the node a leader's snapshot. Plays peer_leads() if no leader has committed."""
+        leaders = [peer for peer in self.peers.values() if peer.leads and peer.commit_index]
+        if not leaders:
+            return self.peer_leads()
+        peer = self.rng.choice(leaders)
+        return self.send(peer.install_snapshot(self.rng.randint(1, peer.commit_index)))
+
+    def wait(self) -> None:
+        self.tick(self.rng.choice([1, 1, 1, 1, 2, 2, 3, 3, 3, 25]))
+
+    def repeat_move(self) -> None:
+        """Repeats one move between ticks, to see whether it delays an election or a heartbeat."""
+        seed = self.rng.getrandbits(30)
+        moves = [self.late_message, self.late_message, self.peer_leads]
+        if any(move.name == "peer_sends_snapshot" for move in self.moves):
+            moves.append(self.peer_sends_snapshot)
+        play = self.exchange_with_some if self.judge.role == "leader" else self.rng.choice(moves)
+        for _ in range(5):
+            self.rng = random.Random(seed)
+            play()
+            self.tick(ELECTION_TICKS[0] - 2)
+
+    def deliver_some(self) -> None:
+        """Delivers most of the node's requests to its peers, and loses the others."""
+        for request in self.take_requests():
+            if self.rng.random() < 0.7:
+                self.send(self.peers[request["to"]].handle_request(request))
+
+    def node_campaigns(self) -> None:
+        """Sends ticks until the node starts an election, and then lets some peers vote."""
+        leader = self.latest_leader()
+        if leader.leads and self.rng.random() < 0.6:  # An up-to-date log helps the node to win.
+            self.arrive(leader.append_entries(0, len(leader.log.entries)))
+        timeouts = self.rng.choice([1, 1, 1, 1, 3])
+        for _ in range(timeouts * (ELECTION_TICKS[1] + 2)):
+            if self.judge.role == "follower" or timeouts > 1:
+                self.tick()
+        if self.rng.random() < 0.7:
+            self.exchange_with_some()
+        else:
+            self.deliver_some()
+
+    def propose(self) -> None:
+        self.command(self.random_command())
+
+    def exchange_with_some(self) -> None:
+        self.exchange(*self.random_peers())
+
+    def converge_with_majority(self) -> None:
+        self.converge(*self.random_peers(at_least=(len(self.peers) + 1) // 2))
+
+    def compact(self) -> None:
+        """Lets the node replace some committed entries with a snapshot."""
+        index = self.judge.log.snapshot_index
+        if self.judge.commit_index > index:
+            index = self.rng.randint(index + 1, self.judge.commit_index)
+            self.tell(self.judge.log.snapshot(index))
+
+
+class NewMoves(NamedTuple):
+    """Names of moves, separated by spaces. A repeated name makes its move more frequent."""
+    as_follower: str = ""
+    as_leader: str = ""
+
+
+# The examiner fuzzes the node after each of these rules. Each rule adds moves to the earlier ones.
+MOVES_AFTER_RULE = {
+    "vote_after_a_crash": NewMoves(as_follower="peer_campaigns late_message crash"),
+    "log_after_a_crash": NewMoves(as_follower="peer_leads peer_leads peer_leads late_message"),
+    "later_term": NewMoves(as_follower="peer_campaigns"),
+    "next_election": NewMoves(as_follower="wait repeat_move",
+                              as_leader="wait late_message crash peer_campaigns node_campaigns"),
+    "deposed": NewMoves(as_leader="deliver_some deliver_some exchange_with_some propose propose "
+                                  "converge_with_majority repeat_move"),
+    "late_read": NewMoves(as_leader="read"),
+    "snapshot_for_a_follower": NewMoves(as_follower="peer_sends_snapshot compact",
+                                        as_leader="compact compact"),
+}
+
+
+def generate_moves(seed: int, length: int, last_rule: str = "") -> List[Move]:
+    """Returns at least `length` moves that need no rule after `last_rule`. The default is all.
+
+    The moves come in phases with random weights, so that rare combinations occur."""
+    rng = random.Random(seed)
+    as_follower: List[str] = []
+    as_leader: List[str] = []
+    for rule, new_moves in MOVES_AFTER_RULE.items():
+        as_follower += new_moves.as_follower.split()
+        as_leader += new_moves.as_leader.split()
+        if rule == last_rule:
+            break
+    phases = [phase for phase in (as_follower, as_leader) if phase]
+    names: List[str] = []
+    while len(names) < length:
+        phase = rng.choice(phases)
+        if phase is as_leader:
+            names.append("node_campaigns")
+        weights = [rng.choice([1, 1, 5]) for _ in phase]
+        names += rng.choices(phase, weights, k=rng.randint(3, 12))
+    return [Move(name, rng.getrandbits(30)) for name in names]
+
+
+def breaks_one_of(rules: List[str], failure: Failure) -> bool:
+    """Returns whether the failure counts. A mistake that names no rule always does."""
+    return failure.mistake.rule in ["", *rules]
+
+
+def fuzz(launch: Callable[[], Program], seed: int, rules: List[str]) -> Optional[Failure]:
+    """Runs random test cases that need only `rules`. Returns the first failure, shrunk, or None."""
+    is_final = rules[-1] == [*MOVES_AFTER_RULE][-1]
+    count, length = (FINAL_CASES, FINAL_MOVES) if is_final else (EARLY_CASES, EARLY_MOVES)
+    seeds = iter(range(seed * 1_000_000, seed * 1_000_000 + count))  # shared by the workers
+    failed: Dict[int, Tuple[Failure, FuzzCase]] = {}  # by the seed of the test case
+    stop = threading.Event()
+
+    def work(program: Program) -> None:
+        # A worker runs every seed that it takes, so the lowest failing seed is always found.
+        for case_seed in seeds:
+            case = FuzzCase(program, case_seed, generate_moves(case_seed, length, rules[-1]))
+            failure = case.run()
+            if failure and breaks_one_of(rules, failure):
+                failed[case_seed] = failure, case
+                stop.set()
+            if stop.is_set():
+                return
+
+    programs = [launch() for _ in range(WORKERS)]
+    with concurrent.futures.ThreadPoolExecutor(WORKERS) as pool:
+        try:
+            workers = [pool.submit(work, program) for program in programs]
+            for worker in workers:
+                worker.result()
+        finally:
+            stop.set()  # After Ctrl-C, the pool waits only for the running test cases.
+    if not failed:
+        return None
+    failure, case = failed[min(failed)]
+    return shrink(launch(), rules, failure, case)
+
+
+def shrink(program: Program, rules: List[str], failure: Failure, case: FuzzCase) -> Failure:
+    """Returns a failure with as few events as it finds by deleting or reseeding random moves."""
+    rng = random.Random(0)
+    tries = 0  # since the last improvement
+    while tries < 4 * len(case.moves):
+        moves, at = [*case.moves], rng.randrange(len(case.moves))
+        if rng.random() < 0.6:
+            del moves[at:at + rng.choice([1, 1, 2, 5, 20])]
+        else:
+            moves[at] = Move(moves[at].name, rng.getrandbits(30))
+        variant = FuzzCase(program, case.seed, moves)
+        new_failure = variant.run()
+        tries += 1
+        if (new_failure and breaks_one_of(rules, new_failure) and
+                len(new_failure.node.transcript) < len(failure.node.transcript)):
+            case, failure, tries = variant, new_failure, 0
+    return failure
