@@ -21,7 +21,7 @@ import tempfile
 import threading
 from typing import List
 
-if not __package__:  # It was started by its path, in the learner's directory.
+if not __package__:  # The script was started by its path, from the learner's directory.
     sys.path[0] = str(pathlib.Path(__file__).resolve().parents[2])
 
 from learn.junit import Verdicts
@@ -32,11 +32,12 @@ from learn.own_node.verdict import Fields, Verdict
 from learn.own_node.wire.verdicts import KINDS, Examiner
 from learn.processes import guard
 
-ROOT = pathlib.Path(__file__).parents[2]  # It may be in a packed file, see pack.py.
+ROOT = pathlib.Path(__file__).parents[2]  # This may be a path inside raft-exam.pyz: see pack.py.
 FAILURES = pathlib.Path("failures")
 
 
 def read(name: str) -> str:
+    """Returns a file of the course, from the checkout or from raft-exam.pyz."""
     return __loader__.get_data(str(ROOT / name)).decode()  # type: ignore[name-defined]
 
 
@@ -68,7 +69,7 @@ def parse(words: List[str]) -> argparse.Namespace:
 def main(words: List[str]) -> int:
     options = parse(words)
     if options.new:
-        return begin(pathlib.Path(options.new))
+        return write_starter(pathlib.Path(options.new))
     failures = FAILURES / (options.kind or "")
     again = {file.stem: events_of(file)
              for file in sorted(failures.glob("*.jsonl"))} if options.again else None
@@ -105,6 +106,7 @@ def main(words: List[str]) -> int:
 
 
 def events_of(file: pathlib.Path) -> List[Fields]:
+    """Reads a saved failure, which has one JSON object on each line."""
     try:
         return [json.loads(line) for line in file.read_text("utf-8-sig").splitlines() if line]
     except ValueError as error:
@@ -112,7 +114,8 @@ def events_of(file: pathlib.Path) -> List[Fields]:
         return []
 
 
-def begin(file: pathlib.Path) -> int:
+def write_starter(file: pathlib.Path) -> int:
+    """Creates `file` from the starter for its language, and returns the exit status."""
     try:
         text = read(f"learn/own_node/starters/vote{file.suffix}")
     except OSError:
@@ -124,7 +127,7 @@ def begin(file: pathlib.Path) -> int:
 
 
 def save(verdict: Verdict, directory: pathlib.Path, command: List[str]) -> str:
-    """Writes a node's events, or a conversation's moves. Returns what the learner can do next."""
+    """Saves the events or moves of a failure. Returns advice on how to repeat it."""
     file = directory / f"{verdict.name}.jsonl"
     try:
         directory.mkdir(parents=True, exist_ok=True)
@@ -136,14 +139,17 @@ def save(verdict: Verdict, directory: pathlib.Path, command: List[str]) -> str:
     except OSError as error:
         return f"Cannot save this failure in {directory}/: {error.strerror}"
     if directory != FAILURES:
-        return "--again repeats only the steps that have failed. docs/own_network.md lists all steps."
+        return ("--again repeats only the steps that have failed. "
+                "docs/own_network.md lists all steps.")
     if os.name == "nt":  # PowerShell has no "<".
         return f"For your debugger: type {file} | {subprocess.list2cmdline(command)}"
     return f"For your debugger: {shlex.join(command)} < {file}"
 
 
 def open_streams() -> None:
-    """Those that are closed, as by `>&-`: otherwise pipes would get their numbers."""
+    """Opens /dev/null for each standard stream that is closed, as by `>&-`.
+
+    Otherwise, a pipe to the learner's program would get that stream's descriptor."""
     for number in range(3):
         try:
             os.fstat(number)
@@ -153,21 +159,24 @@ def open_streams() -> None:
 
 
 def stop(number: int, _: object) -> None:
-    """Programs may still be waited for. A time limit's signal is no verdict, which is 1."""
-    end = 1 if number == signal.SIGINT else 128 + number
-    threading.Timer(0.5, os._exit, [end]).start()
-    raise KeyboardInterrupt(end)
+    """Handles a signal: interrupts the main thread, and soon exits even if that still waits.
+
+    Status 1 means a failed test, so a signal from a time limit gets the shell's 128 + number."""
+    status = 1 if number == signal.SIGINT else 128 + number
+    threading.Timer(0.5, os._exit, [status]).start()
+    raise KeyboardInterrupt(status)
 
 
 if __name__ == "__main__":
     open_streams()
     sys.stdout.reconfigure(errors="backslashreplace")  # type: ignore
-    if hasattr(os, "fork"):  # On Windows, a closed window ends all that was started in it.
-        import resource  # Windows has none.
+    if hasattr(os, "fork"):  # On Windows, closing the window ends all its processes.
+        import resource  # Windows lacks this module.
+        # A program that crashes must not leave core dumps.
         resource.setrlimit(resource.RLIMIT_CORE, (0, resource.getrlimit(resource.RLIMIT_CORE)[1]))
         guard()
         for number in signal.SIGINT, signal.SIGTERM, signal.SIGHUP:
-            if signal.getsignal(number) != signal.SIG_IGN:  # as by nohup
+            if signal.getsignal(number) != signal.SIG_IGN:  # nohup ignores SIGHUP.
                 signal.signal(number, stop)
     try:
         status = main(sys.argv[1:])
@@ -175,7 +184,7 @@ if __name__ == "__main__":
     except KeyboardInterrupt as stopped:
         status = stopped.args[0] if stopped.args else 1  # Windows has Ctrl-C only.
     except BrokenPipeError:
-        status = 1  # `| head`
+        status = 1  # The reader of stdout has exited, as in `| head`.
     except OSError as error:
         sys.exit(f"raft-exam: {error.filename}: {error.strerror}")
-    os._exit(status)  # Threads may still wait for what a program has left behind.
+    os._exit(status)  # Threads may still be reading from processes that a program has left.

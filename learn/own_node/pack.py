@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
-"""Makes the examiner one file that runs wherever Python 3.8 does: pack.py FILE [ADDRESS]
+"""Packs the examiner into one file that needs only Python 3.8: pack.py FILE [ADDRESS]
 
-There the file's links lead: to the course's web site, or to its code on GitHub, where it
-ends with /blob/REVISION."""
+The links in its reports then lead to ADDRESS. That is either the course's web site, or its code on
+GitHub, in which case it ends with /blob/REVISION."""
 import pathlib
 import re
 import sys
@@ -21,11 +21,14 @@ def pack(file: str, site: str = "") -> None:
     paper = (ROOT / "docs/paper.md").read_text(encoding="utf-8")
     network = (ROOT / "docs/own_network.md").read_text(encoding="utf-8")
     if site:
-        line = "#L" if "/blob/" in site else ".html#L-"
-        paper = re.sub(r"\]\(\.\./(\S+?)#L(\d+)", rf"]({site}/\1{line}\2", paper)
-        suffix = "md" if "/blob/" in site else "html"
-        network = re.sub(r"\]\(([\w./]+)\.md\)", rf"]({site}/docs/\1.{suffix})",
-                         network).replace("/docs/../", "/")
+        is_github = "/blob/" in site
+        # Links to code, such as ](../stage6_election/x.cc#L12), become absolute.
+        line_anchor = "#L" if is_github else ".html#L-"
+        paper = re.sub(r"\]\(\.\./(\S+?)#L(\d+)", rf"]({site}/\1{line_anchor}\2", paper)
+        # So do links to pages, such as ](detour_stream.md).
+        suffix = "md" if is_github else "html"
+        network = re.sub(r"\]\(([\w./]+)\.md\)", rf"]({site}/docs/\1.{suffix})", network)
+        network = network.replace("/docs/../", "/")
     with zipfile.ZipFile(file, "w", zipfile.ZIP_DEFLATED) as packed:
         packed.writestr("__main__.py", MAIN)
         packed.writestr("docs/paper.md", paper)

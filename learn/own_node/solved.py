@@ -1,4 +1,4 @@
-"""For tests: the solutions of docs/own_network.md, and what the examiner says of a program."""
+"""Helpers for the tests of wire/: they read the solutions, and run the examiner on a program."""
 from learn.own_node import exam
 from learn.own_node.wire.verdicts import Examiner, read_rows
 
@@ -11,7 +11,9 @@ def source_of(program: str) -> str:
 
 
 def reports(kind: str, command: list[str], *steps: str) -> dict[str, str]:
-    """Of the steps that do not pass, by name. Without `steps`, all are examined."""
+    """Runs `steps`, by default all. Returns the report or the reason for skipping of each step that
+    does not pass, by name."""
     verdicts = list(Examiner(kind, command).examine(PAGE, {step: [] for step in steps}))
     assert len(verdicts) == (len(steps) or len(read_rows(PAGE, kind))) > 0
-    return {one.name: one.report or one.skipped for one in verdicts if one.report or one.skipped}
+    return {verdict.name: verdict.report or verdict.skipped
+            for verdict in verdicts if verdict.report or verdict.skipped}

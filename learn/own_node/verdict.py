@@ -1,12 +1,14 @@
-"""The mistakes and verdicts that both examiners report."""
+"""The mistakes and verdicts that the examiners in raft/ and wire/ report."""
 from typing import Any, Dict, List, NamedTuple
 
-Fields = Dict[str, Any]
+Fields = Dict[str, Any]  # a JSON object
 
 
 class Mistake(Exception):
-    """What the learner's program did wrong, for its author. `rule` is a name in docs/own_node.md.
-    `hint` goes on after "Perhaps your node"."""
+    """A mistake of the learner's program.
+
+    `rule` is a name in the table of docs/own_node.md, or empty for the rule under test. `hint`
+    completes the sentence "Perhaps your node ..."."""
 
     def __init__(self, text: str, rule: str = "", hint: str = "") -> None:
         super().__init__(text)
@@ -14,18 +16,19 @@ class Mistake(Exception):
 
 
 class NoAnswer(Mistake):
-    """It did not even answer as docs/own_node.md says."""
+    """The program gave no valid response: it has exited, hangs, or breaks the protocol."""
 
 
 class Verdict(NamedTuple):
-    claim: str   # what a right node does
-    name: str    # of what was tried
-    report: str  # why the node is wrong, or nothing
-    events: List[Fields]  # that it was told
-    skipped: str = ""  # why it can't be judged on this system
+    """The outcome of testing one rule or step."""
+    claim: str  # the behavior of a correct program
+    name: str  # the name of the rule or step
+    report: str  # the explanation of the failure, or "" if the program has passed
+    events: List[Fields]  # the events or moves that reproduce the failure
+    skipped: str = ""  # the reason, if the test can't run on this system
 
 
 def plain(text: str) -> str:
-    """What a program prints may be a command for a terminal, and no XML."""
+    """Escapes unprintable characters, which could control a terminal or make XML invalid."""
     return "".join(letter if letter.isprintable() or letter == "\n" else
                    letter.encode("unicode_escape").decode() for letter in text)

@@ -1,4 +1,5 @@
-"""The solutions of docs/own_network.md pass, and each step finds a mistake that is put into one."""
+"""Mutation tests of the examiner in wire/: the solutions of docs/own_network.md pass, and each step
+detects a mistake that is inserted into a solution."""
 import subprocess
 import sys
 import unittest
@@ -7,12 +8,14 @@ from learn.own_node.solved import PAGE, reports, source_of
 from learn.own_node.wire.verdicts import read_rows
 
 PROGRAMS = {"server": "kv_server", "client": "kv_client", "relay": "relay"}
+# Pairs of a text in a solution and its faulty replacement, which several mistakes share.
 SIGPIPE = "import sys", "import sys, signal; signal.signal(signal.SIGPIPE, signal.SIG_DFL)"
 ONE_THREAD = "accept()[0],)).start()", "accept()[0],)).run()"
 NAGLE = "TCP_NODELAY, 1", "TCP_NODELAY, 0"
 SPINS = "import sys", "import sys, _thread; _thread.start_new_thread(exec, ('while 1: 0', {}))"
 NO_REUSE = ('socket.create_server(("127.0.0.1", int(sys.argv[1])))',
             'socket.socket(); listener.bind(("127.0.0.1", int(sys.argv[1]))); listener.listen()')
+# Texts that several mistakes look for or insert.
 READ_LOOP = "while (line"
 IS_PUT, IS_NO_GET = 'request["op"] == "put"', 'json.loads(request)["op"] != "get"'
 CLOSED = 'raise ConnectionError("the server has closed the connection")'
@@ -23,17 +26,19 @@ STDIN_LOOP = "for line in sys.stdin.buffer:"
 
 
 def cut(end, seconds):
+    """Returns code that shuts the socket named `end` down after a delay."""
     return f"threading.Timer({seconds}, {end}.shutdown, [socket.SHUT_RDWR]).start()"
 
 
 def lose_slot(step, before, pattern):
-    """The 256th time that the program gets to this text, it has no slot left, and gives up."""
+    """Returns a mistake that acts like a leak in a table of 256 slots: the program exits when it
+    has reached the code `before` about that often."""
     return (step, before, "sys.argv.append(0); len(sys.argv) < 256 or __import__('os')._exit(1); "
             + before, pattern)
 
 
-# By kind: the step, a text of the solution, what the wrong program has in its place, and perhaps
-# a pattern that the report must match.
+# The mistakes of each kind of program. Each has the step that must detect it, a text in the
+# solution, that text's replacement, and optionally patterns that the report must match.
 MISTAKES = {
     "server": [
         ("listening", '.encode() + b"\\n")', ".encode())"),
@@ -108,9 +113,9 @@ MISTAKES = {
         ("keep_alive", "select.select([connection], [], [], 0)[0]", "True"),
         ("partial_read", 'not response.endswith(b"\\n")', "not response"),
         ("large", "sendall", "send"),
-        ("lost_response", "if may_have_left and", "if False and"),
+        ("lost_response", "if may_have_been_sent and", "if False and"),
         ("broken_pipe", *SIGPIPE),
-        ("retry", "if may_have_left and", "if True or"),
+        ("retry", "if may_have_been_sent and", "if True or"),
         ("retry", "connection = None\n\n", 'connection = socket.create_connection(("127.0.0.1", '
          "int(sys.argv[1])))\n\n", "connects when it starts"),
         lose_slot("descriptor_leak", 'return b"unknown\\n"', "lost responses"),
@@ -122,20 +127,20 @@ MISTAKES = {
          "                except BlockingIOError: pass", "after EAGAIN"),
         ("stale_connection", "select.select([connection], [], [], 0)[0]", "False"),
         ("backoff", "0.01", "0"),
-        ("backoff", "time.sleep(", "may_have_left and time.sleep("),
+        ("backoff", "time.sleep(", "may_have_been_sent and time.sleep("),
         ("backoff", "    deadline, pause_s = time.monotonic() + int(sys.argv[2]) / 1000, 0.01",
          "    global pause_s\n    deadline = time.monotonic() + int(sys.argv[2]) / 1000\n"
          "    pause_s = globals().get('pause_s', 0.01)"),
         ("timeout", "/ 1000", "/ 10"),
-        ("deadline", "connection.settimeout(left(deadline))\n                if", "if"),
+        ("deadline", "connection.settimeout(seconds_left(deadline))\n                if", "if"),
         ("late_response", "        except OSError:",
          '        except socket.timeout:\n            return b"unknown\\n"\n        except OSError:'),
-        ("descriptor_leak", "may_have_left = True",
-         "may_have_left = sys.argv.append(connection.dup()) or True"),
+        ("descriptor_leak", "may_have_been_sent = True",
+         "may_have_been_sent = sys.argv.append(connection.dup()) or True"),
         ("nagle", "sendall(request)", 'sendall(request[:-1]); connection.send(b"\\n")'),
         ("busy_waiting", *SPINS),
         ("endless_response", "len(response) > LINE_BYTES_MAX", "False"),
-        ("fuzz", "if may_have_left and", "if False and"),
+        ("fuzz", "if may_have_been_sent and", "if False and"),
     ],
     "relay": [
         ("forwarding", "back.start()", "pass"),

@@ -1,11 +1,13 @@
-// A RaftNode that asks somebody's own program, in any language:
-// docs/own_node.md says how. These functions take the places of the stage's own
-// when a server is linked. Each process has one node.
+// Replaces some of RaftNode's functions, so that a learner's program, in any
+// language, makes the node's decisions. docs/own_node.md defines the protocol.
+// The linker prefers these definitions to the stage's own, and the file is
+// compiled with -fno-access-control (tools/stage.bzl). Each process has one
+// node, which only the event loop uses.
 //
-// The node's fields hold what the program has said, as far as its messages
-// tell: its term, vote, role and log. So all around the node works as usual:
-// the store applies what is committed, clients read, and the live console shows
-// the node.
+// The RaftNode's fields mirror the program's term, vote, role and log, as far
+// as its responses reveal them. So the rest of the server works as usual: the
+// store applies committed entries, clients read, and the live console shows the
+// node.
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
@@ -23,22 +25,24 @@
 namespace raft {
 namespace {
 
-constexpr std::streamoff kToldBytesMax = 100'000'000;  // That takes hours.
+// The limit on the file of events. A node takes hours to reach it.
+constexpr std::streamoff kEventsBytesMax = 100'000'000;
 
-// In the program's directory: all that it was told since it was new.
-std::filesystem::path told_file() {
+// The file that records every event since the program's first start.
+std::filesystem::path events_file() {
   return std::filesystem::path(std::getenv("RAFT_OWN_DIRECTORY")) / "told";
 }
 
-// Other nodes rely on what a node says. So a program that breaks a rule is
-// ended before they hear it, and its author can examine its answers.
-void demand(bool is_kept, const std::string& mistake) {
+// Ends the server unless the program has kept a rule, before other nodes can
+// rely on its response. It saves the events, so that the learner can replay
+// them.
+void require(bool is_kept, const std::string& mistake) {
   if (is_kept) return;
-  const auto node = told_file().parent_path().filename().string();
+  const auto node = events_file().parent_path().filename().string();
   const std::string copy = "failures/" + node + ".jsonl";
   std::error_code error;
   std::filesystem::create_directory("failures", error);
-  std::filesystem::copy_file(told_file(),
+  std::filesystem::copy_file(events_file(),
                              copy,
                              std::filesystem::copy_options::overwrite_existing,
                              error);
@@ -46,32 +50,35 @@ void demand(bool is_kept, const std::string& mistake) {
         (error ? "what failed before" : copy));
 }
 
-constexpr const char* kGuard =
+// The text of learn/processes.py, which starts the program, and kills it when
+// this server ends.
+constexpr const char* kWatchdog =
 #include "learn/processes.inc"
     ;
 
-// The answer of the program, which starts with the first event.
+// Sends the program an event, and returns its response. The first call starts
+// the program.
 JsonObject ask_program(const JsonWriter& event) {
-  // Never destroyed: our end is its end, see processes.py.
-  static ChildProcess& program =
-      *new ChildProcess({.command = {"/usr/bin/env", "python3", "-Ic", kGuard},
-                         .captures_stdout = true,
-                         .has_input = true});
+  // Never destroyed: processes.py kills the program when this process ends.
+  static ChildProcess& program = *new ChildProcess(
+      {.command = {"/usr/bin/env", "python3", "-Ic", kWatchdog},
+       .captures_stdout = true,
+       .has_input = true});
   static std::int64_t timeout_ms = 60'000;  // `go run` compiles first
-  static std::ofstream told(
-      told_file(),
+  static std::ofstream events(
+      events_file(),
       std::getenv("RAFT_OWN_RESTART") ? std::ios::app : std::ios::out);
-  if (told.tellp() < kToldBytesMax) told << event.text() << std::endl;
+  if (events.tellp() < kEventsBytesMax) events << event.text() << std::endl;
   program.write_input(event.text() + "\n");
   std::string answer;
   while (!answer.ends_with('\n')) {
-    demand(program.read_output(answer, deadline_in_ms(timeout_ms)),
-           "has exited, or does not respond to " + event.text());
+    require(program.read_output(answer, deadline_in_ms(timeout_ms)),
+            "has exited, or does not respond to " + event.text());
   }
   timeout_ms = 10'000;
   auto object = JsonObject::parse(answer);
-  demand(object.has_value(),
-         "responds to " + event.text() + " with " + answer.substr(0, 300));
+  require(object.has_value(),
+          "responds to " + event.text() + " with " + answer.substr(0, 300));
   return std::move(*object);
 }
 
@@ -88,26 +95,27 @@ std::vector<Entry> entries_of(const std::vector<JsonObject>& objects,
   return entries;
 }
 
-int ticks_in_term = 0;
+int ticks_in_term = 0;  // since the current term began
 
+// The learn_ functions update the node from what the program has revealed.
 void learn_term(RaftNode& node, Term term) {
   if (term <= node.current_term()) return;
   node.become_follower(term, kNoNode);
   ticks_in_term = 0;
 }
 
-// We remember the vote, also after a restart.
+// The server stores the vote, so it detects a second vote even after a restart.
 void learn_vote(RaftNode& node, NodeId candidate) {
   const NodeId vote = std::exchange(node.hard_state_.voted_for, candidate);
-  demand(vote == kNoNode || vote == candidate,
-         "votes for two nodes in one term (RequestVote 2)");
+  require(vote == kNoNode || vote == candidate,
+          "votes for two nodes in one term (RequestVote 2)");
 }
 
 // Like become_leader(), but the program appends the first entry.
 void learn_leadership(RaftNode& node) {
   if (node.is_leader()) return;
   node.votes_.insert(node.options_.id);
-  demand(
+  require(
       node.role_ == Role::kCandidate && node.quorum_.is_majority(node.votes_),
       "leads without the votes of a majority (Candidates 2)");
   node.role_ = Role::kLeader;
@@ -118,51 +126,59 @@ void learn_leadership(RaftNode& node) {
   }
 }
 
-// Other nodes may have applied what goes (State Machine Safety, Fig. 3).
+// Stores entries in the mirrored log. They may not replace a committed entry,
+// which other nodes may have applied (State Machine Safety, Fig. 3).
 void store(RaftNode& node, const std::vector<Entry>& entries) {
   for (const Entry& entry : entries) {
-    demand(node.log_.matches(entry.index, entry.term)
-               ? node.log_.at(entry.index) == entry
-               : entry.index > node.commit_index(),
-           "replaces an entry that is committed (State Machine Safety)");
+    require(node.log_.matches(entry.index, entry.term)
+                ? node.log_.at(entry.index) == entry
+                : entry.index > node.commit_index(),
+            "replaces an entry that is committed (State Machine Safety)");
   }
   node.store(entries);
 }
 
-// What other leaders have committed, as they have said.
+// The highest commit index that other leaders have sent.
 Index heard_commit_index = 0;
 
 void learn_commit_index(RaftNode& node, Index index) {
   if (index <= node.commit_index()) return;
-  const bool counts = node.is_leader() && index > heard_commit_index;
+  // Beyond what other leaders have committed, a leader must count replicas.
+  const bool counts_replicas = node.is_leader() && index > heard_commit_index;
   std::map<NodeId, Index> match_index = {
       {node.options_.id, node.log_.last_index()}};
   for (const auto& [peer, progress] : node.progress_) {
     match_index[peer] = progress.match_index;
   }
-  const Index n = counts ? node.quorum_.reached_by_majority(match_index)
-                         : node.log_.last_index();
-  demand(index <= n, "commits what no majority has (Leaders 4)");
-  demand(!counts || node.log_.term_at(n) == node.current_term(),
-         "commits by counting an entry of an older term (§5.4.2, Fig. 8)");
+  const Index index_max = counts_replicas
+                              ? node.quorum_.reached_by_majority(match_index)
+                              : node.log_.last_index();
+  require(index <= index_max, "commits what no majority has (Leaders 4)");
+  require(
+      !counts_replicas || node.log_.term_at(index_max) == node.current_term(),
+      "commits by counting an entry of an older term (§5.4.2, Fig. 8)");
   node.commit_to(index);
 }
 
-// A request by the program. What a leader appends is in there, too. Others rely
-// on what it says of this node, so that comes from our copy.
+// Checks and sends an RPC of the program. A leader's RPC also reveals its new
+// entries. Peers rely on a candidate's last entry and on a leader's commit
+// index, so those come from the mirrored state.
 void send(RaftNode& node, const JsonObject& request) {
   JsonFields fields(request);
   const NodeId to = fields.number("to");
   const auto& members = node.options_.members;
-  demand(to != node.options_.id && std::ranges::count(members, to) == 1,
-         "sends to node " + std::to_string(to));
+  require(to != node.options_.id && std::ranges::count(members, to) == 1,
+          "sends to node " + std::to_string(to));
   const Term term = fields.number("term");
   learn_term(node, term);
-  if (term < node.current_term() && ticks_in_term <= 1) return;  // on its way
-  demand(term == node.current_term(),
-         "sends requests of a term that is over (All servers 2)");
+  // The program may have queued this request before its term ended.
+  if (term < node.current_term() && ticks_in_term <= 1) return;
+  require(term == node.current_term(),
+          "sends requests of a term that is over (All servers 2)");
   if (fields.string("type") == "request_vote") {
-    if (node.hard_state_.voted_for != node.options_.id) {  // or it asks again
+    // A candidate that has already voted for itself is only repeating its
+    // request.
+    if (node.hard_state_.voted_for != node.options_.id) {
       learn_vote(node, node.options_.id);
       node.votes_.clear();
       node.role_ = Role::kCandidate;
@@ -188,11 +204,11 @@ void send(RaftNode& node, const JsonObject& request) {
   node.send(to, std::move(args));
 }
 
-// The last one that the program has confirmed, as a leader.
+// The id of the latest read that the program has confirmed as the leader.
 std::uint64_t confirmed_read = 0;
 
-// Does what the program wants.
-void obey(RaftNode& node, const JsonObject& answer) {
+// Applies the term, commit index, RPCs and reads of the program's response.
+void apply_response(RaftNode& node, const JsonObject& answer) {
   learn_term(node, answer.number("term").value_or(0));
   learn_commit_index(node, answer.number("commit_index").value_or(0));
   for (const JsonObject& request : JsonFields(answer).objects("send")) {
@@ -209,16 +225,16 @@ JsonWriter event_of(NodeId from, const Message& message) {
       .add_fields(fields_of({.message = message}));
 }
 
-// Each of these is one kind of message.
-void hear(RaftNode& node, NodeId from, const RequestVote& args) {
+// Each overload passes one type of message to the program, and responds to it.
+void pass_on(RaftNode& node, NodeId from, const RequestVote& args) {
   const JsonObject answer = ask_program(event_of(from, args));
-  obey(node, answer);
+  apply_response(node, answer);
   const bool vote_granted = answer.boolean("vote_granted").value_or(false);
   if (vote_granted) {
-    demand(args.term == node.current_term(),
-           "votes in a term that is over (RequestVote 1)");
-    demand(node.log_.is_up_to_date(args.last_log_index, args.last_log_term),
-           "votes for a node whose log lacks entries (§5.4.1)");
+    require(args.term == node.current_term(),
+            "votes in a term that is over (RequestVote 1)");
+    require(node.log_.is_up_to_date(args.last_log_index, args.last_log_term),
+            "votes for a node whose log lacks entries (§5.4.1)");
     learn_vote(node, args.candidate_id);
   }
   node.send(from,
@@ -226,7 +242,7 @@ void hear(RaftNode& node, NodeId from, const RequestVote& args) {
                               .vote_granted = vote_granted});
 }
 
-void hear(RaftNode& node, NodeId from, const AppendEntries& args) {
+void pass_on(RaftNode& node, NodeId from, const AppendEntries& args) {
   const JsonObject answer = ask_program(event_of(from, args));
   const bool is_current = args.term == node.current_term();
   if (is_current) {
@@ -237,7 +253,7 @@ void hear(RaftNode& node, NodeId from, const AppendEntries& args) {
       is_current && answer.boolean("success").value_or(false) &&
       node.log_.matches(args.prev_log_index, args.prev_log_term);
   if (success) store(node, args.entries);
-  obey(node, answer);
+  apply_response(node, answer);
   if (!success) return node.reject(from, args);
   const Index last_new = args.prev_log_index + args.entries.size();
   node.answer(from,
@@ -249,14 +265,14 @@ void hear(RaftNode& node, NodeId from, const AppendEntries& args) {
                .read_round = args.read_round});
 }
 
-void hear(RaftNode& node, NodeId from, const RequestVoteResult& result) {
+void pass_on(RaftNode& node, NodeId from, const RequestVoteResult& result) {
   if (result.vote_granted && result.term == node.current_term()) {
     node.votes_.insert(from);
   }
-  obey(node, ask_program(event_of(from, result)));
+  apply_response(node, ask_program(event_of(from, result)));
 }
 
-void hear(RaftNode& node, NodeId from, const AppendEntriesResult& result) {
+void pass_on(RaftNode& node, NodeId from, const AppendEntriesResult& result) {
   const auto found = node.progress_.find(from);
   if (found != node.progress_.end() && result.term == node.current_term()) {
     Progress& progress = found->second;
@@ -266,25 +282,27 @@ void hear(RaftNode& node, NodeId from, const AppendEntriesResult& result) {
       progress.next_index = progress.match_index + 1;
     }
   }
-  // After a failure the program need not know the terms of other logs: it gets
-  // the last of its own entries that can match (§5.3).
-  AppendEntriesResult told = result;
+  // The protocol has no match_term. So after a rejection, the program gets the
+  // last index of its own log that can match (§5.3).
+  AppendEntriesResult adapted = result;
   if (!result.success) {
-    told.match_index = node.log_.find_conflict_by_term(
+    adapted.match_index = node.log_.find_conflict_by_term(
         std::min(result.match_index, node.log_.last_index()),
         result.match_term);
   }
-  obey(node, ask_program(event_of(from, told)));
+  apply_response(node, ask_program(event_of(from, adapted)));
 }
 
-// A follower's reads are the course's: it asks the leader for them.
-void hear(RaftNode& node, NodeId from, const auto& message) {
+// The program never sees the messages with which a follower asks its leader for
+// a read index. The stage's own code handles them.
+void pass_on(RaftNode& node, NodeId from, const auto& message) {
   node.handle(from, message);
 }
 
 }  // namespace
 
-// What we have stored is a copy of what the program remembers.
+// `state` is the server's mirror of the program's persistent state. The program
+// must recover the same.
 RaftNode::RaftNode(RaftOptions options, PersistentState state)
     : options_(std::move(options)),
       quorum_(options_.members),
@@ -318,8 +336,8 @@ RaftNode::RaftNode(RaftOptions options, PersistentState state)
     log_.truncate_from(next);
     taken_index_ = durable_index_ = log.size();
   }
-  demand(term >= current_term() && log.size() == log_.last_index(),
-         "has forgotten its term or its log (State, persistent)");
+  require(term >= current_term() && log.size() == log_.last_index(),
+          "has forgotten its term or its log (State, persistent)");
   learn_term(*this, term);
 }
 
@@ -331,7 +349,7 @@ void RaftNode::tick() {
   }
   for (auto& [peer, progress] : progress_) ++progress.ticks_since_response;
   ++ticks_in_term;
-  obey(*this, ask_program(JsonWriter().add("type", "tick")));
+  apply_response(*this, ask_program(JsonWriter().add("type", "tick")));
 }
 
 std::optional<Index> RaftNode::propose(std::string command) {
@@ -342,20 +360,21 @@ std::optional<Index> RaftNode::propose(std::string command) {
   if (index && *index == log_.last_index() + 1) {
     append({current_term(), *index, std::move(command)});
   }
-  obey(*this, answer);
+  apply_response(*this, answer);
   return index ? std::optional(*index) : std::nullopt;
 }
 
 void RaftNode::receive(const Envelope& envelope) {
   std::visit(
       [&](const auto& message) {
-        // Of reads the program hears nothing, and so it can't learn their
-        // terms. If we did, it might stand in a term that we call over.
+        // The program never sees the messages about reads, so the mirror must
+        // not adopt their terms. Otherwise the program might campaign in a term
+        // that the mirror considers over.
         constexpr bool is_read = requires {
           message.request_id;
         };
         if constexpr (!is_read) learn_term(*this, message.term);
-        hear(*this, envelope.from, message);
+        pass_on(*this, envelope.from, message);
       },
       envelope.message);
 }
@@ -363,17 +382,19 @@ void RaftNode::receive(const Envelope& envelope) {
 void RaftNode::start_read_round() {
   if (!reads_.has_waiting()) return;
   reads_.start(++read_round_, 0);
-  obey(*this,
-       ask_program(JsonWriter().add("type", "read").add("id", read_round_)));
+  apply_response(
+      *this,
+      ask_program(JsonWriter().add("type", "read").add("id", read_round_)));
 }
 
-// The program may do so before it says that its first entry is committed, and
-// with it all that earlier leaders have committed.
+// The program may confirm a read before it reports that its first entry is
+// committed. So the read must also wait for that entry, which follows
+// everything that earlier leaders have committed.
 void RaftNode::confirm_reads() {
   reads_.confirm(confirmed_read, std::max(commit_index_, first_own_index_));
 }
 
-// The program does all this, and counts all ticks.
+// The program needs every tick. It also replicates, commits and counts votes.
 int RaftNode::idle_ticks() const {
   return 0;
 }

@@ -1,10 +1,10 @@
-// A stage's server, where somebody's own program decides for some nodes, in
-// place of the stage's RaftNode (own_raft_node.cc). ./play starts it.
+// A stage's server in which a learner's program replaces the RaftNode of some
+// nodes (own_raft_node.cc). ./play starts it.
 //
-// Which nodes these are stands in $RAFT_OWN_NODE, "3" or "all", and the
-// program's command in $RAFT_OWN_PROGRAM. The others run the stage's server.
-// With "relay" there, all nodes do, and the program is a relay in front of each
-// node's peer port (docs/own_network.md).
+// $RAFT_OWN_PROGRAM is the program's command. $RAFT_OWN_NODE selects the nodes:
+// an id, such as "3", or "all". The other nodes run the stage's server. With
+// the value "relay", all nodes run the stage's server, and the program is a
+// relay in front of each node's peer port (docs/own_network.md).
 #include <cstdio>
 #include <cstdlib>
 #include <filesystem>
@@ -25,10 +25,13 @@
 
 namespace {
 
-constexpr const char* kGuard =
+// The text of learn/processes.py, which starts the relay, and kills it when the
+// node ends.
+constexpr const char* kWatchdog =
 #include "learn/processes.inc"
     ;
 
+// Replaces this process with the stage's ordinary server.
 [[noreturn]] void become_stage_server(std::vector<char*> arguments) {
   arguments.push_back(nullptr);
   execv(raft::this_program().replace_filename("server").c_str(),
@@ -43,7 +46,7 @@ std::string start_relay(const raft::NodeAddress& self) {
   const std::string behind = std::to_string(std::stoi(port) + 100);
   const std::string command = std::getenv("RAFT_OWN_PROGRAM");
   setenv("RAFT_OWN_PROGRAM", (command + " " + port + " " + behind).c_str(), 1);
-  setenv("RAFT_OWN_GUARD", kGuard, 1);
+  setenv("RAFT_OWN_GUARD", kWatchdog, 1);
   // The pipe stays open across exec. When it closes, because the node has
   // ended, processes.py kills the relay.
   if (popen(R"(exec python3 -Ic "$RAFT_OWN_GUARD" >&2)", "w") == nullptr) {
@@ -81,7 +84,8 @@ int main(int argc, char** argv) {
   if (own != id && !is_all) become_stage_server(arguments);
   raft::set_up_any_stage(options);
   raft::check_addresses(options);
-  // The program has its own files there. What we store is a copy.
+  // The program keeps its files in this directory, and the server keeps its
+  // mirror of the program's state in a subdirectory.
   const auto directory =
       std::filesystem::absolute(options.data_dir) / ("node-" + id);
   options.data_dir = directory / "copy";
@@ -89,7 +93,7 @@ int main(int argc, char** argv) {
     setenv("RAFT_OWN_RESTART", "", 1);
   }
   setenv("RAFT_OWN_DIRECTORY", directory.c_str(), 1);
-  // The program may hang, and the server with it.
+  // The program may hang and block the server, so a signal exits at once.
   std::thread([] {
     raft::wait_for_stop_signal();
     std::_Exit(0);

@@ -1,4 +1,5 @@
-"""Programs in other languages are nodes of a real cluster. A wrong one ends, and no other."""
+"""Tests learners' programs as nodes and relays of a real cluster. A program that breaks a rule
+stops only its own node."""
 import os
 import pathlib
 import shutil
@@ -12,7 +13,7 @@ TREE = pathlib.Path(__file__).resolve().parents[3]
 sys.path.insert(0, str(TREE / "tests/console"))
 import console_process  # noqa: E402 (The path comes first.)
 
-# It says that it leads, and nobody has voted for it.
+# A node that acts as the leader without any votes.
 USURPER = """
 import sys
 for line in sys.stdin:
@@ -42,13 +43,14 @@ class OwnServerTest(unittest.TestCase):
         return server
 
     def ask(self, *words: str, timeout_ms: int = 60_000) -> str:
+        """Runs the stage's client, and returns its output."""
         return subprocess.run(
             ["stage6_election/client", f"--base-port={self.ports.base}",
              f"--timeout-ms={timeout_ms}", *words],
             text=True, stdout=subprocess.PIPE, check=True).stdout
 
     def test_programs_in_another_language_elect_store_and_read(self) -> None:
-        (self.directory / "signal.py").touch()  # It is not Python's.
+        (self.directory / "signal.py").touch()  # It must not shadow Python's module.
         self.start("all", TREE / "learn/own_node/solutions/raft.py")
         self.ask("put", "greeting", "hello")
         self.assertEqual("hello\n", self.ask("get", "greeting"))
@@ -68,7 +70,7 @@ class OwnServerTest(unittest.TestCase):
         with self.assertRaises(subprocess.CalledProcessError):
             self.ask("put", "greeting", "hello", timeout_ms=2000)
 
-    def test_a_wrong_program_says_which_rule_it_breaks_and_ends_alone(self) -> None:
+    def test_a_broken_rule_is_reported_and_stops_only_that_node(self) -> None:
         program = self.directory / "usurper.py"
         program.write_text(USURPER, encoding="utf-8")
         self.start("1", program)

@@ -10,29 +10,32 @@ LINE_BYTES_MAX = 2 << 20
 connection = None
 
 
-def left(deadline: float) -> float:
+def seconds_left(deadline: float) -> float:
+    """Returns the time until `deadline`. Raises TimeoutError if it has passed."""
     if (seconds := deadline - time.monotonic()) <= 0:
         raise TimeoutError
     return seconds
 
 
 def call(request: bytes) -> bytes:
+    """Sends a request, with retries. Returns the response, "unknown" or "not_executed"."""
     global connection
     deadline, pause_s = time.monotonic() + int(sys.argv[2]) / 1000, 0.01
     while True:
-        may_have_left = False
+        may_have_been_sent = False
         try:
-            if connection and select.select([connection], [], [], 0)[0]:  # It has ended.
+            # An idle connection is readable only if the server has closed it.
+            if connection and select.select([connection], [], [], 0)[0]:
                 connection.close()
                 connection = None
             connection = connection or socket.create_connection(
-                ("127.0.0.1", int(sys.argv[1])), left(deadline))
-            connection.settimeout(left(deadline))
-            may_have_left = True
+                ("127.0.0.1", int(sys.argv[1])), seconds_left(deadline))
+            connection.settimeout(seconds_left(deadline))
+            may_have_been_sent = True
             connection.sendall(request)
             response = b""
             while not response.endswith(b"\n"):
-                connection.settimeout(left(deadline))
+                connection.settimeout(seconds_left(deadline))
                 if not (piece := connection.recv(1 << 16)):
                     raise ConnectionError("the server has closed the connection")
                 response += piece
@@ -43,7 +46,7 @@ def call(request: bytes) -> bytes:
             if connection:  # A late response must not be taken for the next one.
                 connection.close()
             connection = None
-        if may_have_left and json.loads(request)["op"] != "get":
+        if may_have_been_sent and json.loads(request)["op"] != "get":
             return b"unknown\n"
         if time.monotonic() + pause_s > deadline:
             return b"not_executed\n"

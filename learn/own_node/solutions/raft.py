@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""All of Figure 2, and snapshots: see docs/own_node.md. Write your own node first."""
+"""A complete Raft node for docs/own_node.md: Figure 2, and snapshots. Write your own first."""
 import contextlib
 import json
 import os
@@ -7,7 +7,7 @@ import random
 import sys
 from typing import Any, Dict, Iterable, Iterator, List, Optional
 
-ENTRIES_MAX = 100  # in a message
+ENTRIES_MAX = 100  # in one AppendEntries
 
 
 class Node:
@@ -22,7 +22,7 @@ class Node:
         # Persistent state: each change is a line of a file.
         self.current_term = 0
         self.voted_for: Optional[int] = None
-        self.log: List[dict] = []  # {"term": …, "command": …}, behind the snapshot
+        self.log: List[dict] = []  # {"term": …, "command": …} for each entry after the snapshot
         self.snapshot: Dict[str, Any] = {
             "last_included_index": 0, "last_included_term": 0, "data": ""}
         self.file = open(start["directory"] + "/state", "a+" if start["restart"] else "w+",
@@ -37,6 +37,8 @@ class Node:
 
     def change(self, term: Any = None, vote: Any = None, after: Any = None, entries: Any = (),
                snapshot: Any = None) -> None:
+        """Changes the persistent state in memory: the term and vote, the entries that follow the
+        index `after`, or the snapshot."""
         if term is not None:
             self.current_term, self.voted_for = term, vote
         if after is not None:
@@ -48,7 +50,7 @@ class Node:
             self.snapshot = snapshot
 
     def store(self, **change: Any) -> None:
-        """On the disk first: the others rely on what this node tells them."""
+        """Makes a change durable before any response, because other nodes rely on it."""
         self.change(**change)
         self.file.write(json.dumps(change) + "\n")
         self.file.flush()
@@ -89,7 +91,7 @@ class Node:
         self.reset_election_timer()
         index, entries = event["prev_log_index"], event["entries"]
         last_new = index + len(entries)
-        if index < self.first():  # The snapshot has these: they are committed.
+        if index < self.first():  # These entries are in the snapshot, so they are committed.
             entries = entries[self.first() - index:]
             index = self.first()
         elif not self.matches(index, event["prev_log_term"]):
@@ -172,7 +174,7 @@ class Node:
         self.match_index = {peer: 0 for peer in self.peers}
         self.read_round = 0
         self.read_rounds = {peer: 0 for peer in self.peers}
-        self.reads: Dict[int, int] = {}  # their rounds
+        self.reads: Dict[int, int] = {}  # the read_round of each waiting read, by its id
         self.append("")  # a no-op (§8)
         self.send_heartbeats()
 
@@ -185,7 +187,8 @@ class Node:
             self.send_entries(peer)
 
     def send_entries(self, peer: int) -> None:
-        """Hopes that they arrive: if not, the follower refuses what comes next."""
+        """Advances next_index optimistically. If the entries are lost, the follower rejects the
+        next message."""
         index = self.next_index[peer] - 1
         if index < self.first():
             self.next_index[peer] = self.first() + 1
@@ -204,7 +207,7 @@ class Node:
                 break
 
     def confirmed_reads(self) -> List[int]:
-        """Those for which a majority has answered since they came (§8)."""
+        """Removes and returns the reads that a majority has confirmed since they arrived (§8)."""
         if self.term_at(self.commit_index) != self.current_term:
             return []
         done = [read for read, read_round in self.reads.items() if self.is_majority(
@@ -217,7 +220,7 @@ class Node:
         self.sent.append({"to": to, "type": message_type, "term": self.current_term, **fields})
 
     def first(self) -> int:
-        """The last entry that is only in the snapshot."""
+        """Returns the index of the snapshot's last entry, or 0. The log starts after it."""
         return self.snapshot["last_included_index"]
 
     def last(self) -> int:

@@ -10,9 +10,9 @@ def copy(source: socket.socket, sink: socket.socket) -> None:
         sink.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         while piece := source.recv(1 << 16):
             sink.sendall(piece)
-        sink.shutdown(socket.SHUT_WR)  # The other direction goes on.
+        sink.shutdown(socket.SHUT_WR)  # The other direction stays open.
     except OSError:
-        for end in source, sink:  # That wakes the other direction's thread.
+        for end in source, sink:  # This wakes the other direction's thread.
             with contextlib.suppress(OSError):
                 end.shutdown(socket.SHUT_RDWR)
 

@@ -21,7 +21,7 @@ func main() {
 			return
 		}
 		answer := map[string]any{}
-		if event.Type == "start" { // It begins, or has crashed.
+		if event.Type == "start" { // The node starts, or restarts after a crash.
 			currentTerm, votedFor = 0, 0
 		}
 		if event.Type == "request_vote" {

@@ -7,7 +7,7 @@ class Node {
   long currentTerm, votedFor;
 
   String handle(Json event) {
-    if (event.get("type").string().equals("start")) currentTerm = votedFor = 0;  // or has crashed
+    if (event.get("type").string().equals("start")) currentTerm = votedFor = 0;  // or a restart
     if (!event.get("type").string().equals("request_vote")) return "{}";
     long term = event.get("term").number(), candidate = event.get("candidate_id").number();
     if (term > currentTerm) votedFor = 0;
@@ -26,7 +26,7 @@ class Node {
   }
 }
 
-/** A value as it stands in the line. So a text can be printed again. */
+/** A JSON value, kept as its original text, so that it can be printed again unchanged. */
 class Json {
   final String text;
 
@@ -43,7 +43,7 @@ class Json {
 
   String string() { return text.substring(1, text.length() - 1); }
 
-  /** Of an object, these are its names and their values, in turn. */
+  /** Returns the elements of an array, or an object's names and values in turn. */
   List<Json> list() {
     List<Json> values = new ArrayList<>();
     for (int at = 1, start = 1, depth = 0; at < text.length(); at++) {

@@ -5,7 +5,7 @@ let votedFor;
 require("readline").createInterface({input: process.stdin}).on("line", (line) => {
   const event = JSON.parse(line);
   let answer = {};
-  if (event.type === "start") {  // It begins, or has crashed.
+  if (event.type === "start") {  // The node starts, or restarts after a crash.
     currentTerm = 0;
     votedFor = null;
   }

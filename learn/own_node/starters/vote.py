@@ -6,7 +6,7 @@ for line in sys.stdin:
     event = json.loads(line)
     answer = {}
     if event["type"] == "start":
-        current_term, voted_for = 0, None  # It begins, or has crashed.
+        current_term, voted_for = 0, None  # The node starts, or restarts after a crash.
     if event["type"] == "request_vote":
         if event["term"] > current_term:
             current_term, voted_for = event["term"], None

@@ -11,7 +11,7 @@ struct Node {
 impl Node {
     fn handle(&mut self, event: Json) -> String {
         if event.get("type").text() == "start" {
-            *self = Node::default(); // It begins, or has crashed.
+            *self = Node::default(); // The node starts, or restarts after a crash.
         }
         if event.get("type").text() != "request_vote" {
             return "{}".to_string();
@@ -35,7 +35,7 @@ fn main() {
     }
 }
 
-/// A value as it stands in the line. So a text can be printed again.
+/// A JSON value, kept as its original text, so that it can be printed again unchanged.
 #[derive(Clone, Copy)]
 struct Json<'a>(&'a str);
 
@@ -50,7 +50,7 @@ impl<'a> Json<'a> {
     fn text(self) -> &'a str {
         &self.0[1..self.0.len() - 1]
     }
-    /// Of an object, these are its names and their values, in turn.
+    /// Returns the elements of an array, or an object's names and values in turn.
     fn list(self) -> Vec<Json<'a>> {
         let (mut values, mut start, mut depth) = (vec![], 1, 0);
         let mut letters = self.0.char_indices().skip(1);
