@@ -1,3 +1,5 @@
+// Answers each type of question: see ask.h. A story is a sequence of terms that
+// demonstrates an answer, and the core is the stage's own RaftNode.
 #include "learn/ask/ask.h"
 
 #include <algorithm>
@@ -8,58 +10,62 @@
 namespace raft {
 namespace {
 
-constexpr std::size_t kStatesMax = 2000;  // after a term
+constexpr std::size_t kStatesMax = 2000;  // new states in one term of a search
+// The number of future leaders that a search explores.
 constexpr Term kLeadersMax = 3;
 
+// Answers whether one server can commit, if the question names leaders, or else
+// whether it can win an election.
 Answer about_server(const Question& question, NodeId id) {
-  if (!question.leads.empty()) return commits(question, id);
+  if (!question.leads.empty()) return can_commit_new_entry(question, id);
   const NodeId first = question.after;
   if (first == kNoNode) return election(question, id);
-  // Who votes for the first one also votes for whoever gets all of its log.
+  // The first leader's voters also vote for any server that gets its whole log.
   const Term term = last_term(question.logs) + 1;
   Question then = question;
   then.logs[first - 1].push_back(term);
   then.logs[id - 1] = then.logs[first - 1];
   Answer answer = election(then, id);
   if (!answer.is_yes()) return answer;
-  answer = told(question,
-                {{.term = term, .leader = first, .logs = then.logs},
-                 {.term = term + 1, .leader = id, .logs = then.logs}});
+  answer = narrate(question,
+                   {{.term = term, .leader = first, .logs = then.logs},
+                    {.term = term + 1, .leader = id, .logs = then.logs}});
   answer.why = name_of(id) + " can win with the log of " + name_of(first) + ".";
   return answer;
 }
 
-// Each log with which somebody can lead: in the next term, or after other
-// leaders, who have replaced the entries for which it gets no vote.
-std::vector<Story> leaders_to_come(const Question& question,
-                                   const Listener& listener,
-                                   Index executed = 0) {
+// Returns a story for each log with which a server can come to lead: in the
+// next term, or after other leaders have replaced the entries that cost it
+// votes. `applied` is as in SearchOptions.
+std::vector<Story> future_leaders(const Question& question,
+                                  const ProgressListener& listener,
+                                  Index applied = 0) {
   std::vector<Story> leaders;
   std::set<std::pair<Terms, Terms>> seen;
-  Search search(question.logs, {.executed = executed, .listener = listener});
+  Search search(question.logs, {.applied = applied, .listener = listener});
   Term first = last_term(question.logs) + 1;
   if (question.after != kNoNode) {
     search.play({.term = first++, .log = question.logs[question.after - 1]},
                 kStatesMax);
   }
-  bool is_all = true;
-  for (Term term = first; is_all && term < first + kLeadersMax; ++term) {
+  bool is_complete = true;
+  for (Term term = first; is_complete && term < first + kLeadersMax; ++term) {
     if (term > first) search.play({.term = term - 1}, kStatesMax);
-    is_all = search.size() < kStatesMax && !search.has_given_up();
+    is_complete = search.size() < kStatesMax && !search.has_given_up();
     Search last = search;
     last.play({.term = term, .is_last = true});
     for (std::size_t state = search.size(); state < last.size(); ++state) {
-      const Chapter chapter = last.chapter(state);
-      Terms log = chapter.logs[chapter.leader - 1];
-      log.pop_back();  // what it writes itself
-      if (seen.emplace(log, chapter.executed).second)
+      const StoryStep step = last.step(state);
+      Terms log = step.logs[step.leader - 1];
+      log.pop_back();  // the new leader's no-op
+      if (seen.emplace(log, step.applied).second)
         leaders.push_back(last.story(state));
     }
   }
   return leaders;
 }
 
-// Why each leader to come has the entry, or lacks it.
+// Explains why every future leader has the entry, or why each lacks it.
 std::string why_always(const Question& question, bool is_there) {
   const Logs& logs = question.logs;
   const std::set<NodeId> holders = holders_of(question.entry, logs);
@@ -72,29 +78,31 @@ std::string why_always(const Question& question, bool is_there) {
          " it: other logs are more up-to-date (§5.4.1).";
 }
 
+// Answers a question about one entry. `leaders` comes from future_leaders().
 Answer about_entry(const Question& question,
                    const std::vector<Story>& leaders,
-                   const Listener& listener) {
-  // Like Fig. 8 (b), with a longer log: it goes wrong with each core that lacks
-  // a rule.
-  static const Question wrong{.logs = {{1, 2, 2, 2}, {1, 2}, {1}, {1}, {1, 3}},
+                   const ProgressListener& listener) {
+  // The web page can run a core that lacks a rule of Raft. These logs, like
+  // Fig. 8 (b) but longer, lose a committed entry with any such core.
+  static const Question probe{.logs = {{1, 2, 2, 2}, {1, 2}, {1}, {1}, {1, 3}},
                               .asks = Asks::kWrong};
-  static const bool is_safe = answer_to(wrong).story.empty();
+  static const bool is_core_safe = answer_to(probe).story.empty();
   const Asks asks = question.asks;
-  const bool needs_it = asks == Asks::kCommitted;
-  const bool is_past = asks == Asks::kExecuted || asks == Asks::kAnswered;
+  const bool needs_it = asks == Asks::kCommittable;
+  const bool is_past = asks == Asks::kApplied || asks == Asks::kAcknowledged;
   const auto found = std::ranges::find_if(leaders, [&](const Story& story) {
-    const Chapter& last = story.back();
+    const StoryStep& last = story.back();
     return has_entry(last.logs[last.leader - 1], question.entry) == needs_it;
   });
   const bool is_found = found != leaders.end();
-  // If a leader can lack the entry, nobody has executed it. That spares a
-  // search of all histories.
-  if (is_past && !(is_found && is_safe)) return history_of(question, listener);
+  // With a correct core, no server has applied an entry that a future leader
+  // can lack. That spares a search of all histories.
+  if (is_past && !(is_found && is_core_safe))
+    return history_of(question, listener);
   Answer answer{.answer = "No.", .why = why_always(question, !needs_it)};
   if (is_found) {
-    const Chapter& last = found->back();
-    answer = told(question, *found);
+    const StoryStep& last = found->back();
+    answer = narrate(question, *found);
     answer.why = name_of(last.leader) + (needs_it ? " has " : " has no ") +
                  text_of(question.entry) + ", and can lead term " +
                  std::to_string(last.term) + ".";
@@ -105,7 +113,7 @@ Answer about_entry(const Question& question,
   return answer;
 }
 
-// What becomes of the entry if the server leads.
+// Answers whether the entry disappears if the question's server leads.
 Answer disappears(const Question& question) {
   const Terms& log = question.logs[question.server - 1];
   const bool stays = has_entry(log, question.entry);
@@ -124,19 +132,20 @@ Answer disappears(const Question& question) {
                    "their leader's log (§5.3).")};
 }
 
-Answer about_entries(const Question& question, const Listener& listener) {
-  const bool is_if = question.asks == Asks::kWhatIf;
-  const bool is_now = question.asks == Asks::kCounts;
+Answer about_entries(const Question& question,
+                     const ProgressListener& listener) {
+  const bool is_what_if = question.asks == Asks::kWhatIf;
+  const bool is_now = question.asks == Asks::kCommitsNow;
   std::vector<Story> leaders;
-  if (!is_if && !is_now) leaders = leaders_to_come(question, listener);
+  if (!is_what_if && !is_now) leaders = future_leaders(question, listener);
   Answer answer;
   std::vector<std::string> found;
   for (const EntryId& entry : question.entries()) {
     Question asked = question;
     asked.entry = entry;
-    Answer part = is_if    ? disappears(asked)
-                  : is_now ? counts(asked)
-                           : about_entry(asked, leaders, listener);
+    Answer part = is_what_if ? disappears(asked)
+                  : is_now   ? can_commit_now(asked)
+                             : about_entry(asked, leaders, listener);
     part.asked = asked;
     if (entry == question.entry || !part.error.empty()) return part;
     if (part.is_yes()) {
@@ -147,10 +156,10 @@ Answer about_entries(const Question& question, const Listener& listener) {
   }
   const char* extent = found.size() < answer.parts.size() ? "Only " : "All: ";
   answer.answer = found.empty() ? "None." : extent + list_of(found) + ".";
-  if (question.asks == Asks::kExecuted)
+  if (question.asks == Asks::kApplied)
     answer.why =
         "Applied means committed, and executed already by a state machine.";
-  if (!is_if) return answer;
+  if (!is_what_if) return answer;
   answer.answer = "Every server that is up gets its log.";
   answer.why = found.empty() ? "No entry disappears."
                              : "That removes " + list_of(found) + ".";
@@ -193,14 +202,14 @@ Answer about_servers(const Question& question) {
   return answer;
 }
 
-// The last entry of its log that a server can have applied. The parts are about
-// that entry, and about each one after it.
-Answer commit_index(Question question, const Listener& listener) {
+// Finds the last entry in the server's log that may have been applied. The
+// answer's parts are about that entry, and each one after it.
+Answer commit_index(Question question, const ProgressListener& listener) {
   const Terms& log = question.logs[question.server - 1];
-  question.asks = Asks::kExecuted;
+  question.asks = Asks::kApplied;
   Answer answer{.answer = "0.",
                 .why = "None of its entries can be committed yet."};
-  const std::vector<Story> leaders = leaders_to_come(question, listener);
+  const std::vector<Story> leaders = future_leaders(question, listener);
   for (Index index = log.size(); index > 0; --index) {
     question.entry = {index, log[index - 1]};
     Answer part = about_entry(question, leaders, listener);
@@ -217,11 +226,13 @@ Answer commit_index(Question question, const Listener& listener) {
   return answer;
 }
 
-Answer what_goes_wrong(const Question& question, const Listener& listener) {
-  for (const Story& story : leaders_to_come(question, listener, kAnyEntry)) {
-    const Chapter& last = story.back();
-    if (begins_with(last.logs[last.leader - 1], last.executed)) continue;
-    Answer answer = told(question, story);
+// Searches for a future leader that lacks an applied entry.
+Answer what_goes_wrong(const Question& question,
+                       const ProgressListener& listener) {
+  for (const Story& story : future_leaders(question, listener, kAnyEntry)) {
+    const StoryStep& last = story.back();
+    if (begins_with(last.logs[last.leader - 1], last.applied)) continue;
+    Answer answer = narrate(question, story);
     answer.answer = "A committed entry is lost.";
     answer.why = name_of(last.leader) +
                  " leads without an entry that a server has applied (Leader "
@@ -235,7 +246,9 @@ Answer what_goes_wrong(const Question& question, const Listener& listener) {
               "leaders can do."};
 }
 
-Answer answer_of_core(const Question& question, const Listener& listener) {
+// Checks that the question's situation can arise, and then answers it.
+Answer answer_of_core(const Question& question,
+                      const ProgressListener& listener) {
   const Asks asks = question.asks;
   std::string contradiction = contradiction_in(question);
   if (contradiction.empty() && !question.leads.empty()) {
@@ -265,20 +278,20 @@ Answer answer_of_core(const Question& question, const Listener& listener) {
 
 }  // namespace
 
-Answer answer_to(const Question& question, const Listener& listener) {
+Answer answer_to(const Question& question, const ProgressListener& listener) {
   Question asked = question;
-  // Who is down now may have been up, or come back.
+  // A server that is down now may have been up before, or may come back.
   if (!is_about_servers(question.asks)) asked.down.clear();
   Answer answer = answer_of_core(asked, listener);
   answer.asked = question;
-  if (question.asks < Asks::kCounts && is_about_entries(question.asks) &&
+  if (question.asks < Asks::kCommitsNow && is_about_entries(question.asks) &&
       !question.down.empty())
     answer.why += (answer.why.empty() ? "" : " ") +
                   std::string("A server that is down may come back.");
   return answer;
 }
 
-Answer answer_to(const std::string& text, const Listener& listener) {
+Answer answer_to(const std::string& text, const ProgressListener& listener) {
   Question question;
   const std::string error = read_question(text, question);
   if (!error.empty()) return {.asked = question, .error = error};
@@ -295,9 +308,9 @@ std::string Answer::text() const {
       text_of(asked) + " " + answer + (why.empty() ? "" : " " + why) + "\n";
   for (const Answer& part : parts) text += "  " + part.line() + "\n";
   if (!story.empty()) text += text_of(begin);
-  for (const Chapter& chapter : story) {
-    text += "Term " + std::to_string(chapter.term) + ": " + chapter.text +
-            "\n" + text_of(chapter.logs);
+  for (const StoryStep& step : story) {
+    text += "Term " + std::to_string(step.term) + ": " + step.text + "\n" +
+            text_of(step.logs);
   }
   return text;
 }

@@ -1,9 +1,11 @@
-// Answers questions on the logs of some servers, as teachers ask them:
+// Answers the questions about Raft logs that teachers ask:
 //
 //   answer_to("S1: 1 1 2  S2: 1 1 3  S3: 1 1  Can S3 win?").answer  // "No."
 //
-// The numbers are the terms of the entries. Asks, in question.h, lists what can
-// be asked. The stage's own core decides what happens.
+// The numbers are the terms of the entries. The enum Asks in question.h lists
+// the possible questions. The answers come from the stage's own RaftNode, the
+// "core": see asked_core.h. A story is a sequence of terms that demonstrates an
+// answer: see search.h.
 #pragma once
 
 #include <set>
@@ -18,22 +20,24 @@ namespace raft {
 constexpr const char* kCantLead = "It can't lead next.";
 
 struct Answer {
-  Question asked = {};  // as it was read
-  std::string error = {};  // if it is not understood
-  std::string answer = {};  // in a few words
-  std::string why = {};  // a sentence or two of the paper's words, or nothing
-  std::set<NodeId> servers = {};  // who can lead, or votes
-  std::vector<EntryId> entries = {};  // for which it is so, if it asks which
-  std::vector<Answer> parts = {};  // the same question on each of them alone
-  Logs begin = {};  // before the story
+  Question asked = {};  // the question, as it was understood
+  std::string error = {};  // the reason, if there is no answer
+  std::string answer = {};  // a few words, such as "Yes."
+  std::string why = {};  // an explanation in a sentence or two, or ""
+  std::set<NodeId> servers = {};  // the servers that can lead, commit or vote
+  std::vector<EntryId> entries = {};  // the entries whose answer is yes
+  std::vector<Answer> parts = {};  // the answer for each server or entry
+  Logs begin = {};  // the logs at the start of the story
   Story story = {};
 
   bool is_yes() const { return answer == "Yes." || answer == "It disappears."; }
-  std::string line() const;  // as a part of another answer
-  std::string text() const;  // all of it, for a terminal
+  std::string line() const;  // one line, for a part of another answer
+  std::string text() const;  // the whole answer, for a terminal
 };
 
-Answer answer_to(const std::string& question, const Listener& listener = {});
-Answer answer_to(const Question& question, const Listener& listener = {});
+Answer answer_to(const std::string& question,
+                 const ProgressListener& listener = {});
+Answer answer_to(const Question& question,
+                 const ProgressListener& listener = {});
 
 }  // namespace raft

@@ -1,5 +1,5 @@
-// Questions are answered with short cuts. Here nothing is cut, and the answers
-// are the same for all logs that are so small.
+// Compares the answers, which take shortcuts, with an exhaustive search of all
+// small logs.
 #include <array>
 #include <map>
 #include <set>
@@ -14,12 +14,14 @@ namespace raft::ask_history_test {
 using Entries = std::set<std::pair<Index, Term>>;
 
 constexpr std::size_t kServers = 3;
-constexpr Term kTerms = 3;  // and two more, whose leaders leave no entry
-// So many the leader of a term writes at most.
+// Two more terms follow, whose leaders leave no entry.
+constexpr Term kTerms = 3;
+// The most entries that the leader of each term appends.
 constexpr std::array<std::size_t, kTerms + 2> kEntries = {1, 2, 1, 1, 1};
 
-// All logs that can come of some terms, and what can be executed then. A number
-// says how many entries the leader of a term writes; 0 if nobody leads.
+// Adds to `all` each reachable set of logs, with the entries that may have been
+// applied. `entries` has the number of entries that each term's leader appends,
+// or 0 for no leader. The recursion tries every way to complete it.
 void play(std::vector<std::size_t> entries, std::map<Logs, Entries>& all) {
   if (entries.size() < kEntries.size()) {
     const std::size_t most = kEntries[entries.size()];
@@ -27,21 +29,21 @@ void play(std::vector<std::size_t> entries, std::map<Logs, Entries>& all) {
     for (; entries.back() <= most; ++entries.back()) play(entries, all);
     return;
   }
-  Search search(Logs(kServers), {.executed = kAnyEntry});
+  Search search(Logs(kServers), {.applied = kAnyEntry});
   for (Term term = 1; term <= entries.size(); ++term) {
     const std::size_t count = entries[term - 1];
     if (count > 0) search.play({.term = term, .entries = count});
   }
   for (std::size_t i = 0; i < search.size(); ++i) {
-    auto [term, leader, logs, executed, text] = search.chapter(i);
+    auto [term, leader, logs, applied, text] = search.step(i);
     std::ranges::sort(logs);
     const bool is_small = std::ranges::all_of(logs, [](const Terms& log) {
       return log.empty() || log.back() <= kTerms;
     });
     if (!is_small) continue;
-    for (Index index = 1; index <= executed.size(); ++index)
-      all[logs].emplace(index, executed[index - 1]);
-    all[logs];
+    Entries& applied_entries = all[logs];  // This adds the logs in any case.
+    for (Index index = 1; index <= applied.size(); ++index)
+      applied_entries.emplace(index, applied[index - 1]);
   }
 }
 
@@ -54,7 +56,8 @@ const std::map<Logs, Entries>& all_histories() {
   return all;
 }
 
-// A digit for each term says how many of its entries there are.
+// Decodes a number in mixed radix: each digit is the count of one term's
+// entries.
 Terms log_of_number(std::size_t number) {
   Terms log;
   for (Term term = 1; term <= kTerms; ++term) {
@@ -66,7 +69,7 @@ Terms log_of_number(std::size_t number) {
 }
 
 TEST(short_cuts_miss_no_history) {
-  constexpr std::size_t kLogs = 12;
+  constexpr std::size_t kLogs = 12;  // the values of log_of_number(): 2 * 3 * 2
   for (std::size_t number = 1; number < kLogs * kLogs * kLogs; ++number) {
     Question question{.logs = {log_of_number(number % kLogs),
                                log_of_number(number / kLogs % kLogs),
@@ -86,22 +89,22 @@ TEST(short_cuts_miss_no_history) {
 }
 
 TEST(a_few_leaders_decide_what_becomes_of_an_entry) {
-  for (const auto& [logs, executed] : all_histories()) {
+  for (const auto& [logs, applied] : all_histories()) {
     Search search(logs);
     for (const Term term : {kTerms + 1, kTerms + 2, kTerms + 3})
       search.play({.term = term});
     search.play({.term = kTerms + 4, .is_last = true});
     std::set<Terms> leaders;
     for (std::size_t i = 1; i < search.size(); ++i) {
-      const Chapter chapter = search.chapter(i);
-      leaders.insert(chapter.logs[chapter.leader - 1]);
+      const StoryStep step = search.step(i);
+      leaders.insert(step.logs[step.leader - 1]);
     }
-    for (const Asks asks : {Asks::kLost, Asks::kCommitted}) {
+    for (const Asks asks : {Asks::kLost, Asks::kCommittable}) {
       const Question question{.logs = logs, .asks = asks};
       std::vector<EntryId> entries = question.entries();
       std::erase_if(entries, [&](const EntryId& entry) {
         return std::ranges::none_of(leaders, [&](const Terms& log) {
-          return has_entry(log, entry) == (asks == Asks::kCommitted);
+          return has_entry(log, entry) == (asks == Asks::kCommittable);
         });
       });
       CPPUNIT_ASSERT(entries == answer_to(question).entries);

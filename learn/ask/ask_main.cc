@@ -1,5 +1,5 @@
-// Asks the core what can become of some logs, or makes an exam; --help says
-// how.
+// The program `ask`: answers a question about Raft logs, holds a quiz, or
+// prints an exam. See --help.
 #include <cstdio>
 #include <iostream>
 #include <random>
@@ -32,7 +32,7 @@ const std::vector<OptionSpec> kOptions = {
     {"students N", "Number of sheets, up to 500 (1).", RAFT_STAGE},
     {"help", "Prints this help.", RAFT_STAGE}};
 
-// What the program prints.
+// Returns the text to print on stdout.
 Result<std::string> run(const Options& options) {
   if (options.has("help")) {
     return help_text(kOptions,
@@ -56,12 +56,13 @@ Result<std::string> run(const Options& options) {
                     .seed = unsigned(*seed),
                     .students = unsigned(*students),
                     .has_answers = options.has("answers")};
-    return text_of(exam, [](const std::string& how_far) {
-      std::fprintf(stderr, "%s\n", how_far.c_str());
+    return text_of(exam, [](const std::string& progress) {
+      std::fprintf(stderr, "%s\n", progress.c_str());
     });
   }
   std::string question;
-  // A question that begins with a number does not go on with the logs.
+  // An argument with spaces ends its line, so that a question that starts with
+  // a number is not read as part of the last log.
   for (const std::string& word : options.words())
     question += word + (word.find(' ') < word.size() ? "\n" : " ");
   const Answer answer = answer_to(question);

@@ -1,5 +1,5 @@
-// The search takes one term after the other. Here anything happens at any time,
-// as chance will have it, and it leads to nothing that the search has not seen.
+// The search explores one term at a time. Events in random order reach no state
+// that it misses.
 #include <random>
 #include <set>
 #include <vector>
@@ -14,26 +14,28 @@ constexpr Term kLeadersMax = 2;
 
 // Messages come in any order, late, twice or never, while servers stand for
 // election, crash and restart, also while they write.
-class Disorder : public Elections {
+class RandomCluster : public Elections {
  public:
-  Disorder(const Logs& logs, Term term, unsigned seed)
+  RandomCluster(const Logs& logs, Term term, unsigned seed)
       : Elections({.term = term, .logs = logs, .message_bytes_max = 0}),
         random_(seed) {}
 
   void step() {
-    const NodeId id = 1 + draw(size());
-    const std::size_t what = draw(60);
+    const NodeId id = 1 + random_below(size());
+    const std::size_t roll = random_below(60);
     const bool can_stand = role(id) != Role::kLeader && !is_held(id);
-    if (what < 2 && can_stand) return campaign(id);
-    if (what == 2) return restart(id);
-    if (what < 5) return is_held(id) ? release_disk(id) : hold_disk(id);
+    if (roll < 2 && can_stand) return campaign(id);
+    if (roll == 2) return restart(id);
+    if (roll < 5) return is_held(id) ? release_disk(id) : hold_disk(id);
     for (NodeId other = 1; other <= size(); ++other) {
-      if (has(id, other) && draw(3) > 0) late_.push_back(take(id, other));
+      if (has(id, other) && random_below(3) > 0)
+        late_.push_back(take(id, other));
     }
     if (late_.empty()) return;
-    const std::size_t message = draw(late_.size());
+    const std::size_t message = random_below(late_.size());
     deliver(late_[message]);
-    if (draw(5) > 0) late_.erase(late_.begin() + std::ptrdiff_t(message));
+    if (random_below(5) > 0)
+      late_.erase(late_.begin() + std::ptrdiff_t(message));
   }
 
   Logs logs() const {
@@ -43,25 +45,28 @@ class Disorder : public Elections {
   }
 
  private:
-  std::size_t draw(std::size_t count) { return random_() % count; }
+  std::size_t random_below(std::size_t count) { return random_() % count; }
 
   std::mt19937 random_;
   std::vector<Envelope> late_;
 };
 
+// Returns each sorted set of logs that the search reaches after the term
+// `last`.
 std::set<Logs> found_by_search(const Logs& logs, Term last) {
   Search search(logs);
   for (Term i = 1; i <= kLeadersMax; ++i) search.play({.term = last + i});
   std::set<Logs> found;
   for (std::size_t i = 0; i < search.size(); ++i) {
-    Logs state = search.chapter(i).logs;
+    Logs state = search.step(i).logs;
     std::ranges::sort(state);
     found.insert(std::move(state));
   }
   return found;
 }
 
-// As the search numbers the terms: those that somebody leads.
+// Renumbers the terms after `last` as the search does, skipping those without a
+// leader, and sorts the logs.
 Logs renumbered(Logs logs, Term last, const std::set<Term>& led) {
   for (Terms& log : logs) {
     for (Term& term : log) {
@@ -77,7 +82,7 @@ Logs renumbered(Logs logs, Term last, const std::set<Term>& led) {
 void run_at_random(const Logs& logs, Term last, unsigned runs) {
   const std::set<Logs> found = found_by_search(logs, last);
   for (unsigned seed = 1; seed <= runs; ++seed) {
-    Disorder run(logs, last, seed);
+    RandomCluster run(logs, last, seed);
     std::set<Term> led;
     for (int i = 0; i < 300; ++i) {
       run.step();

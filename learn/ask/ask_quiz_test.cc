@@ -12,6 +12,7 @@
 
 namespace raft::ask_quiz_test {
 
+// Levels of the quiz.
 constexpr unsigned kArise = 5, kSafe = 6, kMembers = 10, kPartitions = 12,
                    kCommitIndex = 13;
 
@@ -27,7 +28,7 @@ std::string right_answers(unsigned levels, unsigned seed, unsigned edition) {
   return all;
 }
 
-TEST(a_terminal_quiz_asks_again_after_a_slip_and_counts_the_right_answers) {
+TEST(a_terminal_quiz_asks_again_after_a_typo_and_counts_the_right_answers) {
   const unsigned seed = kOldSeeds + 1;
   std::string typed = "\nS9\n";
   for (const unsigned level : {1U, 4U, 6U, 11U}) {
@@ -39,14 +40,15 @@ TEST(a_terminal_quiz_asks_again_after_a_slip_and_counts_the_right_answers) {
   std::istringstream too_short(typed);
   std::istringstream all(typed +
                          (last.right.empty() ? last.choices[0] : "none"));
-  std::ostringstream said;
+  std::ostringstream output;
 
-  CPPUNIT_ASSERT(!hold_quiz(seed, too_short, said));
-  CPPUNIT_ASSERT(hold_quiz(seed, all, said));
-  CPPUNIT_ASSERT(said.str().ends_with("4 of 5 were right.\n"));
+  CPPUNIT_ASSERT(!hold_quiz(seed, too_short, output));
+  CPPUNIT_ASSERT(hold_quiz(seed, all, output));
+  CPPUNIT_ASSERT(output.str().ends_with("4 of 5 were right.\n"));
 }
 
-// A link, or a sheet that is printed in a year, has the same question.
+// A link, or a sheet that is reprinted years later, must have the same
+// question.
 TEST(a_seed_asks_the_same_forever) {
   CPPUNIT_ASSERT_EQUAL(
       std::string("S2 S3 | S1 S3 S4 S5 | 2/2 | S3 | No | 1/1 2/1 3/2 | "
@@ -73,7 +75,8 @@ TEST(a_sheet_has_the_edition_of_its_number) {
   }
 }
 
-// An old leader that is drawn at random often can't have been one.
+// A randomly chosen old leader often can't have won its term, and the quiz must
+// avoid such questions.
 TEST(a_question_on_partitions_can_arise_and_has_choices) {
   for (unsigned seed = 1; seed <= 40; ++seed) {
     const Quiz asked =
@@ -122,7 +125,8 @@ TEST(a_wrong_commit_index_is_told_which_entries_make_it_wrong) {
   CPPUNIT_ASSERT_EQUAL(std::string("4: No. 5: No. "), mistakes_of("5"));
 }
 
-// The rules that answer it correctly, stated apart from the quiz's own list.
+// Returns the rules of thumb that answer the quiz correctly. This list is
+// independent of rules_of_thumb().
 std::vector<std::string> winners_of(const Quiz& asked) {
   const Logs& logs = asked.answer.asked.logs;
   std::vector<std::string> winners;

@@ -18,14 +18,14 @@ const std::string kFigure8c = "S1: 1 2 4  S2: 1 2  S3: 1 2  S4: 1  S5: 1 3 ";
 const std::string kFigure8e =
     "S1: 1 2 4  S2: 1 2 4  S3: 1 2 4  S4: 1  S5: 1 3 ";
 
-// The answer begins so; or the error, if there is one.
+// Checks that the answer, or else the error, starts with `answer`.
 void expect(const std::string& answer, const std::string& question) {
   const Answer given = answer_to(question);
   const std::string text = given.error + given.answer + " " + given.why;
   CPPUNIT_ASSERT_EQUAL_MESSAGE(question, answer, text.substr(0, answer.size()));
 }
 
-TEST(who_has_a_majority_behind_it_can_lead_5_4_1) {
+TEST(a_server_with_the_votes_of_a_majority_can_lead_5_4_1) {
   expect("S2, S4 or S5 can lead next.", kFigure7 + "Who can lead without S1?");
   expect("No.", kFigure7 + "S1 crashed. Could S7 become the new leader?");
   expect("S2 or S3 can lead next.",
@@ -77,7 +77,7 @@ TEST(logs_arise_or_not_5_2_5_3) {
          "S1: 1  S2: 4 5  S3: 4 4  S4: 3 3  S5: 1  Can these logs arise?");
   expect("No.", "S1: 1 1 1 3 2 4. Could this log occur?");
   expect("Yes.", "S1: 1 1 2 5 5 9. Could this log occur?");
-  // It is told with as few copies as possible.
+  // The story replicates as little as possible.
   const Answer answer = answer_to("S1: 1  S2: 2  S3: 2  Can these logs arise?");
   CPPUNIT_ASSERT(answer.story.at(0).logs == Logs({{1}, {}, {}}));
 }
@@ -93,7 +93,7 @@ TEST(impossible_logs_name_the_term_that_nobody_can_win_5_4_1) {
          "S1: 1  S2: 1 3  S3: 1 4  S4: 2  S5: 5" + arise);
 }
 
-TEST(all_entries_are_not_called_only_these) {
+TEST(an_answer_with_all_entries_says_all_and_not_only) {
   expect("All: entry 1 of term 1 and entry 2 of term 1.",
          "S1: 1 1  S2: 1 1  S3: 1  Which entries are safe?");
 }
@@ -122,7 +122,7 @@ TEST(what_forums_ask_about_figure_8) {
   expect("No. S1, S4 and S5 have it. But a majority has voted in a later term",
          "S1: 1  S2:  S3: 2  S4: 1  S5: 1  S1 leads term 1. Can it commit "
          "entry 1 of term 1?");
-  // S1 has answered it before it won a later term.
+  // S1 may have acknowledged the entry before it won a later term.
   expect("Yes.",
          "S1: 1 1 3  S2: 1  S3: 1 1  S3 leads term 1. Can it commit entry 2?");
   const std::string lost =
@@ -132,7 +132,7 @@ TEST(what_forums_ask_about_figure_8) {
 }
 
 // S3 was up when it got its log, and can come back and lead.
-TEST(who_is_down_may_come_back) {
+TEST(a_server_that_is_down_may_come_back) {
   const std::string logs =
       "S1: 1 2  S2: 1 2  S3: 1  S4: 1  S5: 1  S3 and S4 are down. ";
   expect("S1 or S2 can lead next.", logs + "Who can lead?");
@@ -146,7 +146,7 @@ TEST(who_is_down_may_come_back) {
   CPPUNIT_ASSERT(answer_to(up + "What if S3 leads?").entries.empty());
 }
 
-TEST(who_is_said_to_lead_can_have_won_5_2_5_4_1) {
+TEST(a_named_leader_must_have_been_able_to_win_5_2_5_4_1) {
   const std::string who = "Who can commit?";
   expect("S5 can commit", kFigure8c + "S5 leads term 5. " + who);
   expect("That can't arise. S2 lacks an entry of term 4",
@@ -173,7 +173,7 @@ TEST(a_server_alone_leads) {
   expect("S1 can lead next.", "S1: 1  Who can lead?");
 }
 
-// Each is read as the second text.
+// Each first text is understood as the second.
 TEST(people_ask_in_their_own_words) {
   const std::pair<const char*, const char*> texts[] = {
       {"why can't node1 win?", "Can S1 lead next?"},
@@ -214,9 +214,9 @@ TEST(people_ask_in_their_own_words) {
   }
 }
 
-// What means something else, or perhaps does, is refused. The answer names the
-// word, and a question that works.
-TEST(what_is_unclear_is_asked_back) {
+// A question that may mean something else is rejected. The error quotes the
+// unclear word, and suggests a question that works.
+TEST(an_unclear_question_is_rejected_with_a_suggestion) {
   expect("Is 13 one term?", "S1: 12 S2: 13 S3: 1 Who wins?");
   const std::string unknown = "I don't understand ";
   expect("There is no log of S7.", kFigure8c + "Can S7 win?");
@@ -279,7 +279,7 @@ Which of these logs can arise?)");
   }
 }
 
-// The same topic, about the same server or entry, under the same conditions.
+// A suggestion keeps the topic, the server or entry, and the conditions.
 TEST(a_refusal_suggests_the_question_that_was_meant) {
   const std::pair<const char*, const char*> texts[] = {
       {"Did S4 vote for S5?", "Who votes for S5?"},
@@ -306,7 +306,7 @@ TEST(a_refusal_suggests_the_question_that_was_meant) {
   }
 }
 
-// Whatever is typed, the reader ends, and what it suggests is understood.
+// The parser terminates on any input, and understands its own suggestions.
 TEST(random_words_are_read_or_get_a_suggestion_that_works) {
   std::istringstream all(
       "S1 S2 S5 S9 0 2 3rd 99999999 entry index term last of for commit "
@@ -347,17 +347,18 @@ TEST(logs_are_read_as_people_write_them) {
   }
 }
 
-// With all that can be said before it. One more word may mean something else.
-TEST(what_the_program_asks_it_reads_and_nothing_else) {
+// This includes each allowed condition. An added word may change the meaning,
+// so it must cause an error.
+TEST(every_standard_wording_is_parsed_and_an_extra_word_is_rejected) {
   const Logs logs = {{1, 1, 2, 2}, {1, 1, 2}, {1, 3}};
   for (int asks = 0; asks <= static_cast<int>(Asks::kWrong); ++asks) {
     for (const std::string said : {"", "members", "cut", "leads", "after"}) {
       Question asked{.logs = logs, .down = {2}, .asks = Asks(asks)};
-      if (!has_answer_after(asked.asks, said)) continue;
+      if (!allows_condition(asked.asks, said)) continue;
       if (said == "members") asked.members = {{1, 2}, {1, 2, 3}};
       if (said == "cut") asked.apart = {2, 3};
       if (said == "after") asked.after = 3;
-      if (said == "leads" || asked.asks == Asks::kCounts)
+      if (said == "leads" || asked.asks == Asks::kCommitsNow)
         asked.leads = {{1, 4}};
       for (const EntryId entry : {EntryId{}, {2, 1}, {0, 2}}) {
         if (is_about_entries(asked.asks)) asked.entry = entry;

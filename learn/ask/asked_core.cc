@@ -1,3 +1,5 @@
+// Runs real RaftNodes without a network or a clock, to decide single facts
+// about votes, replication and commits: see asked_core.h.
 #include "learn/ask/asked_core.h"
 
 #include <iterator>
@@ -10,10 +12,10 @@ namespace {
 
 using Messages = std::vector<Envelope>;
 
-constexpr NodeId kFirst = 1;  // who asks, or leads
-constexpr NodeId kSecond = 2;
+constexpr NodeId kFirst = 1;  // the candidate or leader
+constexpr NodeId kSecond = 2;  // the voter or follower
 
-// More than any log needs that a person draws.
+// More round trips than any hand-written log needs.
 constexpr int kRoundsMax = 1000;
 
 Messages messages_to(NodeId id, Messages all) {
@@ -21,8 +23,8 @@ Messages messages_to(NodeId id, Messages all) {
   return all;
 }
 
-// Gives the server its messages, and returns what it sends. If its write is not
-// stored, it gets no further than a server that crashes meanwhile.
+// Gives the server its messages, and returns the messages that it sends. Unless
+// `is_stored`, its disk write never finishes, as if it crashed meanwhile.
 Messages give(RaftNode& server, const Messages& given, bool is_stored = true) {
   Messages sent;
   for (const Envelope& message : given) server.receive(message);
@@ -36,14 +38,15 @@ Messages give(RaftNode& server, const Messages& given, bool is_stored = true) {
   }
 }
 
-// The server begins the next term, and asks for votes.
-Messages stand(RaftNode& server) {
+// Ticks the server until it starts an election, and returns its RequestVotes.
+Messages campaign(RaftNode& server) {
   const Term term = server.current_term();
   while (server.current_term() == term) server.tick();
   return give(server, {});
 }
 
-// There is no clock: who is to stand for election gets its ticks at once.
+// Returns a server with the given log and term. Its timeouts don't matter,
+// because only campaign() sends ticks.
 RaftNode start(std::size_t servers, NodeId id, const Terms& log, Term term) {
   RaftOptions options{.id = id,
                       .election_ticks_min = 2,
@@ -55,7 +58,7 @@ RaftNode start(std::size_t servers, NodeId id, const Terms& log, Term term) {
                   {.hard_state = {.current_term = term}, .log = log_of(log)});
 }
 
-// What a candidate hears if it gets so many votes, its own included.
+// Returns the results that give a candidate `votes` votes, including its own.
 Messages answers(std::size_t servers, Term term, std::size_t votes) {
   Messages all;
   for (NodeId id = kSecond; id <= servers; ++id) {
@@ -65,7 +68,8 @@ Messages answers(std::size_t servers, Term term, std::size_t votes) {
   return all;
 }
 
-// A leader that has written the entries of its own term, with which `log` ends.
+// Returns a leader with `log`, which ends with entries of its own term, and is
+// durable up to `stored`. `sent` gets its first messages.
 RaftNode elected(std::size_t servers,
                  const Terms& log,
                  Index stored,
@@ -73,7 +77,7 @@ RaftNode elected(std::size_t servers,
   const Term term = last_term(log);
   RaftNode server = start(
       servers, kFirst, {log.begin(), std::ranges::find(log, term)}, term - 1);
-  stand(server);
+  campaign(server);
   const RaftLog& written = server.log();
   sent = give(
       server, answers(servers, term, servers), written.last_index() < stored);
@@ -91,7 +95,7 @@ bool AskedCore::votes(const Terms& voter, const Terms& candidate) const {
   const Term term = std::max(last_term(voter), last_term(candidate));
   RaftNode asks = start(servers_, kFirst, candidate, term);
   RaftNode asked = start(servers_, kSecond, voter, term);
-  const Messages answers = give(asked, messages_to(kSecond, stand(asks)));
+  const Messages answers = give(asked, messages_to(kSecond, campaign(asks)));
   return std::ranges::any_of(answers, [](const Envelope& answer) {
     const auto* vote = std::get_if<RequestVoteResult>(&answer.message);
     return vote != nullptr && vote->vote_granted;
@@ -100,14 +104,14 @@ bool AskedCore::votes(const Terms& voter, const Terms& candidate) const {
 
 bool AskedCore::wins(std::size_t votes) const {
   RaftNode server = start(servers_, kFirst, {}, 0);
-  stand(server);
+  campaign(server);
   give(server, answers(servers_, 1, votes));
   return server.role() == Role::kLeader;
 }
 
-std::vector<Copy> AskedCore::copies(const Terms& leader,
-                                    const Terms& follower) const {
-  std::vector<Copy> all = {{.log = follower}};
+std::vector<FollowerState> AskedCore::follower_states(
+    const Terms& leader, const Terms& follower) const {
+  std::vector<FollowerState> all = {{.log = follower}};
   Messages sent;
   RaftNode leads = elected(servers_, leader, leader.size(), sent);
   RaftNode follows = start(servers_, kSecond, follower, last_term(follower));
@@ -115,7 +119,8 @@ std::vector<Copy> AskedCore::copies(const Terms& leader,
     const Messages requests = messages_to(kSecond, sent);
     if (requests.empty()) break;
     sent = give(leads, messages_to(kFirst, give(follows, requests)));
-    Copy copy{terms_of(entries_in(follows.log())), leads.match_index(kSecond)};
+    FollowerState copy{terms_of(entries_in(follows.log())),
+                       leads.match_index(kSecond)};
     if (std::ranges::count(all, copy) == 0) all.push_back(std::move(copy));
   }
   return all;

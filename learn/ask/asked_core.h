@@ -1,10 +1,11 @@
-// What a stage's own core says when it is asked one thing: whom does a server
-// vote for, what becomes of a follower's log, what does a leader commit?
+// Runs the stage's own RaftNode, the "core", to decide single facts: whether a
+// server votes for a candidate, how a follower's log changes, and how far a
+// leader commits.
 //
 //   AskedCore core(5);
 //   core.votes({1, 2}, {1, 3});  // true: the candidate's last term is later
 //
-// Each answer is that of real RaftNodes, which exchange real messages.
+// Each result comes from real RaftNodes that exchange real messages.
 #pragma once
 
 #include <algorithm>
@@ -14,8 +15,8 @@
 
 namespace raft {
 
-using Terms = std::vector<Term>;  // of a log's entries
-using Logs = std::vector<Terms>;  // of S1, S2 and so on
+using Terms = std::vector<Term>;  // a log, as the terms of its entries
+using Logs = std::vector<Terms>;  // the logs of S1, S2 and so on
 
 inline Term last_term(const Terms& log) {
   return log.empty() ? 0 : log.back();
@@ -37,30 +38,32 @@ inline Terms terms_of(const std::vector<Entry>& entries) {
   return terms;
 }
 
-// What a follower can have when its leader's term is over.
-struct Copy {
+// A possible state of a follower at the end of its leader's term.
+struct FollowerState {
   Terms log = {};  // on its disk
-  Index match_index = 0;  // as the leader knows it
-  bool operator==(const Copy&) const = default;
+  Index match_index = 0;  // the leader's match_index for this follower
+  bool operator==(const FollowerState&) const = default;
 };
 
 class AskedCore {
  public:
   explicit AskedCore(std::size_t servers) : servers_(servers) {}
 
-  // True if a server with this log gives its vote, when it has one to give.
+  // True if a server with the log `voter`, which has not voted in this term,
+  // grants its vote to a candidate with the log `candidate`.
   bool votes(const Terms& voter, const Terms& candidate) const;
 
-  // True if a candidate leads that has so many votes, its own included.
+  // True if a candidate wins with this many votes, including its own.
   bool wins(std::size_t votes) const;
 
-  // All that a leader can make of a follower's log, also if one of both stops
-  // half-way. The first one is the log as it was. The leader's log ends with
-  // what it has written in its own term.
-  std::vector<Copy> copies(const Terms& leader, const Terms& follower) const;
+  // Returns each state that a follower passes through while the leader
+  // replicates its log. The first state is the unchanged log. REQUIRES:
+  // `leader` ends with an entry of the leader's own term.
+  std::vector<FollowerState> follower_states(const Terms& leader,
+                                             const Terms& follower) const;
 
-  // How far that leader commits, if its own disk has its log up to `stored`,
-  // and it knows of the others that they have theirs up to `match_indexes`.
+  // Returns the commit index of a leader whose own log is durable up to
+  // `stored`, and whose followers have acknowledged `match_indexes`.
   Index committed(const Terms& leader,
                   Index stored,
                   const std::vector<Index>& match_indexes) const;

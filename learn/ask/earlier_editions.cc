@@ -1,3 +1,6 @@
+// Generates the quiz questions of earlier editions. Old links depend on the
+// exact sequence of random numbers here: see earlier_editions.h. A rule of
+// thumb is a way to guess an answer without understanding Raft.
 #include "learn/ask/earlier_editions.h"
 
 #include <algorithm>
@@ -11,7 +14,8 @@ namespace {
 
 constexpr int kTriesMax = 200;
 
-// Those lead whose log is the longest, or ends with the latest term.
+// Returns the servers that are up and have the longest log, or unless
+// `by_length` the latest last term.
 Choices best_logs(const Question& drawn, bool by_length) {
   std::map<std::size_t, Choices> ranks;
   for (NodeId id = 1; id <= drawn.logs.size(); ++id) {
@@ -22,22 +26,24 @@ Choices best_logs(const Question& drawn, bool by_length) {
   return ranks.rbegin()->second;
 }
 
-// What rules of thumb say: what a majority has stays, or what all have, or
-// anybody, or the best log.
+// Returns the answers of four rules of thumb: an entry stays if a majority has
+// it, if all servers do, if any server does, or if the best log does.
 std::vector<Choices> guesses(const Question& drawn, bool is_old) {
   const Logs& logs = drawn.logs;
   const bool is_index = drawn.asks == Asks::kCommitIndex;
   const bool is_lost = drawn.asks == Asks::kWhatIf && !is_old;
   std::vector<Choices> all;
+  // The number of servers that must have an entry. 0 stands for the best log.
   for (const std::size_t least :
        {logs.size() / 2 + 1, logs.size(), std::size_t{1}, std::size_t{0}}) {
     Question asked = drawn;
-    if (is_index) asked.asks = Asks::kSafe;  // of this server
+    // To list only this server's entries.
+    if (is_index) asked.asks = Asks::kSafe;
     std::vector<EntryId> entries = asked.entries();
     std::erase_if(entries, [&](const EntryId& entry) {
       const std::set<NodeId> holders = holders_of(entry, logs);
       return is_lost == (least > 0 ? holders.size() >= least
-                                   : holders.contains(best_of(logs)));
+                                   : holders.contains(most_up_to_date(logs)));
     });
     all.push_back(is_index ? Choices{std::to_string(entries.size())}
                            : choices_of(entries));
@@ -45,14 +51,14 @@ std::vector<Choices> guesses(const Question& drawn, bool is_old) {
   return all;
 }
 
-// Logs, and what is said of their servers.
-Question draw(const Kind& kind,
-              bool is_old,
-              bool has_trick,
-              std::mt19937& random) {
-  Question drawn{.logs = draw_logs(kind, has_trick && !is_old, random),
+// Returns random logs and conditions. `is_old` selects the first edition.
+Question random_earlier_question(const Kind& kind,
+                                 bool is_old,
+                                 bool has_trick,
+                                 std::mt19937& random) {
+  Question drawn{.logs = random_logs(kind, has_trick && !is_old, random),
                  .asks = kind.asks};
-  // Sometimes, too few are up.
+  // In the second edition, sometimes too few servers are up.
   const bool is_plain = kind.asks == Asks::kLead && kind.chapter == 6;
   const std::size_t down =
       is_old || !is_plain ? kind.down : random() % (kind.down == 0 ? 3 : 4);
@@ -69,10 +75,10 @@ Quiz earlier_quiz(unsigned level, unsigned seed) {
   const bool by_length = random() % 2 == 0;
   const std::string wanted = random() % 2 == 0 ? "Yes" : "No";
   const bool is_often = random() % 4 > 0;
-  // Then no rule of thumb is right.
+  // A question with a trick must defeat the rules of thumb.
   const bool needs_trick = is_old ? is_often : wanted == "Yes";
   const bool is_safe = kind.asks == Asks::kSafe ||
-                       kind.asks == Asks::kExecuted ||
+                       kind.asks == Asks::kApplied ||
                        kind.asks == Asks::kCommitIndex;
   const auto is_guessed = [&](const Question& drawn, const Choices& right) {
     if (drawn.asks == Asks::kLead)
@@ -82,26 +88,28 @@ Quiz earlier_quiz(unsigned level, unsigned seed) {
     return std::ranges::any_of(
         wrong, [&](const Choices& one) { return are_same(one, right); });
   };
-  // Of servers, each number is right as often as the others.
+  // If the choices are servers, each number of correct ones is equally likely.
   const bool is_counted =
-      !is_old && (kind.asks == Asks::kLead || kind.asks == Asks::kCommits);
+      !is_old && (kind.asks == Asks::kLead || kind.asks == Asks::kCommitsNew);
   const std::size_t most = kind.asks == Asks::kLead ? kind.servers : 1;
   const std::size_t count = is_counted ? random() % (most + 1) : 0;
   for (int tries = 1;; ++tries) {
-    const Question drawn = draw(kind, is_old, needs_trick && is_safe, random);
-    if (needs_trick && drawn.asks == Asks::kExecuted) {
-      // What isn't safe was not executed, and that is known at once.
+    const Question drawn =
+        random_earlier_question(kind, is_old, needs_trick && is_safe, random);
+    if (needs_trick && drawn.asks == Asks::kApplied) {
+      // An unsafe entry was never applied, and safety is much faster to decide.
       Question safe = drawn;
       safe.asks = Asks::kSafe;
       const Choices right = choices_of(answer_to(safe).entries);
       if (is_guessed(safe, right) && tries < kTriesMax) continue;
     }
-    Quiz quiz = pose(kind, drawn);
-    if (!is_sound(quiz)) continue;
+    Quiz quiz = make_quiz(kind, drawn);
+    if (!is_valid_quiz(quiz)) continue;
     const Choices& right = quiz.right;
     bool is_good = true;
     const bool has_empty = std::ranges::count(drawn.logs, Terms()) > 0;
-    if (drawn.asks == Asks::kArise)  // An empty log says nothing.
+    // Whether some log is empty must not give the answer away.
+    if (drawn.asks == Asks::kArise)
       is_good = right.front() == wanted &&
                 (is_old || has_empty == by_length || tries > kTriesMax / 2);
     else if (is_counted)

@@ -1,12 +1,14 @@
-// The questions of the quiz's first two editions, for the links and the printed
-// sheets that name them. Simple rules of thumb answer many of these.
+// Generates the questions of the quiz's first two editions, so that old links
+// and printed sheets keep their questions. Simple rules of thumb answer many of
+// these, unlike those of quiz.cc.
 #pragma once
 
 #include "learn/ask/quiz.h"
 
 namespace raft {
 
-// Of the first edition for seeds up to kOldSeeds, else of the second.
+// Returns a question of the first edition for seeds up to kOldSeeds, and
+// otherwise of the second edition.
 Quiz earlier_quiz(unsigned level, unsigned seed);
 
 }  // namespace raft

@@ -1,3 +1,5 @@
+// Decides and explains elections and commits: see election.h. A story is a
+// sequence of terms that demonstrates an answer.
 #include "learn/ask/election.h"
 
 #include <algorithm>
@@ -8,6 +10,7 @@
 namespace raft {
 namespace {
 
+// Returns what the voter has that makes it reject the candidate.
 std::string reason_against(const Terms& candidate, const Terms& voter) {
   if (last_term(voter) > last_term(candidate))
     return "a later last term (§5.4.1)";
@@ -15,8 +18,8 @@ std::string reason_against(const Terms& candidate, const Terms& voter) {
                                          : "another reason to refuse";
 }
 
-// True if messages come from one to the other.
-bool reach(const Question& question, NodeId one, NodeId other) {
+// True if both servers are up, and on the same side of any partition.
+bool can_reach(const Question& question, NodeId one, NodeId other) {
   return !question.down.contains(one) && !question.down.contains(other) &&
          question.apart.contains(one) == question.apart.contains(other);
 }
@@ -29,7 +32,7 @@ Term last_term(const Logs& logs) {
   return last;
 }
 
-NodeId best_of(const Logs& logs) {
+NodeId most_up_to_date(const Logs& logs) {
   const auto best = std::ranges::max_element(logs, {}, [](const Terms& log) {
     return std::pair(last_term(log), log.size());
   });
@@ -52,13 +55,18 @@ Answer election(const Question& question, NodeId candidate, bool is_in_story) {
   const Logs& logs = question.logs;
   const Terms& log = logs[candidate - 1];
   std::set<NodeId> all, voters;
-  std::map<std::string, std::set<NodeId>> others;
+  std::map<std::string, std::set<NodeId>>
+      rejecters;  // by their reason to reject
   for (NodeId id = 1; id <= logs.size(); ++id) {
     all.insert(id);
-    if (!reach(question, id, candidate)) continue;
+    if (!can_reach(question, id, candidate)) continue;
     const bool votes =
         id == candidate || AskedCore(logs.size()).votes(logs[id - 1], log);
-    (votes ? voters : others[reason_against(log, logs[id - 1])]).insert(id);
+    if (votes) {
+      voters.insert(id);
+    } else {
+      rejecters[reason_against(log, logs[id - 1])].insert(id);
+    }
   }
   const auto groups =
       question.members.empty() ? std::vector{all} : question.members;
@@ -91,34 +99,36 @@ Answer election(const Question& question, NodeId candidate, bool is_in_story) {
            names_of(followers) + " (§5.4.1)";
   }
   why += ".";
-  for (const auto& [reason, ids] : others) why += " " + have(ids, reason) + ".";
+  for (const auto& [reason, ids] : rejecters)
+    why += " " + have(ids, reason) + ".";
   if (groups.size() > 1 && !is_in_story)
     why += " Joint consensus needs a majority of both (§6).";
   return {.answer = is_won ? "Yes." : "No.", .why = why, .servers = voters};
 }
 
-Answer told(Question question, Story story) {
+Answer narrate(Question question, Story story) {
   Answer answer{.answer = "Yes.", .begin = question.logs};
-  std::size_t executed = 0;
-  for (Chapter& chapter : story) {
-    chapter.text = election(question, chapter.leader, true).why + " " +
-                   name_of(chapter.leader) + " leads.";
-    if (chapter.executed.size() > executed) {
-      executed = chapter.executed.size();
-      chapter.text += " Entry " + std::to_string(executed) + " is committed.";
+  std::size_t applied = 0;
+  for (StoryStep& step : story) {
+    step.text = election(question, step.leader, true).why + " " +
+                name_of(step.leader) + " leads.";
+    if (step.applied.size() > applied) {
+      applied = step.applied.size();
+      step.text += " Entry " + std::to_string(applied) + " is committed.";
     }
-    question.logs = chapter.logs;
+    question.logs = step.logs;
   }
   answer.story = std::move(story);
   return answer;
 }
 
-Answer commits(const Question& question, NodeId leader) {
+Answer can_commit_new_entry(const Question& question, NodeId leader) {
   const Logs& logs = question.logs;
   std::size_t reached = 0;
   for (NodeId id = 1; id <= logs.size(); ++id)
-    reached += reach(question, id, leader);
-  // Whoever led a later term had votes of a majority, so also of this one.
+    reached += can_reach(question, id, leader);
+  // The leader of a later term had a majority, which overlaps any majority that
+  // this leader reaches.
   Term latest = last_term(logs);
   for (const auto& [other, term] : question.leads)
     latest = std::max(latest, term);
@@ -138,7 +148,7 @@ Answer commits(const Question& question, NodeId leader) {
                : "a majority (§5.3).")};
 }
 
-Answer counts(const Question& question) {
+Answer can_commit_now(const Question& question) {
   const auto& [leader, term] = *question.leads.begin();
   const EntryId& entry = question.entry;
   Terms log = question.logs[leader - 1];
@@ -150,35 +160,38 @@ Answer counts(const Question& question) {
       matches.push_back(
           Index(std::ranges::mismatch(log, other).in1 - log.begin()));
   }
-  // The core's leader begins with an entry of its own.
+  // A RaftNode appends a no-op when it becomes the leader.
   if (last_term(log) < term) log.push_back(term);
   const AskedCore core(question.logs.size());
-  bool is_so = has_it && core.committed(log, stored, matches) >= entry.index;
-  const bool is_over = is_so && last_term(question.logs) > term;
-  if (is_over) {  // The copies count if this leader has made them.
+  bool is_true = has_it && core.committed(log, stored, matches) >= entry.index;
+  const bool is_over = is_true && last_term(question.logs) > term;
+  // A later term exists, so the replicas count only if this leader could have
+  // made them before that term.
+  if (is_over) {
     Question own = question;
     const Index first = Index(std::ranges::find(log, term) - log.begin()) + 1;
     own.entry = {std::max(entry.index, first), term};
     const Answer history = history_of(own);
     if (!history.error.empty()) return history;
-    is_so = history.is_yes();
+    is_true = history.is_yes();
   }
   const std::set<NodeId> holders = holders_of(entry, question.logs);
   const std::string own = "an entry of term " + std::to_string(term);
   return {
-      .answer = is_so ? "Yes." : "No.",
-      .why = have(holders, "it") +
-             (is_so ? ", and a majority has " + own +
-                          ", which also commits all entries before it (§5.4.2)."
-              : is_over ? ". But a majority has voted in a later term, "
-                          "and rejects the requests of " +
-                              name_of(leader) + " (§5.1)."
-              : core.wins(holders.size())
-                  ? ", a majority. But no majority has " + own + ", and " +
-                        name_of(leader) +
-                        " may not commit entries of older terms by counting "
-                        "replicas (§5.4.2)."
-                  : ", not a majority (§5.3).")};
+      .answer = is_true ? "Yes." : "No.",
+      .why =
+          have(holders, "it") +
+          (is_true ? ", and a majority has " + own +
+                         ", which also commits all entries before it (§5.4.2)."
+           : is_over ? ". But a majority has voted in a later term, "
+                       "and rejects the requests of " +
+                           name_of(leader) + " (§5.1)."
+           : core.wins(holders.size())
+               ? ", a majority. But no majority has " + own + ", and " +
+                     name_of(leader) +
+                     " may not commit entries of older terms by counting "
+                     "replicas (§5.4.2)."
+               : ", not a majority (§5.3).")};
 }
 
 }  // namespace raft

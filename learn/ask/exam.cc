@@ -1,3 +1,4 @@
+// Formats questions of the quiz as printable HTML sheets: see exam.h.
 #include "learn/ask/exam.h"
 
 #include <algorithm>
@@ -25,10 +26,14 @@ constexpr const char* kSheet =
     "\"entry 2 of term 3\" has index 2. Messages may be lost, and servers may "
     "crash. Tick all that apply";
 
-// Which kinds a sheet asks. A short one has the first of them.
+// The order of the levels on a sheet. A short sheet has only the first few.
 constexpr unsigned kLevelsInOrder[kLevels] = {
     1, 4, 3, 5, 6, 11, 7, 12, 8, 10, 13, 2, 9};
-constexpr unsigned kSheetsHeard = 10;
+constexpr unsigned kSheetsPerReport = 10;
+// The third edition reuses the seeds of the second, whose sheets have numbers
+// that are lower by this much.
+constexpr unsigned kThirdEditionOffset = 4'000'000;
+constexpr unsigned kSeedsPerSheet = 1000;
 
 std::string table_of(const Question& drawn) {
   std::size_t longest = 0;
@@ -47,7 +52,7 @@ std::string table_of(const Question& drawn) {
   return table + "</table>\n";
 }
 
-// A question and its choices, or its answer.
+// Returns the HTML of a question's logs and choices, or of its answer.
 std::string text_of(const Quiz& quiz, bool is_answer) {
   const auto words_of = [](std::string choice) {  // "2/3" is entry 2 of term 3.
     const std::size_t slash = choice.find('/');
@@ -70,14 +75,14 @@ std::string text_of(const Quiz& quiz, bool is_answer) {
 
 }  // namespace
 
-std::string text_of(const Exam& exam, const Listener& listener) {
+std::string text_of(const Exam& exam, const ProgressListener& listener) {
   std::string text = kHead;
   for (unsigned i = 0; i < exam.students; ++i) {
     const unsigned sheet = exam.seed + i;
-    const bool is_old = sheet <= kOldSeeds / 1000;
-    // The third edition uses the seeds of the second one again.
+    const bool is_old = sheet <= kOldSeeds / kSeedsPerSheet;
     const bool is_current = sheet >= kFirstSheet;
-    const unsigned seed = 1000 * (is_current ? sheet - 4'000'000 : sheet);
+    const unsigned seed =
+        kSeedsPerSheet * (is_current ? sheet - kThirdEditionOffset : sheet);
     text += "<section><h1>Raft, sheet " + std::to_string(sheet);
     if (exam.has_answers)
       text += ": answers</h1>\n";
@@ -92,7 +97,7 @@ std::string text_of(const Exam& exam, const Listener& listener) {
               "</div>\n";
     }
     text += "</section>\n";
-    if ((i + 1) % kSheetsHeard == 0 && listener) {
+    if ((i + 1) % kSheetsPerReport == 0 && listener) {
       listener("Sheet " + std::to_string(i + 1) + " of " +
                std::to_string(exam.students));
     }

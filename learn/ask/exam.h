@@ -1,5 +1,6 @@
-// Questions of the quiz on paper: a web page for print, with a sheet for each
-// student, or with their answers. The same numbers make the same page, always.
+// Makes a printable exam from the questions of the quiz (quiz.h): a web page
+// with a sheet for each student, or with the answers. The same Exam always
+// gives the same page.
 #pragma once
 
 #include <string>
@@ -18,6 +19,7 @@ struct Exam {
   bool has_answers = false;
 };
 
-std::string text_of(const Exam& exam, const Listener& listener = {});
+// Returns the HTML. `listener` gets a message after every ten sheets.
+std::string text_of(const Exam& exam, const ProgressListener& listener = {});
 
 }  // namespace raft

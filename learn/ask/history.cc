@@ -1,3 +1,6 @@
+// Searches for a history of terms that leads to a question's logs: see
+// history.h. A story is such a history, and a TermSpec describes one term to
+// search (search.h).
 #include "learn/ask/history.h"
 
 #include <algorithm>
@@ -12,14 +15,14 @@ namespace {
 constexpr std::size_t kFewStates = 500;
 constexpr std::size_t kAllStates = SIZE_MAX;
 
-// How the terms went that the logs tell of. A leader may also have left no
-// entry of its own, and have copied older ones: there is room for two such
-// leaders after each term.
-std::vector<Reign> reigns_in(const Question& question) {
-  std::map<Term, Reign> all;
+// Returns the terms to search: those that the logs and the leaders reveal. A
+// leader may also have replicated older entries, and left none of its own. So
+// two optional terms follow each known one.
+std::vector<TermSpec> terms_to_search(const Question& question) {
+  std::map<Term, TermSpec> all;
   const auto add = [&](Term term, const Terms& log) {
     for (Term later : {term + 1, term + 2})
-      all.try_emplace(later, Reign{.term = later, .is_optional = true});
+      all.try_emplace(later, TermSpec{.term = later, .is_optional = true});
     const auto entries = std::max<std::size_t>(
         1, static_cast<std::size_t>(std::ranges::count(log, term)));
     all[term] = {
@@ -32,44 +35,46 @@ std::vector<Reign> reigns_in(const Question& question) {
   }
   for (const auto& [leader, term] : question.leads)
     add(term, question.logs[leader - 1]);
-  std::vector<Reign> reigns;
-  for (const auto& [term, reign] : all) reigns.push_back(reign);
-  return reigns;
+  std::vector<TermSpec> specs;
+  for (const auto& [term, spec] : all) specs.push_back(spec);
+  return specs;
 }
 
-// After the term: logs that nobody could have got later. That is, no later
-// leader had so much, and no other log that is drawn has more.
+// Returns the logs that must exist at the end of `term`, because no server
+// could get them later: they are not a prefix of a later leader's log, nor of
+// another log in the question.
 std::vector<Terms> needed_after(Term term,
                                 const Logs& logs,
-                                const std::vector<Reign>& reigns) {
+                                const std::vector<TermSpec>& specs) {
   std::set<Terms> needed(logs.begin(), logs.end());
   std::erase_if(needed, [&](const Terms& log) {
     const auto has_more = [&](const Terms& other) {
       return other != log && begins_with(other, log);
     };
-    const auto comes_later = [&](const Reign& reign) {
-      return reign.term > term && reign.log && begins_with(*reign.log, log);
+    const auto comes_later = [&](const TermSpec& spec) {
+      return spec.term > term && spec.log && begins_with(*spec.log, log);
     };
     return log.empty() || log.back() > term ||
            std::ranges::any_of(logs, has_more) ||
-           std::ranges::any_of(reigns, comes_later);
+           std::ranges::any_of(specs, comes_later);
   });
   return {needed.begin(), needed.end()};
 }
 
-// Why no majority votes for the term's leader, if each server had the older
-// entries of its log by then. Empty if a majority does.
-std::string why_not_elected(const Question& question, const Reign& reign) {
-  if (!reign.log) return "";
+// Explains why no majority can vote for the term's leader, assuming that each
+// server already had the older entries of its log. Returns "" if a majority
+// can.
+std::string why_not_elected(const Question& question, const TermSpec& spec) {
+  if (!spec.log) return "";
   const Logs& logs = question.logs;
   const AskedCore core(logs.size());
   std::set<NodeId> ahead, absent;
   for (NodeId id = 1; id <= logs.size(); ++id) {
     const Terms& log = logs[id - 1];
-    const Terms older(log.begin(), std::ranges::lower_bound(log, reign.term));
-    if (!core.votes(older, *reign.log))
+    const Terms older(log.begin(), std::ranges::lower_bound(log, spec.term));
+    if (!core.votes(older, *spec.log))
       ahead.insert(id);
-    else if (question.leads.contains(id) && question.leads.at(id) < reign.term)
+    else if (question.leads.contains(id) && question.leads.at(id) < spec.term)
       absent.insert(id);
   }
   if (core.wins(logs.size() - ahead.size() - absent.size())) return "";
@@ -78,8 +83,8 @@ std::string why_not_elected(const Question& question, const Reign& reign) {
     reasons.push_back(have(ahead, "a more up-to-date log from earlier terms"));
   for (NodeId id : absent)
     reasons.push_back(name_of(id) + " still leads an earlier term");
-  const std::size_t size = reign.log->size();
-  return "The leader of term " + std::to_string(reign.term) + " began with " +
+  const std::size_t size = spec.log->size();
+  return "The leader of term " + std::to_string(spec.term) + " began with " +
          (size == 0   ? "an empty log"
           : size == 1 ? "one entry"
                       : std::to_string(size) + " entries") +
@@ -87,84 +92,86 @@ std::string why_not_elected(const Question& question, const Reign& reign) {
          ". So no majority can have voted for it (§5.4.1).";
 }
 
-// Gives the servers of a story the names that they have in the drawing.
+// Permutes the servers of a story so that it ends with exactly `logs`.
 void rename(Story& story, const Logs& logs) {
   for (std::size_t to = 0; to < logs.size(); ++to) {
     std::size_t from = to;
     while (story.back().logs[from] != logs[to]) ++from;
-    for (Chapter& chapter : story) {
-      std::swap(chapter.logs[from], chapter.logs[to]);
-      if (chapter.leader == from + 1)
-        chapter.leader = to + 1;
-      else if (chapter.leader == to + 1)
-        chapter.leader = from + 1;
+    for (StoryStep& step : story) {
+      std::swap(step.logs[from], step.logs[to]);
+      if (step.leader == from + 1)
+        step.leader = to + 1;
+      else if (step.leader == to + 1)
+        step.leader = from + 1;
     }
   }
 }
 
-std::string who_committed(const EntryId& executed, const Story& story) {
-  const Chapter& chapter =
-      *std::ranges::find_if(story, [&](const Chapter& one) {
-        return one.executed.size() >= executed.index;
+std::string who_committed(const EntryId& applied, const Story& story) {
+  const StoryStep& step =
+      *std::ranges::find_if(story, [&](const StoryStep& one) {
+        return one.applied.size() >= applied.index;
       });
-  return name_of(chapter.leader) + " may have committed it in term " +
-         std::to_string(chapter.term) + ", when " +
-         names_of(holders_of(executed, chapter.logs)) + " had it" +
-         (chapter.term == executed.term
+  return name_of(step.leader) + " may have committed it in term " +
+         std::to_string(step.term) + ", when " +
+         names_of(holders_of(applied, step.logs)) + " had it" +
+         (step.term == applied.term
               ? " (§5.3)."
               : ", and a majority had an entry of that term (§5.4.2).");
 }
 
-// A "No." has no reason yet.
-Answer find_history(const Question& question, const Listener& listener) {
+// Searches for a history. Unlike history_of(), it does not explain a "No.".
+Answer find_history(const Question& question,
+                    const ProgressListener& listener) {
   const Logs& logs = question.logs;
-  const EntryId& executed = question.entry;
-  Question founded = question;
-  founded.logs.assign(logs.size(), {});
-  std::vector<Reign> reigns = reigns_in(question);
-  if (reigns.empty()) return told(founded, {});
-  // A server is of use with a log that is drawn, or with which a leader begins.
+  const EntryId& applied = question.entry;
+  Question new_cluster = question;
+  new_cluster.logs.assign(logs.size(), {});
+  std::vector<TermSpec> specs = terms_to_search(question);
+  if (specs.empty()) return narrate(new_cluster, {});
+  // A server's log matters only if it is in the question, or a leader starts
+  // with it.
   std::set<Terms> useful(logs.begin(), logs.end());
-  for (Reign& reign : reigns) {
-    if (reign.log) useful.insert(*reign.log);
-    reign.needed = needed_after(reign.term, logs, reigns);
+  for (TermSpec& spec : specs) {
+    if (spec.log) useful.insert(*spec.log);
+    spec.needed = needed_after(spec.term, logs, specs);
     for (const auto& [leader, term] : question.leads) {
-      if (term >= reign.term) continue;
-      reign.absent.push_back(logs[leader - 1]);
-      reign.commits = question.asks != Asks::kCounts;
+      if (term >= spec.term) continue;
+      spec.absent.push_back(logs[leader - 1]);
+      spec.commits = question.asks != Asks::kCommitsNow;
     }
   }
-  Term last = 0;  // that somebody is said to lead
+  Term last = 0;  // the latest term of a leader that the question names
   for (const auto& [leader, term] : question.leads) last = std::max(last, term);
-  if (last >= last_term(logs))  // So nobody has led since.
-    std::erase_if(reigns, [&](const Reign& one) { return one.term > last; });
-  Terms done;
+  if (last >= last_term(logs))  // No later leader has existed.
+    std::erase_if(specs, [&](const TermSpec& one) { return one.term > last; });
+  Terms applied_prefix;  // the log up to the entry that must have been applied
   for (const Terms& log : logs) {
-    if (has_entry(log, executed)) done = log;
+    if (has_entry(log, applied)) applied_prefix = log;
   }
-  done.resize(executed.index);
-  // Mostly, a few states of each term are enough to find a history.
+  applied_prefix.resize(applied.index);
+  // A few states for each term are usually enough to find a history.
   for (const std::size_t states_max : {kFewStates, kAllStates}) {
     Search search(
-        founded.logs,
-        {.executed = executed.index,
+        new_cluster.logs,
+        {.applied = applied.index,
          .is_kept = [&](const Terms& log) { return useful.contains(log); },
          .listener = listener});
-    for (const Reign& reign : reigns) {
+    for (const TermSpec& spec : specs) {
       const std::size_t before = search.size();
-      search.play(reign, states_max);
+      search.play(spec, states_max);
       if (search.has_given_up())
         return {.error =
                     "The search takes too long. Draw fewer servers, or shorter "
                     "logs."};
-      if (search.size() == before && !reign.is_optional) break;
-      const std::size_t found = search.find(logs, done);
-      if (found == search.size() || reign.term < last) continue;
+      if (search.size() == before && !spec.is_optional) break;
+      const std::size_t found = search.find(logs, applied_prefix);
+      if (found == search.size() || spec.term < last) continue;
       Story story = search.story(found);
       rename(story, logs);
-      Answer answer = told(founded, std::move(story));
-      answer.why = executed.index > 0
-                       ? who_committed(executed, answer.story)
+      Answer answer = narrate(new_cluster, std::move(story));
+      answer.why = applied.index > 0
+                       ? who_committed(applied, answer.story)
                        : "Each leader gets a majority of votes, and crashes "
                          "before more of its log is replicated (§5.2).";
       return answer;
@@ -173,7 +180,7 @@ Answer find_history(const Question& question, const Listener& listener) {
   return {.answer = "No."};
 }
 
-// The question as if nobody had won the term.
+// Changes the question as if no server had won the term.
 void remove_term(Question& question, Term term) {
   for (Terms& log : question.logs)
     log.erase(std::ranges::find(log, term), log.end());
@@ -181,23 +188,24 @@ void remove_term(Question& question, Term term) {
                 [&](const auto& leader) { return leader.second == term; });
 }
 
-// Why the logs can't arise. Logs in which every leader has a majority do arise.
+// Explains why the logs can't arise. They do if every leader has a majority.
 // A leader that seems to lack one may have had it, because its voters got their
 // older entries later. So this names the first such leader whose election the
 // search rules out, also without the ones that follow it.
-std::string why_impossible(Question question, const Listener& listener) {
+std::string why_impossible(Question question,
+                           const ProgressListener& listener) {
   std::string why = "No history leads to these logs.";
   const Question asked = question;
-  const std::vector<Reign> reigns = reigns_in(asked);
+  const std::vector<TermSpec> specs = terms_to_search(asked);
   Term blamed = 0;
-  for (auto reign = reigns.rbegin(); reign != reigns.rend(); ++reign) {
-    const std::string reason = why_not_elected(asked, *reign);
+  for (auto spec = specs.rbegin(); spec != specs.rend(); ++spec) {
+    const std::string reason = why_not_elected(asked, *spec);
     if (reason.empty()) continue;
     if (blamed > 0) {
       remove_term(question, blamed);
       if (find_history(question, listener).answer != "No.") break;
     }
-    blamed = reign->term;
+    blamed = spec->term;
     why = reason;
   }
   return why;
@@ -205,7 +213,7 @@ std::string why_impossible(Question question, const Listener& listener) {
 
 }  // namespace
 
-Answer history_of(const Question& question, const Listener& listener) {
+Answer history_of(const Question& question, const ProgressListener& listener) {
   Answer answer = find_history(question, listener);
   if (answer.answer != "No.") return answer;
   Question logs_only = question;
@@ -235,7 +243,8 @@ std::string contradiction_in(const Question& question) {
       }
     }
   }
-  std::map<Term, Terms> before;  // the first entry of the term
+  // For each term, the log before its first entry.
+  std::map<Term, Terms> before;
   for (const Terms& log : logs) {
     if (!std::ranges::is_sorted(log)) {
       return "Terms never decrease along a log: a leader only "

@@ -1,4 +1,5 @@
-// How some servers can have got their logs, since they were founded.
+// Searches for a history that leads from a new cluster to the logs of a
+// question.
 #pragma once
 
 #include <string>
@@ -7,11 +8,12 @@
 
 namespace raft {
 
-// Whether the question's logs can arise; and if it has an entry, whether a
-// server can have executed that by then.
-Answer history_of(const Question& question, const Listener& listener = {});
+// Answers whether the question's logs can arise. If the question names an
+// entry, a server must also have applied that entry in the same history.
+Answer history_of(const Question& question,
+                  const ProgressListener& listener = {});
 
-// Why they can't, if that can be seen at once.
+// Returns why the logs can't arise, if that is clear without a search; else "".
 std::string contradiction_in(const Question& question);
 
 }  // namespace raft

@@ -1,3 +1,4 @@
+// Converts answers and quiz questions to JSON. page.h lists the fields.
 #include "learn/ask/page.h"
 
 #include <algorithm>
@@ -15,7 +16,7 @@ std::string json_of(Term term) {
   return std::to_string(term);
 }
 
-// REQUIRES: it has no quote.
+// REQUIRES: the word needs no escaping.
 std::string json_of(const std::string& word) {
   return '"' + word + '"';
 }
@@ -47,8 +48,8 @@ void add(JsonWriter& json, const Answer& answer) {
     return;
   }
   std::vector<JsonWriter> lines, story;
-  // The cluster that plays it has no joint configuration, and nobody is cut
-  // off.
+  // The page can play a server's election in a simulated cluster, but only
+  // without a joint configuration, a partition or an earlier leader.
   const Question& asked = answer.asked;
   const bool is_played = asked.members.empty() && asked.apart.empty() &&
                          asked.after == kNoNode && asked.asks <= Asks::kWhatIf;
@@ -59,12 +60,12 @@ void add(JsonWriter& json, const Answer& answer) {
             .add("is_yes", part.is_yes())
             .add("server", is_played ? part.asked.server : kNoNode));
   }
-  for (const Chapter& chapter : answer.story) {
+  for (const StoryStep& step : answer.story) {
     story.push_back(JsonWriter()
-                        .add("term", chapter.term)
-                        .add("leader", chapter.leader)
-                        .add("text", chapter.text)
-                        .add_json("logs", json_of(chapter.logs)));
+                        .add("term", step.term)
+                        .add("leader", step.leader)
+                        .add("text", step.text)
+                        .add_json("logs", json_of(step.logs)));
   }
   json.add("answer", answer.answer)
       .add("why", answer.why)
@@ -80,7 +81,8 @@ std::string quiz_page(const std::string& text) {
   std::istringstream numbers(text.substr(0, colon).substr(5));
   unsigned level = 0, seed = 0, edition = kEdition;
   numbers >> level >> seed >> edition;
-  // The page has a question judged after it has asked for it.
+  // The page first asks for a question, and then has it graded. So this caches
+  // the latest one.
   static std::optional<std::string> latest;
   static Quiz quiz;
   if (std::exchange(latest, numbers.str()) != numbers.str())
@@ -106,7 +108,8 @@ std::string quiz_page(const std::string& text) {
 
 }  // namespace
 
-std::string page_answer(const std::string& text, const Listener& listener) {
+std::string page_answer(const std::string& text,
+                        const ProgressListener& listener) {
   if (text.starts_with("quiz ")) return quiz_page(text);
   JsonWriter json;
   add(json, answer_to(text, listener));

@@ -1,4 +1,4 @@
-// The questions, as a web page asks them: text in, JSON out.
+// The interface for the web page in book/ask/: text in, JSON out.
 #pragma once
 
 #include <string>
@@ -7,27 +7,31 @@
 
 namespace raft {
 
-// What answer_to() says:
+// Returns a JSON object. Not thread-safe. There are three kinds of `text`.
 //
-//   logs, question                  the question, as it was read
-//   down, apart, leads, after, members   what is said before it: question.h
-//   error                           if it was not understood; then no more
-//   answer, why                     in a few words, and in a sentence
-//   lines: [{text, is_yes, server}]
-//   begin, story: [{term, leader, text, logs}]
+// A question, as answer_to() reads it, gets these fields:
 //
-// Not thread-safe. A text "quiz 3 42" asks the learner, at level 3, by the
-// seed 42. A third number names an earlier edition, see quiz.h:
+//   logs, question     the question, as it was understood
+//   down, apart, leads, after, members   its conditions: see question.h
+//   error              the reason, if there is no answer; nothing follows then
+//   answer, why        the answer in a few words, and its explanation
+//   lines              [{text, is_yes, server}] for each server or entry
+//   begin, story       the first logs, and [{term, leader, text, logs}]
 //
-//   logs, question, down...
+// "quiz 3 42" gets the quiz question of level 3 and seed 42. An optional third
+// number selects an earlier edition (quiz.h):
+//
+//   logs, question, and the conditions
 //   chapter, hint
-//   choices                         "S1", "2/3" (entry 2 of term 3), "Yes"
+//   choices            such as "S1", "2/3" (entry 2 of term 3), or "Yes"
 //
-// "quiz 3 42: S1 S3" judges what he has chosen, perhaps nothing:
+// "quiz 3 42: S1 S3" grades the learner's choices, which may be none:
 //
-//   is_right, right: ["S1"]         the right choices
-//   mistakes                        so many of the lines are about them
-//   logs, question, answer...       what proves it, for each choice
-std::string page_answer(const std::string& text, const Listener& listener = {});
+//   is_right
+//   right              the correct choices
+//   mistakes           the number of leading `lines` that explain a mistake
+//   and the fields of a question, with the explanation of the choices
+std::string page_answer(const std::string& text,
+                        const ProgressListener& listener = {});
 
 }  // namespace raft

@@ -1,3 +1,4 @@
+// Puts questions and answers into English: see question.h.
 #include "learn/ask/question.h"
 
 #include <utility>
@@ -5,13 +6,13 @@
 namespace raft {
 namespace {
 
-// How a question is asked about one server or entry, and about all; and what
-// may be said before it. "%" is the server or entry, and "#" who leads.
+// The wording of one type of question. "%" stands for the server or entry, and
+// "#" for the leader.
 struct Text {
-  const char* one = "";
-  const char* all = "";
-  const char* conditions = "";
-  const char* yes = "";  // what the answer says of an entry
+  const char* one = "";  // the question about one server or entry
+  const char* all = "";  // the question about all of them
+  const char* conditions = "";  // the conditions that it allows
+  const char* yes = "";  // the predicate of an entry whose answer is yes
   const char* no = "";
 };
 
@@ -56,6 +57,7 @@ void replace(std::string& text, char sign, const std::string& word) {
   if (at < text.size()) text.replace(at, 1, word);
 }
 
+// Returns the sentences that state the question's conditions.
 std::string conditions_of(const Question& question) {
   const auto said_of = [](const std::set<NodeId>& ids, const char* what) {
     return ids.empty() ? ""
@@ -82,7 +84,7 @@ bool needs_server(Asks asks) {
   return *kTexts[static_cast<std::size_t>(asks)].all == '\0';
 }
 
-bool has_answer_after(Asks asks, const std::string& condition) {
+bool allows_condition(Asks asks, const std::string& condition) {
   const std::string all = kTexts[static_cast<std::size_t>(asks)].conditions;
   return all.find(condition) != std::string::npos;
 }
@@ -118,7 +120,7 @@ std::string what_can_be_asked() {
   for (std::size_t i = 0; i <= static_cast<std::size_t>(Asks::kWrong); ++i) {
     Question example{.asks = Asks(i), .entry = {2, 1}};
     if (needs_server(example.asks)) example.server = 2;
-    if (example.asks == Asks::kCounts) example.leads = {{1, 4}};
+    if (example.asks == Asks::kCommitsNow) example.leads = {{1, 4}};
     text += "\n  " + text_of(example);
   }
   return text +

@@ -1,5 +1,5 @@
-// What somebody asks about the logs of some servers, which are called S1, S2
-// and so on.
+// A question about the logs of the servers S1, S2 and so on, and its conversion
+// from and to English.
 #pragma once
 
 #include <map>
@@ -11,74 +11,81 @@
 
 namespace raft {
 
+// The types of questions. Some code compares them, so their order matters.
 enum class Asks {
   kLead,  // Who can lead next?
   kVote,  // Who votes for S3?
   kWhatIf,  // What if S3 leads?
-  kCommits,  // Who can commit a new entry?
-  kLost,  // Can it be lost?
-  kSafe,  // The same, and "yes" is a "no".
-  kExecuted,  // Can a server have executed it already?
-  kAnswered,  // So can its client have heard of that?
-  kCommitted,  // Can it still be committed?
-  kCounts,  // Can a leader commit it now?
-  kCommitIndex,  // How high can that of S1 be?
+  kCommitsNew,  // Who can commit a new entry?
+  kLost,  // Can an entry be lost?
+  kSafe,  // Is an entry safe? This is the opposite of kLost.
+  kApplied,  // Could a server already have applied an entry?
+  kAcknowledged,  // Could an entry's client already have a response?
+  kCommittable,  // Can an entry still be committed?
+  kCommitsNow,  // Can a leader commit an entry now?
+  kCommitIndex,  // What is the highest possible commit index of S1?
   kArise,  // Can these logs arise?
   kWrong,  // What can go wrong?
 };
 
-// Only these depend on who is down: he may have been up before, or come back.
+// Only these questions depend on which servers are down. The others concern the
+// past or the future, when such a server may be up.
 inline bool is_about_servers(Asks asks) {
-  return asks <= Asks::kCommits;
+  return asks <= Asks::kCommitsNew;
 }
 
 inline bool is_about_entries(Asks asks) {
-  return asks >= Asks::kLost && asks <= Asks::kCounts;
+  return asks >= Asks::kLost && asks <= Asks::kCommitsNow;
 }
 
+// The fields from `down` to `after` are the question's conditions.
 struct Question {
   Logs logs = {};
   std::set<NodeId> down = {};
-  std::set<NodeId> apart = {};  // Only these reach each other, as do the rest.
-  // Of each of these, a leader needs a majority: of the old and of the new
-  // members while they change (§6). Empty: of all servers.
+  std::set<NodeId> apart = {};  // one side of a network partition, if any
+  // The old and the new members during a membership change. A leader needs a
+  // majority of each (§6). If this is empty, all servers are members.
   std::vector<std::set<NodeId>> members = {};
-  std::map<NodeId, Term> leads = {};  // who leads which term now
-  NodeId after = kNoNode;  // who has led before that happens
+  std::map<NodeId, Term> leads = {};  // the current leaders, and their terms
+  NodeId after = kNoNode;  // a server that leads first: "After S3 has led"
   Asks asks = Asks::kLead;
-  NodeId server = kNoNode;  // that is asked about, or whose entries; or any
-  EntryId entry = {};  // 0: any index, any term
+  // The server that the question is about, or whose entries it is about.
+  // kNoNode means all servers.
+  NodeId server = kNoNode;
+  EntryId entry = {};  // an index or term of 0 matches any
 
-  // What it asks about, each once. With index and term, it is one entry.
+  // Returns the distinct entries that match `server` and `entry`, in order.
   std::vector<EntryId> entries() const;
 };
 
-// Reads a question with its logs: "S1: 1 1 2  S2: 1 3  S2 is down. Can S1 win?"
-// Returns what is wrong with it, or not clear; else an empty text.
+// Parses a question and its logs: "S1: 1 1 2  S2: 1 3  S2 is down. Can S1 win?"
+// Returns an error message, or "" on success. It is defined in reader.cc.
 std::string read_question(const std::string& text, Question& question);
 
-// The question in the program's words: "S2 is down. Can S1 lead next?" It is
-// read as the same question.
+// Returns the question in its standard wording, which read_question() accepts:
+// "S2 is down. Can S1 lead next?"
 std::string text_of(const Question& question);
 
-// The answer to a question about one entry: "Entry 2 of term 3 is not safe."
+// Returns the answer about one entry: "Entry 2 of term 3 is not safe."
 std::string verdict_on_entry(const Question& question, bool is_yes);
 
-// True if it can't be asked about all servers.
+// True if this type of question must name a server.
 bool needs_server(Asks asks);
 
-// Whether it may follow a sentence with this word: members, cut, leads, after.
-bool has_answer_after(Asks asks, const std::string& condition);
+// True if this type of question can be combined with the condition, which is
+// "members", "cut", "leads" or "after".
+bool allows_condition(Asks asks, const std::string& condition);
 
-// What can be asked, and what can't.
+// Returns a help text with an example of each type of question.
 std::string what_can_be_asked();
 
-// "  S1: 1 1 2  S2: 1 3", a line
+// Returns the logs on one line: "  S1: 1 1 2  S2: 1 3\n".
 std::string text_of(const Logs& logs);
 
 // "entry 2 of term 3"
 std::string text_of(const EntryId& entry);
 
+// "S3"
 std::string name_of(NodeId id);
 
 // "S1, S2 and S3", or "Nobody"

@@ -1,3 +1,6 @@
+// Generates and grades the questions of the quiz's current edition: see quiz.h.
+// It prefers questions that defeat the rules of thumb, which are ways to guess
+// an answer without understanding Raft (rules_of_thumb.h).
 #include "learn/ask/quiz.h"
 
 #include <algorithm>
@@ -13,15 +16,15 @@
 namespace raft {
 namespace {
 
-// A question, and the rules of thumb that answer it correctly, by their places.
+// A question, and the positions of the rules of thumb that answer it correctly.
 struct Candidate {
   Quiz quiz = {};
   std::vector<std::size_t> winners = {};
 };
 
-// Whether the logs branch so often that only their elections tell whether they
-// can arise. With fewer branches they nearly always can, and with more, or if
-// all begin at index 1, they can't.
+// True if the logs have so many branches that only their elections decide
+// whether they can arise. With fewer branches they nearly always can. With
+// more, or if all branches start at index 1, they can't.
 bool is_close_call(const Logs& logs) {
   std::set<Terms> branches;
   std::set<Term> first_terms;
@@ -36,13 +39,14 @@ bool is_close_call(const Logs& logs) {
          first_terms.size() < branches.size();
 }
 
-// Whether its answer takes a search of the terms to come.
+// True if answering this kind of question needs a search of future terms.
 bool is_slow(const Kind& kind) {
-  return kind.asks == Asks::kSafe || kind.asks == Asks::kCommitted ||
-         kind.asks == Asks::kExecuted || kind.asks == Asks::kCommitIndex;
+  return kind.asks == Asks::kSafe || kind.asks == Asks::kCommittable ||
+         kind.asks == Asks::kApplied || kind.asks == Asks::kCommitIndex;
 }
 
-// Whether a log has an entry where a majority has one of a later term.
+// True if some log has an entry at an index where a majority has an entry of a
+// later term.
 bool has_stale_entry(const Logs& logs) {
   return std::ranges::any_of(
       Question{.logs = logs}.entries(), [&](const EntryId& entry) {
@@ -54,17 +58,18 @@ bool has_stale_entry(const Logs& logs) {
       });
 }
 
-// Logs, and what is said of their servers.
-Question draw_question(Kind kind, std::mt19937& random) {
+// Returns random logs and conditions.
+Question random_question(Kind kind, std::mt19937& random) {
   if (kind.asks == Asks::kArise) kind.terms = 6;
-  // Chance alone seldom brings the cases in which counting fails.
-  const auto lot = is_slow(kind) ? 1 + random() % 4 : 0;
-  const bool has_trick = lot == 1, is_stale = lot == 2;
+  // Random logs seldom show the cases in which counting replicas misleads. So a
+  // quarter of the questions is forced to have each of two such cases.
+  const auto special_case = is_slow(kind) ? 1 + random() % 4 : 0;
+  const bool has_trick = special_case == 1, is_stale = special_case == 2;
   Question drawn{.asks = kind.asks};
   do {
-    drawn.logs = draw_logs(kind, has_trick, random);
+    drawn.logs = random_logs(kind, has_trick, random);
   } while (is_stale && !has_stale_entry(drawn.logs));
-  // Mostly few are down, and sometimes too many.
+  // Usually few servers are down, and sometimes too many for a quorum.
   std::size_t down = 0;
   if (kind.asks == Asks::kLead && kind.chapter == 6)
     down = kind.down / 2 + std::min({random() % 3, random() % 3});
@@ -79,27 +84,29 @@ Question draw_question(Kind kind, std::mt19937& random) {
   return drawn;
 }
 
-// Of a few drawings, the one on which the rules of thumb disagree most.
-Question draw_disputed(const Kind& kind, std::mt19937& random) {
+// Generates two questions, and returns the one on which the rules of thumb
+// disagree more.
+Question random_disputed_question(const Kind& kind, std::mt19937& random) {
   std::vector<Question> drawn(2);
-  for (Question& one : drawn) one = draw_question(kind, random);
+  for (Question& one : drawn) one = random_question(kind, random);
   return std::ranges::max(drawn, {}, [](const Question& one) {
     const std::vector<Choices> answers = rules_of_thumb(one);
     return std::set(answers.begin(), answers.end()).size();
   });
 }
 
-// A question that may be asked, and that leaves a choice.
-Candidate draw_candidate(const Kind& kind, std::mt19937& random) {
+// Returns a valid question with at least two choices.
+Candidate random_candidate(const Kind& kind, std::mt19937& random) {
   for (;;) {
-    const Question drawn = is_slow(kind) ? draw_disputed(kind, random)
-                                         : draw_question(kind, random);
+    const Question drawn = is_slow(kind)
+                               ? random_disputed_question(kind, random)
+                               : random_question(kind, random);
     if (drawn.asks == Asks::kArise && !is_close_call(drawn.logs)) continue;
     // An empty log has no configuration entry.
     if (!drawn.members.empty() && std::ranges::count(drawn.logs, Terms()) > 0)
       continue;
-    Candidate candidate{.quiz = pose(kind, drawn)};
-    if (!is_sound(candidate.quiz) || candidate.quiz.choices.size() < 2)
+    Candidate candidate{.quiz = make_quiz(kind, drawn)};
+    if (!is_valid_quiz(candidate.quiz) || candidate.quiz.choices.size() < 2)
       continue;
     const std::vector<Choices> answers = rules_of_thumb(drawn);
     for (std::size_t rule = 0; rule < answers.size(); ++rule) {
@@ -110,10 +117,10 @@ Candidate draw_candidate(const Kind& kind, std::mt19937& random) {
   }
 }
 
-// Plays against the rules of thumb for some rounds. Each round picks the
-// question whose winners weigh least, and doubles their weights. So a rule that
-// has won soon loses, and none wins much more than half of the rounds. The
-// question of a random round is asked.
+// Picks a question that no rule of thumb answers reliably, by multiplicative
+// weights. Each round picks the question whose winning rules weigh least, and
+// doubles their weights. So no rule wins much more than half of the rounds.
+// Returns the pick of a random round.
 Quiz outplay_rules(const std::vector<Candidate>& candidates,
                    std::mt19937& random) {
   std::map<std::size_t, unsigned> wins;  // by rule
@@ -131,7 +138,7 @@ Quiz outplay_rules(const std::vector<Candidate>& candidates,
   }
 }
 
-// Whether the choices claim what the part is about.
+// True if the learner's choices say yes to the server or entry of `part`.
 bool is_claimed(const Answer& part, const Quiz& quiz, const Choices& chosen) {
   if (quiz.answer.asked.asks != Asks::kCommitIndex)
     return std::ranges::count(chosen, choice_of(part)) > 0;
@@ -147,14 +154,14 @@ bool is_claimed(const Answer& part, const Quiz& quiz, const Choices& chosen) {
 
 Quiz quiz(unsigned level, unsigned seed, unsigned edition) {
   if (edition < kEdition || seed <= kOldSeeds) return earlier_quiz(level, seed);
-  // The standard says which numbers this draws, but not what its distributions
-  // make of them.
+  // The C++ standard specifies mt19937's output, but not that of its
+  // distributions. So the quiz uses %, and is the same on every platform.
   std::mt19937 random(seed * kLevels + level);
   const Kind& kind = kKinds[level - 1];
-  // With few possible answers, it takes many questions to beat each rule.
+  // A kind with few possible answers needs many candidates to beat every rule.
   const bool needs_many = kind.asks == Asks::kArise || kind.asks == Asks::kLead;
   std::vector<Candidate> candidates(needs_many ? 48 : is_slow(kind) ? 8 : 16);
-  for (Candidate& one : candidates) one = draw_candidate(kind, random);
+  for (Candidate& one : candidates) one = random_candidate(kind, random);
   return outplay_rules(candidates, random);
 }
 
@@ -167,7 +174,7 @@ Verdict judge(const Quiz& quiz, const Choices& chosen) {
   std::erase_if(parts, [&](const Answer& part) {
     return !is_chosen(part) && !part.is_yes();
   });
-  // std::ranges::stable_partition() is nothing that clang 14 can compile.
+  // Clang 14 can't compile std::ranges::stable_partition().
   const auto others = std::stable_partition(
       parts.begin(), parts.end(), [&](const Answer& part) {
         return is_chosen(part) != part.is_yes();

@@ -1,5 +1,6 @@
-// The quiz: Raft asks the learner. The core plays some terms at random, by a
-// seed, so no two drawings are alike. The search knows the answer.
+// The quiz, which asks the learner questions about random logs. A seed
+// generates the logs, and answer_to() computes the correct answer. Each level
+// is one kind of question: see quiz_kinds.h.
 #pragma once
 
 #include <string>
@@ -11,36 +12,39 @@ namespace raft {
 
 constexpr unsigned kLevels = 13;
 
-// A link or a sheet keeps its question forever. So a better way to draw
-// questions is a new edition, and the earlier ones stay: earlier_editions.h.
+// A link or a printed sheet must keep its question forever. So any change to
+// the generator makes a new edition, and earlier_editions.h keeps the old ones.
 constexpr unsigned kEdition = 3;
 
-// These seeds always belong to the first edition, which has fewer levels.
+// Seeds up to kOldSeeds always belong to the first edition, which has fewer
+// levels.
 constexpr unsigned kOldLevels = 10, kOldSeeds = 1'000'000'999;
 
-// "S1" is a server, "2/3" is entry 2 of term 3; or "Yes" and "No", or "2".
+// A choice is a server ("S1"), an entry ("2/3" is entry 2 of term 3), "Yes",
+// "No", or a commit index ("2").
 using Choices = std::vector<std::string>;
 
 struct Quiz {
-  unsigned chapter = 0;  // whose idea it asks about
+  unsigned chapter = 0;  // the course's chapter on this topic
   std::string question = {};
-  std::string hint = {};  // what its words mean
+  std::string hint = {};  // explains the terms in the question
   Answer answer = {};
   Choices choices = {};  // never empty
-  Choices right = {};
+  Choices right = {};  // the correct choices; may be empty
 };
 
-// The same question for the same numbers, always.
+// Returns a question. The same arguments always give the same one.
 // REQUIRES: the level is in [1, kLevels].
 Quiz quiz(unsigned level, unsigned seed, unsigned edition = kEdition);
 
 struct Verdict {
   bool is_right = false;
-  // Its parts say why, for each choice that was made or missed.
+  // The answer's parts explain each choice that was made, or should have been.
   Answer answer = {};
-  std::size_t mistakes = 0;  // These parts come first.
+  std::size_t mistakes = 0;  // the number of wrong parts, which come first
 };
 
+// Grades the learner's choices.
 Verdict judge(const Quiz& quiz, const Choices& chosen);
 
 }  // namespace raft

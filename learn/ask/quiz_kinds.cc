@@ -1,3 +1,5 @@
+// Generates random logs and conditions for each kind of quiz question: see
+// quiz_kinds.h.
 #include "learn/ask/quiz_kinds.h"
 
 #include <algorithm>
@@ -8,22 +10,22 @@
 namespace raft {
 namespace {
 
-// What the words of a question mean.
+// The hint for each type of question, which explains its terms.
 constexpr std::pair<Asks, const char*> kHints[] = {
     {Asks::kLead, "A candidate needs the votes of a quorum: a majority."},
     {Asks::kWhatIf,
      "It appends an entry, and replicates its log to every server that is up."},
     {Asks::kSafe, "An entry is safe if every future leader has it."},
-    {Asks::kCommitted,
+    {Asks::kCommittable,
      "A leader, now or in a later term, commits an entry of its own term once "
      "a majority has it, and with it all earlier entries."},
-    {Asks::kExecuted,
+    {Asks::kApplied,
      "A server applies an entry to its state machine only after the entry is "
      "committed."},
-    {Asks::kCounts,
+    {Asks::kCommitsNow,
      "A leader commits an entry of its own term once a majority has it, and "
      "with it all earlier entries."},
-    {Asks::kCommits,
+    {Asks::kCommitsNew,
      "In this network partition, servers reach only their own side. To commit, "
      "a leader needs a majority that accepts its term."},
     {Asks::kCommitIndex,
@@ -32,6 +34,7 @@ constexpr std::pair<Asks, const char*> kHints[] = {
     {Asks::kArise,
      "Check whether the leader of each term could have won its election."}};
 
+// Simulates kind.terms terms, and returns the logs: see random_logs().
 Logs play(const Kind& kind, std::mt19937& random) {
   const bool must_win = kind.asks != Asks::kArise;
   AskedCore core(kind.servers);
@@ -42,19 +45,23 @@ Logs play(const Kind& kind, std::mt19937& random) {
         logs, [&](const Terms& log) { return core.votes(log, leader); });
     if (must_win && !core.wins(static_cast<std::size_t>(votes))) continue;
     leader.insert(leader.end(), 1 + random() % 2, term);
-    // The first leader mostly reaches all: then something is committed.
+    // The first leader usually reaches all servers, so that something is
+    // committed.
     const bool reaches_all = term == 1 && must_win && random() % 4 > 0;
     for (Terms& log : logs) {
       const bool is_reached = reaches_all || random() % (must_win ? 2 : 4) == 0;
       if (&log == &leader || !is_reached) continue;
-      const std::vector<Copy> copies = core.copies(leader, log);
-      log = copies[reaches_all ? copies.size() - 1 : random() % copies.size()]
+      const std::vector<FollowerState> follower_states =
+          core.follower_states(leader, log);
+      log = follower_states[reaches_all ? follower_states.size() - 1
+                                        : random() % follower_states.size()]
                 .log;
     }
   }
   return logs;
 }
 
+// True if some server can win without an entry that a majority has.
 bool is_tricky(const Logs& logs) {
   const Question drawn{.logs = logs};
   for (NodeId id = 1; id <= logs.size(); ++id) {
@@ -72,12 +79,13 @@ std::string choice_of(const EntryId& entry) {
   return std::to_string(entry.index) + "/" + std::to_string(entry.term);
 }
 
-// Somebody leads the last term, and perhaps another one does not know it.
+// Makes the server with the best log the leader of the last term. For
+// kCommitsNew, it also adds a partition, and perhaps a stale leader behind it.
 void add_leaders(Question& drawn, std::mt19937& random) {
   const Logs& logs = drawn.logs;
-  const NodeId leader = best_of(logs);
+  const NodeId leader = most_up_to_date(logs);
   drawn.leads = {{leader, last_term(logs)}};
-  if (drawn.asks == Asks::kCounts) return;
+  if (drawn.asks == Asks::kCommitsNow) return;
   const NodeId old = leader % logs.size() + 1;
   const Term term = std::max<Term>(1, last_term(logs[old - 1]));
   if (term < last_term(logs)) drawn.leads[old] = term;
@@ -88,7 +96,7 @@ void add_leaders(Question& drawn, std::mt19937& random) {
 
 }  // namespace
 
-Logs draw_logs(const Kind& kind, bool has_trick, std::mt19937& random) {
+Logs random_logs(const Kind& kind, bool has_trick, std::mt19937& random) {
   for (;;) {
     Logs logs = play(kind, random);
     if (!has_trick || is_tricky(logs)) return logs;
@@ -103,17 +111,17 @@ void add_conditions(Question& drawn,
     drawn.down.insert(1 + random() % kind.servers);
   if (kind.asks == Asks::kWhatIf || kind.asks == Asks::kCommitIndex)
     drawn.server = 1 + random() % kind.servers;
-  if (kind.asks == Asks::kCounts || kind.asks == Asks::kCommits)
+  if (kind.asks == Asks::kCommitsNow || kind.asks == Asks::kCommitsNew)
     add_leaders(drawn, random);
   if (kind.chapter == 8) drawn.members = {{1, 2, 3}, {3, 4, 5}};
 }
 
-Quiz pose(const Kind& kind, const Question& drawn) {
+Quiz make_quiz(const Kind& kind, const Question& drawn) {
   Quiz quiz{.chapter = kind.chapter,
             .question = text_of(drawn),
             .answer = answer_to(drawn)};
   if (kind.asks == Asks::kWhatIf) quiz.question += " Which entries disappear?";
-  if (kind.asks == Asks::kExecuted)
+  if (kind.asks == Asks::kApplied)
     quiz.question += " Only these can be in a snapshot.";
   for (const auto& [asks, hint] : kHints) {
     if (asks == kind.asks) quiz.hint = hint;
@@ -121,7 +129,7 @@ Quiz pose(const Kind& kind, const Question& drawn) {
   const std::string& given = quiz.answer.answer;
   if (kind.asks == Asks::kArise) {
     quiz.choices = {"Yes", "No"};
-    quiz.right = {given.substr(0, given.size() - 1)};
+    quiz.right = {given.substr(0, given.size() - 1)};  // without the full stop
   } else if (kind.asks == Asks::kCommitIndex) {
     for (Index i = 0; i <= drawn.logs[drawn.server - 1].size(); ++i)
       quiz.choices.push_back(std::to_string(i));
@@ -135,8 +143,8 @@ Quiz pose(const Kind& kind, const Question& drawn) {
   return quiz;
 }
 
-bool is_sound(const Quiz& quiz) {
-  // What can't arise has no parts, and so no choices.
+bool is_valid_quiz(const Quiz& quiz) {
+  // A situation that can't arise has no parts, and so no choices.
   return !quiz.choices.empty() && quiz.answer.answer != kCantLead &&
          std::ranges::all_of(quiz.right, [&](const std::string& one) {
            return std::ranges::count(quiz.choices, one) > 0;

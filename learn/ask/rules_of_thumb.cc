@@ -1,3 +1,5 @@
+// Ways to guess the answer to a quiz question without understanding Raft: see
+// rules_of_thumb.h. `drawn` is the generated question.
 #include "learn/ask/rules_of_thumb.h"
 
 #include <algorithm>
@@ -24,8 +26,9 @@ constexpr std::array<Ranking, 4> kRankings = {
     },
     [](const Terms& log) { return Rank(last_term(log), log.size()); }};
 
-// By each ranking, and without the servers in `left_out`: the best server, the
-// best two and so on, with ties; the same if ties count once; all but the
+// Returns the sets of servers that somebody might consider the best, without
+// those in `left_out`. For each ranking, these are: the top one, the top two
+// and so on, including ties; the same for distinct ranks; and all but the
 // worst.
 std::vector<std::set<NodeId>> best_servers(const Logs& logs,
                                            const std::set<NodeId>& left_out) {
@@ -56,7 +59,8 @@ std::vector<std::set<NodeId>> best_servers(const Logs& logs,
   return all;
 }
 
-// Nobody can lead, or the servers with the best logs, if they are up.
+// Guesses who can lead: nobody, or the servers that have the best logs and are
+// up.
 std::vector<Choices> rules_on_candidates(const Question& drawn) {
   std::vector<Choices> all = {{}};
   for (const std::set<NodeId>& left_out : {drawn.down, {}}) {
@@ -70,8 +74,9 @@ std::vector<Choices> rules_on_candidates(const Question& drawn) {
   return all;
 }
 
-// Nobody can commit, or the latest leader, or the one on the larger side:
-// always, or if something else is so that does not matter.
+// Guesses who can commit: nobody, the latest leader, or the leader on the
+// larger side of the partition, either always or depending on an irrelevant
+// fact.
 std::vector<Choices> rules_on_leaders(const Question& drawn) {
   const Logs& logs = drawn.logs;
   const bool is_larger_apart = 2 * drawn.apart.size() > logs.size();
@@ -80,26 +85,29 @@ std::vector<Choices> rules_on_leaders(const Question& drawn) {
   for (const auto& [leader, term] : drawn.leads) {
     const bool is_larger = drawn.apart.contains(leader) == is_larger_apart;
     if (is_larger) larger.push_back(name_of(leader));
-    (is_larger ? larger_log : smaller_log) = logs[leader - 1].size();
+    std::size_t& log_size = is_larger ? larger_log : smaller_log;
+    log_size = logs[leader - 1].size();
   }
   const bool is_alone =
       drawn.apart.size() == 1 || drawn.apart.size() + 1 == logs.size();
-  std::vector<Choices> all = {{}, {name_of(best_of(logs))}, larger};
-  for (const bool is_so : {is_larger_apart,
-                           is_alone,
-                           larger_log >= smaller_log,
-                           larger_log > smaller_log}) {
-    all.push_back(is_so ? larger : Choices());
-    all.push_back(is_so ? Choices() : larger);
+  std::vector<Choices> all = {{}, {name_of(most_up_to_date(logs))}, larger};
+  for (const bool is_true : {is_larger_apart,
+                             is_alone,
+                             larger_log >= smaller_log,
+                             larger_log > smaller_log}) {
+    all.push_back(is_true ? larger : Choices());
+    all.push_back(is_true ? Choices() : larger);
   }
   return all;
 }
 
-// The entries that so many servers have, the early ones, or those of some logs.
+// Guesses which entries stay: those on enough servers, the early ones, or those
+// in the best logs.
 std::vector<Choices> rules_on_entries(const Question& drawn) {
   const Logs& logs = drawn.logs;
   Question asked = drawn;
-  if (drawn.asks == Asks::kCommitIndex) asked.asks = Asks::kSafe;  // of its log
+  // As a question about entries, it lists only those of the question's server.
+  if (drawn.asks == Asks::kCommitIndex) asked.asks = Asks::kSafe;
   const std::vector<EntryId> entries = asked.entries();
   std::vector<Choices> all;
   const auto add = [&](const auto& stays) {
@@ -119,7 +127,7 @@ std::vector<Choices> rules_on_entries(const Question& drawn) {
     add([&](const EntryId& entry) {
       return is_held(entry) && entry.term == last_term(logs);
     });
-    add([&](const EntryId& entry) {  // and no log has another entry there
+    add([&](const EntryId& entry) {  // No log may have a conflicting entry.
       return is_held(entry) && std::ranges::all_of(logs, [&](const Terms& log) {
                return log.size() < entry.index || has_entry(log, entry);
              });
@@ -138,7 +146,7 @@ std::vector<Choices> rules_on_entries(const Question& drawn) {
   return all;
 }
 
-// What one can count in logs.
+// Returns superficial statistics of the logs, such as the number of entries.
 std::vector<std::uint64_t> counts_in(const Logs& logs) {
   std::set<Term> terms, last_terms;
   std::multiset<Term> first_terms;
@@ -151,7 +159,7 @@ std::vector<std::uint64_t> counts_in(const Logs& logs) {
     entries += log.size();
     mixed_logs += log.front() != log.back();
   }
-  const Terms& best = logs[best_of(logs) - 1];
+  const Terms& best = logs[most_up_to_date(logs) - 1];
   return {first_terms.size(),
           entries,
           mixed_logs,
@@ -166,7 +174,7 @@ std::vector<std::uint64_t> counts_in(const Logs& logs) {
           std::set(best.begin(), best.end()).size()};
 }
 
-// "Yes" if some count is above a limit, or "No" if it is.
+// Guesses whether logs can arise, by comparing each statistic with each limit.
 std::vector<Choices> rules_on_logs(const Logs& logs) {
   constexpr std::uint64_t kLimitMax = 14;
   std::vector<Choices> all;
@@ -183,7 +191,7 @@ std::vector<Choices> rules_on_logs(const Logs& logs) {
 
 std::vector<Choices> rules_of_thumb(const Question& drawn) {
   if (drawn.asks == Asks::kLead) return rules_on_candidates(drawn);
-  if (drawn.asks == Asks::kCommits) return rules_on_leaders(drawn);
+  if (drawn.asks == Asks::kCommitsNew) return rules_on_leaders(drawn);
   if (drawn.asks == Asks::kArise) return rules_on_logs(drawn.logs);
   return rules_on_entries(drawn);
 }

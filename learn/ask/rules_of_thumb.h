@@ -8,8 +8,9 @@
 
 namespace raft {
 
-// The answer of each rule. All questions of a level have the same rules, in the
-// same order.
+// Returns the answer of each rule. All questions of a level have the same
+// rules, in the same order. The quiz uses them to avoid questions that are easy
+// to guess.
 std::vector<Choices> rules_of_thumb(const Question& drawn);
 
 }  // namespace raft

@@ -1,14 +1,14 @@
-// All that can become of the logs of some servers, term by term.
+// An exhaustive search of the states that some logs can reach, term by term.
 //
-// Messages may be lost or come late, and servers crash, at any time. But no
-// order of all that need be tried. A server takes part in one term after the
-// other, and ignores what comes from an older one. So each history has the same
-// end as one in which all that belongs to a term happens before the next term
-// begins. And in a term, only this matters: who wins, and how much of its log
-// each other server has stored when the next term begins.
+// Messages may be lost or delayed, and servers may crash, at any time. But the
+// search need not try every interleaving. A server's term only grows, and it
+// ignores messages of older terms. So every history ends like one in which each
+// term finishes before the next begins. Within a term, only two things matter:
+// who wins, and how much of the leader's log each server has stored by the end.
 //
-// So a state is the logs between two terms, and servers with the same log can
-// change places. What can happen in a term, the core says: see asked_core.h.
+// So a state is the servers' logs between two terms. States that differ only in
+// which server has which log count as one. The stage's own RaftNode decides
+// what can happen in a term: see asked_core.h.
 #pragma once
 
 #include <functional>
@@ -24,67 +24,77 @@
 
 namespace raft {
 
-// A term that somebody leads.
-struct Reign {
+// A term for the search to explore, and the constraints on it.
+struct TermSpec {
   Term term = 0;
-  std::size_t entries = 1;  // that its leader writes; the first is its no-op
-  bool is_optional = false;  // or nobody leads
-  bool is_last = false;  // so it only matters with which logs one can lead
-  bool commits = true;  // or what its leader commits does not count
-  std::optional<Terms> log = {};  // that the leader begins with, or any
-  std::vector<Terms> needed = {};  // logs that must be there when it is over
-  std::vector<Terms> absent = {};  // those of servers that don't hear of it
+  std::size_t entries = 1;  // the leader's new entries, with its no-op
+  bool is_optional = false;  // The term may also have no leader.
+  bool is_last = false;  // Only the possible logs of its leader matter.
+  bool commits = true;  // If false, the search ignores its leader's commits.
+  std::optional<Terms> log = {};  // the leader's log when it wins, if known
+  std::vector<Terms> needed = {};  // logs that must exist at the term's end
+  std::vector<Terms> absent = {};  // the logs of servers that can't take part
 };
 
-// A part of a story.
-struct Chapter {
+// One term of a story.
+struct StoryStep {
   Term term = 0;
   NodeId leader = kNoNode;
-  Logs logs = {};  // when the term is over
-  Terms executed = {};  // what some server has executed by then
-  std::string text = {};  // how it came about, from who tells it
+  Logs logs = {};  // at the end of the term
+  Terms applied = {};  // the entries that some server has applied by then
+  std::string text = {};  // a description, which narrate() adds
 };
 
-using Story = std::vector<Chapter>;
+// A sequence of terms that demonstrates an answer.
+using Story = std::vector<StoryStep>;
 
-// Hears now and then how far a long search is.
-using Listener = std::function<void(const std::string& how_far)>;
+// Gets occasional progress messages during a long computation.
+using ProgressListener = std::function<void(const std::string& progress)>;
 
 constexpr Index kAnyEntry = UINT64_MAX;
 
 struct SearchOptions {
-  // The entry of which it matters whether somebody has executed it, or 0.
-  Index executed = 0;
-  std::function<bool(const Terms&)> is_kept = {};  // logs of use; null: all
-  Listener listener = {};
+  // The search tracks whether the entry at this index has been applied.
+  // kAnyEntry tracks all entries, and 0 none.
+  Index applied = 0;
+  // If set, a server's log may change only to a log for which this is true.
+  std::function<bool(const Terms&)> is_kept = {};
+  ProgressListener listener = {};
 };
 
 class Search {
  public:
   explicit Search(const Logs& logs, SearchOptions options = {});
 
-  // Lets all that can happen in a term happen, in each state so far, but ends
-  // early when that has brought so many.
-  void play(const Reign& reign, std::size_t states_max = SIZE_MAX);
+  // Explores the next term from each current state. Stops early after adding
+  // `states_max` states.
+  void play(const TermSpec& spec, std::size_t states_max = SIZE_MAX);
 
-  // True if it would take too long. Then nothing is known.
+  // True if the search has exceeded its limit, and so is incomplete.
   bool has_given_up() const { return steps_ > kStepsMax; }
 
-  // The states are numbered as they came: 0 is the first.
+  // States are numbered in order of discovery. State 0 has the initial logs.
   std::size_t size() const { return states_.size(); }
-  // Whoever has which of the logs; size() if there is no such state.
-  std::size_t find(const Logs& logs, const Terms& executed);
-  Chapter chapter(std::size_t state) const;
+  // Returns the state with these logs in any order, or size() if there is none.
+  std::size_t find(const Logs& logs, const Terms& applied);
+  // Returns the term that has led to a state.
+  StoryStep step(std::size_t state) const;
+  // Returns all terms that have led to a state.
   Story story(std::size_t state) const;
 
  private:
-  static constexpr std::uint64_t kStepsMax = 1'000'000;  // seconds
-  static constexpr std::uint64_t kStepsHeard = 20'000;
+  // This takes a few seconds.
+  static constexpr std::uint64_t kStepsMax = 1'000'000;
+  static constexpr std::uint64_t kStepsPerReport = 20'000;
 
-  using Number = char16_t;  // of a log
-  using Numbers = std::u16string;  // by server
-  static constexpr Number kToCome = UINT16_MAX;
+  // Each distinct log has a number, its position in logs_. Numbers are 16-bit
+  // characters, so that a std::u16string of them can be a key in a hash table.
+  using Number = char16_t;
+  using Numbers = std::u16string;  // one number for each server
+  // In State::match, this marks a server whose outcome is not yet chosen.
+  static constexpr Number kUndecided = UINT16_MAX;
 
+  // A possible outcome of a term for one server.
   struct Option {
     Number log = 0;
     Number match_index = 0;
@@ -92,24 +102,24 @@ class Search {
 
   struct State {
     Numbers logs = {};
-    // While a term goes on: how much of its log the leader knows to be there.
+    // During a term, the leader's match_index for each server; otherwise empty.
     Numbers match = {};
-    Number executed = 0;  // the start of a log
-    std::size_t previous = 0;
+    Number applied = 0;  // the number of the applied prefix of a log
+    std::size_t previous = 0;  // the state before this term
     NodeId leader = kNoNode;
     Term term = 0;
   };
 
   bool is_over() const { return has_given_up() || size() >= states_max_; }
   Number number_of(const Terms& log);
-  bool can_lead(const State& state, const Reign& reign);
+  bool can_lead(const State& state, const TermSpec& spec);
   bool votes(Number voter, Number candidate);
-  void lead(State state, const Reign& reign);
+  void lead(State state, const TermSpec& spec);
   bool can_have_needed(const State& state, Number leader) const;
-  NodeId next_copy(const State& state) const;
+  NodeId next_undecided(const State& state) const;
   const std::vector<Option>& options_of(Number leader, Number follower);
   void add(State state);
-  Number executed(const State& state, Number leader);
+  Number applied(const State& state, Number leader);
   std::u16string key_of(const State& state) const;
 
   const SearchOptions options_;
@@ -117,18 +127,20 @@ class Search {
   std::size_t majority_ = 1;
   std::vector<Terms> logs_;
   std::map<Terms, Number> numbers_;
+  // These three cache the results of core_.
   std::map<std::pair<Number, Number>, bool> votes_;
-  std::map<std::pair<Number, Number>, std::vector<Option>> copies_;
+  std::map<std::pair<Number, Number>, std::vector<Option>> outcomes_;
   std::map<Numbers, Index> committed_;
   std::vector<State> states_;
-  std::unordered_map<std::u16string, std::size_t> visited_;
-  std::size_t begin_ = 0;  // of the states in which the next term begins
+  std::unordered_map<std::u16string, std::size_t> visited_;  // by key_of()
+  std::size_t begin_ = 0;  // the first state from which the next term starts
   std::uint64_t steps_ = 0;
 
-  // In this term:
+  // The state of the current call of play().
   std::size_t states_max_ = SIZE_MAX;
   Numbers needed_;
-  std::unordered_set<std::u16string> copied_;
+  // The partial states already tried.
+  std::unordered_set<std::u16string> tried_;
 };
 
 }  // namespace raft

@@ -1,3 +1,5 @@
+// Suggests a valid question in place of one that was not understood: see
+// suggest.h. words.h explains the placeholders "S", "E" and "#".
 #include "learn/ask/suggest.h"
 
 #include <algorithm>
@@ -11,7 +13,7 @@ constexpr const char* kVotes =
     "vote votes voted voting voters grant grants granted reject rejects "
     "rejected deny denies";
 
-// A question has the topic if it has a word of each list.
+// A question has a topic if it has a word from each of the topic's lists.
 struct Topic {
   Asks asks = Asks::kLead;
   const char* names = "";
@@ -19,29 +21,29 @@ struct Topic {
   const char* and_with = nullptr;
 };
 
-// The first one that fits counts. The words are those of read_words().
+// The first topic that fits is used. The words are normalized by read_words().
 constexpr Topic kTopics[] = {
     {Asks::kVote, kVotes},
     {Asks::kVote, "date", "up"},
-    {Asks::kAnswered, "client clients acknowledged", "E"},
+    {Asks::kAcknowledged, "client clients acknowledged", "E"},
     {Asks::kCommitIndex, "commitindex"},
     {Asks::kWhatIf, "whatif"},
     {Asks::kLost, "lost overwrite overwrites delete deletes truncated"},
     {Asks::kLost, "lose loses replace replaces happens", "E #"},
     {Asks::kWhatIf, "happens", "S"},
-    {Asks::kExecuted, "executed execute executes apply applies"},
-    {Asks::kCounts, "commit commits", "E #"},
-    {Asks::kCounts, "committed", "E #", "by"},
+    {Asks::kApplied, "executed execute executes apply applies"},
+    {Asks::kCommitsNow, "commit commits", "E #"},
+    {Asks::kCommitsNow, "committed", "E #", "by"},
     {Asks::kSafe, "safe survive survives durable"},
-    {Asks::kCommitted, "committed", "be get will ever eventually"},
-    {Asks::kExecuted, "committed"},
-    {Asks::kCommits, "commit commits write writes"},
+    {Asks::kCommittable, "committed", "be get will ever eventually"},
+    {Asks::kApplied, "committed"},
+    {Asks::kCommitsNew, "commit commits write writes"},
     {Asks::kLead, "lead led leader leaders elect elected election candidate"},
     {Asks::kWrong, "wrong"},
     {Asks::kSafe, "E"},
     {Asks::kArise, "logs log arise occur possible valid consistent"}};
 
-// The server that asks for votes: in "Does S3 vote for S1?", S3 does not.
+// Returns the server that asks for votes: S1 in "Does S3 vote for S1?".
 NodeId candidate_in(const Words& words) {
   NodeId candidate = kNoNode;
   for (std::size_t at = 0; at < words.size(); ++at) {
@@ -54,7 +56,7 @@ NodeId candidate_in(const Words& words) {
   return candidate;
 }
 
-// The first server that is named, or whose entries are.
+// Returns the first server that the words name, also as the owner of entries.
 NodeId server_in(const Words& words) {
   for (const Word& word : words) {
     if (!word.servers.empty()) return *word.servers.begin();
@@ -62,7 +64,8 @@ NodeId server_in(const Words& words) {
   return kNoNode;
 }
 
-// A number alone is an index: "Is 3 committed?"
+// Returns the entry that the words name. A bare number is an index: "Is 3
+// committed?"
 EntryId entry_in(const Words& words, const Terms& log) {
   EntryId entry;
   for (std::size_t at = 0; at < words.size(); ++at) {
@@ -75,20 +78,21 @@ EntryId entry_in(const Words& words, const Terms& log) {
   return entry;
 }
 
-// The question about what the words name, without conditions.
+// Returns a question about the server or entry that the words name, without
+// conditions.
 Question subject_of(const Words& words, const Question& read) {
   const Logs& logs = read.logs;
   Question question{.logs = logs, .asks = read.asks};
   NodeId server =
       read.asks == Asks::kVote ? candidate_in(words) : server_in(words);
   if (server > logs.size()) server = kNoNode;
-  // Its answer lists the voters of each candidate.
+  // Without a candidate, "Who can lead?" helps: it lists the voters of each.
   if (read.asks == Asks::kVote && server == kNoNode)
     question.asks = Asks::kLead;
-  const NodeId some_server = server != kNoNode ? server : best_of(logs);
+  const NodeId some_server = server != kNoNode ? server : most_up_to_date(logs);
   const Terms& log = logs[some_server - 1];
   if (is_about_entries(question.asks)) question.entry = entry_in(words, log);
-  if (question.asks == Asks::kCounts)
+  if (question.asks == Asks::kCommitsNow)
     question.leads = {{some_server, std::max<Term>(1, last_term(log))}};
   else if (needs_server(question.asks))
     question.server = some_server;

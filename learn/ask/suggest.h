@@ -1,5 +1,5 @@
-// Guesses what a question means that the reader does not understand. A guess is
-// only ever suggested, never answered.
+// Guesses the meaning of a question that read_question() does not understand. A
+// guess is only suggested, never answered.
 #pragma once
 
 #include <vector>
@@ -9,15 +9,15 @@
 
 namespace raft {
 
-// The kind of question that these words are about; kLead if none of them says.
+// Returns the type of question that the words suggest; kLead by default.
 Asks topic_of(const Words& words);
 
 // True if the word names a topic, as "leader" and "commit" do.
 bool is_topic(const Word& word);
 
-// Questions of the kind `read.asks` on the same logs, the nearest first: it has
-// the server or entry that the words name, and the conditions that were read.
-// Some of them may not be valid.
+// Returns questions of the type `read.asks` about the same logs, best guess
+// first. The best guess has the server or entry that the words name, and the
+// conditions in `read`. Some questions may be invalid.
 std::vector<Question> suggestions(const Words& words, const Question& read);
 
 }  // namespace raft

@@ -1,10 +1,10 @@
-"""Which stages can be asked: see //tests:suites.bzl."""
+"""The targets of the program `ask` and of its tests. //tests:suites.bzl declares them in a stage."""
 
 load("//tools:cc.bzl", "combined_library", "each_stage", "raft_cc_binary", "raft_cc_library")
 load("//tools:suites.bzl", "suite", "test_program")
 
 def ask_suites():
-    """What can become of logs that somebody draws: bazel run //stage6_election:ask"""
+    """Declares :ask, its libraries and its tests: bazel run //stage6_election:ask"""
     _each_stage(
         name = "ask_lib",
         srcs = [
@@ -55,7 +55,7 @@ def ask_suites():
         ],
     )
 
-# The last stage whose logs have nothing but what a drawing shows: from stage 7 on
-# they begin with a snapshot, and from stage 8 on they say who has a vote.
+# Only stage 6 gets these targets, because a question describes a log by its terms alone. From stage
+# 7 on, logs begin with a snapshot, and from stage 8 on they contain configurations.
 def _each_stage(**kwargs):
     each_stage(folder = "//learn/ask", of = "raft", since = 6, until = 6, **kwargs)

@@ -1,3 +1,4 @@
+// Holds the quiz in a terminal: see terminal_quiz.h.
 #include "learn/ask/terminal_quiz.h"
 
 #include <algorithm>
@@ -11,8 +12,8 @@
 namespace raft {
 namespace {
 
-// Who can lead (twice), which entries are safe, which ones a leader may commit,
-// and which may have been applied.
+// These levels ask who can lead (twice), which entries are safe, which ones a
+// leader may commit, and which may have been applied.
 constexpr unsigned kAskedLevels[] = {1, 4, 6, 11, 8};
 
 void write_wrapped(const std::string& text, std::ostream& output) {
@@ -55,7 +56,8 @@ std::string question_of(const Quiz& quiz) {
   return text;
 }
 
-// Nothing unless the line has only choices, or is "none".
+// Parses the learner's line. Returns nullopt unless it has only valid choices,
+// or is "none".
 std::optional<Choices> choices_in(std::string line, const Quiz& quiz) {
   for (char& letter : line) {
     const auto byte = static_cast<unsigned char>(letter);
@@ -76,17 +78,18 @@ std::optional<Choices> choices_in(std::string line, const Quiz& quiz) {
   return chosen;
 }
 
-// Nothing at the end of the input.
+// Prompts until it gets valid choices. Returns nullopt at the end of the input.
 std::optional<Choices> read_choices(const Quiz& quiz,
                                     std::istream& input,
                                     std::ostream& output) {
   std::string line;
-  while (output << "> " << std::flush, std::getline(input, line)) {
+  while (true) {
+    output << "> " << std::flush;
+    if (!std::getline(input, line)) return std::nullopt;
     if (auto chosen = choices_in(line, quiz)) return chosen;
     output << "Type some of the choices, such as " << quiz.choices[0]
            << ", or none.\n";
   }
-  return std::nullopt;
 }
 
 std::string explanation_of(const Verdict& verdict, const Quiz& quiz) {

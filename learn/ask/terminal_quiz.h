@@ -7,8 +7,8 @@
 
 namespace raft {
 
-// Asks one question after the other, and explains each answer. False if the
-// input has ended before the last answer. REQUIRES: seed > kOldSeeds
+// Asks the questions, and explains each answer. Returns false if the input ends
+// before the last answer. REQUIRES: seed > kOldSeeds
 bool hold_quiz(unsigned seed, std::istream& input, std::ostream& output);
 
 }  // namespace raft

@@ -1,3 +1,5 @@
+// Splits a question into logs and normalized words. words.h explains the
+// placeholders "S", "E" and "#".
 #include "learn/ask/words.h"
 
 #include <algorithm>
@@ -9,14 +11,15 @@ namespace raft {
 namespace {
 
 constexpr std::size_t kServersMax = 9;
-constexpr std::size_t kEntriesMax = 60;  // of a log
+constexpr std::size_t kEntriesMax = 60;  // in one log
 constexpr std::size_t kDigitsMax = 6;
-constexpr std::size_t kTypedMax = 40;  // bytes of a word that is quoted whole
+// Bytes; errors quote only a part of a longer word.
+constexpr std::size_t kTypedMax = 40;
 
-// What is said, and how else people say it, in this order: a line can use what
-// those above it have made. Whatever is not here stays, and the question is
-// refused: it may mean something else.
-constexpr std::pair<const char*, const char*> kSame[] = {
+// Rewrite rules: a standard phrase, and its synonyms, separated by "|". They
+// apply in order, so a rule can use the output of earlier rules. Any other word
+// stays, and makes the question fail, because it may change the meaning.
+constexpr std::pair<const char*, const char*> kSynonyms[] = {
     {"win", "win from here"},
     {"",
      "the|an|s|at this point|in raft|so|then|right "
@@ -34,7 +37,7 @@ constexpr std::pair<const char*, const char*> kSame[] = {
     {"who",
      "which server|which of server|what server|which leader|list all server "
      "that|name server that"},
-    // Who leads, and who votes
+    // Leaders and votes
     {"who can lead", "who wins|who would win|why does nobody lead"},
     {"leader", "new leader|next leader|a leader"},
     {"elected", "elected leader|elected as leader"},
@@ -54,7 +57,7 @@ constexpr std::pair<const char*, const char*> kSame[] = {
     {"who vote",
      "who votes|who will vote|who would vote|who can vote|would S vote|will S "
      "vote|why does S not vote|does S vote|can S vote"},
-    // Who is down, or cut off
+    // Crashes and partitions
     {"down",
      "crashed|crashes|crash|fails|failed|fail|dead|dies|died|offline|goes "
      "down"},
@@ -106,7 +109,7 @@ constexpr std::pair<const char*, const char*> kSame[] = {
     {"what is highest commitindex of S",
      "what is highest commitindex S can have|how high can commitindex of S "
      "be"},
-    // All of it
+    // The logs as a whole
     {"logs",
      "these logs|this log configuration|this log|this state|this situation"},
     {"can logs arise",
@@ -114,7 +117,8 @@ constexpr std::pair<const char*, const char*> kSame[] = {
      "happen|is this "
      "possible"}};
 
-// Each new "S" and "#" stands for what the old ones did, and "E" for all.
+// Replaces each occurrence of the phrase `from` with `to`. A new "S" or "#"
+// inherits the values of the old ones, and a new "E" those of all old words.
 void replace(Words& words, const std::string& from, const std::string& to) {
   for (std::size_t at = 0; at < words.size();) {
     const Words old = take(words, at, from);
@@ -131,7 +135,11 @@ void replace(Words& words, const std::string& from, const std::string& to) {
         if (one != text && text != "E") continue;
         made.servers.insert(one.servers.begin(), one.servers.end());
         const bool is_term = i > 0 && old[i - 1] == "term" && text == "E";
-        (is_term ? made.term : made.number) += one.number;
+        if (is_term) {
+          made.term += one.number;
+        } else {
+          made.number += one.number;
+        }
         made.term += one.term;
         if (one == "last") made.number = kLast;
       }
@@ -144,17 +152,19 @@ bool is_number(const std::string& word) {
   return word.find_first_not_of("0123456789") == std::string::npos;
 }
 
-// 0 if it is none, or too large.
+// Returns the word's value, or 0 if it is not a number, or too large.
 std::uint64_t number_in(const std::string& word) {
   return is_number(word) && word.size() <= kDigitsMax ? std::stoull(word) : 0;
 }
 
-// Part of a word as people see it: "doesn't", "3rd", "für".
+// True if the byte can be part of a word as people type it: "doesn't", "3rd",
+// "für".
 bool is_in_word(unsigned char c) {
   return std::isalnum(c) != 0 || c == '\'' || c > 127;
 }
 
-// Adds its runs of letters and of digits, in small letters: "node1" has two.
+// Appends each run of letters or of digits in `typed`, in lower case. "node1"
+// has two runs.
 void add_runs(const std::string& typed, Words& all) {
   std::string runs;
   bool was_digit = false;
@@ -173,7 +183,8 @@ void add_runs(const std::string& typed, Words& all) {
         {.text = run, .typed = typed.size() > kTypedMax ? run : typed});
 }
 
-// "/" ends a line: a log, or else nothing. Two "." end the text.
+// Splits the text into words. A newline becomes "/", which ends a log. Two "."
+// follow the text, so that callers can look ahead.
 Words split(const std::string& text) {
   Words all;
   std::string typed;
@@ -206,6 +217,8 @@ bool read_words(const std::string& text, Logs& logs, Words& words) {
       if (word == "t") word.text = "not";  // "can't"
       if (word.number > 0) word.text = "#";
       if (word == ":") word.text = ".";
+      // "it" refers to the only server named so far, except in "for it", "it
+      // possible" and "it safe".
       if (word == "it" && named.size() == 1 && words.back() != "for" &&
           !is_in(at[1].text, "possible safe")) {
         word.text = "S";
@@ -233,7 +246,7 @@ bool read_words(const std::string& text, Logs& logs, Words& words) {
       return false;
     logs.push_back(std::move(log));
   }
-  for (const auto& [to, list] : kSame) {
+  for (const auto& [to, list] : kSynonyms) {
     std::istringstream others(list);
     for (std::string from; std::getline(others, from, '|');)
       replace(words, from, to);
@@ -261,8 +274,8 @@ std::string first_of(const std::string& list, const std::string& text) {
 }
 
 bool is_in_a_phrase(const std::string& word) {
-  return std::ranges::any_of(kSame, [&](const auto& same) {
-    std::string phrases = same.second;
+  return std::ranges::any_of(kSynonyms, [&](const auto& rule) {
+    std::string phrases = rule.second;
     std::ranges::replace(phrases, '|', ' ');
     return is_in(word, phrases);
   });

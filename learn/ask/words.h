@@ -1,4 +1,5 @@
-// A question as words. Who asks the same in other words gets the same ones.
+// Splits a question into words, and normalizes them, so that different wordings
+// of one question give the same words.
 #pragma once
 
 #include <set>
@@ -9,16 +10,16 @@
 
 namespace raft {
 
-constexpr std::uint64_t kLast = UINT64_MAX;  // the index of the last entry
+constexpr std::uint64_t kLast = UINT64_MAX;  // as an index: a log's last entry
 
 struct Word {
-  // In small letters. "S" stands for servers, "#" for a number, "E" for
-  // entries, and "." ends a sentence.
+  // In lower case, or a placeholder: "S" for servers, "#" for a number, "E" for
+  // entries, and "." for the end of a sentence.
   std::string text = {};
-  std::string typed = {};  // the whole word that it comes from: "doesn't"
-  std::set<NodeId> servers = {};  // or whose entries they are
-  std::uint64_t number = 0;  // or the index of an entry; 0: any
-  Term term = 0;  // of an entry
+  std::string typed = {};  // the word as it was typed, for error messages
+  std::set<NodeId> servers = {};  // the ids of an "S", or an "E"'s owner
+  std::uint64_t number = 0;  // the value of a "#", or an entry's index, or 0
+  Term term = 0;  // an entry's term, or 0
 
   bool operator==(const std::string& other) const { return text == other; }
   bool operator==(const Word& other) const { return text == other.text; }
@@ -26,19 +27,21 @@ struct Word {
 
 using Words = std::vector<Word>;
 
-// Reads the logs, as "S1: 1 1 2", and all else as words. Returns false if a log
-// can't be read.
+// Parses the logs in `text`, such as "S1: 1 1 2", and turns the rest into
+// normalized words. Returns false if a log is invalid.
 bool read_words(const std::string& text, Logs& logs, Words& words);
 
-// Takes the phrase away if it begins there. Returns its words, or none.
+// Removes and returns the phrase's words if they start at `at`; else returns
+// none.
 Words take(Words& words, std::size_t at, const std::string& phrase);
 
-// The first word of the text that is in the list; empty if there is none.
+// Returns the first word of `text` that is in `list`, or "".
 std::string first_of(const std::string& list, const std::string& text);
 
-// Whether the word occurs in a phrase that read_words() knows.
+// True if the word occurs in a phrase that read_words() knows.
 bool is_in_a_phrase(const std::string& word);
 
+// True if `word` is in `list`, whose words are separated by spaces.
 bool is_in(const std::string& word, const std::string& list);
 
 }  // namespace raft
