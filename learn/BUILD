@@ -4,21 +4,21 @@ load("//tools:tree.bzl", "package_files")
 
 package_files()
 
-# What all Python packages below this folder import.
+# The modules that the Python packages below this folder share.
 filegroup(
     name = "sources",
     srcs = glob(["*.py"]) + ["web/look.py"],
     visibility = ["//:__subpackages__"],
 )
 
-# For //learn/own_node/bridge, which runs it with python3 -c.
+# processes.py as a C++ string, for //learn/own_node/bridge, which runs it with python3 -c.
 string_of(
     name = "processes",
     src = "processes.py",
     visibility = ["//stage6_election:__pkg__"],
 )
 
-# For the playground, which each stage compiles.
+# A header for //learn/playground, whose sources each stage compiles.
 cc_library(
     name = "driver",
     testonly = True,

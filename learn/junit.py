@@ -1,4 +1,4 @@
-"""A file of verdicts in JUnit's XML, for a teacher."""
+"""Writes test results as JUnit XML, which teachers' grading tools read."""
 import errno
 import os
 import pathlib
@@ -8,8 +8,9 @@ import xml.etree.ElementTree as xml
 
 
 class Verdicts:
-    """The file has all verdicts so far at any moment, whatever ends the examiner. A stream, as
-    /dev/stdout, gets them by write() in the end."""
+    """A JUnit file that is rewritten after each verdict, so it survives if the caller is killed.
+
+    A stream, such as /dev/stdout, can't be rewritten. The caller must call write() at the end."""
 
     def __init__(self, file: pathlib.Path, name: str) -> None:
         self.file = file
@@ -17,13 +18,15 @@ class Verdicts:
         self.suite = xml.Element("testsuite", name=name, tests="0", failures="0")
         self.began = time.monotonic()
         if not self.is_stream:
-            self.file = self.file.resolve()  # A link stays one.
+            # Write() must replace a symlink's target, not the link.
+            self.file = self.file.resolve()
             self.file.parent.mkdir(parents=True, exist_ok=True)
             self.write()
 
     def add(self, group: str, claim: str, report: str, message: str = "",
             skipped: str = "") -> None:
-        """`report` and `message` say why the program is wrong, `skipped` why it was not judged."""
+        """Adds a test case named `claim`. It has failed if `report` or `message` is not empty, and
+        was skipped if `skipped` gives a reason."""
         now = time.monotonic()
         case = xml.SubElement(self.suite, "testcase", classname=group, name=claim,
                               time=f"{now - self.began:.1f}")
@@ -42,6 +45,7 @@ class Verdicts:
             print(f"{self.file} lacks this verdict: {error.strerror}", file=sys.stderr)
 
     def write(self) -> None:
+        """Replaces the file atomically if possible, and else overwrites it."""
         text = xml.tostring(self.suite, "utf-8", xml_declaration=True)
         part = self.file.with_name(f"{self.file.name}.part")
         try:
@@ -51,4 +55,5 @@ class Verdicts:
         except OSError as error:
             if error.errno in (errno.ENOSPC, errno.EDQUOT):
                 raise
-        self.file.write_bytes(text)  # Only the file may be ours, as in a container.
+        # This is a stream, or only the file itself is writable, as with a container's bind mount.
+        self.file.write_bytes(text)

@@ -2,23 +2,27 @@
 import random
 import socket
 
+# Offsets from the base port, for a cluster of up to nine nodes.
+CLIENT_OFFSETS = range(0, 10)
+PEER_OFFSETS = range(101, 110)
+BEHIND_RELAY_OFFSETS = range(201, 204)  # the peer ports of three nodes behind learners' relays
+
 
 class Ports:
-    """All ports of a built-in cluster of nine, kept from others as
-    tests/support/reserved_port.h does: a server may listen on them, and nobody
-    else gets them."""
+    """Reserves the ports of a local cluster at a random `base`, as tests/support/reserved_port.h
+    reserves one port: a server may listen on them, but the kernel gives them to nobody else."""
 
     def __init__(self) -> None:
         self.sockets: list[socket.socket] = []
-        # A multiple of ten, as 7000 is, below the ports that the kernel picks for
-        # connections.
+        # The base is a multiple of ten, like the default of 7000, and is below the kernel's
+        # ephemeral ports.
         while not self.reserve(random.randrange(10_000, 32_000, 10)):
             self.release()
 
     def reserve(self, base: int) -> bool:
         self.base = base
         try:
-            for port in (*range(0, 10), *range(101, 110), *range(201, 204)):  # behind relays
+            for port in (*CLIENT_OFFSETS, *PEER_OFFSETS, *BEHIND_RELAY_OFFSETS):
                 reserved = socket.socket()
                 self.sockets.append(reserved)
                 reserved.bind(("127.0.0.1", base + port))

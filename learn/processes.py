@@ -17,17 +17,17 @@ import subprocess
 import sys
 from typing import Any, List
 
-MARK = "RAFT_HOST"
+MARK = "RAFT_HOST"  # the environment variable by which guard() recognizes processes
 
 
 def start(command: List[str], **options: Any) -> subprocess.Popen[bytes]:
-    """The options are those of Popen."""
+    """Starts a program in a new process group. `options` are passed to Popen."""
     return subprocess.Popen(command, start_new_session=True, **options)
 
 
 def kill(process: subprocess.Popen[bytes]) -> None:
-    """kill -9, also for what the program has started."""
-    with contextlib.suppress(OSError):  # It has ended by itself.
+    """Sends SIGKILL to the program and to the processes that it has started."""
+    with contextlib.suppress(OSError):  # The program has already exited.
         if os.name == "nt":
             subprocess.run(["taskkill", "/F", "/T", "/PID", str(process.pid)],
                            capture_output=True, check=False)
@@ -42,17 +42,17 @@ def end(process: subprocess.Popen[bytes]) -> None:
 
 
 def group(leader: int) -> List[pathlib.Path]:
-    """The directories in /proc of the group's processes."""
+    """Returns the directories in /proc of the processes in the group of `leader`."""
     members = []
     for process in _all_processes():
-        with contextlib.suppress(OSError):  # It has ended.
+        with contextlib.suppress(OSError):  # The process has exited.
             if os.getpgid(process) == leader:
                 members.append(pathlib.Path(f"/proc/{process}"))
     return members
 
 
 def _all_processes() -> List[int]:
-    """Empty without /proc, which only Linux has."""
+    """Returns the ids of all processes; none without /proc, which only Linux has."""
     names = os.listdir("/proc") if os.path.isdir("/proc") else []
     return [int(name) for name in names if name.isdigit()]
 
@@ -60,48 +60,51 @@ def _all_processes() -> List[int]:
 def exit_on_signals() -> None:
     """Turns a signal, such as a time limit's, into SystemExit, so that callers can call end()."""
     for stop in signal.SIGTERM, signal.SIGHUP:
-        if signal.getsignal(stop) != signal.SIG_IGN:  # as by nohup
+        if signal.getsignal(stop) != signal.SIG_IGN:  # nohup ignores SIGHUP.
             signal.signal(stop, lambda number, _: sys.exit(128 + number))
 
 
 def guard(*pipes: int) -> None:
-    """Lets nothing that a learner's program has started outlive its host, whatever ends first.
+    """Forks a watchdog that kills the learner's processes when their host ends, even by kill -9.
 
-    The host is the examiner (exam.py), or a node of a real cluster (own_raft_node.cc). All that is
-    started below it has a mark in its environment, also in a session of its own. A guard waits for
-    the host's end, and then kills what has the mark.
+    The host is the examiner (exam.py), or a node of a real cluster (own_raft_node.cc). This
+    function sets an environment variable that all later descendants inherit, even in a new session.
+    The watchdog kills every process that has it.
 
-    The host has ended when the other end of one of these pipes has. Without any, it is this
-    process."""
-    ours = () if pipes else os.pipe()
+    The host has ended when the other end of one of `pipes` is closed. Without `pipes`, the host is
+    the calling process."""
+    ours = () if pipes else os.pipe()  # Only the host keeps this pipe's write end open.
     os.environ[MARK] = os.urandom(8).hex()
     mark = f"{MARK}={os.environ[MARK]}".encode()
     if os.fork() > 0:
         os.wait()
         return
     if os.fork() > 0:
-        os._exit(0)  # Or a guest might wait for its guard.
-    os.setsid()  # Ctrl-C, and many a time limit, end a whole group.
-    for descriptor in (1, *ours[1:]):  # The end of the output says that the guest has ended.
+        os._exit(0)  # The watchdog must not be a child that the learner's program could wait for.
+    os.setsid()  # Ctrl-C, and many time limits, kill a whole process group.
+    # Close stdout, whose end tells the host that the program has exited, and the pipe's write end.
+    for descriptor in (1, *ours[1:]):
         os.close(descriptor)
     hang_up = select.poll()
     for pipe in pipes or ours[:1]:
         hang_up.register(pipe, select.POLLHUP)
     hang_up.poll()
-    is_left = True
-    while is_left:
-        is_left = False
+    has_killed = True
+    while has_killed:  # A process may fork during a pass.
+        has_killed = False
         for process in _all_processes():
-            with contextlib.suppress(OSError):  # It has ended, or is somebody else's.
+            with contextlib.suppress(OSError):  # The process has exited, or is another user's.
                 if mark in pathlib.Path(f"/proc/{process}/environ").read_bytes().split(b"\0"):
                     os.kill(process, signal.SIGKILL)
-                    is_left = True
+                    has_killed = True
     os._exit(0)
 
 
 if __name__ == "__main__":
-    guard(0, 2)  # stderr leads to the launcher, which may end first.
+    # own_node/bridge runs this, with stdin from the node. stderr leads to the cluster's launcher,
+    # which may end first.
+    guard(0, 2)
     os.setsid()
     signal.signal(signal.SIGPIPE, signal.SIG_DFL)
-    signal.pthread_sigmask(signal.SIG_SETMASK, [])  # A server blocks those that stop it.
+    signal.pthread_sigmask(signal.SIG_SETMASK, [])  # The server has blocked its stop signals.
     os.execl("/bin/sh", "sh", "-c", os.environ["RAFT_OWN_PROGRAM"])

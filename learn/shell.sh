@@ -1,4 +1,5 @@
-# The shell functions of the course's runs on real servers. In bash, from the course's directory:
+# Shell functions for the chapters' experiments with real servers. Load them in bash, from the
+# course's directory:
 #
 #   source learn/shell.sh stage3_log_repl
 #
@@ -10,7 +11,7 @@ nodes=3  # the size of the cluster
 base=${BASE_PORT:-7000}
 bazel build "//$stage:server" "//$stage:client"
 
-# start 1 2 [OPTION...]: starts these nodes, and waits until each one answers, or has ended.
+# start 1 2 [OPTION...]: starts these nodes, and waits until each one responds, or has exited.
 # Stages 0 and 1 have only node 1.
 start() {
   local id ids=() place=()
@@ -26,10 +27,10 @@ start() {
   done
 }
 
-# at 2 get color: the client asks node 2.
+# at 2 get color: runs the client against node 2.
 at() { "bazel-bin/$stage/client" --server "127.0.0.1:$((base + $1))" "${@:2}"; }
 
-# client get color: the client knows all nodes, from stage 4 on.
+# client get color: runs the client against the whole cluster. From stage 4 on.
 client() { "bazel-bin/$stage/client" --nodes "$nodes" "$@"; }
 
 # status 2 term: prints one field of node 2's status, as term=3.
@@ -56,13 +57,13 @@ kill9() {
 }
 
 # freeze 2: stops the process of node 2, and waits until all its threads stand still.
-# Its kernel goes on accepting connections and bytes.
+# The kernel keeps accepting connections and bytes for it.
 freeze() {
   kill -STOP "${pid[$1]}"
   while grep -h ^State: "/proc/${pid[$1]}"/task/*/status | grep -qv stopped; do sleep 0.02; done
 }
 
-# thaw 2: lets it go on.
+# thaw 2: resumes the process of node 2.
 thaw() { kill -CONT "${pid[$1]}"; }
 
 # finish: ends all jobs of this shell, and removes the nodes' files.

@@ -1,3 +1,4 @@
+// The simulated cluster of the lab's experiments: see lab_cluster.h.
 #include "learn/lab/lab_cluster.h"
 
 #include <algorithm>
@@ -15,13 +16,15 @@ bool contains(const std::vector<Entry>& entries, const std::string& command) {
 
 }  // namespace
 
-// The base class has started all servers as members.
+// The base class has started all servers as members. They restart here, so that
+// LabCluster::start() can leave the servers beyond setup.members outside.
 LabCluster::LabCluster(const Setup& setup)
     : Elections({.term = 0,
                  .logs = std::vector<std::vector<Term>>(setup.servers),
                  .message_bytes_max = setup.message_bytes_max}),
       setup_(setup),
       groups_(1) {
+  // Elections would alter the messages to help candidates.
   is_favoring_ = false;
   for (NodeId id = 1; id <= size(); ++id) {
     groups_.front().insert(id);
@@ -78,7 +81,8 @@ void LabCluster::time_out(NodeId id) {
   CHECK(!leads(id));
   candidates_.erase(id);
   for (int ticks = 0; !candidates_.contains(id); ++ticks) {
-    CHECK(ticks < 1000);  // or it is not a member
+    // A server that is not a member never campaigns.
+    CHECK(ticks < 1000);
     tick(id);
   }
 }
@@ -140,6 +144,7 @@ std::vector<LabCluster::Answer> LabCluster::take_answers() {
 
 RaftNode LabCluster::start(NodeId id, const Disk& disk, const NodeSpec& spec) {
   NodeSpec own = spec;
+  // A server that is not a founding member starts without a configuration.
   own.nodes = id <= setup_.members ? setup_.members : 0;
   return Elections::start(id, disk, own);
 }

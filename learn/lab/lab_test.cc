@@ -1,4 +1,4 @@
-// Each experiment of the laboratory goes wrong without the cure, and right with
+// Each experiment of the lab fails without its rule of Raft, and succeeds with
 // it.
 #include <sstream>
 #include <string>
@@ -9,7 +9,8 @@
 
 namespace raft::lab_test {
 
-// The lines that the laboratory prints. REQUIRES: they fit into a terminal.
+// Returns the lines that the program `lab` prints, and checks that they fit
+// into a terminal.
 std::vector<std::string> lines_of(const std::vector<std::string>& arguments) {
   std::vector<std::string> command = {RAFT_STAGE "/lab"};
   command.insert(command.end(), arguments.begin(), arguments.end());
@@ -24,7 +25,7 @@ std::vector<std::string> lines_of(const std::vector<std::string>& arguments) {
   return lines;
 }
 
-// How the runs of an experiment have ended: "WRONG: …\nRIGHT: …\n".
+// Returns the outcome of each run of an experiment: "WRONG: …\nRIGHT: …\n".
 std::string verdicts_of(const std::string& experiment) {
   std::string verdicts;
   for (const std::string& line : lines_of({experiment})) {
@@ -86,7 +87,7 @@ TEST(E_17b_leader_without_a_majority_stops_the_cluster) {
          "RIGHT: Clients can write again.\n");
 }
 
-// So nobody has to look up a name.
+// Without arguments, the program lists its experiments.
 TEST(list_names_every_experiment) {
   std::string list;
   for (const std::string& line : lines_of({})) list += line + "\n";

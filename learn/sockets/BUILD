@@ -1,5 +1,5 @@
-# The detours' first servers, which their pages compile with g++ alone. The Python programs
-# beside them decide some of the course's questions.
+# The echo servers of the detours (docs/detour_*.md), which those pages compile with g++ alone. The
+# Python programs beside them are experiments that answer questions in the course.
 load("//tools:cc.bzl", "raft_cc_binary")
 load("//tools:tree.bzl", "package_files")
 

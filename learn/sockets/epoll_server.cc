@@ -1,5 +1,5 @@
-// first_server.cc for many clients at once. Its sockets still block, so a
-// client that does not read stops all others: docs/detour_reactor.md goes on.
+// An echo server like first_server.cc, for many clients at once. Its sockets
+// block, so a client that does not read stops all: see docs/detour_reactor.md.
 #include <arpa/inet.h>
 #include <cstdio>
 #include <cstdlib>

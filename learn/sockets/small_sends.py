@@ -7,7 +7,7 @@ DATA_SEGS_OUT_OFFSET = 156  # of the field tcpi_data_segs_out, in Linux's struct
 
 
 def packets_with_data(connection: socket.socket) -> int:
-    """How many the kernel has sent on this connection."""
+    """Returns the number of packets with data that the kernel has sent on this connection."""
     info = connection.getsockopt(socket.IPPROTO_TCP, socket.TCP_INFO, DATA_SEGS_OUT_OFFSET + 4)
     return int(struct.unpack_from("I", info, DATA_SEGS_OUT_OFFSET)[0])
 
@@ -20,8 +20,8 @@ def main() -> None:
             sender.send(b"!")
         receiver.recv(SENDS, socket.MSG_WAITALL)  # Now all packets have arrived.
         packets = packets_with_data(sender)
-    names = {1: "just one", 99: "under 100", SENDS - 1: "hundreds", SENDS: "a thousand"}
-    name = next(name for most, name in names.items() if packets <= most)
+    names_by_limit = {1: "just one", 99: "under 100", SENDS - 1: "hundreds", SENDS: "a thousand"}
+    name = next(name for limit, name in names_by_limit.items() if packets <= limit)
     print(f"{name} ({packets} packets)")
 
 
