@@ -2,9 +2,9 @@
 //
 // The data has a disk of its own, which nobody may have mounted after a power
 // cut. Then the node finds an empty folder, or the copy from which the disk was
-// once filled. Alone, it would hear from the others what it lacks. But if the
-// same line is missing on all machines, they found a cluster that says that no
-// key exists.
+// once filled. A single such node would hear from the others what it lacks. But
+// if the disk is missing from /etc/fstab on all machines, their nodes found a
+// new cluster, which says that no key exists.
 #pragma once
 
 #include <cstdint>

@@ -5,7 +5,7 @@
 
 #include "common/logging.h"
 #include "common/machine/outcomes.h"
-#include "common/threads/together.h"
+#include "common/threads/deferred_tasks.h"
 
 namespace raft {
 namespace {
@@ -105,7 +105,7 @@ TimePoint MachineReplica::step(TimePoint now) {
 // works in lockstep: one batch of commands, its note, and then all the rest.
 Result<void> MachineReplica::work(TimePoint now) {
   {
-    const Together together;  // one wake-up sends all these answers
+    const DeferredTasks deferred;  // one wake-up sends all these answers
     executor_->settle();
     answer_clients();
   }

@@ -7,7 +7,7 @@
 #include "common/logging.h"
 #include "common/machine/try_out.h"
 #include "common/program/service.h"
-#include "common/threads/together.h"
+#include "common/threads/deferred_tasks.h"
 
 namespace raft {
 namespace {
@@ -211,7 +211,7 @@ void OwnMachine::post(Task task, std::unique_lock<std::mutex>& lock) {
   tasks_.push_back(std::move(task));
   if (tasks_.size() > 1) return;
   lock.unlock();
-  Together::at_end([this] { bell_.push({}); });
+  DeferredTasks::at_end([this] { bell_.push({}); });
 }
 
 void OwnMachine::run() {

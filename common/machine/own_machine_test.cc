@@ -13,7 +13,7 @@
 
 #include "common/logging.h"
 #include "common/net/socket/open_files.h"
-#include "common/threads/together.h"
+#include "common/threads/deferred_tasks.h"
 #include "tests/support/captured_stderr.h"
 #include "tests/support/death.h"
 #include "tests/support/expect_part.h"
@@ -203,7 +203,7 @@ TEST(a_plain_command_after_which_the_program_hangs_is_rejected) {
   // Also in the middle of a batch.
   std::uint64_t index = 0;
   {
-    const Together together;
+    const DeferredTasks deferred;
     index = cluster.append("nap");
     cluster.append("a");
   }

@@ -12,7 +12,7 @@ namespace raft {
 namespace {
 
 // No election takes so long, unless most nodes are dead or can't be reached.
-constexpr std::chrono::seconds kPatience(10);
+constexpr std::chrono::seconds kWarnAfter(10);
 
 std::string name_of(NodeId id) {
   return "node " + std::to_string(id);
@@ -29,7 +29,7 @@ void ClusterLog::note_leader(NodeId leader, std::uint64_t term, TimePoint now) {
   is_member_ = true;
   if (leader == kNoNode) {
     if (!lost_at_) lost_at_ = now;
-    if (has_warned_ || now < *lost_at_ + kPatience) return;
+    if (has_warned_ || now < *lost_at_ + kWarnAfter) return;
     has_warned_ = true;
     notify_status("no leader with a majority");
     return log_warning(

@@ -26,7 +26,7 @@
 #include <vector>
 
 #include "common/deadline.h"
-#include "common/threads/together.h"
+#include "common/threads/deferred_tasks.h"
 
 namespace raft {
 
@@ -59,7 +59,7 @@ class EventLoop {
     if (is_running_) return;
     if (run_on_ == RunOn::kOwnThread) return changed_.notify_one();
     lock.unlock();
-    Together::at_end([this] { run_if_needed(); });
+    DeferredTasks::at_end([this] { run_if_needed(); });
   }
 
   // Returns when all posted events are handled. May be repeated.
@@ -119,7 +119,7 @@ class EventLoop {
   }
 
   TimePoint handle(std::vector<Event> events) {
-    const Together together;
+    const DeferredTasks deferred;
     return handler_(std::move(events));
   }
 

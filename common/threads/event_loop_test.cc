@@ -48,7 +48,7 @@ TEST(events_that_are_posted_together_are_handled_together) {
   loop.start();
 
   {
-    const Together together;
+    const DeferredTasks deferred;
     loop.post(1);
     loop.post(2);
   }

@@ -4,8 +4,8 @@
 // Clients that are answered together send their next requests together. If the
 // first of these began a batch alone, the others would wait for two batches. So
 // a batch also waits for as many requests as the last one has answered. Neither
-// wait is long: see kLongest and kPatience. Reads and writes share a batch, for
-// whoever has read may write next.
+// wait is long: see kBatchWaitMax and kLinger. Reads and writes share a batch,
+// because a client that has read may write next.
 #pragma once
 
 #include <chrono>
@@ -33,8 +33,8 @@ class NextBatch {
   // request. `is_done`: so are all requests of the last batch.
   TimePoint time(bool is_done) const {
     if (requests_.empty()) return TimePoint::max();
-    if (!is_done) return taken_ + kLongest;
-    return requests_.size() < answers_ ? last_answer_ + kPatience
+    if (!is_done) return taken_ + kBatchWaitMax;
+    return requests_.size() < answers_ ? last_answer_ + kLinger
                                        : TimePoint::min();
   }
 
@@ -45,10 +45,10 @@ class NextBatch {
   }
 
  private:
-  // For the clients that the last batch has answered.
-  static constexpr std::chrono::milliseconds kPatience{1};
-  // For the end of the last batch, which may be stuck.
-  static constexpr std::chrono::milliseconds kLongest{10};
+  // How long to wait for the clients that the last batch has answered.
+  static constexpr std::chrono::milliseconds kLinger{1};
+  // How long to wait for the end of the last batch, which may be stuck.
+  static constexpr std::chrono::milliseconds kBatchWaitMax{10};
 
   std::vector<Request> requests_;
   TimePoint taken_ = {};  // the last batch

@@ -1,5 +1,5 @@
 // Which fields a message between nodes has in a trace, for the simulator and
-// the tape of ./practice. Servers write those that are on the wire.
+// traces of ./practice. Servers write those that are on the wire.
 //
 // Each stage has messages of its own, so this asks for the fields that one has.
 #pragma once

@@ -1,5 +1,5 @@
 // What has happened in a node of Raft, as the events of trace.h: for servers,
-// the simulator, and the tape of ./practice.
+// the simulator, and traces of ./practice.
 //
 // Each stage has a core of its own, so this asks for what one has.
 #pragma once

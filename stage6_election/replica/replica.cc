@@ -26,7 +26,11 @@ ReplicaOutput Replica::run(std::vector<Event> events, TimePoint now) {
   for (Event& event : events) {
     const bool is_request = std::holds_alternative<Proposal>(event) ||
                             std::holds_alternative<Read>(event);
-    is_request ? next_batch_.add(std::move(event)) : handle(event);
+    if (is_request) {
+      next_batch_.add(std::move(event));
+    } else {
+      handle(event);
+    }
   }
   lacks_quorum_ = node_.role() == Role::kLeader && !node_.has_active_quorum();
   if (now_ >= batch_time()) {

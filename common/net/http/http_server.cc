@@ -25,7 +25,7 @@
 #include "common/net/socket/open_files.h"
 #include "common/net/socket/socket.h"
 #include "common/net/tls/tls.h"
-#include "common/threads/together.h"
+#include "common/threads/deferred_tasks.h"
 
 namespace raft {
 namespace {
@@ -100,12 +100,12 @@ class HttpServer::Impl : public std::enable_shared_from_this<Impl> {
   void after_wait() {
     mutex_.lock();
     is_waiting_ = false;
-    together_.emplace();
+    deferred_.emplace();
   }
 
   void before_wait() {
     advance_granted();
-    together_.reset();
+    deferred_.reset();
     send_responses();
     if (is_stopping_ && !is_finishing_) finish();
     if (is_finishing_ && connections_.empty()) reactor_.stop();
@@ -133,7 +133,7 @@ class HttpServer::Impl : public std::enable_shared_from_this<Impl> {
     // The caller may wait for room next, which only sending this can make.
     if (bytes > MemoryBudget::kOwnBytes && !is_last) reactor_.wake();
     if (!is_waiting_.exchange(false)) return;
-    Together::at_end([self = shared_from_this(), is_last] {
+    DeferredTasks::at_end([self = shared_from_this(), is_last] {
       if (!is_last || !self->respond_here()) self->reactor_.wake();
     });
   }
@@ -300,7 +300,7 @@ class HttpServer::Impl : public std::enable_shared_from_this<Impl> {
     // Only now is there room for further requests. So the budget limits how
     // many begin before the sockets are read again.
     for (Response& response : sending_) response.request_claims.reset();
-    const Together together;
+    const DeferredTasks deferred;
     for (auto item = sending_.begin(); item != sending_.end(); ++item) {
       HttpServerConnection* connection = find(item->connection);
       if (connection == nullptr) continue;  // the client has gone
@@ -387,7 +387,7 @@ class HttpServer::Impl : public std::enable_shared_from_this<Impl> {
       connections_;
   std::unordered_set<WatchId> surplus_;  // connections that get a 503
   std::vector<Response> sending_;
-  std::optional<Together> together_;  // while handlers run
+  std::optional<DeferredTasks> deferred_;  // while handlers run
   bool is_finishing_ = false;
 
   std::mutex mutex_;  // of the thread that does the server's work

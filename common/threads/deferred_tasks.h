@@ -1,7 +1,7 @@
-// Puts off a thread's tasks, so that one of them can serve several calls:
+// Defers a thread's tasks to the end of a scope, so one task serves many calls:
 //
 //   {
-//     const Together together;
+//     const DeferredTasks deferred;
 //     loop.post(one);  // would run the loop
 //     loop.post(two);
 //   }  // runs the loop for both
@@ -14,18 +14,18 @@
 namespace raft {
 
 // REQUIRES: the thread has no other object of this class.
-class Together {
+class DeferredTasks {
  public:
-  Together() { tasks() = &own_; }
+  DeferredTasks() { tasks() = &own_; }
 
   // Runs the tasks.
-  ~Together() {
+  ~DeferredTasks() {
     tasks() = nullptr;
     for (const auto& task : own_) task();
   }
 
-  Together(const Together&) = delete;
-  Together& operator=(const Together&) = delete;
+  DeferredTasks(const DeferredTasks&) = delete;
+  DeferredTasks& operator=(const DeferredTasks&) = delete;
 
   // Runs `task` when the thread's object ends, or now if there is none.
   static void at_end(std::function<void()> task) {
