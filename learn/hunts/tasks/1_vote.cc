@@ -20,7 +20,7 @@
 //
 // A Follower is node 1, and candidates are 2 to 5. It starts with a `term`, a
 // `log`, and perhaps a vote in that term: `.voted_for = 3`. A log lists the
-// terms of its entries. learn/hunts/hunt.h has the details.
+// terms of its entries. hunt.h has the details.
 #include "learn/hunts/hunt.h"
 
 namespace raft::hunt {
