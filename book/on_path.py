@@ -22,7 +22,7 @@ _TOCTREE = "\n```{toctree}\n:hidden:\n:glob:\n%s\n\n%s\n```\n"
 TESTS_OF_STAGES = _TOCTREE % ("", "../stage*/TESTS")  # The menu folds them into one entry.
 # Pages that the README's tables leave out, by their group.
 _UNLISTED = {"Networks": ["common/net/README"], "Testing": ["tests/*", "tests/playground/README"],
-             "Reference": ["stage*/EXTRAS", "book/scenes", "learn/levels/README", "learn/practice/exercises/README",
+             "Reference": ["operations/*/EXTRAS", "book/scenes", "learn/levels/README", "learn/practice/exercises/README",
                            "common/README", "learn/README", "library/README", "tools/README",
                            "book/README", "examples/*/*"]}
 
