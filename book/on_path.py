@@ -21,10 +21,14 @@ _DIAGRAMS = {"full-buffers": "buffer"}
 _TOCTREE = "\n```{toctree}\n:hidden:\n:glob:\n%s\n\n%s\n```\n"
 TESTS_OF_STAGES = _TOCTREE % ("", "../stage*/TESTS")  # The menu folds them into one entry.
 # Pages that the README's tables leave out, by their group.
-_UNLISTED = {"Networks": ["common/net/README"], "Testing": ["tests/*", "tests/playground/README"],
-             "Reference": ["operations/*/EXTRAS", "book/scenes", "learn/levels/README", "learn/practice/exercises/README",
-                           "common/README", "learn/README", "library/README", "tools/README",
-                           "book/README", "examples/*/*"]}
+_UNLISTED = {
+    "Networks": ["common/net/README"],
+    "Testing": ["tests/*", "tests/playground/README"],
+    "Reference": [
+        "operations/README", "docs/operating", "docs/api", "docs/library", "operations/*/EXTRAS",
+        "book/scenes", "learn/levels/README", "learn/practice/exercises/README", "common/README",
+        "learn/README", "book/README", "tools/README", "library/README", "examples/*/*"],
+}
 
 
 def with_steps(name: str, page: str) -> str:
