@@ -27,7 +27,8 @@ _UNLISTED = {
     "Reference": [
         "operations/README", "docs/operating", "docs/api", "docs/library", "operations/*/EXTRAS",
         "book/scenes", "learn/levels/README", "learn/practice/exercises/README", "common/README",
-        "learn/README", "book/README", "tools/README", "library/README", "examples/*/*"],
+        "learn/README", "book/README", "tools/README", "library/README", "docs/README",
+        "packaging/README", "third_party/README", "examples/README", "examples/*/*"],
 }
 
 
