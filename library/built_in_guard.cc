@@ -1,5 +1,5 @@
-// Compiled as a part of raft/, so that this folder's sources are all that a
-// program needs.
+// This file includes the guard's sources, and raft/library.cc includes this
+// file, so a program only needs to compile the sources in raft/.
 #include "built_in_guard.h"
 
 #include <variant>
@@ -17,7 +17,7 @@ RAFT_CHECK_FIELDS(GuardMemory, 2, "built_in_guard.cc");
 RAFT_CHECK_FIELDS(GuardFields, 13, "RAFT_GUARD_FIELDS");
 RAFT_CHECK_FIELDS(Origin, 3, "disk/log_record.cc or peers/rpc_message.cc");
 
-// Those of the GuardFields that both structs have.
+// Copies each field of GuardFields that both `from` and `to` have.
 void copy_guard_fields(const auto& from, auto& to) {
 #define RAFT_COPY(name) \
   if constexpr (requires { to.name = from.name; }) to.name = from.name;
@@ -52,8 +52,8 @@ Envelope envelope_of(Letter letter) {
 
 struct BuiltInGuard::State {
   Guard guard;
-  GuardMemory memory = {};  // the last one that was handed out to be stored
-  std::vector<Letter> answers = {};  // to what the node has not read
+  GuardMemory memory = {};  // the state that Guard::save() returned last
+  std::vector<Letter> answers = {};  // the guard's own messages, not yet sent
   bool is_on = true;
 };
 
@@ -65,7 +65,7 @@ BuiltInGuard::BuiltInGuard(RaftNode& node) {
   options.process = node.options_.process;
   options.format = node.options_.format;
   state_ = std::make_unique<State>(State{Guard(options), options.memory});
-  // The node knows after a restart what was committed.
+  // Recover the commit index from before the restart.
   for (const auto& [id, index] : options.memory.stored) {
     if (id != options.id) continue;
     node.commit_index_ =
@@ -89,7 +89,7 @@ void BuiltInGuard::tick() {
 }
 
 bool BuiltInGuard::admits(const Envelope& envelope, RaftNode& node) {
-  // What the node rejects unread says nothing to the guard, either.
+  // Raft drops a malformed message, so the guard must not act on it either.
   if (!state_->is_on || node.is_damaged(envelope.from, envelope.message)) {
     return true;
   }
@@ -119,7 +119,7 @@ void BuiltInGuard::mark(Output& output, RaftNode& node) {
   for (Letter& answer : std::exchange(state_->answers, {})) {
     output.messages.push_back(envelope_of(std::move(answer)));
   }
-  // The node has nothing to store, so the guard has a write of its own.
+  // If the node has nothing to store, the guard needs a write of its own.
   if (!node.is_writing_ && guard.must_save()) {
     node.is_writing_ = true;
     output.write.emplace();

@@ -1,7 +1,7 @@
-// What `@raft//stage8_membership:raft` has beyond the lesson: see
-// raft/library.h. The first releases had the guard (guard/raft_guard.h) inside
-// the node, and its fields in Raft's structs. Programs name these fields, and
-// rely on Output::objection. So nothing here may ever be taken away.
+// The additions that `@raft//stage8_membership:raft` gets when other programs
+// use it as a library. The first releases had the guard (guard/raft_guard.h)
+// inside RaftNode, and its fields in Raft's structs. Programs rely on those
+// fields and on Output::objection, so never remove anything here.
 #pragma once
 
 #include <algorithm>
@@ -22,7 +22,7 @@ class RaftNode;
 struct Envelope;
 struct Output;
 
-// Does for the node around it what a GuardedNode does for the node inside it.
+// A member of RaftNode that runs a Guard for it, as a GuardedNode would.
 class BuiltInGuard {
  public:
   // REQUIRES: all other members of `node` are initialized.
@@ -31,21 +31,21 @@ class BuiltInGuard {
   BuiltInGuard(BuiltInGuard&& other) noexcept;
   ~BuiltInGuard();
 
-  // For a GuardedNode, which has its own guard.
+  // Disables the checks, for a GuardedNode, which has its own guard.
   void turn_off();
 
   void tick();
 
-  // False if `node` must not read the message.
+  // Returns false if `node` must not receive the message.
   bool admits(const Envelope& envelope, RaftNode& node);
 
-  // Gives `output` the objection. True if the node must stop.
+  // Sets Output::objection. Returns true if the node must stop.
   bool objects(Output& output);
 
-  // Adds the guard's part to the messages and to the write.
+  // Adds the guard's fields to the outgoing messages and to the disk write.
   void mark(Output& output, RaftNode& node);
 
-  // See GuardedNode.
+  // GuardedNode documents these four.
   const Origin& origin() const;
   NodeId unheard_member(const RaftNode& node) const;
   bool has_heard(NodeId id) const;
@@ -58,6 +58,8 @@ class BuiltInGuard {
 
 }  // namespace raft
 
+// RAFT_LIBRARY_MEMBERS(X), in raft/library.h, pastes RAFT_MEMBERS_OF_X into the
+// type X. bindings.h explains the other macros.
 #define RAFT_MEMBERS_OF_RaftNode                                           \
  protected:                                                                \
   friend class BuiltInGuard;                                               \
@@ -82,7 +84,7 @@ class BuiltInGuard {
   }                                                                        \
   static_assert(true)
 
-// See GuardedOptions.
+// GuardedOptions documents the added fields.
 RAFT_BINDS_ONLY(RaftOptions, 11);
 #define RAFT_MEMBERS_OF_RaftOptions        \
   bool restores_again = false;             \
@@ -101,7 +103,7 @@ RAFT_BINDS_ONLY(RaftOptions, 11);
                     kept_bytes_min,        \
                     catch_up_ticks_max)
 
-// See GuardMemory.
+// GuardMemory documents the added fields.
 RAFT_BINDS_ONLY(HardState, 2);
 RAFT_ADDS_FIELDS(HardState, 2);
 #define RAFT_MEMBERS_OF_HardState                    \
@@ -109,7 +111,7 @@ RAFT_ADDS_FIELDS(HardState, 2);
   std::vector<std::pair<NodeId, Index>> stored = {}; \
   RAFT_BOUND_FIELDS(current_term, voted_for)
 
-// See Letter.
+// Letter documents the added fields.
 RAFT_BINDS_ONLY(Envelope, 3);
 RAFT_ADDS_FIELDS(Envelope, 2);
 #define RAFT_MEMBERS_OF_Envelope \

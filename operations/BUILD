@@ -7,13 +7,13 @@ package(default_visibility = ["//:__subpackages__"])
 
 package_files()
 
-# For mutants, which replace one source.
+# For mutation testing (//tests/sim), which builds a stage with one source altered.
 exports_files(glob(
     ["*/*/*.cc"],
     allow_empty = True,
 ))
 
-# Which of a stage's libraries gets a file of extras/ or shared/, by the start of its name.
+# A file of extras/ or shared/ goes into the stage's library that lists its name's prefix.
 _PREFIXES_OF_LIBRARY = {
     "client_lib": ["client_"],
     "client_main": ["cli_"],
@@ -25,7 +25,7 @@ _PREFIXES_OF_LIBRARY = {
     ],
 }
 
-# The files of each library, without their endings.
+# Glob patterns for the files of each library, without the file extension.
 _FILES_OF_LIBRARY = {
     library: [
         folder + prefix + "*"
@@ -40,16 +40,17 @@ _FILES_OF_LIBRARY.update(
     guarded_node = ["{stage}/guard/guarded_node"],
 )
 
-# Such as :stage8_membership_disk_cc, and :stage8_membership_disk_h.
+# One filegroup for each stage, library and extension, such as
+# :stage8_membership_disk_cc, and :stage8_membership_disk_h.
 [
     filegroup(
-        name = "%s_%s_%s" % (stage, library, ending),
+        name = "%s_%s_%s" % (stage, library, extension),
         srcs = glob(
-            [file.format(stage = stage) + "." + ending for file in files],
+            [file.format(stage = stage) + "." + extension for file in files],
             allow_empty = True,
         ),
     )
     for stage in stages_with("operations")
     for library, files in _FILES_OF_LIBRARY.items()
-    for ending in ("cc", "h")
+    for extension in ("cc", "h")
 ]

@@ -15,11 +15,11 @@ namespace {
 
 constexpr std::size_t kPartBytes = 1024 * 1024;
 
-// A client that asks for no further part for so long has given up. Until then
-// its file is open, and takes room on the disk if a newer one has replaced it.
+// A download is abandoned after this long without a request. Until then its
+// file stays open, and uses disk space even if a newer snapshot replaced it.
 constexpr std::chrono::seconds kIdleMax(10);
 
-// Files that are open for such clients.
+// The maximum number of files that stay open between requests.
 constexpr std::size_t kDownloadsMax = 4;
 
 // Two workers share the open files.
@@ -30,14 +30,14 @@ std::uint64_t size_of(std::ifstream& file) {
   return static_cast<std::uint64_t>(file.seekg(0, std::ios::end).tellg());
 }
 
-// The bytes of `file` from `offset` on; none at its end.
+// Returns up to kPartBytes of `file` from `offset` on; empty at the file's end.
 std::string part_at(std::ifstream& file, std::uint64_t offset) {
   const std::lock_guard lock(files_mutex);
   file.seekg(static_cast<std::streamoff>(offset));
   std::string data(kPartBytes, '\0');
   file.read(data.data(), kPartBytes);
   data.resize(static_cast<std::size_t>(file.gcount()));
-  file.clear();  // of the file's end
+  file.clear();  // resets the end-of-file state
   return data;
 }
 
@@ -57,7 +57,7 @@ void Downloads::send(const SnapshotPart& part, const Respond& respond) {
       when_there_is_room(respond, [=, this] { respond(snapshot_part(part)); }));
 }
 
-// The newest snapshot may hold more than the one after which the log begins.
+// The newest snapshot may be ahead of the one that the log is compacted to.
 Index Downloads::newest_snapshot() const {
   const ServerStatus status = server_.status();
   return std::max(status.snapshot_index, status.snapshot.last.index);
@@ -69,7 +69,7 @@ HttpResponse Downloads::snapshot_part(SnapshotPart part) {
   while (file == nullptr) {
     if (is_newest) part.index = newest_snapshot();
     file = open_snapshot(part);
-    // A newer one may have replaced it just now.
+    // Retry if a newer snapshot has just replaced the file.
     const bool is_replaced = is_newest && part.index != newest_snapshot();
     if (file == nullptr && !is_replaced) {
       return json(404,
@@ -99,13 +99,13 @@ HttpResponse Downloads::snapshot_part(SnapshotPart part) {
   return response;
 }
 
-// A newer snapshot replaces the file, but not for those who have it open. Null
-// if there is no such snapshot.
+// Returns the snapshot's open file, which stays readable even after a newer
+// snapshot replaces it. Returns null if there is no such snapshot.
 std::shared_ptr<std::ifstream> Downloads::open_snapshot(
     const SnapshotPart& part) {
   const Index index = part.index;
-  // A new download does not take the open file of another one. That may be a
-  // snapshot with the same index, which a later leader has overruled.
+  // A new download reopens the file. The open file may be *overruled*: a
+  // snapshot of uncommitted entries that a later leader has replaced.
   if (part.offset == 0 || !downloads_.contains(index)) {
     // The file of an overruled snapshot stays until the next compaction.
     const bool is_current =
@@ -120,6 +120,7 @@ std::shared_ptr<std::ifstream> Downloads::open_snapshot(
   Download& download = downloads_.at(index);
   download.last_use = Clock::now();
   const std::shared_ptr<std::ifstream> file = download.file;
+  // Close the oldest snapshot's file, but never the one just requested.
   if (downloads_.size() > kDownloadsMax) {
     const bool is_oldest = downloads_.begin()->first == index;
     downloads_.erase(is_oldest ? std::next(downloads_.begin())
@@ -128,7 +129,7 @@ std::shared_ptr<std::ifstream> Downloads::open_snapshot(
   return file;
 }
 
-// Returns when the next one may be idle.
+// Closes abandoned downloads. Returns the time at which to check again.
 TimePoint Downloads::close_idle_files() {
   const TimePoint now = Clock::now();
   TimePoint next = TimePoint::max();

@@ -26,7 +26,7 @@ class Downloads {
   // `server` must outlive this.
   explicit Downloads(const Server& server);
 
-  // Responds with that part, or with 404 if this node lacks the snapshot.
+  // Responds with `part` of the file, or with 404 if there is no such snapshot.
   void send(const SnapshotPart& part, const Respond& respond);
 
  private:
@@ -44,7 +44,7 @@ class Downloads {
   const Server& server_;
   std::map<Index, Download> downloads_;  // for worker_ only
   EventLoop<std::function<void()>> worker_;  // responds to the requests
-  Worker part_worker_;  // reads the further parts of whole downloads
+  Worker part_worker_;  // streams the rest of a whole-file download
 };
 
 }  // namespace raft

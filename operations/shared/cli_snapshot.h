@@ -6,7 +6,7 @@
 
 namespace raft {
 
-// Has a server take a snapshot, and saves it as a backup if `options` say so.
+// Asks a server to take a snapshot. Saves it as a backup if `options` say so.
 Reply run_snapshot_command(Client& client, const ClientOptions& options);
 
 }  // namespace raft

@@ -1,4 +1,4 @@
-// A backup counts once it was read, and this stage can do that.
+// Client::snapshot(): downloads a backup, and verifies it by reading it back.
 #include "client/client.h"
 #include "data_directory_backup.h"
 

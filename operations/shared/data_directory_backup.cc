@@ -16,9 +16,10 @@ Result<StoredSnapshot> read_backup(const std::string& file, bool is_whole) {
   auto backup =
       decode(reader, file, is_whole ? RecordType::kEnd : RecordType::kBase);
   while (backup && is_whole && !read(64 * 1024).empty()) {
+    // Read to the end of the file, to get its size and checksum.
   }
   if (!in.error().empty()) return failure("cannot read " + in.error());
-  // With ">>", the newest backup comes last.
+  // A shell's ">>" may have appended a newer backup to an older one.
   if (backup && is_whole && bytes > reader.offset()) {
     return failure(file + " has more data after a complete backup of " +
                    std::to_string(reader.offset()) +

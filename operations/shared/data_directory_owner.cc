@@ -26,7 +26,7 @@ std::string cluster_id_in(std::string_view identity) {
 std::string stored_cluster_id(Directory& directory) {
   std::string cluster_id;
   for (const std::string& name : directory.list()) {
-    if (number_of(name) == 0) continue;
+    if (number_of(name) == 0) continue;  // not a log file
     const FileHeader header = read_header(directory, number_of(name));
     if (header.identity.empty()) continue;
     cluster_id = cluster_id_in(header.identity);

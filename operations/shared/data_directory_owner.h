@@ -1,8 +1,8 @@
 // Finds out which cluster a data directory belongs to.
 //
-// Usually the options name the cluster. But a built-in cluster that was
-// restored from a backup has an id that only its data directories know: see
-// server_restore.h.
+// Usually the options name the cluster. A *built-in* cluster is one that runs
+// without --cluster FILE. After a restore from a backup, only its data
+// directories know its id: see server_restore.h.
 #pragma once
 
 #include <string>
@@ -14,18 +14,17 @@
 
 namespace raft {
 
-// Whether this is the id of a cluster without --cluster FILE, or the id that
-// such a cluster gets when it is restored.
+// Whether the id is that of a built-in cluster, or of a restored built-in one.
 bool is_built_in(const std::string& cluster_id);
 bool is_restored_built_in(const std::string& cluster_id);
 
-// The cluster's id in a text that identity_of() has returned.
+// Extracts the cluster id from a log file's identity text (see identity_of()).
 std::string cluster_id_in(std::string_view identity);
 
 // The id of the cluster whose log is in `directory`; empty without a log.
 std::string stored_cluster_id(Directory& directory);
 
-// The owner that the log in `directory` should have.
+// Returns the node and cluster that the log in `directory` must belong to.
 LogOwner owner_in(Directory& directory,
                   const ServerOptions& options,
                   NodeId id);

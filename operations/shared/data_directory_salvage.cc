@@ -24,13 +24,15 @@ namespace {
 
 struct SnapshotFound {
   StoredSnapshot stored = {};
-  bool is_whole = false;
+  bool is_whole = false;  // no record is damaged or missing
 };
 
+// Reads every intact record of a data directory, skipping damaged regions.
+// result() then replays the log on top of the snapshot.
 class Salvage {
  public:
   explicit Salvage(std::string directory) : directory_(std::move(directory)) {
-    std::error_code error;  // then nothing is found
+    std::error_code error;  // on an error, no files are found
     for (const std::string& name : files_in(directory_, error)) {
       if (number_of(name) != 0) read_log(name);
     }
@@ -53,9 +55,9 @@ class Salvage {
   }
 
   const std::string directory_;
-  std::string missing_;
+  std::string missing_;  // lists the lost data, for the warning
   StoredSnapshot found_;
-  std::optional<EntryId> base_;  // of the log
+  std::optional<EntryId> base_;  // the entry after which the log begins
   std::map<Index, Entry> log_;
 };
 
@@ -70,8 +72,8 @@ void Salvage::read_log(const std::string& name) {
       });
 }
 
-// It replaces the earlier one with the same index, and all entries after that.
-// A log that begins anew repeats them, and may have been cut short.
+// Adds an entry, replacing any from its index on. Ignores a duplicate, because
+// a log that was rewritten repeats its entries, and may have been cut short.
 void Salvage::take(const Entry& entry) {
   const auto earlier = log_.lower_bound(entry.index);
   const bool is_repeated = earlier != log_.end() &&
@@ -82,7 +84,7 @@ void Salvage::take(const Entry& entry) {
   log_.emplace(entry.index, entry);
 }
 
-// The one after which the log begins. If that is not known, the newest one.
+// Reads the snapshot after which the log begins, or else the newest snapshot.
 void Salvage::read_snapshot() {
   if (base_ && base_->index == 0) return;
   const std::string wanted = snapshot_name(base_.value_or(EntryId{}).index);
@@ -106,12 +108,14 @@ void Salvage::read_snapshot() {
   found_.last = best.stored.last;
   found_.snapshot = std::move(best.stored.snapshot);
   found_.snapshot.last_applied = found_.last.index;
-  std::erase_if(log_, [&](const auto& one) {
-    return one.first > found_.last.index && one.second.term < found_.last.term;
+  // Drop leftover entries of earlier terms, which the snapshot has superseded.
+  std::erase_if(log_, [&](const auto& item) {
+    return item.first > found_.last.index &&
+           item.second.term < found_.last.term;
   });
 }
 
-// The keys in that file replace those of `older`.
+// Reads the snapshot file `name`. Its keys are laid over those of `older`.
 SnapshotFound Salvage::read_over(const std::string& name,
                                  KvSnapshot older) const {
   SnapshotFound found;
@@ -125,9 +129,9 @@ SnapshotFound Salvage::read_over(const std::string& name,
   return found;
 }
 
-// A crash may have left a whole snapshot beside the damaged one. If the log
-// does not continue it, an older one still has earlier values of the missing
-// keys.
+// Returns the best substitute for the damaged snapshot `name`. A crash may have
+// program an intact snapshot that the log continues. Failing that, an older
+// snapshot supplies earlier values of the missing keys.
 SnapshotFound Salvage::instead_of(const std::string& name,
                                   const std::vector<std::string>& names) const {
   std::optional<KvSnapshot> older;
@@ -146,9 +150,9 @@ SnapshotFound Salvage::instead_of(const std::string& name,
   return read_over(name, older ? std::move(*older) : KvSnapshot());
 }
 
-// Whether a later leader has replaced entries of a stale snapshot that ends at
-// `last`. Terms never fall within a log, so no entry up to that index can have
-// a later term otherwise.
+// Whether a later leader has replaced entries of the snapshot ending at `last`,
+// which --stale takes of uncommitted entries. Terms never decrease in a log, so
+// a later term at or before that index proves it.
 bool Salvage::is_overruled(EntryId last) const {
   const auto overrules = [&](Index index, Term term) {
     return index <= last.index && term > last.term;
@@ -159,8 +163,8 @@ bool Salvage::is_overruled(EntryId last) const {
   });
 }
 
-// Whether the log continues a snapshot up to that entry, without a gap. Entries
-// with the same index and term have the same history (Log Matching, Fig. 3).
+// Whether the log continues, without a gap, a snapshot ending at `last`. Equal
+// index and term imply the same history (Log Matching, Fig. 3).
 bool Salvage::has_log_after(EntryId last) const {
   if (!base_) return false;
   const bool is_newer = last.index >= base_->index;
@@ -178,7 +182,7 @@ Result<StoredSnapshot> Salvage::result() {
   KvStore store;
   store.restore(std::move(found_.snapshot));
 #if RAFT_HAS_MEMBERS
-  const auto left = read_program_file(
+  const auto program = read_program_file(
       directory_, found_.cluster_id, found_.last.index, [this](Index index) {
         return log_.contains(index) ? log_.at(index).command : "";
       });
@@ -199,7 +203,9 @@ Result<StoredSnapshot> Salvage::result() {
     if (!command) store.skip(index);
     if (is_command && !command) note_missing("a write by a newer program");
 #if RAFT_HAS_MEMBERS
-    if (left && left->index == index) store.restore(left->put_into(store));
+    if (program && program->index == index) {
+      store.restore(program->put_into(store));
+    }
 #endif
     last = {.index = index, .term = entry.term};
   }
@@ -210,7 +216,7 @@ Result<StoredSnapshot> Salvage::result() {
   }
   found_.snapshot = store.snapshot();
   const std::string keys = std::to_string(found_.snapshot.values.size());
-  // The same on each machine that gets a copy of the directory.
+  // Every machine with a copy of the directory computes the same checksum.
   found_.checksum = crc32(found_.cluster_id + " " + keys + " " +
                           std::to_string(found_.last.index));
   if (!missing_.empty()) {

@@ -1,5 +1,5 @@
-// What can still be read in the directory of a node that does not start, as a
-// backup: a new cluster begins with it. Its disk may have the only copy.
+// Turns the readable data of a node that no longer starts into a backup, from
+// which a new cluster can be restored. That node's disk may have the only copy.
 #pragma once
 
 #include <string>
@@ -9,8 +9,8 @@
 
 namespace raft {
 
-// The result holds all of the log, committed or not, and logs what is missing.
-// Fails if a node uses `directory`, or if nothing is there. Changes nothing.
+// Applies the whole log, committed or not, to the snapshot, and warns of gaps.
+// Fails if a node uses `directory`, or if nothing is there. Changes no file.
 Result<StoredSnapshot> salvage(const std::string& directory);
 
 }  // namespace raft

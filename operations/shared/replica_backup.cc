@@ -14,7 +14,7 @@ KvSnapshot snapshot_of_log(KvStore& applied, const RaftNode& node) {
     } else if (command) {
       store.apply(*command, i, entry.term);
     } else {
-      break;  // by a newer program
+      break;  // a newer version wrote this command
     }
   }
   return store.snapshot();

@@ -1,4 +1,4 @@
-// A backup of a node that has no majority.
+// Takes a backup with --stale: of a node that can't reach a majority.
 #pragma once
 
 #include "raft/raft_node.h"
@@ -6,7 +6,7 @@
 
 namespace raft {
 
-// What `applied` will hold if all of the node's log becomes committed.
+// Returns the state that `applied` would have after the node's whole log.
 // REQUIRES: `applied` has the effect of the entries that the node has applied.
 KvSnapshot snapshot_of_log(KvStore& applied, const RaftNode& node);
 

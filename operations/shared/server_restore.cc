@@ -29,11 +29,12 @@ namespace {
 
 #if RAFT_HAS_MEMBERS
 
-// The indexes of a restored cluster begin so far after those of its backup.
-// Clients use indexes as fencing tokens, so these must be greater than any that
-// the old cluster has handed out.
-constexpr Index kSkipped = Index{1} << 32;
+// A restored cluster skips this many indexes after its backup's last entry.
+// Clients use indexes as fencing tokens, so new indexes must be greater than
+// any that the old cluster has handed out.
+constexpr Index kIndexGap = Index{1} << 32;
 
+// Exits if the backup is damaged and a user's program would run on its state.
 void check_program_state(const ServerOptions& options,
                          const StoredSnapshot& backup) {
   if (backup.is_damaged && !options.state_machine.empty()) {
@@ -45,20 +46,20 @@ void check_program_state(const ServerOptions& options,
 }
 
 void skip_indexes(StoredSnapshot& backup) {
-  backup.last.index += kSkipped;
+  backup.last.index += kIndexGap;
   backup.snapshot.last_applied = backup.last.index;
-  // An older program skips none, so its log must get another origin.
+  // Older versions skip no indexes, so their logs must get a different Origin.
   backup.checksum = ~backup.checksum;
 }
 
-// The last changes to a backup, when it is certain to be restored.
+// Makes the final changes to a backup, after all checks have passed.
 void revise(const ServerOptions& options, StoredSnapshot& backup) {
-  // Nodes whose states differ get different origins, and reject each other.
+  // Nodes whose programs' states differ get different Origins: they can't mix.
   backup.checksum ^= revise_backup(options, backup.snapshot.others_commands);
-  // Somebody only tries the backup. Then nobody may take this cluster for the
-  // one that has come after the other.
+  // If the old cluster still runs, somebody is only testing the backup. Then
+  // the new cluster must not claim to be the old one's successor.
   std::vector<std::string>& former = backup.snapshot.former_clusters;
-  const Index last = backup.last.index - kSkipped;
+  const Index last = backup.last.index - kIndexGap;
   if (is_alive(former.back(), backup.configuration.members, last)) {
     log_warning("the cluster " + former.back() +
                 " is still running, so this one does not take its place");
@@ -75,10 +76,10 @@ void revise(const ServerOptions&, StoredSnapshot&) {}
 
 #endif
 
-// The backup that `options` name. It may also be the directory of a node.
+// Reads the backup that `options` name: a file, or a node's data directory.
 Result<StoredSnapshot> read_restored(const ServerOptions& options) {
   const std::string& path = options.restore_file;
-  std::error_code error;  // then it is none
+  std::error_code error;  // on an error, the path counts as a file
   return std::filesystem::is_directory(path, error) ? salvage(path)
                                                     : read_backup(path);
 }
@@ -89,7 +90,7 @@ StoredSnapshot backup_for(const ServerOptions& options) {
   auto backup = read_restored(options);
   if (!backup) {
     std::error_code error;
-    const bool is_file =  // and not the last disk
+    const bool is_file =  // a data directory may be the only copy
         std::filesystem::is_regular_file(options.restore_file, error);
     refuse("cannot restore: " + backup.error().message +
            "; nothing was changed" + (is_file ? ". Take another backup" : ""));
@@ -112,7 +113,7 @@ StoredSnapshot backup_for(const ServerOptions& options) {
   return std::move(*backup);
 }
 
-// Whether a node has begun its log there.
+// Whether `directory` has a log file with a complete header.
 bool has_log(Directory& directory) {
   return std::ranges::any_of(directory.list(), [&](const std::string& name) {
     const std::uint64_t number = number_of(name);
@@ -121,13 +122,13 @@ bool has_log(Directory& directory) {
 }
 
 bool has_log_in(const std::string& path) {
-  std::error_code error;  // then there is none
+  std::error_code error;  // on an error, there is no log
   if (!std::filesystem::is_directory(path, error)) return false;
   PosixDirectory directory(path);
   return has_log(directory);
 }
 
-// A restore of the same backup that was cut short counts for nothing.
+// Exits unless `directory` is empty, apart from an interrupted restore's files.
 void check_empty(Directory& directory, EntryId last) {
   const std::vector<std::string> names = directory.list();
   const bool is_empty = std::ranges::all_of(names, [&](const auto& name) {
@@ -182,7 +183,7 @@ void check_restorable(const ServerOptions& options) {
   const StoredSnapshot backup = backup_for(options);
   for (const NodeAddress& node : options.cluster.nodes) {
     const std::string path = path_of(options, node.id);
-    std::error_code error;  // then the node itself will say what is wrong
+    std::error_code error;  // the node reports any error when it starts
     if (!std::filesystem::is_directory(path, error)) continue;
     PosixDirectory directory(path);
     check_empty(directory, backup.last);

@@ -1,4 +1,4 @@
-// How a new cluster is founded from a backup (--restore FILE).
+// Creates a new cluster from a backup (--restore FILE).
 //
 // A restored cluster has another id than the one in the backup. Nodes with
 // different cluster ids reject each other's messages. So a node of the old
@@ -16,11 +16,11 @@
 
 namespace raft {
 
-// Founds the node's log after the backup.
+// Writes the backup as the node's snapshot, and begins a log after it.
 void restore(const ServerOptions& options);
 
-// Ends the process if the options name a backup that not all nodes of a local
-// cluster can restore.
+// Ends the process unless every node of a local cluster can restore the backup
+// that the options name, if any.
 void check_restorable(const ServerOptions& options);
 
 }  // namespace raft

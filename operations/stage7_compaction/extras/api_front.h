@@ -1,5 +1,5 @@
-// The part of the HTTP API that is for operators: snapshots and backups. It
-// stands in front of the Api, which offers it each request first.
+// The operators' part of the HTTP API: snapshots and backups. The Api offers
+// each request to its Front first.
 //
 // Its functions run on the thread of the HTTP server, and never wait.
 #pragma once
@@ -20,14 +20,14 @@ class Front {
  public:
   using Respond = HttpServerOptions::Respond;
 
-  // Both must outlive this.
+  // `api` and `server` must outlive this object.
   Front(Api& api, Server& server)
       : api_(api), server_(server), downloads_(server) {}
 
-  // True if this responds to the request, now or later. Otherwise the Api must.
+  // Returns true if it handles the request, now or later; else the Api must.
   bool take(const HttpRequest& request, const Respond& respond);
 
-  // Sets the server's metrics of the features for operators.
+  // Updates the metrics that belong to the features for operators.
   void set_metrics(const ServerStatus& status) const;
 
  private:
@@ -39,12 +39,12 @@ class Front {
 
   Api& api_;
   Server& server_;
-  std::uint64_t backups_ = 0;  // the number that clients have saved
+  std::uint64_t backups_ = 0;  // how many backups clients have saved
   Downloads downloads_;
 };
 
-// The field "log_origin" of /v1/status. Two nodes' logs can be compared if it
-// is the same. Empty as long as a node has nothing, or nothing but a backup.
+// Returns the field "log_origin" of /v1/status. Logs are comparable only if it
+// is equal. It is empty while a node has no data, or only a restored backup.
 std::string log_origin_in(const ServerStatus& status);
 
 }  // namespace raft

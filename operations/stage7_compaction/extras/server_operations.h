@@ -1,5 +1,5 @@
-// What a Server does for operators, beside Raft: it acts on the guard's
-// objections, and keeps track of other clusters that call this one.
+// A Server's features for operators: it logs or exits when the guard rejects a
+// message (an Objection), and tracks other clusters that call this one.
 //
 // The Server calls these functions on its event loop, unless a comment says
 // otherwise.
@@ -14,7 +14,7 @@ namespace raft {
 
 class Operations {
  public:
-  // Both must outlive this. `transport` need not be constructed before start().
+  // The arguments must outlive this. `transport` is not used before start().
   Operations(Replica& replica, Transport& transport)
       : replica_(replica), transport_(transport) {}
 

@@ -19,15 +19,15 @@ void check_restored_majority(const ServerOptions& options) {
   bool has_restored = false;
   for (const NodeAddress& node : options.cluster.nodes) {
     const std::string path = path_of(options, node.id);
-    std::error_code error;  // then it has no data
+    std::error_code error;  // on an error, the node counts as empty
     if (!std::filesystem::is_directory(path, error)) continue;
     PosixDirectory directory(path);
     const std::string cluster_id = stored_cluster_id(directory);
     if (!cluster_id.empty()) ++nodes_with_data;
     has_restored |= is_restored_built_in(cluster_id);
   }
-  // The other nodes would be a majority, and found a cluster without the data
-  // of the backup.
+  // The empty nodes would be a majority, and could create a cluster without the
+  // backup's data.
   if (has_restored && 2 * nodes_with_data < options.cluster.nodes.size()) {
     fatal("most nodes of the restored cluster have no data in " +
           options.data_dir +

@@ -12,7 +12,7 @@ GuardedNode::GuardedNode(const GuardedOptions& options, PersistentState state)
       hard_state_{current_term(), voted_for()} {}
 
 void GuardedNode::receive(Letter letter) {
-  // What Raft rejects unread says nothing to the guard, either.
+  // Raft drops a malformed message, so the guard must not act on it either.
   const bool is_damaged = RaftNode::is_damaged(letter.from, letter.message);
   if (!is_damaged && !guard_.admits(letter, *this, answers_)) {
     const auto stand_in = guard_.stand_in(letter, *this);
@@ -43,8 +43,8 @@ GuardedOutput GuardedNode::take_output() {
   return output;
 }
 
-// The shell has one write at a time: Raft's, with what the guard wants to
-// remember, or the guard's alone.
+// Returns the next disk write, if any. The server performs one at a time:
+// Raft's write plus the guard's changed state, or the guard's state alone.
 std::optional<GuardedWrite> GuardedNode::take_write() {
   if (is_saving_) return std::nullopt;
   if (!write_) {

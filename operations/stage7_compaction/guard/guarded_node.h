@@ -1,9 +1,8 @@
-// A RaftNode behind its guard (raft_guard.h): what a server runs.
+// The node that a server runs: a RaftNode with a Guard (raft_guard.h) in front.
 //
-// The guard reads each message before Raft does, and may keep it back. It adds
-// its own words to each that leaves, and its memory to each write. Raft knows
-// nothing of it. All else is as in RaftNode, whose other functions are called
-// directly.
+// The guard checks each incoming message before Raft sees it, and may reject
+// it. It also adds its own fields to outgoing messages and to disk writes.
+// RaftNode is unaware of the guard, and its other functions are unchanged.
 #pragma once
 
 #include <optional>
@@ -16,15 +15,15 @@
 
 namespace raft {
 
-// See Output, whose fields these are.
+// Raft's Output (raft_output.h), with the guard's additions.
 struct GuardedOutput {
   std::vector<Letter> messages = {};
   std::optional<GuardedWrite> write = {};
   std::vector<Entry> committed = {};
   std::vector<ReadResult> reads = {};
   std::optional<EntryId> received_snapshot = {};
-  // Log the reason. Or end the process with it, if the node must stop: then
-  // there is nothing else to do.
+  // Why the guard rejected a message; the caller logs the reason. If
+  // `must_stop` is set, the other fields are empty, and the caller must exit.
   std::optional<Objection> objection = {};
 
   bool empty() const {
@@ -38,13 +37,13 @@ class GuardedNode : public RaftNode {
   explicit GuardedNode(const GuardedOptions& options,
                        PersistentState state = {});
 
-  // In place of RaftNode's.
+  // These hide RaftNode's functions of the same names, and also run the guard.
   void receive(Letter letter);
   void written();
   GuardedOutput take_output();
   bool is_writing() const { return is_saving_ || RaftNode::is_writing(); }
 
-  // True if the next Output has something, though nothing has happened.
+  // True if take_output() has more to return, even without a new input.
   bool has_more() const { return has_news_ || last_applied() < commit_index(); }
 
   const Origin& origin() const { return guard_.origin(); }
@@ -54,11 +53,11 @@ class GuardedNode : public RaftNode {
   std::vector<Letter> marked(std::vector<Envelope> messages) const;
 
   Guard guard_;
-  std::vector<Letter> answers_;  // of the guard, to what Raft has not read
-  std::optional<Write> write_;  // of Raft; it waits for the guard's
-  HardState hard_state_;  // the last one that was put out
-  bool is_saving_ = false;  // a write of the guard alone is under way
-  bool has_news_ = false;  // for all followers
+  std::vector<Letter> answers_;  // the guard's own messages, not yet sent
+  std::optional<Write> write_;  // Raft's write, held while is_saving_
+  HardState hard_state_;  // the latest term and vote handed out to store
+  bool is_saving_ = false;  // a write of only the guard's state is under way
+  bool has_news_ = false;  // the origin just became final: tell the followers
 };
 
 }  // namespace raft

@@ -1,4 +1,5 @@
-// What a server with a guard stores.
+// The disk writes of a GuardedNode: Raft's state, plus that of the guard, which
+// protects a cluster from its operators' mistakes (raft_guard.h).
 #pragma once
 
 #include <optional>
@@ -9,21 +10,20 @@
 
 namespace raft {
 
-// What a guard must still know after a restart. It stands on the disk behind
-// Raft's term and vote.
+// The guard's persistent state. It is stored after Raft's term and vote.
 struct GuardMemory {
   Origin origin = {};
   bool operator==(const GuardMemory&) const = default;
 };
 
-// A Write of Raft, or one of the guard's own. See Write for the order.
+// Raft's Write, plus the guard's state. Write explains the order of the fields.
 struct GuardedWrite {
   std::optional<SnapshotChunk> chunk = {};
   std::optional<HardState> hard_state = {};
   std::optional<Compaction> compaction = {};
   std::vector<Entry> entries = {};
   std::vector<Letter> messages = {};
-  std::optional<GuardMemory> memory = {};  // with it, there is a hard state
+  std::optional<GuardMemory> memory = {};  // if set, so is `hard_state`
 };
 
 }  // namespace raft

@@ -1,15 +1,15 @@
-// Where the log of a cluster begins. A plain value.
+// An Origin identifies how a cluster's log began. Cluster ids can't tell all
+// clusters apart, because the same backup may be restored twice.
 #pragma once
 
 #include <cstdint>
 
 namespace raft {
 
-// A name can't tell clusters apart: the same backup may be restored twice.
 struct Origin {
   std::uint32_t backup = 0;  // checksum of the backup; 0: the log began empty
-  std::uint32_t number = 0;  // drawn by the first leader; 0: there was none yet
-  bool is_final = false;  // something is committed, so the number never changes
+  std::uint32_t number = 0;  // random, from the first leader; 0: none yet
+  bool is_final = false;  // an entry is committed, so `number` is fixed
   bool operator==(const Origin&) const = default;
 };
 

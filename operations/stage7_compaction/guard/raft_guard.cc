@@ -1,14 +1,13 @@
-// A node of another cluster with the same name.
+// The Guard (raft_guard.h), and its check for another cluster with the same id.
 //
-// Raft compares entries by index and term only. So without a further rule, the
-// entries of one of the two clusters would be lost. A backup is restored for
-// the second time, for example, and node 3 comes back with the data of the
-// first time.
+// Raft compares entries only by index and term, so it would mix up the logs of
+// two such clusters. For example, a backup is restored a second time, and node
+// 3 comes back with its data from the first restore.
 //
-// So the first leader of a new cluster draws a number, and each request carries
-// it. Until something is committed, a node has nothing to protect: it votes as
-// in the paper, and takes over the number of its leader. Then the number is for
-// ever, and the node refuses requests with another one.
+// So a new cluster's first leader picks a random number, which each request
+// carries in its Origin. Until the first commit, a node has nothing to protect:
+// it votes as in the paper, and adopts its leader's number. After that, the
+// number is final, and the node rejects requests with a different number.
 #include "raft_guard.h"
 
 #include <utility>
@@ -16,7 +15,7 @@
 namespace raft {
 namespace {
 
-// As in: "its log began with backup 3405691582, as cluster 17".
+// Completes "its log began ...", as in "with backup 3405691582, as cluster 17".
 std::string text_of(const Origin& origin) {
   std::string text = "empty";
   if (origin.backup != 0) text = "with backup " + std::to_string(origin.backup);
@@ -39,11 +38,11 @@ Guard::Guard(const GuardedOptions& options)
 bool Guard::admits(const Letter& letter,
                    const RaftNode& node,
                    std::vector<Letter>& answers) {
-  // A result may bring a later term, which a leader must hear of (§5.1).
+  // Only requests have a rejection. A result may carry a later term (§5.1).
   const auto rejection = rejection_of(letter.message, 0);
   if (rejection && is_foreign(letter)) {
-    // Of term 0, it says nothing, and need not wait for the disk. But the
-    // sender waits for a result.
+    // The sender waits for a result. A rejection with term 0 has no effect on
+    // the sender, so it need not wait for a disk write.
     answers.push_back(mark({letter.to, letter.from, *rejection}));
     return false;
   }
@@ -75,8 +74,8 @@ Letter Guard::mark(Envelope envelope) const {
           .origin = origin_};
 }
 
-// The first leader has begun the log. (That of an older program may have
-// forgotten its beginning. It gets no number.)
+// Only the leader that wrote the log's first entry picks the number. A log that
+// an older version began and compacted never gets a number.
 bool Guard::note_commit(const RaftNode& leader) {
   const RaftLog& log = leader.log();
   const Term term = leader.current_term();
@@ -119,10 +118,11 @@ bool Guard::is_foreign(const Letter& request) {
                 must_stop);
 }
 
-// One that must stop has no other reason from then on.
+// Records why a message is rejected, unless a fatal objection is pending.
+// Always returns true, so that a check can end with `return object(...)`.
 bool Guard::object(NodeId from, std::string reason, bool must_stop) {
-  const bool stops = objection_ && objection_->must_stop;
-  if (!stops) objection_ = {from, std::move(reason), must_stop};
+  const bool is_stopping = objection_ && objection_->must_stop;
+  if (!is_stopping) objection_ = {from, std::move(reason), must_stop};
   return true;
 }
 

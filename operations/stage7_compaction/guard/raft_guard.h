@@ -1,13 +1,12 @@
-// What protects a cluster from slips of its operators. The paper has no such
-// rules.
+// The Guard protects a cluster from its operators' mistakes. The paper has no
+// such rules; ../EXTRAS.md explains them.
 //
-//   The slip                  What the guard compares   What it does
+//   The mistake               What the guard compares   What it does
 //   data of another cluster   the origins of two logs   ignores the sender, or
 //                                                       stops this node
 //
-// It stands before Raft, which knows nothing of it: a GuardedNode shows it each
-// message before Raft reads that, and before it is sent. What a guard adds to a
-// message is for other guards.
+// A GuardedNode passes each incoming message to admits() before Raft sees it,
+// and each outgoing one to mark(). Only other guards read the added fields.
 #pragma once
 
 #include <cstdint>
@@ -25,40 +24,40 @@ struct GuardedOptions : RaftOptions {
   GuardedOptions() = default;
   GuardedOptions(const RaftOptions& options) : RaftOptions(options) {}
 
-  // What stable storage held when the server last stopped.
+  // The guard's state, as read from the disk at startup.
   GuardMemory memory = {};
-  std::uint32_t cluster_number = 0;  // for a new cluster; drawn at each start
+  std::uint32_t cluster_number = 0;  // random; a new cluster's Origin::number
 };
 
 class Guard {
  public:
   explicit Guard(const GuardedOptions& options);
 
-  // False if `node` must not read the message. Then `answers` gets what is sent
-  // instead.
+  // Returns false if `node` must not receive the message. Appends to `answers`
+  // any messages that the guard sends in response.
   bool admits(const Letter& letter,
               const RaftNode& node,
               std::vector<Letter>& answers);
 
-  // What `node` reads in place of a letter that is not admitted, if anything.
+  // Returns the message that `node` gets instead of a rejected letter, if any.
   std::optional<Message> stand_in(const Letter& letter,
                                   const RaftNode& node) const;
 
-  // The same message, as it leaves.
+  // Adds the guard's fields to an outgoing message.
   Letter mark(Envelope envelope) const;
 
-  // For a leader that has committed what it can. True if its followers must
-  // hear of that at once.
+  // Updates the guard from a leader's commit index. Returns true if the origin
+  // has just become final, which the followers must learn at once.
   bool note_commit(const RaftNode& leader);
 
-  // What the guard must still know after a restart, if that has changed. And
-  // whether it is reason enough for a write.
+  // save() returns the state to store, if it has changed since the last call.
+  // must_save() says whether the change needs a disk write of its own.
   std::optional<GuardMemory> save();
   bool must_save() const { return memory() != saved_; }
 
   const Origin& origin() const { return origin_; }
 
-  // Why the node has not read a message, or must stop.
+  // Returns, once, why a message was rejected or why this node must stop.
   std::optional<Objection> take_objection();
 
  private:
@@ -68,7 +67,7 @@ class Guard {
 
   const GuardedOptions options_;
   Origin origin_;
-  GuardMemory saved_;  // the last one that was handed out to be stored
+  GuardMemory saved_;  // the state that save() returned last
   std::optional<Objection> objection_;
 };
 

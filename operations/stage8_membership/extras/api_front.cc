@@ -52,7 +52,7 @@ void Front::handle_download(const HttpRequest& request,
                             const Respond& respond) {
   const auto part = snapshot_part_in(request);
   if (!part) return respond(bad_request(part.error().message));
-  // A client that fetches parts has asked handle_snapshot() before.
+  // A client that fetches parts has passed this check in handle_snapshot().
   const bool is_whole_backup = part->index == 0 && part->has_rest;
   if (is_whole_backup) {
     if (const auto error = missing_keys_error()) return respond(*error);
@@ -64,7 +64,7 @@ void Front::handle_snapshot(const HttpRequest& request,
                             const Respond& respond) {
   const bool is_stale = consistency_in(request, Consistency::kLinearizable) ==
                         Consistency::kStale;
-  // As a read does, a backup sees all writes that were acknowledged before.
+  // Like a read, a backup must include all writes acknowledged before it.
   api_.read(request, respond, [this, is_stale, respond] {
     if (const auto error = missing_keys_error(is_stale)) return respond(*error);
     server_.take_snapshot(is_stale, [this, respond](auto index) {
@@ -99,7 +99,7 @@ void Front::read_range(const HttpRequest& request,
   const auto time = watch_time_in(request);
   if (!time) return respond(bad_request(time.error().message));
   if (!time->is_given) return api_.read(request, respond, std::move(on_ready));
-  // One change may call thousands, and heartbeats would wait for their answers.
+  // One change may wake thousands of clients: don't delay heartbeats for them.
   const WatchDone done = [this, respond, on_ready](bool is_taken) {
     if (is_taken) return watch_worker_.post(on_ready);
     respond(unavailable("too many clients wait for changes"));

@@ -1,6 +1,6 @@
-// The part of the HTTP API that is for operators: backups, long polling, a
-// user's program, and the checks against their mistakes. It stands in front of
-// the Api, which offers it each request first.
+// The operators' part of the HTTP API: backups, long polling, a user's program
+// (docs/own_machine.md), and checks for operators' mistakes. The Api offers
+// each request to its Front first. api_missing_keys.cc defines *unheard*.
 //
 // Its functions never wait. Any thread may call those that are const; the
 // others run on the thread of the HTTP server.
@@ -28,11 +28,11 @@ class Front {
  public:
   using Respond = HttpServerOptions::Respond;
 
-  // Both must outlive this.
+  // `api` and `server` must outlive this object.
   Front(Api& api, Server& server)
       : api_(api), server_(server), downloads_(server) {}
 
-  // True if this responds to the request, now or later. Otherwise the Api must.
+  // Returns true if it handles the request, now or later; else the Api must.
   bool take(const HttpRequest& request, const Respond& respond);
 
   // As Api::read(), for a key or for all keys with a prefix. But if the request
@@ -42,12 +42,12 @@ class Front {
                   const KeyRange& range,
                   std::function<void()> on_ready);
 
-  // The response that replaces "no such key" and "these are all keys" while an
+  // Returns the error that replaces "no such key" or a list of keys while an
   // unheard member may have more keys. Nothing otherwise, or for a stale read.
   std::optional<HttpResponse> missing_keys_error(bool is_stale = false) const;
 
-  // The write's status. But while keys may be missing, a write that has found
-  // no value counts as refused.
+  // Returns the write's status, or kUnheardMember if the write found no value
+  // while an unheard member may have the key.
   WriteStatus status_of(const WriteResult& result) const;
 
   // Adds a field to the body of /v1/status for each problem that the node has.
@@ -63,7 +63,7 @@ class Front {
   std::optional<HttpResponse> readiness_error(const HttpRequest& request,
                                               const ServerStatus& status) const;
 
-  // Sets the server's metrics of the features for operators.
+  // Updates the metrics that belong to the features for operators.
   void set_metrics(const ServerStatus& status);
 
  private:
@@ -79,13 +79,13 @@ class Front {
 
   Api& api_;
   Server& server_;
-  std::uint64_t backups_ = 0;  // the number that clients have saved
+  std::uint64_t backups_ = 0;  // how many backups clients have saved
   Downloads downloads_;
   Worker watch_worker_;  // responds to long polls, and never waits
 };
 
-// The field "log_origin" of /v1/status. Two nodes' logs can be compared if it
-// is the same. Empty as long as a node has nothing, or nothing but a backup.
+// Returns the field "log_origin" of /v1/status. Logs are comparable only if it
+// is equal. It is empty while a node has no data, or only a restored backup.
 std::string log_origin_in(const ServerStatus& status);
 
 // The free space on the disk with the node's data; 0 if that is not known.

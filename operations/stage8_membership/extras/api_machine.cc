@@ -1,4 +1,4 @@
-// Commands and queries for a user's program: docs/own_machine.md.
+// The routes /v1/run and /v1/ask, for a user's program (docs/own_machine.md).
 #include <utility>
 
 #include "api_front.h"
@@ -17,7 +17,7 @@ HttpResponse unknown_outcome(int status,
   return json(status, error(code, message).add("outcome", "unknown"));
 }
 
-// `index` is that of a command in the log; else 0.
+// `index` is the command's log index, or 0 if nothing was appended to the log.
 HttpResponse response_of(const ProgramAnswer& answer, Index index = 0) {
   switch (answer.kind) {
     case ProgramAnswer::kDone: {
@@ -62,7 +62,8 @@ void Front::handle_run(const HttpRequest& request, const Respond& respond) {
   Command command = {.value = MachineState::entry_of(write->value),
                      .client_id = std::move(write->client_id),
                      .serial = write->serial};
-  const auto objection = machine().objection_to(write->value, false);
+  const auto objection =
+      machine().objection_to(write->value, /*is_query=*/false);
   // A retry must not hear "not executed" if its command is in the log.
   if (objection && !server_.store().known_result(command)) {
     return respond(response_of(*objection));
@@ -74,7 +75,7 @@ void Front::handle_run(const HttpRequest& request, const Respond& respond) {
             result.applied.status != ApplyStatus::kDone) {
           return respond(api_.response_to(result, target));
         }
-        // For a retry, this is the entry that came first.
+        // For a retry, this is the index of the original command.
         const Index index = result.applied.index;
         machine().await(index, [respond, index](const ProgramAnswer& answer) {
           respond(response_of(answer, index));
@@ -85,7 +86,7 @@ void Front::handle_run(const HttpRequest& request, const Respond& respond) {
 void Front::handle_ask(const HttpRequest& request, const Respond& respond) {
   const auto query = query_in(request);
   if (!query) return respond(bad_request(query.error().message));
-  const auto objection = machine().objection_to(*query, true);
+  const auto objection = machine().objection_to(*query, /*is_query=*/true);
   if (objection) return respond(response_of(*objection));
   const bool is_stale = Api::is_stale(request);
   api_.read(request, respond, [this, query, is_stale, respond] {

@@ -29,7 +29,7 @@ std::optional<HttpResponse> removal_error(const ServerStatus& status,
                                           NodeId removed) {
   OperationsStatus about = status.operations;
   if (std::ranges::count(about.all_unheard, removed) == 0) return std::nullopt;
-  about.unheard_member = removed;  // the warning names this one
+  about.unheard_member = removed;  // so that the warning names this node
   return error_response(
       409,
       "unheard_member",

@@ -1,4 +1,4 @@
-// What the features for operators add to /v1/status, /readyz and /metrics.
+// The operators' additions to /v1/status, /readyz and /metrics.
 #include <filesystem>
 #include <system_error>
 

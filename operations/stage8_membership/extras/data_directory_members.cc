@@ -19,16 +19,16 @@ namespace raft {
 namespace {
 
 struct StoredLogs {
-  std::vector<NodeId> nodes = {};  // that have one
-  // By the log that is most up-to-date, for it has all committed entries
-  // (§5.4.1). Nothing if no log has an entry.
+  std::vector<NodeId> nodes = {};  // the nodes that have a log
+  // The configuration in the most up-to-date log, which has all committed
+  // entries (§5.4.1). Nothing if no log has an entry.
   std::optional<Configuration> latest = {};
 };
 
 StoredLogs stored_logs(const ServerOptions& options) {
   StoredLogs logs;
   std::pair<Term, Index> last = {};
-  std::error_code error;  // then there are none, or the nodes will say more
+  std::error_code error;  // on an error, no logs are found
   for (const auto& entry :
        std::filesystem::directory_iterator(options.data_dir, error)) {
     const std::string name = entry.path().filename();
@@ -84,8 +84,8 @@ void use_stored_members(ServerOptions& options) {
     fatal("none of the members has its data in " + options.data_dir +
           "; nothing was changed. Give another --data-dir");
   }
-  // The directory of an older program does not say who founded the cluster. Its
-  // nodes take the founders from the options, so they start without --join.
+  // An older version's directory does not record the founding members. Its
+  // nodes take them from the options, so they must start without --join.
   options.join = latest->index > 0 || members != options.cluster.nodes;
   options.cluster.leader = members.front().id;
   options.cluster.nodes = std::move(members);

@@ -7,13 +7,12 @@
 namespace raft {
 
 // Logs one line if the options name other members than `latest`. The options
-// count only when a cluster is founded. From then on its log names the members.
+// matter only when a cluster is created; after that, its log names the members.
 void log_other_members(const ServerOptions& options,
                        const Configuration& latest);
 
-// A local cluster that was started before has the members that its logs name:
-// those that have a log there, also if they were added later. Puts them into
-// `options`. REQUIRES: none of the nodes runs.
+// Replaces the nodes in `options` with the members that a local cluster's logs
+// name, and that have data in --data-dir. REQUIRES: none of the nodes runs.
 void use_stored_members(ServerOptions& options);
 
 }  // namespace raft

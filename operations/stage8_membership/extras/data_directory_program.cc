@@ -13,8 +13,9 @@ namespace raft {
 namespace {
 
 constexpr const char* kProgramFile = ".program";
+constexpr std::uint32_t kMachineFormat = 2;  // format_of() a program's command
 
-// The state lists its latest commands after an empty line, each by its index.
+// Returns the indexes of the commands that `state` lists after an empty line.
 std::vector<Index> indexes_in(const std::string& state) {
   const std::size_t at = state.starts_with('\n') ? 0 : state.find("\n\n");
   std::istringstream lines(at == state.npos ? "" : state.substr(at));
@@ -64,7 +65,7 @@ KvSnapshot ProgramFile::put_into(KvStore& store) const {
 }
 
 bool has_program_file(const std::string& directory) {
-  std::error_code error;  // then there is none
+  std::error_code error;  // on an error, there is no file
   return std::filesystem::is_regular_file(directory + "/" + kProgramFile,
                                           error);
 }
@@ -77,6 +78,7 @@ std::optional<ProgramFile> read_program_file(
   std::ifstream in(directory + "/" + kProgramFile, std::ios::binary);
   ProgramFile file;
   std::string its_cluster;
+  // The file has a line with the index, one with the cluster id, and the state.
   in >> file.index;
   in.ignore();
   std::getline(in, its_cluster);
@@ -89,14 +91,14 @@ std::optional<ProgramFile> read_program_file(
   for (const Index index : indexes) {
     if (index <= base) continue;
     const auto command = decode(command_at(index));
-    if (!command || format_of(*command) != 2) return std::nullopt;
+    if (!command || format_of(*command) != kMachineFormat) return std::nullopt;
   }
-  // The file lists a command that its node took for undecided, but not the
-  // votes on it. Those are in entries that the file will replace: the ones that
-  // begin with a line feed.
+  // The file lists undecided commands, but not the notes that decide them. The
+  // snapshot will replace the notes' entries, so copy them into the state. A
+  // note begins with exactly one line feed.
   for (Index index = base + 1; index <= file.index; ++index) {
     const auto command = decode(command_at(index));
-    const bool is_note = command && format_of(*command) == 2 &&
+    const bool is_note = command && format_of(*command) == kMachineFormat &&
                          command->value.starts_with('\n') &&
                          !command->value.starts_with("\n\n");
     if (is_note) add_entry(file.state, index, command->value);

@@ -1,5 +1,5 @@
-// An older data directory may hold the state of a user's program in the hidden
-// file `.program`. Such a file becomes an ordinary snapshot, once.
+// An earlier release kept the state of a user's program (docs/own_machine.md)
+// in the hidden file `.program`. This code converts that file into a snapshot.
 #pragma once
 
 #include <functional>
@@ -16,22 +16,22 @@ struct ProgramFile {
   Index index = 0;  // of the last entry that the state includes
   std::string state = {};
 
-  // What `store` holds, with this state. REQUIRES: it has applied that entry.
+  // Returns `store`'s snapshot plus `state`. REQUIRES: it has applied `index`.
   KvSnapshot put_into(KvStore& store) const;
 };
 
 bool has_program_file(const std::string& directory);
 
-// Nothing unless the file belongs to the log that begins after `base`, and is
-// newer than that. `command_at` is empty for an entry that the log lacks.
+// Returns the file if it matches the log that begins after `base`, and is newer
+// than `base`. `command_at` returns an entry's command, or "" if it is missing.
 std::optional<ProgramFile> read_program_file(
     const std::string& directory,
     const std::string& cluster_id,
     Index base,
     const std::function<std::string(Index)>& command_at);
 
-// Begins the log anew after a snapshot with the file's state, if the file
-// belongs to it, and removes the file. A crash in between does no harm.
+// Writes the file's state as a snapshot and compacts the log, if the file
+// matches the log. Then removes the file. A crash in between does no harm.
 void migrate_program_file(std::unique_ptr<Storage> storage);
 
 }  // namespace raft

@@ -1,4 +1,5 @@
-// The hooks of a run, and their work for leases, watches and notes.
+// The hooks that Replica::run() calls, and the code for leases, watches and
+// notes. replica_extras.h explains these terms.
 #include <utility>
 
 #include "replica/replica.h"
@@ -30,8 +31,8 @@ void Extras::after_entry(const Entry& entry,
   if (command) {
     note_changes(*command, entry.index);
   } else if (entry.term == node_.current_term()) {
-    // At a leader's first entry, this node has applied all that earlier leaders
-    // have allowed.
+    // At the current leader's first entry, the store holds all the data that
+    // earlier leaders have accepted.
     data_limit_.allow(store_.bytes());
   }
   expect_requests(entry, has_client && awaits_note(command));
@@ -40,7 +41,7 @@ void Extras::after_entry(const Entry& entry,
 void Extras::after_output() {
   if (node_.role() != Role::kLeader) note_index_ = 0;
   update_unheard_member();
-  if (replica_.is_removed()) end_watches();  // it hears of no further change
+  if (replica_.is_removed()) end_watches();  // it will see no more changes
   for (WatchDone& done : watches_.take_due(now_)) {
     replica_.answer(std::move(done), true);
   }
@@ -59,9 +60,9 @@ void Extras::handle(Note note) {
   expects_note_ = false;
 }
 
-// Tells the next batch what to wait for after this leader's entry. The commands
-// for the other machine bring one note, and only that frees their clients. So a
-// note shares its round trip with the next commands.
+// Tells the next batch how many requests to expect after `entry`. Commands for
+// a user's program cause one note, and their clients send again only after that
+// note. So a note shares its round trip with the next commands.
 void Extras::expect_requests(const Entry& entry, bool is_for_machine) {
   std::size_t count = 0;
   if (entry.index == note_index_) {
@@ -80,21 +81,21 @@ void Extras::note_changes(const Command& command, Index index) {
   }
 }
 
-// A key may have a lease, and then goes after so many seconds. All nodes must
-// remove it at the same entry, so the leader puts time into the log. The
-// next second begins when the last one is committed. So time stands still while
-// nobody leads, and while disks are stuck: then no owner can renew its key.
+// A key with a lease expires after its TTL. All nodes must remove it at the
+// same entry, so the leader appends one entry per second. The next second
+// begins when the previous one is committed. So time stands still while no
+// owner could renew its lease: without a leader, or while disks are stuck.
 void Extras::count_seconds() {
-  // A new leader may have a second in its log that the last one has begun.
+  // A new leader's log may still hold an unapplied second of its predecessor.
   const bool is_settled =
       node_.role() == Role::kLeader &&
       node_.log().term_at(node_.last_applied()) == node_.current_term();
   const bool must_count = is_settled && store_.keys_with_ttl() > 0;
-  // A process that was held up finds the renewals of that time in its sockets.
+  // A leader that was paused must first read the renewals in its sockets.
   const bool is_late = next_second_ < now_ - kSecond;
   if (!must_count || is_late) next_second_ = now_ + kSecond;
   if (now_ < next_second_) return;
-  // Rejected as a client's write would be, it waits.
+  // If a client's write would be rejected now, try again at the next tick.
   const bool is_in_log =
       !pending_writes_.is_full() &&
       node_.propose(encode({.operation = Operation::kSecond}));

@@ -1,9 +1,9 @@
-// The features beside Raft that take part in a replica's run: watches, leases,
-// the notes of a user's program, stalls, and limits on writes.
+// A replica's features beyond Raft: watches (long polls), leases (keys with a
+// TTL), notes, stall detection, and limits on writes. See ../EXTRAS.md.
 //
-// An Extras owns the state of these features, and its Replica calls the hooks
-// below. As the replica's friend, it reads the store, proposes entries,
-// responds to its own clients, and tells the next batch what to wait for.
+// An Extras owns their state, and each Replica::run() calls the hooks below. As
+// the replica's friend, it reads the store, proposes entries, responds to
+// watches, and tells the next batch of writes how many requests to wait for.
 //
 // Not thread-safe: it belongs to its Replica.
 #pragma once
@@ -23,15 +23,15 @@
 
 namespace raft {
 
-// Leases are counted in these.
+// The unit of leases: the leader appends one Operation::kSecond per kSecond.
 inline constexpr std::chrono::seconds kSecond(1);
 
-// What the other state machine tells its replicas through the log. It counts
-// only from the leader of `term`, and no limit for clients holds it back.
+// A log entry in which the leader records how a user's program responded to
+// commands. Only the leader of `term` appends it; limits on writes don't apply.
 struct Note {
   std::string text = {};
   Term term = 0;
-  std::size_t clients = 0;  // that are answered when it is committed
+  std::size_t clients = 0;  // how many clients wait for it to be committed
 };
 
 class Replica;
@@ -41,11 +41,11 @@ class Extras {
   // `replica` outlives this.
   Extras(Replica& replica, DataLimit data_limit);
 
-  // The node's options, with the format of the commands that the store knows.
+  // Returns `options`, with the newest command format that the store supports.
   static GuardedOptions with_format(GuardedOptions options);
 
-  // The steps of a run, in their order. `command` is nothing for an entry of
-  // Raft's own.
+  // Replica::run() calls these hooks in this order. `command` is empty for
+  // Raft's own entries, such as a no-op.
   void handle(Watch watch);
   void handle(Note note);
   void before_output();
@@ -57,7 +57,7 @@ class Extras {
   // Responds to all watches: the store was replaced, or the server stops.
   void end_watches() { watches_.restart(store_.last_applied()); }
 
-  // Why this node must not append the command; nothing if it may.
+  // Returns why this node must not append the command, or nothing if it may.
   std::optional<WriteStatus> refusal_of(const Command& command) const;
 
   // Whether the command's client also waits for a note, after the command: a
@@ -69,27 +69,27 @@ class Extras {
   // False while this leader's note is not committed.
   bool is_batch_done() const { return note_index_ == 0; }
 
-  // When the replica must run again, if no event comes before.
+  // Returns when the replica must run again, even if no event arrives.
   TimePoint next_run() const { return next_second_; }
 
   bool prevents_service() const { return may_be_outdated() || is_stalled(); }
 
-  // The number of watches.
+  // Returns the number of open watches.
   std::size_t waiting_clients() const { return watches_.waiting(); }
 
-  // Whether nothing was committed for ten seconds, though somebody writes. Then
-  // this cluster serves nobody, whatever its heartbeats say.
+  // Whether entries have waited for ten seconds without a commit, although
+  // heartbeats still get through.
   bool is_stalled() const;
 
-  // A member that has never answered, and may have data that the others have
-  // lost. kNoNode if there is none.
+  // Returns a member that has never responded, and may have data that the
+  // others have lost, or kNoNode.
   NodeId unheard_member() const { return unheard_member_; }
 
-  // True if the others began with a backup. Then all that they have may be what
-  // was true at that time, and this node neither reads nor writes.
+  // True if this cluster began with a backup, and an unheard member may have
+  // later writes. The node then serves neither reads nor writes.
   bool may_be_outdated() const;
 
-  // What the leader allows, all members must store.
+  // Returns the members' lowest data limit, because each must store all data.
   std::uint64_t data_bytes_max() const;
 
  private:
@@ -98,27 +98,27 @@ class Extras {
   void note_changes(const Command& command, Index index);
   void expect_requests(const Entry& entry, bool is_for_machine);
 
-  // replica_stall.cc: a leader that is of no use.
+  // replica_stall.cc: a leader that can't commit, or whose disk hangs.
   void note_progress();
   void leave_to_others();
 
   // replica_refusals.cc: writes that a leader refuses.
   void update_unheard_member();
 
-  Replica& replica_;  // which owns the next four
+  Replica& replica_;  // owns the next four members
   GuardedNode& node_;
   const KvStore& store_;
   const PendingWrites& pending_writes_;
   const TimePoint& now_;
 
   Watches watches_;
-  TimePoint next_second_ = {};  // max: one is not committed yet
-  Index note_index_ = 0;  // of this leader's note, until it is committed
-  std::size_t note_clients_ = 0;
-  bool expects_note_ = false;
-  Index committed_ = 0;  // in the last run
-  TimePoint progress_at_ = {};  // of a leader: no entry waited, or one less
-  TimePoint next_leave_ = {};  // to other nodes, while a write is stuck
+  TimePoint next_second_ = {};  // when to propose; max() while one is pending
+  Index note_index_ = 0;  // this leader's uncommitted note; 0 if none
+  std::size_t note_clients_ = 0;  // Note::clients of that note
+  bool expects_note_ = false;  // the next batch already waits for a note
+  Index committed_ = 0;  // the commit index in the previous run
+  TimePoint progress_at_ = {};  // the last time of a commit, or of no backlog
+  TimePoint next_leave_ = {};  // the earliest next leadership transfer
   DataLimit data_limit_;
   NodeId unheard_member_ = kNoNode;
 };

@@ -1,5 +1,5 @@
-// Writes that a leader refuses, though Raft would take them: another node may
-// know better, or the data would become too large.
+// Writes that a leader refuses although Raft would accept them: a member is too
+// old for the command or may have missing data, or the store would overflow.
 #include <algorithm>
 
 #include "replica/replica.h"
@@ -19,9 +19,9 @@ std::uint64_t Extras::data_bytes_max() const {
   return std::min(data_limit_.bytes_max, node_.common_data_bytes_max());
 }
 
-// A restored cluster may be restored a second time, by nodes that have lost
-// their disks. Older programs did not wait for all members then, and left
-// `former_clusters` empty.
+// Nodes that have lost their disks may restore the same backup again, so a
+// restored cluster waits for all members. A cluster that an older version
+// restored is exempt; its `former_clusters` is empty.
 void Extras::update_unheard_member() {
   unheard_member_ = node_.unheard_member();
   if (may_be_outdated() && store_.former_clusters().empty()) {
@@ -29,8 +29,8 @@ void Extras::update_unheard_member() {
   }
 }
 
-// A committed command is never refused: all nodes apply what is in the log, so
-// they stay the same.
+// Only the leader checks, before it appends. Every node must apply every
+// committed command, or the replicas would diverge.
 std::optional<WriteStatus> Extras::refusal_of(const Command& command) const {
   if (may_be_outdated()) return WriteStatus::kUnheardMember;
   if (node_.role() != Role::kLeader) return {};
@@ -41,14 +41,15 @@ std::optional<WriteStatus> Extras::refusal_of(const Command& command) const {
   if (needs_absence && unheard_member_ != kNoNode && !store_.get(command.key)) {
     return WriteStatus::kUnheardMember;
   }
+  // A write fits if it needs no more than the free room plus what it replaces.
   const std::uint64_t room = DataLimit{data_bytes_max()}.room(
       store_.bytes() + pending_writes_.bytes());
-  const std::size_t after = SortedMap::bytes_of(command.key, command.value);
-  if (after <= room || command.operation == Operation::kDelete) return {};
+  const std::size_t new_bytes = SortedMap::bytes_of(command.key, command.value);
+  if (new_bytes <= room || command.operation == Operation::kDelete) return {};
   const auto present = store_.get(command.key);
-  const std::size_t before =
+  const std::size_t old_bytes =
       present ? SortedMap::bytes_of(command.key, *present) : 0;
-  if (after <= room + before) return {};
+  if (new_bytes <= room + old_bytes) return {};
   return WriteStatus::kDataFull;
 }
 

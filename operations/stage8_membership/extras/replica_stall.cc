@@ -1,5 +1,5 @@
-// A leader that all hear, and that is of no use: most members store nothing, or
-// its own disk stands still.
+// Detects a *stalled* leader, whose heartbeats arrive but which commits
+// nothing, and replaces a leader whose own disk hangs.
 #include <chrono>
 #include <set>
 #include <utility>
@@ -9,36 +9,38 @@
 namespace raft {
 namespace {
 
-constexpr std::chrono::seconds kPatience(10);
+constexpr std::chrono::seconds kStallTimeout(10);
 
 }  // namespace
 
+// Records when this leader last made progress, and tells the guard its state.
 void Extras::note_progress() {
   const Index committed = node_.commit_index();
   const bool has_progress = std::exchange(committed_, committed) != committed;
   const bool is_waiting =
       node_.role() == Role::kLeader && committed < node_.log().last_index();
   if (has_progress || !is_waiting) progress_at_ = now_;
-  // At its leader's first entry, a node knows how much others have allowed.
+  // The limit is settled once this term's first entry is applied (after_entry).
   const bool knows_limit =
       node_.log().term_at(node_.last_applied()) == node_.current_term();
   node_.set_condition(
-      {knows_limit ? data_limit_.bytes_max : 0, is_waiting && is_stalled()});
+      {.data_bytes_max = knows_limit ? data_limit_.bytes_max : 0,
+       .is_stalled = is_waiting && is_stalled()});
 }
 
 bool Extras::is_stalled() const {
   if (node_.role() == Role::kLeader) {
-    return now_ > progress_at_ + kPatience && node_.has_active_quorum();
+    return now_ > progress_at_ + kStallTimeout && node_.has_active_quorum();
   }
   return node_.leader() != kNoNode && node_.is_leader_stalled();
 }
 
-// The disk of this leader stands still. Others store the entries, and it would
-// keep all of them in memory. One more dead node, and nobody could write.
+// Transfers leadership if this leader's disk hangs and the others are a live
+// majority. Otherwise unwritten entries would pile up in its memory.
 void Extras::leave_to_others() {
-  const bool is_stuck = replica_.write_began_ < now_ - kPatience;
+  const bool is_stuck = replica_.write_began_ < now_ - kStallTimeout;
   if (!is_stuck || now_ < next_leave_ || node_.role() != Role::kLeader) return;
-  next_leave_ = now_ + kPatience;
+  next_leave_ = now_ + kStallTimeout;
   const RaftOptions& options = replica_.options_;
   const Configuration& latest = node_.log().configuration();
   std::set<NodeId> others;

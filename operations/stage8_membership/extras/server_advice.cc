@@ -1,4 +1,4 @@
-// What operators are told of a cluster that does not serve.
+// The messages that tell operators why a cluster does not serve.
 #include <string>
 
 #include "server/server.h"
@@ -30,7 +30,7 @@ std::string unheard_member_warning(const OperationsStatus& status) {
 }
 
 std::string stall_warning(const ServerStatus& status) {
-  std::string host;  // of a member that does not store
+  std::string host;  // the host of a member that lags behind
   for (const PeerStatus& peer : status.peers) {
     if (peer.match_index == status.last_log_index) continue;
     for (const NodeAddress& member : status.configuration.all()) {
@@ -38,6 +38,7 @@ std::string stall_warning(const ServerStatus& status) {
       host = member.peer.substr(0, member.peer.rfind(':'));
     }
   }
+  // This ping sends a full 1500-byte packet that must not be fragmented.
   return "nothing was committed for 10 s, and writes wait, though the nodes "
          "respond. Are most of their disks stuck? Or does the network between "
          "them lose large packets? Then this also fails" +

@@ -1,4 +1,5 @@
-// What a server does for a user's program: docs/own_machine.md.
+// Connects a server to a user's program, the *machine* (docs/own_machine.md). A
+// *dump* is that program's serialized state.
 #include <algorithm>
 #include <future>
 #include <set>
@@ -11,20 +12,22 @@
 
 namespace raft {
 
+// Returns the callbacks through which the OwnMachine uses this server.
 MachineHost Operations::machine_host() {
   return {
       .id = *server_.options().id,
       .data_bytes_max = server_.options().data_bytes_max,
       .propose =
           [this](std::string note, Term term) {
-            // After its first line, a note has one for each command.
+            // After its first line, a Note has one line per command.
             const auto lines =
                 static_cast<std::size_t>(std::ranges::count(note, '\n'));
             server_.post(Note{
                 .text = std::move(note), .term = term, .clients = lines - 1});
           },
       .hand_over = [this] { hand_over_to_next(); },
-      .take_snapshot = [this] { server_.take_snapshot(false, [](auto) {}); },
+      .take_snapshot =
+          [this] { server_.take_snapshot(/*is_stale=*/false, [](auto) {}); },
       .trace =
           [this](const MachineCommand& command, const std::string& reply) {
             trace_.write("answer", [&] {
@@ -56,7 +59,6 @@ void Operations::hand_over_to_next() {
   server_.transfer_leadership(to, [](bool) {});
 }
 
-// Tells the program whether this node serves, and whether it leads.
 void Operations::before_answers() {
   const GuardedNode& node = replica_.node();
   if (!node.is_writing()) stored_snapshot_ = node.snapshot_index();
@@ -70,40 +72,41 @@ void Operations::add_machine_state(std::shared_ptr<KvSnapshot> snapshot) {
   const auto state =
       std::make_shared<std::future<std::string>>(machine_.state());
   snapshot_worker_.post([state, snapshot = std::move(snapshot)] {
-    // Only a snapshot of the whole log has entries for the program already.
+    // Only a --stale snapshot has commands here already: the unapplied ones.
     snapshot->others_commands = state->get() + snapshot->others_commands;
   });
 }
 
-// Waits until the program has all commands that were answered anywhere.
+// Waits until the program has applied all commands that any node acknowledged.
 void Operations::settle_machine() {
   if (!machine_.has_dump()) return;
-  std::promise<void> over;
+  std::promise<void> done;
   server_.read(Consistency::kLinearizable, [&](ReadStatus status) {
-    if (status != ReadStatus::kReady) return over.set_value();
+    if (status != ReadStatus::kReady) return done.set_value();
     machine_.await(server_.store().last_applied(),
-                   [&](const ProgramAnswer&) { over.set_value(); });
+                   [&](const ProgramAnswer&) { done.set_value(); });
   });
-  over.get_future().wait();
+  done.get_future().wait();
 }
 
-// Another version of the program may come next, and would replay old commands
-// in its own way. So it begins with a dump of this one.
+// Takes a snapshot with a dump before the server stops. The program's next
+// version starts from it, because it might replay old commands differently.
 void Operations::save_machine() {
   if (!machine_.has_dump()) return;
   const auto take = [this] {
     std::promise<std::optional<Index>> taken;
-    server_.take_snapshot(false, [&](auto index) { taken.set_value(index); });
+    server_.take_snapshot(/*is_stale=*/false,
+                          [&](auto index) { taken.set_value(index); });
     return taken.get_future().get().value_or(0);
   };
   const Index index = take();
-  // That snapshot was there already, with commands. A new one replaces its
-  // file.
+  // The snapshot holds commands instead of a dump. Report it as damaged, so
+  // that the next one replaces its file.
   if (machine_.has_skipped_dump()) {
     server_.post(SnapshotDamaged{.index = index});
     take();
   }
-  // A start uses the snapshot only if the stored log begins after it.
+  // A restart uses the snapshot only if the log on disk begins after it.
   while (stored_snapshot_ < index) {
     std::this_thread::sleep_for(std::chrono::milliseconds(1));
   }

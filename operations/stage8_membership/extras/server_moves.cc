@@ -1,4 +1,4 @@
-// A cluster whose members have all moved to new addresses.
+// Supports --moved-from: all members of a cluster have moved to new addresses.
 #include <utility>
 #include <vector>
 
@@ -8,6 +8,7 @@
 
 namespace raft {
 
+// Exits if a member still runs at its old address. Logs if the options differ.
 void Operations::check_members() const {
   const std::vector<NodeAddress> members =
       replica_.node().log().configuration().all();

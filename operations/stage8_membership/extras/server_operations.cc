@@ -52,7 +52,7 @@ void Operations::after_run(const ReplicaOutput& output) {
   was_outdated_ = replica_.may_be_outdated();
 }
 
-// Logs one line for each such node, and not one for each of its messages.
+// Exits on a fatal objection. Otherwise warns once per sender, not per message.
 void Operations::report(const Objection& objection) {
   if (objection.must_stop) refuse(objection.reason);
   if (!reported_.insert(objection.from).second) return;

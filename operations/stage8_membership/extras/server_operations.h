@@ -1,6 +1,7 @@
-// What a Server does for operators, beside Raft: it acts on the guard's
-// objections, keeps track of other clusters that call this one, completes a
-// move to new addresses, and runs a user's program (docs/own_machine.md).
+// A Server's features for operators: it logs or exits when the guard rejects a
+// message (an Objection), tracks other clusters that call this one, completes a
+// move to new addresses, and runs a user's program, the *machine*
+// (docs/own_machine.md).
 //
 // The Server calls these functions on its event loop, unless a comment says
 // otherwise.
@@ -24,22 +25,21 @@ namespace raft {
 class Server;
 struct ServerStatus;
 
-// The operators' part of a ServerStatus. Extras explains most of these.
+// The operators' part of a ServerStatus. replica_extras.h explains the terms.
 struct OperationsStatus {
-  std::uint64_t data_bytes_max = 0;  // that this node allows as the leader
-  std::size_t waiting_clients = 0;  // in long polls
+  std::uint64_t data_bytes_max = 0;  // the limit that it enforces as leader
+  std::size_t waiting_clients = 0;  // the number of open long polls
   bool is_stalled = false;
   NodeId unheard_member = kNoNode;  // it may have data that others have lost
-  std::vector<NodeId> all_unheard = {};  // if there is such a member
-  std::string its_cluster = {};  // if that member still runs in a former one
+  std::vector<NodeId> all_unheard = {};  // every unheard member
+  std::string its_cluster = {};  // the old cluster that unheard_member runs in
   bool may_be_outdated = false;
 };
 
 class Operations {
  public:
-  // All must outlive this. `transport` and `snapshot_worker` need not be
-  // constructed before start(). Ends the process if the user's program does not
-  // start.
+  // The arguments must outlive this. `transport` and `snapshot_worker` are not
+  // used before start(). Ends the process if the user's program does not start.
   Operations(Server& server,
              Replica& replica,
              Transport& transport,
@@ -49,22 +49,22 @@ class Operations {
   // To be called when the store is restored, before the loop starts.
   void start();
 
-  // May add events to those that the replica gets next.
+  // May append to `events`, which the replica handles next.
   void before_run(std::vector<Event>& events);
 
   // To be called before anything of `output` is sent or stored, because the
   // guard may demand that the process ends.
   void after_run(const ReplicaOutput& output);
 
-  // To be called when the server's status is published.
+  // Tells the program this node's role. Call it when the status is published.
   void before_answers();
 
   // Adds the state of the user's program to a new snapshot. The snapshot worker
   // does that, before any task that is posted to it later.
   void add_machine_state(std::shared_ptr<KvSnapshot> snapshot);
 
-  // The steps of the server's stop, in their order, on the thread that stops
-  // it. After the first one, the program's clients have `stop_ms` left.
+  // The thread that stops the server calls these three in order. After
+  // prepare_stop(), the program's clients have `stop_ms` left.
   void prepare_stop(std::int64_t stop_ms);
   void save_machine();  // REQUIRES: the loop and the log writer still run
   void stop();
@@ -95,20 +95,20 @@ class Operations {
   KnownData known_data_;
   OwnMachine machine_;
   std::set<NodeId> reported_;  // the nodes that report() has warned of
-  bool was_outdated_ = false;  // after the last run
-  std::atomic<Index> stored_snapshot_ = 0;  // after which the stored log begins
+  bool was_outdated_ = false;  // may_be_outdated() after the previous run
+  std::atomic<Index> stored_snapshot_ = 0;  // the log on disk begins after it
   std::atomic<bool> is_stopping_ = false;
 };
 
-// Keeps no more of the log for followers than the data may take.
+// Returns `snapshots`, with the log kept for followers cut to the data limit.
 SnapshotOptions within_data_limit(SnapshotOptions snapshots,
                                   const ServerOptions& options);
 
-// For clients and operators: why the node does not serve, and what to do.
+// Returns a message that says why the node does not serve, and what to do.
 // REQUIRES: there is an unheard member.
 std::string unheard_member_warning(const OperationsStatus& status);
 
-// The same for a stalled cluster. REQUIRES: it is stalled.
+// Returns such a message for a stalled cluster. REQUIRES: it is stalled.
 std::string stall_warning(const ServerStatus& status);
 
 }  // namespace raft

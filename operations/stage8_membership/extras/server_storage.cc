@@ -15,8 +15,9 @@ namespace raft {
 std::unique_ptr<Storage> open_for_operators(const ServerOptions& options) {
   check_disk(options);
   const std::string path = path_of(options, *options.id);
+  // KnownData exits if this machine once had more of the log than `path` has.
   const KnownData known(options);
-  std::error_code error;  // then there is nothing
+  std::error_code error;  // on an error, the directory counts as empty
   if (files_in(path, error).empty()) known.check(path, {});
   if (!options.restore_file.empty()) restore(options);
   std::unique_ptr<Storage> storage = open_storage(options);

@@ -1,5 +1,5 @@
-// What a server does with data directories when it starts, beyond what
-// disk/data_directory.h does.
+// Startup steps for operators, on top of disk/data_directory.h: restoring a
+// backup, and checking the data directories.
 #pragma once
 
 #include <memory>

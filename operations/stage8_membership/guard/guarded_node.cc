@@ -7,8 +7,8 @@
 namespace raft {
 namespace {
 
-// Unlike in the paper, a node knows after a restart what was committed. The
-// others may be lost, and nobody could tell it.
+// Unlike the paper, a node recovers its commit index after a restart, because
+// the other nodes may be lost, and then no leader could tell it that index.
 PersistentState with_commit_index(const GuardedOptions& options,
                                   PersistentState state) {
   for (const auto& [id, index] : options.memory.stored) {
@@ -32,7 +32,7 @@ void GuardedNode::tick() {
 }
 
 void GuardedNode::receive(Letter letter) {
-  // What Raft rejects unread says nothing to the guard, either.
+  // Raft drops a malformed message, so the guard must not act on it either.
   const bool is_damaged = RaftNode::is_damaged(letter.from, letter.message);
   if (!is_damaged && !guard_.admits(letter, *this, answers_)) {
     const auto stand_in = guard_.stand_in(letter, *this);
@@ -64,8 +64,8 @@ GuardedOutput GuardedNode::take_output() {
   return output;
 }
 
-// The shell has one write at a time: Raft's, with what the guard wants to
-// remember, or the guard's alone.
+// Returns the next disk write, if any. The server performs one at a time:
+// Raft's write plus the guard's changed state, or the guard's state alone.
 std::optional<GuardedWrite> GuardedNode::take_write() {
   if (is_saving_) return std::nullopt;
   if (!write_) {

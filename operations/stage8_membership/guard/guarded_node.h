@@ -1,9 +1,8 @@
-// A RaftNode behind its guard (raft_guard.h): what a server runs.
+// The node that a server runs: a RaftNode with a Guard (raft_guard.h) in front.
 //
-// The guard reads each message before Raft does, and may keep it back. It adds
-// its own words to each that leaves, and its memory to each write. Raft knows
-// nothing of it. All else is as in RaftNode, whose other functions are called
-// directly.
+// The guard checks each incoming message before Raft sees it, and may reject
+// it. It also adds its own fields to outgoing messages and to disk writes.
+// RaftNode is unaware of the guard, and its other functions are unchanged.
 #pragma once
 
 #include <cstdint>
@@ -17,7 +16,7 @@
 
 namespace raft {
 
-// See Output, whose fields these are.
+// Raft's Output (raft_output.h), with the guard's additions.
 struct GuardedOutput {
   std::vector<Letter> messages = {};
   std::optional<GuardedWrite> write = {};
@@ -25,8 +24,8 @@ struct GuardedOutput {
   std::vector<ReadResult> reads = {};
   std::optional<EntryId> received_snapshot = {};
   std::optional<ChangeResult> change = {};
-  // Log the reason. Or end the process with it, if the node must stop: then
-  // there is nothing else to do.
+  // Why the guard rejected a message; the caller logs the reason. If
+  // `must_stop` is set, the other fields are empty, and the caller must exit.
   std::optional<Objection> objection = {};
 
   bool empty() const {
@@ -40,32 +39,32 @@ class GuardedNode : public RaftNode {
   explicit GuardedNode(const GuardedOptions& options,
                        PersistentState state = {});
 
-  // In place of RaftNode's.
+  // These hide RaftNode's functions of the same names, and also run the guard.
   void tick();
   void receive(Letter letter);
   void written();
   GuardedOutput take_output();
   bool is_writing() const { return is_saving_ || RaftNode::is_writing(); }
 
-  // True if the next Output has something, though nothing has happened.
+  // True if take_output() has more to return, even without a new input.
   bool has_more() const { return has_news_ || last_applied() < commit_index(); }
 
   const Origin& origin() const { return guard_.origin(); }
 
-  // A member of a new cluster that has never answered. It may have the data
-  // that the others have lost. kNoNode if there is none. See also Replica.
+  // Returns a member of a new cluster that has never responded, or kNoNode.
+  // That member may have data that the others have lost.
   NodeId unheard_member() const {
     return guard_.unheard_member(log().configuration());
   }
   bool has_heard(NodeId id) const { return guard_.has_heard(id); }
 
-  // On a leader, the format of commands that the programs of all nodes know. It
-  // is 0 until each has answered this leader, or an earlier one.
+  // On a leader, returns the newest command format that all nodes support, or 0
+  // until each node has responded to this leader or to an earlier one.
   std::uint32_t common_format() const { return guard_.common_format(*this); }
 
-  // What the others shall know of this server, and what they have said.
+  // Sets the Condition to report. The getters use the other nodes' reports.
   void set_condition(const Condition& own) { guard_.set_condition(own); }
-  std::uint64_t common_data_bytes_max() const {  // that all members can store
+  std::uint64_t common_data_bytes_max() const {  // their lowest data limit
     return guard_.common_data_bytes_max(*this);
   }
   bool is_leader_stalled() const { return guard_.is_leader_stalled(); }
@@ -75,11 +74,11 @@ class GuardedNode : public RaftNode {
   std::vector<Letter> marked(std::vector<Envelope> messages) const;
 
   Guard guard_;
-  std::vector<Letter> answers_;  // of the guard, to what Raft has not read
-  std::optional<Write> write_;  // of Raft; it waits for the guard's
-  HardState hard_state_;  // the last one that was put out
-  bool is_saving_ = false;  // a write of the guard alone is under way
-  bool has_news_ = false;  // for all followers
+  std::vector<Letter> answers_;  // the guard's own messages, not yet sent
+  std::optional<Write> write_;  // Raft's write, held while is_saving_
+  HardState hard_state_;  // the latest term and vote handed out to store
+  bool is_saving_ = false;  // a write of only the guard's state is under way
+  bool has_news_ = false;  // the origin just became final: tell the followers
 };
 
 }  // namespace raft

@@ -1,4 +1,5 @@
-// What a server with a guard stores.
+// The disk writes of a GuardedNode: Raft's state, plus that of the guard, which
+// protects a cluster from its operators' mistakes (raft_guard.h).
 #pragma once
 
 #include <optional>
@@ -10,23 +11,22 @@
 
 namespace raft {
 
-// What a guard must still know after a restart. It stands on the disk behind
-// Raft's term and vote.
+// The guard's persistent state. It is stored after Raft's term and vote.
 struct GuardMemory {
   Origin origin = {};
-  // Up to which entry each member has stored what is committed, at least.
+  // For each member, the last committed index that it is known to have stored.
   std::vector<std::pair<NodeId, Index>> stored = {};
   bool operator==(const GuardMemory&) const = default;
 };
 
-// A Write of Raft, or one of the guard's own. See Write for the order.
+// Raft's Write, plus the guard's state. Write explains the order of the fields.
 struct GuardedWrite {
   std::optional<SnapshotChunk> chunk = {};
   std::optional<HardState> hard_state = {};
   std::optional<Compaction> compaction = {};
   std::vector<Entry> entries = {};
   std::vector<Letter> messages = {};
-  std::optional<GuardMemory> memory = {};  // with it, there is a hard state
+  std::optional<GuardMemory> memory = {};  // if set, so is `hard_state`
 };
 
 }  // namespace raft

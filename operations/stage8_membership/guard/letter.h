@@ -1,5 +1,5 @@
-// What servers send each other: a message of Raft, and what their guards say
-// beside it. Plain values.
+// A Letter is the wire message between servers: Raft's Envelope, plus fields
+// for the guard, which detects operators' mistakes (raft_guard.h).
 #pragma once
 
 #include "../../../stage8_membership/raft/raft_message.h"
@@ -8,12 +8,11 @@
 
 namespace raft {
 
-// An Envelope, as it travels.
 struct Letter {
   NodeId from = kNoNode;
   NodeId to = kNoNode;
   Message message = {};
-  Origin origin = {};  // of the sender's log, in a request
+  Origin origin = {};  // identifies the sender's log; used in requests
   GuardFields guard = {};
   bool operator==(const Letter&) const = default;
 };

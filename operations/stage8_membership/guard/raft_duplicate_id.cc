@@ -1,28 +1,28 @@
-// Two machines that run as one node: a copied virtual machine, for example, or
-// the id of the installation on two of them. Together they would vote twice in
-// a term, and two leaders could win.
+// The Guard's check for two machines with the same node id, such as a cloned
+// virtual machine and its original (a *copy*, below). Together they could vote
+// twice in a term, so two leaders could win.
 //
-// The others call a node at its address, and a copy is at another one. So a
-// candidate gets a vote only if its own process answers at that address. Each
-// process draws a number when it starts, and its results have that number. The
-// leader tells its followers the numbers of all members.
+// Only one of the two is at the node's address. So a candidate gets a vote only
+// if its own process answers there. Each process picks a random *process
+// number* at startup, and puts it into its messages. The leader tells its
+// followers the numbers of all members.
 #include "raft_guard.h"
 
 namespace raft {
 
-// True if the candidate gets no vote. Then this node asks at the address of the
-// member. A process that has just started gets the vote at its next candidacy.
+// True if the candidate gets no vote, because it may be a copy. This node then
+// probes the member's address, so a member that has only restarted gets the
+// vote next time. Sets `suspect` to the process number for the rejection.
 bool Guard::may_be_copy(const Letter& request,
                         const RaftNode& node,
                         std::uint32_t& suspect,
                         std::vector<Letter>& answers) {
   if (!std::holds_alternative<RequestVote>(request.message)) return false;
   suspect = request.guard.suspect;
-  if (suspect != 0)
-    return true;  // such a question: the result says who runs here
+  if (suspect != 0) return true;  // a probe; the rejection names this process
   const NodeId from = request.from;
   const std::uint32_t process = request.guard.process;
-  // An older program has no number, and a new member's address may be unknown.
+  // Older versions send no number, and a new member's address may be unknown.
   if (process == 0 || process == processes_[from] ||
       !node.log().configuration().contains(from)) {
     return false;
@@ -38,26 +38,26 @@ bool Guard::may_be_copy(const Letter& request,
                       id);
   }
   // A member that has moved may not answer at the address that this node knows.
-  // After so many candidacies without an answer, it may have the vote.
-  constexpr int kQuestionsMax = 20;
-  if (++known.questions > kQuestionsMax) return false;
-  const RequestVote question{.candidate_id = options_.id, .pre_vote = true};
-  answers.push_back(mark({request.to, from, question}, node));
+  // So after this many unanswered probes, its request is let through.
+  constexpr int kProbesMax = 20;
+  if (++known.questions > kProbesMax) return false;
+  const RequestVote probe{.candidate_id = options_.id, .pre_vote = true};
+  answers.push_back(mark({request.to, from, probe}, node));
   answers.back().guard.suspect = process;
   return true;
 }
 
-// A result goes to the oldest call that has come from a node's number, and that
-// may be a copy's. So a vote says which process it is for. REQUIRES: Raft reads
-// the letter otherwise.
+// True if the letter is a vote for another process with this node's id: a
+// result goes to the oldest open call from an id, which may be a copy's. Also
+// records a candidate's process. REQUIRES: all other checks have passed.
 bool Guard::is_vote_for_other(const Letter& letter) {
-  const GuardFields& said = letter.guard;
+  const GuardFields& fields = letter.guard;
   if (std::holds_alternative<RequestVote>(letter.message))
-    candidates_[letter.from] = said.process;
-  return said.candidate != 0 && said.candidate != options_.process;
+    candidates_[letter.from] = fields.process;
+  return fields.candidate != 0 && fields.candidate != options_.process;
 }
 
-// 0 if the letter is no vote.
+// Returns the process that an outgoing vote is for; 0 for any other letter.
 std::uint32_t Guard::candidate_of(const Letter& letter) const {
   const auto* vote = std::get_if<RequestVoteResult>(&letter.message);
   const bool is_vote = vote != nullptr && vote->vote_granted;
@@ -65,24 +65,24 @@ std::uint32_t Guard::candidate_of(const Letter& letter) const {
                                                     : 0;
 }
 
-// At the address of the member, another process may have answered than the one
-// that was asked about. Both were alive then, or the other has ended by now.
+// Records what a result says about its sender. If a probe reached another
+// process than the suspect, the suspect is a copy, or has exited since.
 void Guard::note_result(const Letter& result) {
-  const GuardFields& said = result.guard;
-  note_process(result.from, said.process);
+  const GuardFields& fields = result.guard;
+  note_process(result.from, fields.process);
   if (std::holds_alternative<AppendEntriesResult>(result.message)) {
-    formats_[result.from] = said.format;
-    data_limits_[result.from] = said.data_bytes_max;
+    formats_[result.from] = fields.format;
+    data_limits_[result.from] = fields.data_bytes_max;
   }
-  if (said.suspect == 0 || said.suspect == said.process) return;
-  if (said.suspect == options_.process) {
+  if (fields.suspect == 0 || fields.suspect == fields.process) return;
+  if (fields.suspect == options_.process) {
     const std::string id = std::to_string(options_.id);
     object(result.from,
            "another machine runs as node " + id +
                ", and the others reach that one at the address of node " + id +
                ". Give this machine its own --id and data",
            true);
-  } else if (said.suspect == suspects_[result.from].process) {
+  } else if (fields.suspect == suspects_[result.from].process) {
     suspects_[result.from].is_copy = true;
   }
 }

@@ -1,14 +1,13 @@
-// A node of another cluster with the same name.
+// The Guard (raft_guard.h), and its check for another cluster with the same id.
 //
-// Raft compares entries by index and term only. So without a further rule, the
-// entries of one of the two clusters would be lost. A backup is restored for
-// the second time, for example, and node 3 comes back with the data of the
-// first time.
+// Raft compares entries only by index and term, so it would mix up the logs of
+// two such clusters. For example, a backup is restored a second time, and node
+// 3 comes back with its data from the first restore.
 //
-// So the first leader of a new cluster draws a number, and each request carries
-// it. Until something is committed, a node has nothing to protect: it votes as
-// in the paper, and takes over the number of its leader. Then the number is for
-// ever, and the node refuses requests with another one.
+// So a new cluster's first leader picks a random number, which each request
+// carries in its Origin. Until the first commit, a node has nothing to protect:
+// it votes as in the paper, and adopts its leader's number. After that, the
+// number is final, and the node rejects requests with a different number.
 #include "raft_guard.h"
 
 #include <algorithm>
@@ -17,7 +16,7 @@
 namespace raft {
 namespace {
 
-// As in: "its log began with backup 3405691582, as cluster 17".
+// Completes "its log began ...", as in "with backup 3405691582, as cluster 17".
 std::string text_of(const Origin& origin) {
   std::string text = "empty";
   if (origin.backup != 0) text = "with backup " + std::to_string(origin.backup);
@@ -43,19 +42,20 @@ Guard::Guard(const GuardedOptions& options)
 bool Guard::admits(const Letter& letter,
                    const RaftNode& node,
                    std::vector<Letter>& answers) {
-  // A result may bring a later term, which a leader must hear of (§5.1).
+  // Only requests have a rejection. A result may carry a later term (§5.1).
   const auto rejection = rejection_of(letter.message, 0);
   std::uint32_t suspect = 0;
-  const bool is_other = rejection && is_foreign(letter);
-  // A copy of a first leader that has failed has another number, too.
-  if (is_other && !letter.origin.is_final)
+  const bool is_other_cluster = rejection && is_foreign(letter);
+  // A clone of a failed first leader also has another number: set `suspect`.
+  if (is_other_cluster && !letter.origin.is_final) {
     may_be_copy(letter, node, suspect, answers);
-  if (rejection && (is_other || has_lost_data(letter, node) ||
+  }
+  if (rejection && (is_other_cluster || has_lost_data(letter, node) ||
                     leader_has_lost_data(letter, node) ||
                     may_be_copy(letter, node, suspect, answers) ||
                     candidate_has_lost_data(letter))) {
-    // Of term 0, it says nothing, and need not wait for the disk. But the
-    // sender waits for a result.
+    // The sender waits for a result. A rejection with term 0 has no effect on
+    // the sender, so it need not wait for a disk write.
     answers.push_back(mark({letter.to, letter.from, *rejection}, node));
     answers.back().guard.suspect = suspect;
     return false;
@@ -64,11 +64,13 @@ bool Guard::admits(const Letter& letter,
   if (args != nullptr && args->term >= node.current_term()) {
     const bool has_origin = letter.origin != Origin();
     if (has_origin && !origin_.is_final) origin_ = letter.origin;
-    const GuardFields& said = letter.guard;
-    is_leader_stalled_ = said.is_stalled;
-    take_stored(said.stored);
-    for (const auto& [id, process] : said.processes) note_process(id, process);
-    for (const auto& [id, format] : said.formats) formats_[id] = format;
+    const GuardFields& fields = letter.guard;
+    is_leader_stalled_ = fields.is_stalled;
+    take_stored(fields.stored);
+    for (const auto& [id, process] : fields.processes) {
+      note_process(id, process);
+    }
+    for (const auto& [id, format] : fields.formats) formats_[id] = format;
   }
   if (!rejection) note_result(letter);
   return !is_vote_for_other(letter);
@@ -101,7 +103,7 @@ Letter Guard::mark(Envelope envelope, const RaftNode& node) const {
   const NodeId to = letter.to;
   if (const auto* args = std::get_if<AppendEntries>(&letter.message)) {
     fields.stored = stored_;
-    // A server that joins may lose its disk: it starts again.
+    // A joining server is exempt, because it may start over with a new disk.
     if (stored_.contains(to)) {
       fields.acked_index = std::max(node.match_index(to), stored_by(to));
     }
@@ -121,8 +123,8 @@ Letter Guard::mark(Envelope envelope, const RaftNode& node) const {
   return letter;
 }
 
-// The first leader has begun the log. (That of an older program may have
-// forgotten its beginning. It gets no number.)
+// Only the leader that wrote the log's first entry picks the number. A log that
+// an older version began and compacted never gets a number.
 bool Guard::note_commit(const RaftNode& leader) {
   const RaftLog& log = leader.log();
   std::map<NodeId, Index> stored;
@@ -130,7 +132,7 @@ bool Guard::note_commit(const RaftNode& leader) {
     const bool is_self = member.id == options_.id;
     const Index index =
         is_self ? leader.durable_index() : leader.match_index(member.id);
-    // This never leaves a log. So it stays true, whoever leads next.
+    // Committed entries are never deleted, so this holds under any leader.
     stored[member.id] = std::min(index, leader.commit_index());
   }
   take_stored(std::move(stored));
@@ -150,8 +152,8 @@ std::optional<GuardMemory> Guard::save() {
   return saved_ = memory();
 }
 
-// What members have stored changes with each commit, and goes to the disk with
-// the next entries. If none come, it has a write of its own.
+// stored_ changes with each commit, so it is normally saved with the next
+// entries. It gets its own write only after an election timeout without any.
 bool Guard::must_save() const {
   if (origin_ != saved_.origin) return true;
   if (ticks_since_save_ <= options_.election_ticks_min) return false;
@@ -185,15 +187,15 @@ bool Guard::is_foreign(const Letter& request) {
                 must_stop);
 }
 
-// One that must stop has no other reason from then on.
+// Records why a message is rejected, unless a fatal objection is pending.
+// Always returns true, so that a check can end with `return object(...)`.
 bool Guard::object(NodeId from, std::string reason, bool must_stop) {
-  const bool stops = objection_ && objection_->must_stop;
-  if (!stops) objection_ = {from, std::move(reason), must_stop};
+  const bool is_stopping = objection_ && objection_->must_stop;
+  if (!is_stopping) objection_ = {from, std::move(reason), must_stop};
   return true;
 }
 
-// 0 of a program that was never heard: it may be an older one that stands
-// still.
+// A node that has never responded counts as 0: it may be a paused old version.
 std::uint32_t Guard::common_format(const RaftNode& leader) const {
   std::uint32_t format = options_.format;
   const Configuration& latest = leader.log().configuration();

@@ -1,19 +1,18 @@
-// What protects a cluster from slips of its operators. The paper has no such
-// rules.
+// The Guard protects a cluster from its operators' mistakes. The paper has no
+// such rules; ../EXTRAS.md explains them.
 //
-//   The slip                  What the guard compares   What it does
+//   The mistake               What the guard compares   What it does
 //   data of another cluster   the origins of two logs   ignores the sender, or
 //                                                       stops this node
-//   a member has lost data    its log with how far it   stops it, and gives it
-//                             had stored that           no vote
+//   a member has lost data    its log with the index    stops it, and denies it
+//                             that it once stored       votes
 //   a majority has lost data  committed entries with    does not follow the
 //                             those of the leader       leader
-//   two machines run as one   numbers that each         stops the one at the
-//   node                      process has drawn         wrong address
+//   two machines run as one   the random numbers that   stops the one at the
+//   node                      identify processes        wrong address
 //
-// It stands before Raft, which knows nothing of it: a GuardedNode shows it each
-// message before Raft reads that, and before it is sent. What a guard adds to a
-// message is for other guards.
+// A GuardedNode passes each incoming message to admits() before Raft sees it,
+// and each outgoing one to mark(). Only other guards read the added fields.
 #pragma once
 
 #include <cstdint>
@@ -32,54 +31,54 @@ struct GuardedOptions : RaftOptions {
   GuardedOptions() = default;
   GuardedOptions(const RaftOptions& options) : RaftOptions(options) {}
 
-  // What stable storage held when the server last stopped.
+  // The guard's state, as read from the disk at startup.
   GuardMemory memory = {};
-  // A node that has lost its disk begins with the backup of its cluster again.
+  // True if `restore` is in the config file: a lost disk is restored again.
   bool restores_again = false;
-  std::uint32_t cluster_number = 0;  // for a new cluster; drawn at each start
-  std::uint32_t process = 0;  // drawn at each start
-  std::uint32_t format = 0;  // of the commands that this program knows
+  std::uint32_t cluster_number = 0;  // random; a new cluster's Origin::number
+  std::uint32_t process = 0;  // random at each start; identifies this process
+  std::uint32_t format = 0;  // the newest command format that it supports
 };
 
-// Of a server, which its guard tells the others.
+// A server's capacity and health, which its guard reports to the other nodes.
 struct Condition {
-  std::uint64_t data_bytes_max = 0;  // that it can store; 0: unknown
-  bool is_stalled = false;  // it leads, and commits nothing
+  std::uint64_t data_bytes_max = 0;  // the server's data limit; 0: unknown
+  bool is_stalled = false;  // the server leads, but can't commit
 };
 
 class Guard {
  public:
   explicit Guard(const GuardedOptions& options);
 
-  // False if `node` must not read the message. Then `answers` gets what is sent
-  // instead.
+  // Returns false if `node` must not receive the message. Appends to `answers`
+  // any messages that the guard sends in response.
   bool admits(const Letter& letter,
               const RaftNode& node,
               std::vector<Letter>& answers);
 
-  // What `node` reads in place of a letter that is not admitted, if anything.
+  // Returns the message that `node` gets instead of a rejected letter, if any.
   std::optional<Message> stand_in(const Letter& letter,
                                   const RaftNode& node) const;
 
-  // The same message, as it leaves.
+  // Adds the guard's fields to an outgoing message.
   Letter mark(Envelope envelope, const RaftNode& node) const;
 
-  // For a leader that has committed what it can. True if its followers must
-  // hear of that at once.
+  // Updates the guard from a leader's commit index. Returns true if the origin
+  // has just become final, which the followers must learn at once.
   bool note_commit(const RaftNode& leader);
 
-  // What the guard must still know after a restart, if that has changed. And
-  // whether it is reason enough for a write.
+  // save() returns the state to store, if it has changed since the last call.
+  // must_save() says whether the change needs a disk write of its own.
   std::optional<GuardMemory> save();
   bool must_save() const;
   void tick() { ++ticks_since_save_; }
 
   const Origin& origin() const { return origin_; }
 
-  // Why the node has not read a message, or must stop.
+  // Returns, once, why a message was rejected or why this node must stop.
   std::optional<Objection> take_objection();
 
-  // See GuardedNode.
+  // GuardedNode documents the remaining public functions.
   NodeId unheard_member(const Configuration& latest) const;
   bool has_heard(NodeId id) const { return stored_by(id) != 0; }
 
@@ -90,11 +89,11 @@ class Guard {
   bool is_leader_stalled() const { return is_leader_stalled_; }
 
  private:
-  // A process that asks for votes as a member, and may not be that member.
+  // A process that requests votes with a member's id, but may be a clone of it.
   struct Suspect {
     std::uint32_t process = 0;
-    int questions = 0;  // to the member's address, without an answer
-    bool is_copy = false;
+    int questions = 0;  // unanswered probes sent to the member's address
+    bool is_copy = false;  // another process has answered at that address
   };
 
   bool is_foreign(const Letter& request);
@@ -103,9 +102,9 @@ class Guard {
   }
   bool object(NodeId from, std::string reason, bool must_stop = false);
 
-  // raft_lost_data.cc
+  // raft_lost_data.cc: a member has lost entries that it had stored.
   void take_stored(std::map<NodeId, Index> stored);
-  Index stored_by(NodeId id) const {  // 0 if it is no member
+  Index stored_by(NodeId id) const {  // 0 if `id` is not a member
     return stored_.contains(id) ? stored_.at(id) : 0;
   }
   bool has_lost_data(const Letter& request, const RaftNode& node);
@@ -113,9 +112,9 @@ class Guard {
   bool candidate_has_lost_data(const Letter& request) const;
   Index committed_index(const RaftNode& node) const;
 
-  // raft_duplicate_id.cc
+  // raft_duplicate_id.cc: two machines run with the same node id.
   void note_process(NodeId id, std::uint32_t process) {
-    if (process != 0) processes_[id] = process;  // 0: of an older program
+    if (process != 0) processes_[id] = process;  // older versions send 0
   }
   void note_result(const Letter& result);
   bool is_vote_for_other(const Letter& letter);
@@ -128,16 +127,16 @@ class Guard {
   const GuardedOptions options_;
   Origin origin_;
   std::map<NodeId, Index> stored_;  // see GuardMemory
-  GuardMemory saved_;  // the last one that was handed out to be stored
+  GuardMemory saved_;  // the state that save() returned last
   int ticks_since_save_ = 0;
-  EntryId lacking_;  // a committed entry that the leader of that term lacks
-  std::map<NodeId, std::uint32_t> processes_;  // that answer as the members
-  std::map<NodeId, std::uint32_t> candidates_;  // whose requests Raft has read
+  EntryId lacking_;  // the leader of `term` lacks the committed entry `index`
+  std::map<NodeId, std::uint32_t> processes_;  // each member's process number
+  std::map<NodeId, std::uint32_t> candidates_;  // the process that last asked
   std::map<NodeId, Suspect> suspects_;
-  std::map<NodeId, std::uint32_t> formats_;  // of programs that were heard
+  std::map<NodeId, std::uint32_t> formats_;  // the format that each reported
   std::optional<Objection> objection_;
   Condition condition_;
-  std::map<NodeId, std::uint64_t> data_limits_;  // of the others
+  std::map<NodeId, std::uint64_t> data_limits_;  // the limit that each reported
   bool is_leader_stalled_ = false;
 };
 

@@ -1,8 +1,8 @@
-// A member that has less than it had: it has lost its disk, or has an old copy.
+// The Guard's checks for a member with a lost disk, or an old copy of its disk.
 //
-// The leader tells all how far each member has stored the log. So the next
-// leader knows, too, when a member has less than it had. If a majority has
-// less, it may elect a leader. Then a node that has more does not follow.
+// The leader tells all members how much of the log each has stored, so later
+// leaders also notice a member whose log has shrunk. If a majority has lost
+// data, it may elect a leader; a node that has the data refuses to follow.
 #include <algorithm>
 #include <utility>
 
@@ -10,7 +10,7 @@
 
 namespace raft {
 
-// The leader names all members. An older program names none.
+// Merges in the leader's map of all members. Older versions send an empty map.
 void Guard::take_stored(std::map<NodeId, Index> stored) {
   if (stored.empty()) return;
   for (auto& [id, index] : stored) index = std::max(index, stored_by(id));
@@ -26,25 +26,25 @@ NodeId Guard::unheard_member(const Configuration& latest) const {
   return kNoNode;
 }
 
-// Up to here, the entries of this node are committed.
+// Returns the last index of this node's log that is known to be committed.
 Index Guard::committed_index(const RaftNode& node) const {
   return std::max(node.commit_index(),
                   std::min(stored_by(options_.id), node.log().last_index()));
 }
 
-// True if this node has lost an entry that it had stored, as the sender knows.
+// True if this node lacks an entry that the sender knows it had stored.
 bool Guard::has_lost_data(const Letter& request, const RaftNode& node) {
   const RaftLog& log = node.log();
-  const GuardFields& said = request.guard;
-  // What only an older leader knows of may have been deleted rightly.
+  const GuardFields& fields = request.guard;
+  // An entry acknowledged to a deposed leader may have been rightly deleted.
   const auto* args = std::get_if<AppendEntries>(&request.message);
   const bool is_old = args != nullptr && args->term < node.current_term();
-  const Index acked_index = is_old ? 0 : said.acked_index;
-  // The log may have grown since.
-  const bool has_other = said.common_index >= log.base().index &&
-                         !log.matches(said.common_index, said.common_term);
+  const Index acked_index = is_old ? 0 : fields.acked_index;
+  // The log may have regrown since the loss, so also compare an entry's term.
+  const bool has_other = fields.common_index >= log.base().index &&
+                         !log.matches(fields.common_index, fields.common_term);
   if (acked_index <= log.last_index() && !has_other) return false;
-  const Index lost = has_other ? said.common_index : acked_index;
+  const Index lost = has_other ? fields.common_index : acked_index;
   return object(
       request.from,
       "node " + std::to_string(options_.id) +
@@ -60,10 +60,10 @@ bool Guard::has_lost_data(const Letter& request, const RaftNode& node) {
       !log.configuration().members.empty());
 }
 
-// True if the leader has another entry in place of one that is committed. A
-// leader has all of these (Leader Completeness, Fig. 3), unless a majority has
-// lost data. This node goes on, without a leader. It keeps the entries, from
-// which the cluster can be restored, and others learn from it what they lack.
+// True if the leader's log conflicts with a committed entry. A leader has all
+// committed entries (Leader Completeness, Fig. 3), unless a majority has lost
+// data. This node then keeps running without a leader: its entries allow a
+// restore, and its vote requests tell the other nodes what they lack.
 bool Guard::leader_has_lost_data(const Letter& request, const RaftNode& node) {
   const auto* args = std::get_if<AppendEntries>(&request.message);
   const auto* chunk = std::get_if<InstallSnapshot>(&request.message);
@@ -82,7 +82,7 @@ bool Guard::leader_has_lost_data(const Letter& request, const RaftNode& node) {
     compare(args->prev_log_index, args->prev_log_term);
     for (const Entry& entry : args->entries) {
       compare(entry.index, entry.term);
-      // It may lead in the same term again.
+      // A node that lost data may lead a term twice, so compare the contents.
       const bool is_there = entry.index >= log.first_index() &&
                             log.matches(entry.index, entry.term);
       if (is_there && log.at(entry.index) != entry) {
@@ -90,7 +90,7 @@ bool Guard::leader_has_lost_data(const Letter& request, const RaftNode& node) {
       }
     }
   }
-  // Its heartbeats may name an earlier entry, which matches.
+  // lacking_ persists, because later heartbeats may name an entry that matches.
   if (lacking_.term != leader_term) return false;
   return object(
       request.from,
