@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
-"""Raft's core as files for any build: amalgamate.py DIRECTORY
+"""Concatenates Raft's core into four files for any build system: amalgamate.py DIRECTORY
 
-raft.h and raft.cc are the core of the last stage. raft_disk.h and raft_disk.cc are its log on
-the disk, for Linux. All are the course's code but for STAND_INS, EDITS and
+raft.h and raft.cc are the core of the last stage. raft_disk.h and raft_disk.cc are its
+write-ahead log, for Linux. They are the course's code, changed only by STAND_INS, EDITS and
 without_operator_text(). They need C++20 and nothing else.
 """
 import os
@@ -14,13 +14,14 @@ HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parent
 STAGE = ROOT / "stage8_membership"
 OPERATIONS = ROOT / "operations" / STAGE.name
+# Each included header that the library must do without, and its replacement in this folder.
 STAND_INS = {"common/result.h": "stand_ins.h", "common/logging.h": "stand_ins.h",
              "common/files/for_operator.h": "stand_ins.h",
              "Poco/Checksum.h": "file_stand_ins.h", "library.h": "cluster_id.h"}
 
-# In which files, what is found there, and what takes its place. Each must be found somewhere.
+# Each edit is (glob of file names, regular expression, replacement), and must match somewhere.
 EDITS = [
-    # A node knows its cluster, and a message names that of its sender.
+    # Add a cluster id to each node, and the sender's cluster id to each message.
     ("raft_message.h", r"  RAFT_LIBRARY_MEMBERS\(Envelope\);",
      "  std::string cluster_id = {};  // of the sender; empty if unknown\n"
      "  RAFT_BOUND_FIELDS(from, to, message);"),
@@ -32,7 +33,7 @@ EDITS = [
     ("raft_node.h", r"  const RaftOptions options_;\n", "\\g<0>  const std::string cluster_id_;\n"),
     ("raft_node.cc", r"    : options_\(std::move\(options\)\),\n",
      "\\g<0>      cluster_id_(std::move(state.cluster_id)),\n"),
-    # A leader tells a member what that has acknowledged: see objection_to().
+    # A leader tells each member its last acknowledged index: see objection_to() in envelope.h.
     ("raft_message.h", r"  RAFT_LIBRARY_MEMBERS\(AppendEntries\);",
      "  Index acked_index = 0;  // by the receiver, for objection_to(); 0 if unknown\n"
      "  RAFT_BOUND_FIELDS(term, leader_id, prev_log_index, prev_log_term, entries,\n"
@@ -40,13 +41,13 @@ EDITS = [
     ("raft_replication.cc", r"  progress.sent_read_round = read_round_;\n",
      "  // A server that is catching up may start over with another disk.\n"
      "  if (non_voting_.empty()) args.acked_index = progress.match_index;\n\\g<0>"),
-    # These files never had a guard.
+    # Remove the hooks of built_in_guard.h, which the generated files don't include.
     ("*", r"  RAFT_LIBRARY_\w+\(.*\);\n", ""),
-    # An error of the disk is for the program to handle.
+    # Report a disk error to the calling program instead of exiting.
     ("files.cc", r" fatal\(", " fail("),
     # raft_log.cc has this name, too, and a unity build compiles both as one.
     ("files.cc", r"\bkBlockBytes\b", "kDiskBlockBytes"),
-    # Names that a program may have from elsewhere.
+    # Avoid names that could clash with those of the user's other libraries.
     ("files.cc", r"Poco::Checksum checksum\(.*\);", "Crc32 checksum;"),
     ("files.cc", r"static_cast<unsigned>\(data.size\(\)\)", "data.size()"),
     ("*", r"tl::unexpected<Error>|tl::make_unexpected", "Error"),
@@ -77,28 +78,34 @@ def without_operator_text(text: str) -> str:
 
 
 def amalgamate(directory: pathlib.Path) -> None:
-    done = {STAGE / "raft/library.cc"}  # need not be included any more
+    """Writes the four files into `directory`."""
+    done = {STAGE / "raft/library.cc"}  # files that are already copied, or left out
     sources = sorted(STAGE.glob("raft/*.cc"))
-    unused = set(EDITS)
+    unused = set(EDITS)  # edits that have not matched yet
 
     def edited(file: pathlib.Path, text: str) -> str:
         for edit in EDITS:
-            text, count = re.subn(*edit[1:], text) if file.match(edit[0]) else (text, 0)
+            file_glob, pattern, replacement = edit
+            if not file.match(file_glob):
+                continue
+            text, count = re.subn(pattern, replacement, text)
             if count:
                 unused.discard(edit)
         return without_operator_text(text)
 
-    def write(name: str, begin: str, first: str, files: list[pathlib.Path]) -> None:
-        """Writes the files, each after what it includes. They may become more meanwhile."""
-        standard: set[str] = set()
+    def write(name: str, main_class: str, preamble: str, files: list[pathlib.Path]) -> None:
+        """Concatenates `files` into the file `name`, each after the headers that it includes.
+        Copying a header appends its source to `sources`, so `files` may grow meanwhile."""
+        system_includes: set[str] = set()
 
         def text_of(file: pathlib.Path) -> str:
+            """Returns the edited file after its includes, or "" if it is already copied."""
             if file in done:
                 return ""
             done.add(file)
             if file.with_suffix(".cc").is_file():
                 sources.append(file.with_suffix(".cc"))
-            before, own = "", ""
+            included, own = "", ""
             for line in file.read_text(encoding="utf-8").splitlines(keepends=True):
                 if not (include := re.match('#include [<"](.+)[>"]', line)):
                     own += line.replace("#pragma once\n", "")
@@ -107,33 +114,36 @@ def amalgamate(directory: pathlib.Path) -> None:
                 if include[1] in STAND_INS:
                     places = [HERE / STAND_INS[include[1]]]
                 if found := next(filter(pathlib.Path.is_file, places), None):
-                    before += text_of(pathlib.Path(os.path.normpath(found)))
+                    included += text_of(pathlib.Path(os.path.normpath(found)))
                 else:
-                    standard.add(line)
-            path, own = file.relative_to(ROOT).as_posix(), edited(file, own)
+                    system_includes.add(line)
+            path = file.relative_to(ROOT).as_posix()
+            own = edited(file, own)
             if name.endswith(".cc") and file.suffix == ".h":
-                # Both sources may have it, and a unity build compiles them as one.
+                # Both sources may contain this header, and a unity build compiles them as one.
                 macro = "RAFT_" + re.sub(r"\W", "_", path).upper()
                 own = f"#ifndef {macro}\n#define {macro}\n{own}#endif\n"
-            return f"{before}\n// ---- {path} ----\n{own}"
+            return f"{included}\n// ---- {path} ----\n{own}"
 
         text = "".join(map(text_of, files))
-        text = "\n".join([COMMENT % begin, first, "".join(sorted(standard)), text])
-        text, file = re.sub("\n{3,}", "\n\n", text), directory / name
-        # A file that stays as it is need not be compiled again.
+        text = "\n".join([COMMENT % main_class, preamble, "".join(sorted(system_includes)), text])
+        text = re.sub("\n{3,}", "\n\n", text)
+        file = directory / name
+        # Keep an unchanged file's timestamp, so that it is not compiled again.
         if not file.is_file() or file.read_bytes() != text.encode():
             file.write_bytes(text.encode())
 
     directory.mkdir(parents=True, exist_ok=True)
-    for name, begin, first, headers in (
+    for name, main_class, includes, headers in (
             ("raft", "RaftNode", "", [HERE / "envelope.h"]),
-            # Disk does not need the other two, but releases have had them in this header.
+            # Disk needs only disk.h, but earlier releases also had the other two headers here.
             ("raft_disk", "Disk", '#include "raft.h"\n',
              [HERE / "disk.h", STAGE / "disk/log_record.h", STAGE / "disk/storage.h"])):
-        write(f"{name}.h", begin, "#pragma once\n" + first, headers)
-        declared = set(done)
-        write(f"{name}.cc", begin, f'#include "{name}.h"\n', sources)
-        done.intersection_update(declared.union(sources))  # The rest was for this source only.
+        write(f"{name}.h", main_class, "#pragma once\n" + includes, headers)
+        in_headers = set(done)
+        write(f"{name}.cc", main_class, f'#include "{name}.h"\n', sources)
+        # A header that was copied only into this source must be copied again for the next.
+        done.intersection_update(in_headers.union(sources))
     assert not unused, f"the sources have changed: {unused}"
 
 

@@ -1,21 +1,19 @@
 #!/usr/bin/env python3
 """Keeps links to source lines up to date.
 
-  line_links.py          prints what is wrong; status 1 if anything is
-  line_links.py --write  corrects the numbers of the lines
+  line_links.py          prints broken or outdated links; status 1 if there are any
+  line_links.py --write  corrects the line numbers
 
-A link names a part of its line behind the address, as Markdown's title. A
-reader sees it when the pointer rests on the link, and this program finds the
-line by it:
+Each such link quotes a part of its target line as its Markdown title, which a
+browser shows as a tooltip. This program finds the line by that text:
 
     [one vote a term](../stage6_election/raft/raft_election.cc#L107 "RequestVote 2:")
 
-The text must stand in one line of the file only. Where a line has moved, run
-this with --write. Where the text has changed, correct the page by hand, and
-look whether what it says is still true.
+The text must occur in exactly one line of the file. If the line has moved, run
+this with --write. If the text has changed, correct the page by hand, and check
+that the page is still true.
 
-All pages of the tree are read: README.md, docs/*.md, and the chapters with
-their extras.
+It reads the Markdown files at the top level, and in docs/, stage*/ and operations/.
 """
 import argparse
 import pathlib
@@ -34,29 +32,29 @@ def pages() -> Iterator[pathlib.Path]:
 
 
 class Page:
-    """One page, with the numbers of its links as they should be."""
+    """A Markdown file: its `text`, the text with `corrected` line numbers, and its errors."""
 
     def __init__(self, path: pathlib.Path) -> None:
         self.path = path
         self.text = path.read_text(encoding="utf-8")
-        self.complaints: list[str] = []
+        self.errors: list[str] = []
         self.corrected = LINK.sub(self._correct, self.text)
 
     def _correct(self, link: re.Match[str]) -> str:
         target = self.path.parent / link["file"]
         if not target.is_file():
-            self._complain(link, "there is no such file")
+            self._add_error(link, "there is no such file")
             return link[0]
         lines = target.read_text(encoding="utf-8").split("\n")
         found = [n for n, line in enumerate(lines, 1) if link["text"] in line]
         if len(found) != 1:
-            self._complain(link, f"{len(found)} lines have this text, not one")
+            self._add_error(link, f"{len(found)} lines have this text, not one")
             return link[0]
         return f']({link["file"]}#L{found[0]} "{link["text"]}")'
 
-    def _complain(self, link: re.Match[str], why: str) -> None:
+    def _add_error(self, link: re.Match[str], why: str) -> None:
         line = self.text.count("\n", 0, link.start()) + 1
-        self.complaints.append(
+        self.errors.append(
             f'{self.path}:{line}: {link["file"]} "{link["text"]}": {why}')
 
 
@@ -69,9 +67,9 @@ def main(arguments: list[str]) -> int:
 
     failed = False
     for page in map(Page, pages()):
-        for complaint in page.complaints:
-            print(complaint, file=sys.stderr)
-        failed = failed or bool(page.complaints)
+        for error in page.errors:
+            print(error, file=sys.stderr)
+        failed = failed or bool(page.errors)
         if page.corrected == page.text:
             continue
         if options.write:

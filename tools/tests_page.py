@@ -1,12 +1,12 @@
 #!/usr/bin/env python3
-"""Keeps each stage's TESTS.md true, and its chapter's links to the tests.
+"""Generates each stage's TESTS.md, and its chapter's links to the tests.
 
-  tests_page.py [STAGE ...]          prints what is wrong; status 1 if anything is
+  tests_page.py [STAGE ...]          prints problems; status 1 if there are any
   tests_page.py --write [STAGE ...]  writes TESTS.md, and the chapter's links
 
-TESTS.md takes the suites from the suites.bzl files, what each proves from its
-opening comment, and the parts from lesson.parts. Later stages have no effect on
-it, so it also holds in the stage's git tag.
+TESTS.md lists the suites (files of tests) that the suites.bzl files declare. Each
+row has the suite's opening comment, and the chapter's parts that name the suite in
+lesson.parts. Later stages don't affect the page, so it is also right in the stage's git tag.
 
 A paragraph that begins with **The test.** or **The tests.**, in README.md or
 EXTRAS.md, links to the source of each suite that it names, and of each suite that
@@ -46,19 +46,22 @@ To run only the tests whose names contain TEXT, add `--test_filter=TEXT`.
 """
 TABLE = "\n## {title}\n\n| Suite | What it proves | Part |\n|---|---|---|\n"
 
-# A paragraph, and the block of commands below it, if there is one.
+# A "**The test.**" paragraph, and the block of commands below it, if there is one.
 TEST_PARAGRAPH = re.compile(
     r"^(?P<prose>\*\*The tests?\.\*\*.*(?:\n(?!```).+)*)"
     r"(?P<commands>\n+```(?s:.*?)\n```)?", re.MULTILINE)
+# A link to a suite's source, such as [`x_test`](../tests/x_test.cc).
 SOURCE_LINK = re.compile(r"\[(`\w+`)\]\((?:\.\./)+[\w/]+_test\.cc\)")
+# A parenthesized list of such links at the end of a paragraph.
 SOURCE_LIST = re.compile(rf"\s\((?:{SOURCE_LINK.pattern}(?:,\s)?)+\)(?=[.:]?\Z)")
 ANY_TEST_LINK = re.compile(r"\]\([\w./]+_test\.\w+")
+# The table without column titles at the top of a chapter.
 SUMMARY_TABLE = re.compile(r"^\| \| \|\n(?:\|.*\n)+", re.MULTILINE)
 PAGE_ROW = f"| Tests | [{PAGE}]({PAGE}) lists this stage's suites, and what each one proves |\n"
 
 
 def link(suite: Suite, top: str = "../") -> str:
-    """`top` leads from the page's folder to the repository's root."""
+    """Returns a Markdown link to the suite. `top` is the path from the page to the root."""
     return f"[`{suite.name}`]({top}{suite.path})"
 
 
@@ -66,29 +69,29 @@ def link(suite: Suite, top: str = "../") -> str:
 
 
 def cell(comment: str) -> str:
-    """A comment as a cell of a table, with its options and files marked as code."""
+    """Returns a comment as a table cell, with options and file names marked as code."""
     code = re.sub(r"`[^`]*`|(--\w[\w-]*|\b[\w/]+\.(?:cc|h|md|py)\b)",
-                  lambda one: f"`{one[1]}`" if one[1] else one[0], comment)
+                  lambda match: f"`{match[1]}`" if match[1] else match[0], comment)
     return code.replace("|", r"\|")
 
 
 def page_of(stage: pathlib.Path, suites: list[Suite]) -> str:
-    """The text of TESTS.md. In each table, the suites of parts come first."""
+    """Returns the text of TESTS.md. In each table, suites that a part names come first."""
     number = stages.number_of(stage)
     older = {suite.name for other in stages.find_stages()
              if stages.number_of(other) == number - 1
              for suite in suites_of(stages.ROOT, other.name)}
     parts, _ = stages_parts.parse((stage / "lesson.parts").read_text("utf-8"))
-    numbers = {suite: [part.number for part in parts
-                       if any(map(suite.is_named_by, part.tests))] for suite in suites}
+    part_numbers = {suite: [part.number for part in parts
+                            if any(map(suite.is_named_by, part.tests))] for suite in suites}
     ordered = sorted(suites, key=lambda suite: (
-        suite.name in older, min(numbers[suite], default=len(parts) + 1)))
+        suite.name in older, min(part_numbers[suite], default=len(parts) + 1)))
 
     text = INTRODUCTION.format(number=number, write=WRITE, count=len(suites),
                                stage=stage.name, example=ordered[0].name)
     for title, is_older in (("New in this stage", False), ("From earlier stages", True)):
         rows = [f"| {link(suite)} | {cell(suite.summary())} "
-                f"| {', '.join(map(str, numbers[suite]))} |\n"
+                f"| {', '.join(map(str, part_numbers[suite]))} |\n"
                 for suite in ordered if (suite.name in older) == is_older]
         if rows:
             text += TABLE.format(title=title) + "".join(rows)
@@ -100,7 +103,7 @@ def page_of(stage: pathlib.Path, suites: list[Suite]) -> str:
 
 def with_source_links(paragraph: re.Match[str], suites: dict[str, Suite], top: str) -> str:
     """Links the suites that the prose names in place, and lists the others at its end.
-    Old links go first, so that they follow a changed command or a moved source."""
+    Removes the old links first, so that links follow a changed command or a moved source."""
     commands = paragraph["commands"] or ""
     prose = SOURCE_LINK.sub(r"\1", SOURCE_LIST.sub("", paragraph["prose"]))
     others = [link(suites[name], top)
@@ -115,17 +118,17 @@ def with_source_links(paragraph: re.Match[str], suites: dict[str, Suite], top: s
 
 
 def with_links(path: pathlib.Path, text: str, suites: list[Suite]) -> str:
-    """The text of README.md or EXTRAS.md, with all links that can be derived."""
+    """Returns the text of README.md or EXTRAS.md, with all links that can be derived."""
     by_name = {suite.name: suite for suite in suites}
     top = "../" * len(path.parent.relative_to(stages.ROOT).parts)
-    text = TEST_PARAGRAPH.sub(lambda one: with_source_links(one, by_name, top), text)
+    text = TEST_PARAGRAPH.sub(lambda match: with_source_links(match, by_name, top), text)
     if path.name == "README.md" and f"]({PAGE})" not in text:
         text = SUMMARY_TABLE.sub(lambda table: table[0] + PAGE_ROW, text, count=1)
     return text
 
 
-def link_complaints(path: pathlib.Path, text: str, suites: list[Suite]) -> Iterator[str]:
-    """The mistakes that --write can't correct."""
+def link_problems(path: pathlib.Path, text: str, suites: list[Suite]) -> Iterator[str]:
+    """Yields a message for each mistake in a page's links that --write can't correct."""
     where = path.relative_to(stages.ROOT)
     names = {suite.name for suite in suites}
     for paragraph in TEST_PARAGRAPH.finditer(text):
@@ -141,14 +144,17 @@ def link_complaints(path: pathlib.Path, text: str, suites: list[Suite]) -> Itera
         yield f"{where} has {count} links to {PAGE}: it needs exactly one"
 
 
-# --- Everything -------------------------------------------------------------
+# --- Checking and writing a stage's pages -----------------------------------
 
 
-def complaints(stage: pathlib.Path, may_write: bool, declared: list[str]) -> Iterator[str]:
+def check_stage(stage: pathlib.Path, may_write: bool, declared: list[str]) -> Iterator[str]:
+    """Yields a message for each problem. With `may_write`, rewrites outdated pages instead
+    of reporting them. `declared` names the suites that Bazel declares; it may be empty."""
     suites = suites_of(stages.ROOT, stage.name)
-    for name in sorted(set(declared) ^ {suite.name for suite in suites}) if declared else ():
-        who = "Bazel" if name in declared else "tools/suites.py"
-        yield (f"{stage.name}: only {who} finds the suite {name}: declare it with suite() "
+    mismatched = set(declared) ^ {suite.name for suite in suites} if declared else set()
+    for name in sorted(mismatched):
+        finder = "Bazel" if name in declared else "tools/suites.py"
+        yield (f"{stage.name}: only {finder} finds the suite {name}: declare it with suite() "
                "or each_stage() in a suites.bzl, or adapt tools/suites.py")
     for suite in suites:
         if not suite.summary():
@@ -161,15 +167,16 @@ def complaints(stage: pathlib.Path, may_write: bool, declared: list[str]) -> Ite
     for path in (stage / "README.md", stages.operations_of(stage) / stages.EXTRAS):
         if path.is_file():
             wanted[path] = with_links(path, path.read_text("utf-8"), suites)
-            yield from link_complaints(path, wanted[path], suites)
+            yield from link_problems(path, wanted[path], suites)
     for path, text in wanted.items():
         if stages.read(path) == text.encode():
             continue
         if may_write:
             path.write_text(text, "utf-8")
         else:
-            what = "is out of date" if path.name == PAGE else "has missing or outdated links to tests"
-            yield f"{path.relative_to(stages.ROOT)} {what}: run {WRITE}"
+            problem = ("is out of date" if path.name == PAGE
+                       else "has missing or outdated links to tests")
+            yield f"{path.relative_to(stages.ROOT)} {problem}: run {WRITE}"
 
 
 def main(arguments: list[str]) -> int:
@@ -185,7 +192,7 @@ def main(arguments: list[str]) -> int:
     try:
         chosen = [stages.must_pick(known, name) for name in options.names] or known
         found = [text for stage in chosen
-                 for text in complaints(stage, options.write, options.declared)]
+                 for text in check_stage(stage, options.write, options.declared)]
     except stages.Usage as usage:
         parser.error(str(usage))
     except OSError as error:

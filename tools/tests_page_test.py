@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""tests_page.py, on two stages that are made up for it."""
+"""Tests tests_page.py on a temporary tree with two made-up stages, A and B."""
 import contextlib
 import io
 import pathlib
@@ -24,8 +24,8 @@ def stage_suites():
     each_stage(name = "new_test", folder = "//tests", since = 1)
 """
 SUMMARY = "| | |\n|---|---|\n| Time | 1 hour |\n"
-RUN = f"\n\n```sh\nbazel test //{B}:new_test //{B}:old_test\n```\n"
-NEW, OLD = (f"[`{name}_test`](../tests/{name}_test.cc)" for name in ("new", "old"))
+COMMANDS = f"\n\n```sh\nbazel test //{B}:new_test //{B}:old_test\n```\n"
+NEW_LINK, OLD_LINK = (f"[`{name}_test`](../tests/{name}_test.cc)" for name in ("new", "old"))
 EXTRAS = f"operations/{B}/EXTRAS.md"
 
 
@@ -53,15 +53,16 @@ class TestsPageTest(unittest.TestCase):
         return (self.root / path).read_text(encoding="utf-8")
 
     def run_main(self, *arguments, status=0):
-        said = io.StringIO()
-        with contextlib.redirect_stderr(said):
-            self.assertEqual(status, tests_page.main(arguments), said.getvalue())
-        return said.getvalue()
+        """Runs the tool, checks its exit status, and returns its error output."""
+        stderr = io.StringIO()
+        with contextlib.redirect_stderr(stderr):
+            self.assertEqual(status, tests_page.main(arguments), stderr.getvalue())
+        return stderr.getvalue()
 
     def test_the_page_lists_new_suites_first(self):
         self.assertEqual(
-            ["## New in this stage", f"| {NEW} | It has `--id`. |  |",
-             "## From earlier stages", rf"| {OLD} | It adds a \| b. | 1 |"],
+            ["## New in this stage", f"| {NEW_LINK} | It has `--id`. |  |",
+             "## From earlier stages", rf"| {OLD_LINK} | It adds a \| b. | 1 |"],
             [line for line in self.get(f"{B}/TESTS.md").split("\n")
              if line.startswith(("## ", "| ["))])
 
@@ -70,24 +71,24 @@ class TestsPageTest(unittest.TestCase):
         self.assertEqual(f"{B}/TESTS.md is out of date: run {tests_page.WRITE}\n",
                          self.run_main(status=1))
 
-    def test_a_page_holds_without_the_later_stages(self):
+    def test_a_page_does_not_depend_on_later_stages(self):
         shutil.rmtree(self.root / B)
         self.run_main()
 
-    def test_the_list_must_be_that_of_bazel(self):
+    def test_the_suites_must_match_those_that_bazel_declares(self):
         self.run_main(B, "--declared", "old_test", "new_test")
-        said = self.run_main(B, "--declared", "old_test", "other_test", status=1)
-        self.assertIn("only Bazel finds the suite other_test", said)
-        self.assertIn("only tools/suites.py finds the suite new_test", said)
+        stderr = self.run_main(B, "--declared", "old_test", "other_test", status=1)
+        self.assertIn("only Bazel finds the suite other_test", stderr)
+        self.assertIn("only tools/suites.py finds the suite new_test", stderr)
 
     def test_a_paragraph_links_to_what_it_names_and_runs(self):
         for before, after in (
-                ("They run:" + RUN, f"They run\n({NEW},\n{OLD}):" + RUN),
-                ("`old_test` runs." + RUN, f"{OLD} runs\n({NEW})." + RUN),
-                ("`new_test` again.\n", f"{NEW} again.\n"),
-                ("[`new_test`](../moved/new_test.cc).\n", f"{NEW}.\n"),
-                (f"{NEW} runs\n([`gone_test`](../tests/gone_test.cc)):" + RUN,
-                 f"{NEW} runs\n({OLD}):" + RUN)):
+                ("They run:" + COMMANDS, f"They run\n({NEW_LINK},\n{OLD_LINK}):" + COMMANDS),
+                ("`old_test` runs." + COMMANDS, f"{OLD_LINK} runs\n({NEW_LINK})." + COMMANDS),
+                ("`new_test` again.\n", f"{NEW_LINK} again.\n"),
+                ("[`new_test`](../moved/new_test.cc).\n", f"{NEW_LINK}.\n"),
+                (f"{NEW_LINK} runs\n([`gone_test`](../tests/gone_test.cc)):" + COMMANDS,
+                 f"{NEW_LINK} runs\n({OLD_LINK}):" + COMMANDS)):
             with self.subTest(before):
                 self.put(EXTRAS, "**The tests.** " + before)
                 self.assertIn(tests_page.WRITE, self.run_main(status=1))
@@ -100,19 +101,19 @@ class TestsPageTest(unittest.TestCase):
         self.assertEqual(SUMMARY + tests_page.PAGE_ROW, self.get(f"{B}/README.md"))
 
     def test_write_reports_what_it_cannot_correct(self):
-        for path, text, complaint in (
+        for path, text, message in (
                 (f"{B}/README.md", "No table.\n", "0 links to TESTS.md"),
                 (f"{B}/README.md", "[a](TESTS.md) [b](TESTS.md)\n", "2 links to TESTS.md"),
                 (EXTRAS, "**The test.** None.\n", "links to no test"),
-                (EXTRAS, "**The test.** It:" + RUN.replace("old", "gone"), "runs gone_test"),
+                (EXTRAS, "**The test.** It:" + COMMANDS.replace("old", "gone"), "runs gone_test"),
                 ("tests/new_test.cc", "int n;\n", "no opening comment"),
                 ("tests/new_test.cc", "// A.\nTEST(a) {\n  if (!RAFT_HAS_LOG) return;\n}\n",
                  "a returns early"),
                 ("tests/new_test.cc", "// B.\nTEST(b) {\n  if (kOld) {\n    return;\n  }\n}\n",
                  "b returns early")):
-            with self.subTest(complaint):
+            with self.subTest(message):
                 self.put(path, text)
-                self.assertIn(complaint, self.run_main("--write", status=1))
+                self.assertIn(message, self.run_main("--write", status=1))
 
 
 if __name__ == "__main__":
