@@ -13,7 +13,7 @@
 #include "common/server/set_up_tls.h"
 #include "common/server/stop_signal.h"
 #include "extras/data_directory_members.h"
-#include "extras/server_storage.h"
+#include "operations/shared/server_storage.h"
 #include "server.h"
 
 int main(int argc, char** argv) {

@@ -1,4 +1,4 @@
-#include "server_storage.h"
+#include "operations/shared/server_storage.h"
 
 #include <filesystem>
 #include <string>

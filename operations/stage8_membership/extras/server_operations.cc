@@ -66,10 +66,6 @@ void Operations::prepare_stop(std::int64_t stop_ms) {
   is_stopping_ = true;
 }
 
-void Operations::stop() {
-  machine_.stop();
-}
-
 OperationsStatus Operations::status() const {
   OperationsStatus status{
       .data_bytes_max = replica_.data_bytes_max(),
@@ -86,13 +82,6 @@ OperationsStatus Operations::status() const {
     }
   }
   return status;
-}
-
-SnapshotOptions within_data_limit(SnapshotOptions snapshots,
-                                  const ServerOptions& options) {
-  snapshots.kept_log_bytes =
-      std::min(snapshots.kept_log_bytes, options.data_bytes_max);
-  return snapshots;
 }
 
 }  // namespace raft

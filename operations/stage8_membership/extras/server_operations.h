@@ -67,7 +67,7 @@ class Operations {
   // prepare_stop(), the program's clients have `stop_ms` left.
   void prepare_stop(std::int64_t stop_ms);
   void save_machine();  // REQUIRES: the loop and the log writer still run
-  void stop();
+  void stop() { machine_.stop(); }
 
   OperationsStatus status() const;
 
@@ -99,10 +99,6 @@ class Operations {
   std::atomic<Index> stored_snapshot_ = 0;  // the log on disk begins after it
   std::atomic<bool> is_stopping_ = false;
 };
-
-// Returns `snapshots`, with the log kept for followers cut to the data limit.
-SnapshotOptions within_data_limit(SnapshotOptions snapshots,
-                                  const ServerOptions& options);
 
 // Returns a message that says why the node does not serve, and what to do.
 // REQUIRES: there is an unheard member.
