@@ -1,7 +1,10 @@
 // An interactive diagram of a send buffer that fills while the reader is frozen. book.css hides the
 // button for a short write until the question below the diagram has been answered.
+// tag(name, text, className, parent) creates an element, and button(text, onClick, className) a
+// button.
 import {$, button, tag} from "./dom.js";
 
+// In each tick, the leader sends 1 KB, and a follower that is not frozen reads up to READ_KB.
 const CAPACITY_KB = 8, LARGE_KB = 12, READ_KB = 2, TICK_MS = 600;
 
 let bufferedKb = 0, isFrozen = false, pausedTicks = 0;
@@ -9,7 +12,7 @@ let bufferedKb = 0, isFrozen = false, pausedTicks = 0;
 const picture = tag("div", "", "pipe", $("buffer"));
 function drawNode(role, id) {
   const node = tag("div", "", `end ${role}`, picture);
-  tag("b", id, "disc t0", node);
+  tag("b", id, "disc t0", node);  // A circle, in the color of term 0.
   return tag("small", role, "", node);
 }
 drawNode("leader", 1);
@@ -66,4 +69,5 @@ const freeze = button("Freeze the follower", toggle, "go");
 const large = button(`Send ${LARGE_KB} KB at once`, sendLarge, "large");
 tag("p", "", "", $("buffer")).append(freeze, large);
 tick();
+// offsetParent is null while the diagram is hidden.
 setInterval(() => $("buffer").offsetParent && tick(), TICK_MS);

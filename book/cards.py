@@ -2,6 +2,8 @@
 terminal. README.md explains the terms.
 
 Each such step is a card on the map's page, which shows only the card that the URL's fragment names.
+An experiment runs real servers with one deliberate networking mistake. markup.next_html() renders
+a step's "Next" link, and markup.passed_html() lists the terminal steps that this link skips.
 """
 import difflib
 import html
@@ -22,6 +24,7 @@ from learn.practice.experiments import EXPERIMENTS
 
 # The URL from which readers clone the course: see make.sh. Without it, the site assumes a checkout.
 _COURSE = os.environ.get("COURSE")
+# For each experiment, two runs: without and with the mistake. A run is a list of (action, result).
 _RUNS = pathlib.Path(breaking.__file__).with_name("recorded_runs.json")
 
 
@@ -42,6 +45,7 @@ def terminal_box_html(top: str, step: str = "") -> str:
     codespace = ""
     if "codespaces.new" in online:
         codespace = f' Or use <a href="{online}">GitHub Codespaces</a>.'
+    # In book.css, the class "door" is this box.
     return f"""<div class="door" data-next="{step}"><p><b>Continue in a terminal</b>{where}</p>
 <p class="bring" hidden><button class="save">Save my progress</button><br><small>This downloads a
 file with your progress and solutions. Below, <code>./practice import</code> reads that file.
@@ -61,6 +65,7 @@ def _task(step: Step) -> str:
         rules = "".join(f"<li>{markup.text_html(rule)}</li>" for rule in exercise.rules)
         task = f"<p><b>Your task:</b> {markup.text_html(exercise.task)}</p><ul>{rules}</ul>"
     elif step.kind == "hunt":
+        # The comment above the first #include of the learner's file, whose first text is `start`.
         comment = re.sub("(?m)^// ?", "", ladder.get(step.name).start.partition("\n#")[0])
         task = "<p><b>Your task:</b> write the tests. In a terminal, their file begins so:</p>"
         task += "".join(
@@ -71,6 +76,7 @@ def _task(step: Step) -> str:
     else:
         task = (f'<p><a href="../{step.page.replace(".md", ".html")}"><b>Your task</b> has a page '
                 "of its own</a>. Use any language. No later step needs it.</p>")
+    # next_html() takes the path to the site's root, the link's label, and its CSS classes.
     return (f"{task}<p>This step needs a terminal: <code>{html.escape(step.command)}</code></p>"
             f'<p>{markup.next_html(step, "../", "Skip for now", "button next skip")}'
             f'{markup.next_html(step, "../", "I have done it in my terminal", "")}'

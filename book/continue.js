@@ -1,13 +1,15 @@
 // The page that imports progress from a link made in another browser: see learn/web/carry.js.
-import {bring, carriedBy} from "./carry.js";
-import {STEPS} from "./steps.js";
+import {bring as mergeIntoStorage, carriedBy as progressInLink} from "./carry.js";
+import {STEPS} from "./steps.js";  // Each step's URL, by its id.
 
 const $ = (id) => document.getElementById(id);
 const countOf = (all, isDone) => Object.values(all).filter(isDone).length;
 
 async function offerImport() {
-  const carried = await carriedBy(location.hash).catch(() => null);
-  $("bring").hidden = !carried;
+  // `carried` has the `levels`, where `best` counts the moves of the shortest win; the code
+  // `written` for exercises and hunts; and the id of the `next` step to do.
+  const carried = await progressInLink(location.hash).catch(() => null);
+  $("bring").hidden = !carried;  // The button that imports.
   if (!carried) {
     $("carried").textContent = "This link is incomplete. Copy all of it, to its very end.";
     return;
@@ -16,7 +18,7 @@ async function offerImport() {
     `${countOf(carried.levels, (game) => game?.best > 0)}. Exercises and hunts done: ${
       countOf(carried.written, (work) => work?.isDone)}. What you have done here stays.`;
   $("bring").onclick = () => {
-    if (bring(carried)) {
+    if (mergeIntoStorage(carried)) {
       location.href = Object.hasOwn(STEPS, carried.next) ? STEPS[carried.next] : $("map").href;
     } else {
       $("carried").textContent = "This browser can't keep it: its storage is full or blocked.";

@@ -22,8 +22,9 @@ def _make(page: pathlib.Path, arguments: list[str], back: str) -> None:
     run("python3", "tools/stages.py", "diff", *arguments, "--no-open", "--html", page)
     header = f'<body>{_STYLE}<header><a class="button" href="../{back}">Back</a></header>'
     page.write_bytes(page.read_bytes().replace(b"<body>", header.encode(), 1))
-    look.dress(page)
+    look.dress(page)  # adds the course's name, icon and style sheet
     page.with_suffix(".bin").write_bytes(gzip.compress(page.read_bytes(), mtime=0))
+    # The page itself becomes a small loader, in which PACKED stands for the gzipped file's name.
     page.write_bytes((ROOT / "book/packed.html").read_bytes()
                      .replace(b"PACKED", f"{page.stem}.bin".encode()))
 
@@ -32,7 +33,8 @@ def main(directory: str) -> None:
     out = pathlib.Path(directory, "diff").resolve()
     out.mkdir(exist_ok=True)
     for stage in site.COURSE.stages:
-        _make(out / f"{stage[5]}.html", [stage, "--all"], f"{stage}/README.html")
+        digit = stage[len("stage")]  # "6" of "stage6_election"
+        _make(out / f"{digit}.html", [stage, "--all"], f"{stage}/README.html")
     for number, name in enumerate(_REDIRECTS, 1):
         (out / f"{name}.html").write_text(
             f'<meta http-equiv="refresh" content="0; url={number}.html">\n', encoding="utf-8")

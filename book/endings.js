@@ -1,6 +1,11 @@
 // Fills in the summary pages of endings.py with the visitor's achievements. If the URL ends with
 // "#done=two-votes:6,6.4:1", the page shows a friend's achievements instead, and stores nothing. A
 // score, after the colon, is the number of moves for a level, and 1 for any other finished step.
+//
+// Each step has a marker, class "entry", which is drawn as an entry of a log: markEntries() gives
+// it the class "committed" if the step is done. Below, a `step` is such a marker's dataset: the
+// step's id as `step`, and for a level also the level's id as `level`. #deeds lists the
+// achievements, and #later has the markers of the steps after this page's length.
 import {carryLink} from "./carry.js";
 import {chooseWay} from "./path.js";
 import {isDone, markEntries, movesOf} from "./progress.js";
@@ -9,6 +14,7 @@ import {challengeOf, copyOnClick} from "./share.js";
 const $ = (id) => document.getElementById(id);
 const all = (selector) => [...document.querySelectorAll(selector)];
 const nameOf = ({step, level}) => level || step;
+// movesOf() returns the fewest moves with which the visitor has won a level, or 0.
 const ownScore = (step) => step.level ? movesOf(step.level) : Number(isDone(step));
 const plural = (count, word) => `${count} ${word}${count === 1 ? "" : "s"}`;
 
@@ -30,9 +36,10 @@ function headline(subject) {
 }
 
 function drawAchievement(row, score, isOwn) {
-  const {feat} = row.dataset, [stamp, goal, lesson, challenge] = row.querySelectorAll("small, p");
+  // `feat` is a level's phrase for a win, such as "elected two leaders".
+  const {feat} = row.dataset, [status, goal, lesson, challenge] = row.querySelectorAll("small, p");
   const won = feat ? `${feat} in ${plural(score, "move")}` : "done";
-  stamp.textContent = score ? won : "still open";
+  status.textContent = score ? won : "still open";
   // A lesson would spoil a step that this visitor has not done.
   goal.hidden = isOwn && score > 0;
   lesson.hidden = !goal.hidden;
@@ -50,6 +57,9 @@ function drawEnding() {
   $("headline").textContent = headline(isOwn ? "You" : "Your friend");
   $("own").hidden = !isOwn;
   $("invitation").hidden = isOwn;
+  // After the evening, #ways offers two ways to continue: "more", with only the further levels,
+  // missions and hunts, and "whole", the whole course. The button of "more" leads to its first step
+  // that is not done.
   const [open] = all("#ways li:not(:has(.committed)) a");
   if (open) all("[data-way=more] .next")[0].href = open.href;
 }
@@ -59,12 +69,15 @@ copyOnClick($("share"), () => {
     .map((step) => `${nameOf(step)}:${ownScore(step)}`);
   return new URL(`#done=${done}`, location.href).href;
 });
+// This link carries all progress to another browser, which continues at the step `next`.
 copyOnClick($("carry"), () => carryLink("./", $("carry").dataset.next));
+// The buttons "Challenge a friend" copy a message with a link to the level.
 for (const button of all(".dare button")) {
   const row = button.closest("li"), {level: id} = row.firstChild.dataset;
   copyOnClick(button, () => challengeOf({id, feat: row.dataset.feat}, movesOf(id),
     new URL("levels/", location.href)));
 }
+// chooseWay() stores the choice, because it decides where later "Next" links lead.
 for (const link of all("#ways a")) {
   link.addEventListener("click", () => chooseWay(link.closest("[data-way]").dataset.way));
 }

@@ -1,7 +1,8 @@
 """Renders the summary pages at the end of the course's two short lengths, "Ten minutes" and "An
 evening", and the page that imports progress. README.md explains the terms.
 
-endings.js marks the achievements that the visitor has earned.
+endings.js marks the achievements that the visitor has earned. markup.entry_html() returns a step's
+progress marker, which is drawn as an entry of a log, and log_html() a row of such markers.
 """
 import html
 import json
@@ -36,7 +37,7 @@ any step. The puzzles work on a phone; for the C++, a laptop is better.</p>
 
 
 def evening_html() -> str:
-    more = site.more_raft()
+    more = site.more_raft()  # The later levels, missions and hunts that run in a browser.
     first = next(one for one in site.path()[len(site.evening()):] if one.in_browser)
     rows = "".join(
         f'<li>{markup.entry_html(one)}<a href="{site.address(one)}">{html.escape(one.title)}</a> '
@@ -91,6 +92,8 @@ def _achievement(step: Step, is_own: bool) -> tuple[str, str] | None:
     lesson. Returns None for a step that is no achievement. `is_own` says whether the step belongs
     to the page's length."""
     level, bugs = _LEVELS.get(step.name, {}), 0
+    # Only a level with a bug counts: its code is a mutant, or has a flaw that the stage `fixed_in`
+    # fixes. Its `feat` is its phrase for a win, such as "elected two leaders".
     if step.kind == "level" and ("mutant" in level or "fixed_in" in level):
         name, goal, lesson = "broke", level["task"], level["lesson"]
     elif step.kind == "exercise" and step.in_browser:

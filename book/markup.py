@@ -22,9 +22,10 @@ def text_html(text: str) -> str:
 @functools.cache
 def chapters() -> dict[str, list[Step]]:
     """Returns the steps, grouped for the map: "Ten minutes", "An evening", and then each chapter of
-    table.PAGES. The steps of a detour belong to the chapter before it."""
+    table.PAGES. The steps of a networking detour belong to the chapter before it."""
     found: dict[str, list[Step]] = {}
     chapter = ""
+    # A step's `idea` is its topic, such as "Elections".
     for (length, _), same in itertools.groupby(site.path(), lambda one: (one.length, one.idea)):
         steps = list(same)
         chapter = next((one.name for one in steps if one.name.startswith("chapter-")), chapter)
@@ -64,7 +65,8 @@ def log_html(steps: Iterable[Step], current: Step | None = None) -> str:
 
 
 def banner_html(step: Step) -> str:
-    """Returns a step's heading, with the progress of all steps on the same topic."""
+    """Returns a step's heading, with its place ("Step 5 of 20 ...") and the progress of all steps
+    on the same topic."""
     idea = [one for one in site.path() if (one.length, one.idea) == (step.length, step.idea)]
     return (f'<div class="banner"><small>{html.escape(site.place(step))} '
             f"\u00b7 {duration(step.minutes)}</small>"
@@ -84,6 +86,7 @@ def passed_html(step: Step, top: str) -> str:
     passed = site.passed_over(step.id)
     links = ", ".join(f'<a href="{top}{site.address(one)}">{html.escape(one.title)}</a>'
                       for one in passed)
+    # note_on() returns a sentence that counts these steps. A colon replaces its full stop.
     return f'<small class="passed">{site.note_on(passed)[:-1]}: {links}</small>' if passed else ""
 
 

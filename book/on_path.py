@@ -6,7 +6,7 @@ import re
 from book import cards, markup
 from book.map import map_html
 from learn.path import site, table
-from learn.path.predictions import OPENING
+from learn.path.predictions import OPENING as QUESTION_OPENING  # "**Predict.**"
 from learn.path.steps import Step
 
 _TERMINAL_HEADING = "\n## On your machine\n"
@@ -34,7 +34,9 @@ _UNLISTED = {
 
 def with_steps(name: str, page: str) -> str:
     """Returns the Markdown of the page `name` with an anchor and a heading before each of its
-    reading steps, and a "Next" link after each. Also adds the map and the README's terminal box."""
+    reading steps, and a "Next" link after each. Also adds the map, and to the README the box on
+    how to continue in a terminal."""
+    # Here and below, `top` is the relative path from the page to the site's root.
     lines, top = page.split("\n"), "../" * name.count("/")
     for step in reversed(site.path()):
         if step.stretch and step.page == f"{name}.md":
@@ -42,14 +44,15 @@ def with_steps(name: str, page: str) -> str:
             text = step.stretch.text
             if step.stretch.is_last:  # The site's "Next" link replaces that of the Markdown.
                 text = text.rpartition("\nNext: ")[0]
-            # The experiment is the next step, and has its command.
+            # Drops the command of an experiment, because that is the next step and shows it itself.
             text = re.sub(r"```sh\n\./practice break \S+\n```", "", text)
             if diagram := _DIAGRAMS.get(step.id):
-                text = text.replace(OPENING, f'<div id="{diagram}"></div>'
-                                    f"{markup.script_html(diagram, top)}\n\n{OPENING}", 1)
+                text = text.replace(QUESTION_OPENING, f'<div id="{diagram}"></div>'
+                                    f"{markup.script_html(diagram, top)}\n\n{QUESTION_OPENING}", 1)
             anchor = f'\n\n<div id="{step.id}" class="stretch">{markup.banner_html(step)}</div>\n\n'
             text = anchor + text if start else text.replace("\n", anchor, 1)  # The title stays first.
             whole = f'<a class="whole" href="#after-{step.id}">Show the whole page</a>'
+            # passed_html() lists the steps that "Next" skips because they need a terminal.
             onward = (markup.next_html(step, top) + markup.passed_html(step, top)
                       + _skip_topic_html(step, top))
             lines[start:end] = [text, f'\n<p class="stop" id="after-{step.id}">{onward}{whole}</p>\n']
@@ -83,7 +86,7 @@ def with_links_to_steps(page: str, top: str) -> str:
 
 def _skip_topic_html(step: Step, top: str) -> str:
     """Returns a link that skips the step's topic, or "" if the topic is not optional."""
-    if step.idea not in table.OPTIONAL:
+    if step.idea not in table.OPTIONAL:  # `idea` is the title of the step's topic.
         return ""
     raft = next(one for one in site.after(step.id) if one.in_browser and one.subject != table.NETWORKS)
     return (f'<small class="passed">This topic is optional: you may <a href="{top}{site.address(raft)}">'

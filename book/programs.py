@@ -3,6 +3,10 @@
 They are live/, a cluster in the console's page; ask/, the quiz; write/, the exercises and hunts;
 playground/; and levels/. --sample builds only the part that CI tests: two stages of live/, and one
 mutant of ask/. README.md explains the terms, such as core, kit and mutant.
+
+COURSE holds the definitions of tools/stages.bzl, whose what_has(stage) lists a stage's features.
+`stage[5]` is the digit in a name such as "stage6_election". SERVER is a pattern for the sources of
+the simulator's server. Builder.compile() and link() start a job, and return a future.
 """
 import contextlib
 import gzip
@@ -64,7 +68,7 @@ def _make_live(builder: Builder, out: pathlib.Path, stages: list[str], optimizat
     page = page.replace("</head>", _STYLE + "</head>")
     (out / "console.html").unlink()
     preloads = "".join(f'<link rel="modulepreload" href="{one.name}">'
-                    for one in sorted(out.glob("*.js")) if one.name != "opened.js")
+                       for one in sorted(out.glob("*.js")) if one.name != "opened.js")
     (out / "index.html").write_text(
         page.replace("</head>", f"{_HEAD}{preloads}</head>")
         .replace("<main>", _NO_SCRIPT + "<main>")
@@ -90,6 +94,7 @@ def _make_live(builder: Builder, out: pathlib.Path, stages: list[str], optimizat
 def _make_ask(builder: Builder, out: pathlib.Path, rules: dict[str, str]) -> None:
     """Builds ask/: the quiz with the course's core, and with a mutant for each of `rules`."""
     quiz = next(one for one in site.path() if one.kind == "quiz")
+    # "place" is the page's counter, such as "Step 5 of 20", and "next" its "Next" link.
     step = {"title": quiz.title, "place": site.place(quiz), "next": site.next_of(quiz.id)}
     _fill(out, "book/ask/*.{html,js,css}", {
         "rules.js": f"export const RULES = {json.dumps(rules)};\n"
@@ -110,8 +115,10 @@ def _make_ask(builder: Builder, out: pathlib.Path, rules: dict[str, str]) -> Non
 
 def _kit(builder: Builder, stage: str, work: pathlib.Path) -> dict[str, Object]:
     """Starts to compile the objects that a learner's function of this stage is linked with, and
-    returns them by path. `work` has the sources that exercises.py has generated."""
+    returns them by path. `work` has the sources that exercises.py has generated. As an
+    `overlay`, they take the place of the course's files."""
     kit, has = {}, COURSE["what_has"](stage)
+    # The paths of the test suites: `trials` for the socket exercises, and `suites` for the others.
     trials, suites = (_read(work / f"{kind}{stage[5]}").split() for kind in ("trials", "suites"))
     places = [f"-iquote{stage}/{one}" for one in ("raft", "store", "disk", "replica")]
     places += [f"-iquoteoperations/{stage}/{one}" for one in ("guard", "extras")]
@@ -134,7 +141,7 @@ def _kit(builder: Builder, stage: str, work: pathlib.Path) -> dict[str, Object]:
         "-finline-hint-functions")
     if stage in wasm.PLAYABLE:
         kit |= {f"{stage}/{name}": built for name, built in wasm.engine_of(builder, stage).items()}
-    if stage == STAGES[6]:  # See book/write/page/attack.js.
+    if stage == STAGES[6]:  # Replays a level against the function: see book/write/page/attack.js.
         add("level", ["learn/levels/servers.cc"], "-fno-access-control", uses_overlay=False)
     if has["log"]:
         add("live", files(_CLUSTER) + files(SERVER), uses_overlay=False)
@@ -201,7 +208,7 @@ def _make_write(builder: Builder, out: pathlib.Path, work: pathlib.Path) -> None
                     "book/live/playground/wasm.py learn/console/page/dom.js",
                     "tests/sim/mutants.* tools/stages.bzl")
     cache_key = [digest(work, work.rglob("*")),
-              digest(ROOT, (ROOT / one for one in sources if "_test." not in one))]
+                 digest(ROOT, (ROOT / one for one in sources if "_test." not in one))]
     shutil.copytree(builder.cached("write", cache_key, make), out, dirs_exist_ok=True)
     for file in out.glob("*.html"):
         look.dress(file)
@@ -210,6 +217,7 @@ def _make_write(builder: Builder, out: pathlib.Path, work: pathlib.Path) -> None
 def main(directory: str, *words: str) -> None:
     out = pathlib.Path(directory).resolve()
     mutants = runpy.run_path(str(ROOT / "tests/sim/mutants.bzl"))["MUTANTS"]
+    # For each mutant that the quiz's page offers, the rule of Raft that it lacks.
     rules = {one["name"]: one["rule"] for one in mutants if "ask" in one["programs"]}
     with tempfile.TemporaryDirectory() as work, contextlib.closing(Builder()) as builder:
         if "--sample" in words:

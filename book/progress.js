@@ -4,7 +4,8 @@ import {namesAfter, parsed} from "./carry.js";
 import {isFinished, isPassed, pass} from "./path.js";
 import {FORMERLY} from "./steps.js";
 
-// Carries the progress of a renamed reading step over to its present name.
+// Carries the progress of a renamed reading step over to its present name. A step isPassed() once
+// the visitor has left it, finished or skipped; pass() records that, and "passed" means finished.
 for (const [name, step] of Object.entries(FORMERLY)) {
   if (isPassed(name)) pass(step, isFinished(name) ? "passed" : "skipped");
 }
@@ -12,13 +13,16 @@ for (const [name, step] of Object.entries(FORMERLY)) {
 /** Returns the fewest moves with which the visitor has won a level; 0 if it is not won. */
 export const movesOf = (level) => Number(parsed("raft-levels")[level]?.best) || 0;
 
-/** Returns whether a step is done. Takes the dataset of an entry_html() of markup.py. */
+/**
+ * Returns whether a step is done. Takes the dataset of its marker (entry_html() of markup.py),
+ * where `editor` means an exercise or a hunt. parsed(key) reads a JSON object of localStorage.
+ */
 export function isDone({step, level, editor}) {
   if (level) return movesOf(level) > 0;
   return editor ? Boolean(parsed(`write ${step}`).isDone) : isFinished(step);
 }
 
-/** Draws each step that is done as a committed entry. */
+/** A step's marker looks like a log entry. Draws those of finished steps as committed. */
 export function markEntries(isCommitted = isDone) {
   for (const entry of document.querySelectorAll(".entry[data-step]")) {
     const isMarked = entry.classList.toggle("committed", isCommitted(entry.dataset));
@@ -29,6 +33,7 @@ export function markEntries(isCommitted = isDone) {
 /** Returns all progress, in the format that learn/path/importing.py reads. */
 export function allProgress() {
   const written = {};
+  // namesAfter() lists the stored keys with a prefix. `passed` is the code that passed the tests.
   for (const name of namesAfter("write ")) {
     const {text, isDone = false, passed = text} = parsed(`write ${name}`);
     if (text) written[name] = {text: isDone ? passed : text, isDone};

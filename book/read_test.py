@@ -1,6 +1,15 @@
 #!/usr/bin/python3
 """Tests the pages of text in a real browser: read_test.py DIRECTORY. make.sh must have built the
-directory with the same $COURSE."""
+directory with the same $COURSE, the URL from which readers clone the course.
+
+SEEN % selector is JavaScript for the visible elements that match. Of SiteTest's methods, find() and
+says() wait for an element or its text, done() lists the steps that the page shows as done, and
+check_page() fails if the page is too wide or has logged an error. browser.begin_anew() replaces the
+tabs by an empty one of the given size.
+
+site.MAP is the page that lists all steps, and site.CLOSING the summary at the end of the evening.
+".door" selects the box "Continue in a terminal".
+"""
 import json
 import os
 import pathlib
@@ -20,6 +29,7 @@ from learn.practice.experiments import EXPERIMENTS
 
 STEPS = {step.id: step for step in site.path()}
 LEVELS = {step.name: step.id for step in site.path() if step.kind == "level"}
+# The solution of exercise 6.4.
 VOTE = "\n".join(one.text for one in site.COURSE.solution(site.COURSE.get("6.4")).values())
 
 
@@ -37,7 +47,9 @@ class ReadTest(SiteTest):
         return " ".join(self.browser.value("document.querySelector('article').innerText").split())
 
     def play_a_little(self):
-        """Stores some progress, as the levels and the editors would."""
+        """Stores some progress, as the levels and the editors would. A level's "best" is the fewest
+        moves of a win, or 0 without a win. An exercise's "passed" is the text that passed its
+        tests. A key with "#link" holds code from a shared link, not the visitor's own."""
         self.open(site.MAP)
         for key, value in {
                 "raft-levels": {"two-votes": {"best": 6}, "twice": {"best": 7}, "amnesia": {"best": 0}},
@@ -85,6 +97,7 @@ class ReadTest(SiteTest):
         self.find("#a-frozen-follower h2")
 
     def test_a_step_is_done_when_its_questions_are_answered_also_wrongly(self):
+        # A step's predictions are its multiple-choice questions.
         step = next(one for one in site.path() if one.stretch and len(one.stretch.predictions) == 2)
         for answers, done in (1, []), (2, [step.id]), (0, [step.id]):
             self.open(site.address(step))
@@ -109,6 +122,7 @@ class ReadTest(SiteTest):
         self.says("#buffer", "A short write: the kernel takes 7 KB")
 
     def test_a_chapter_begins_without_its_card_and_its_commands(self):
+        # The card is the table "What this stage can do", which links to TESTS.md. It starts folded.
         firsts = {step.page: step for step in reversed(site.path()) if step.page.startswith("stage")}
         for step in (one for page, one in firsts.items() if page.endswith("README.md")):
             self.open(site.address(step))
@@ -119,6 +133,7 @@ class ReadTest(SiteTest):
             self.assertRegex(self.text(), "TESTS.md.*bazel run", step.id)
 
     def test_an_experiment_asks_and_then_shows_its_recorded_run(self):
+        # By experiment: its runs, each a list of [action, result].
         recorded = json.loads((site.COURSE.root / "learn/practice/recorded_runs.json").read_bytes())
         experiments = [one for one in EXPERIMENTS if one.name in STEPS]
         for one in experiments:
@@ -135,13 +150,15 @@ class ReadTest(SiteTest):
         self.assertCountEqual([one.name for one in experiments], self.done())
 
     def test_old_links_and_progress_lead_to_the_step_that_has_taken_their_place(self):
+        # `formerly` has the ids of the earlier releases' steps that this step replaces.
         moved = [(name, step) for step in site.path() for name in step.formerly]
         for name, step in (next(one for one in moved if one[1].kind == kind) for kind in ("read", "mission")):
             self.open(f"{site.MAP}#{name}")
             self.browser.wait_for(f"location.href === {json.dumps(self.site + site.address(step))}")
             self.browser.value(f"localStorage['path {name}'] = 'passed'")
         self.open(site.MAP)
-        self.assertEqual([moved[0][1].id], self.done())  # A mission has to be won.
+        # The old progress counts for the reading, but not for the mission, which has to be won.
+        self.assertEqual([moved[0][1].id], self.done())
 
     def test_the_map_unfolds_only_the_chapter_of_the_next_step_or_of_its_address(self):
         self.browser.begin_anew(headless.PHONE)
@@ -177,10 +194,12 @@ class ReadTest(SiteTest):
         done = self.done()
         self.assertEqual(4, self.browser.value(lessons))
         self.assertIn("so no term has two leaders", self.text())
+        # The banner draws the steps as log entries, and a finished step as a committed one.
         entries = self.browser.value("document.querySelectorAll('.banner .committed').length")
         self.click("#share")
         address = self.find(".copied").get_attribute("value").removeprefix(self.site)
-        self.setUp()
+        self.setUp()  # The friend has an empty localStorage.
+        # The link ends in a list of STEP:SCORE. The page must ignore these malformed additions.
         self.open(f"{address},amnesia:{headless.MARKUP},unknown:1,,ghost")
         self.says("#headline", f"Your friend {deeds}")
         self.assertIn("in 6 moves", self.text())
@@ -204,6 +223,7 @@ class ReadTest(SiteTest):
                 [sys.executable, "-m", "learn.path.practice", *words], cwd=site.COURSE.root,
                 env=os.environ | {"PRACTICE_HOME": home}, encoding="utf-8")
                 for words in ([command, saved], ["list"])]
+            # last.txt has the selection of steps, and the step at which ./practice resumes.
             self.assertEqual("all chapter-0a\n", pathlib.Path(home, "mine/.build/last.txt").read_text())
         self.assertEqual([LEVELS["twice"], LEVELS["two-votes"], "6.4", "full-buffers"],
                          re.findall(r"\d \u2713 (\S+)", said[1]), said)

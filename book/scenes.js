@@ -5,9 +5,9 @@ for (const link of document.querySelectorAll(".scene a")) {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
     const frame = document.createElement("iframe");
-    frame.src = `${link.href}&small`;
+    frame.src = `${link.href}&small`;  // The page then shows only the scene, without controls.
     frame.title = link.textContent;
-    frame.addEventListener("played", () => {
+    frame.addEventListener("played", () => {  // live/controls.js sends this at the scene's end.
       frame.replaceWith(link);
       link.classList.add("played");
       link.focus();

@@ -5,6 +5,7 @@ import pathlib
 import sys
 from typing import Any
 
+# tests/console/headless.py drives a browser without a window.
 import headless  # type: ignore[import]
 
 SITE = pathlib.Path(sys.argv.pop(1)).resolve()
@@ -16,7 +17,7 @@ class SiteTest(headless.PageTest):  # type: ignore[misc]
     def setUp(self) -> None:
         # A new port is a new origin, so its localStorage is empty.
         self.site = headless.serve(str(SITE), self.addCleanup)
-        self.browser.begin_anew(headless.LAPTOP)
+        self.browser.begin_anew(headless.LAPTOP)  # an empty tab of a laptop's size
 
     def find(self, selector: str) -> Any:
         """Waits for a visible element that matches the selector, and returns it."""
@@ -28,6 +29,7 @@ class SiteTest(headless.PageTest):  # type: ignore[misc]
             f"document.querySelector('{selector}').textContent.includes({json.dumps(text)})")
 
     def done(self) -> Any:
-        """Returns the ids of the steps that the map, or a summary page, shows as done."""
+        """Returns the ids of the steps that the map, or a summary page, shows as done. Progress
+        is drawn as a Raft log, so such a step has the class "committed"."""
         return self.browser.value("[...document.querySelectorAll('.steps .committed')]"
                                   ".map((one) => one.dataset.step)")

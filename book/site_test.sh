@@ -4,15 +4,17 @@
 set -euo pipefail
 # shellcheck source=tools/setup.sh
 source "$(dirname "$(realpath "${BASH_SOURCE[0]}")")/../tools/setup.sh"
+# setup.sh sets $tree, the checkout's root, and lists the Debian packages that these tests need.
 skip_without "${browser_packages[@]}"
 book=$tree/book site=$TEST_TMPDIR/site
 export PYTHONPATH=$tree:$tree/tests/console PYTHONDONTWRITEBYTECODE=1
 python() { /usr/bin/python3 "$@"; }
+# Builds the pages that run C++. With --sample, it builds only two stages of live/, and the quiz.
 programs() { python "$book/programs.py" "$site" "$@"; }
 
 # Builds the pages of text, which fails if a link is dead, and opens some in a browser.
 make_test() {
-  SITE=http://site "$book/make.sh" "$site" --text  # links.py expects this URL.
+  SITE=http://site "$book/make.sh" "$site" --text  # links.py expects this $SITE.
   python "$book/read_test.py" "$site" -k as_a_file -k the_menu  # walk_test runs the rest.
 }
 
@@ -46,7 +48,8 @@ scenes_test() {
   play
 }
 
-# Tests one exercise, from typing to the verdict. The simulator runs only twice.
+# Tests exercise 3.1, from typing to the verdict. To save time, sed lowers the number of the
+# simulator's runs from 100 to 1.
 write_test() {
   programs
   node --test "$book/write/kept_test.mjs"
@@ -54,7 +57,8 @@ write_test() {
   python "$book/write/page_test.py" "$site" 3.1 WritePageTest.test_known_answers FakedTest
 }
 
-# Checks all known answers to all exercises, and runs all tests of the editor's page.
+# Checks that each known right or wrong answer to an exercise gets its verdict (prove.mjs), and runs
+# all tests of the editor's page, with exercise 6.4.
 write_all_test() {
   programs
   node "$book/write/prove.mjs" "$site/write"
@@ -70,7 +74,8 @@ hunt_test() {
   python "$book/hunt/agreement_test.py" "$site"
 }
 
-# Tests the playground: its page, the runs in the text, the missions, and a visitor's functions.
+# Tests the playground: its page, its sessions within the chapters, the missions, and nodes that run
+# a visitor's solutions to the exercises.
 playground_test() {
   "$book/make.sh" "$site"
   "$tree/learn/console/page_lint_test.sh" "$site"/playground/{in_text,mission,watch,worker}.js
@@ -79,7 +84,7 @@ playground_test() {
 
 # Builds the whole site, and follows its "Next" links from the first step to the last.
 walk_test() {
-  export COURSE=https://example.org/raft
+  export COURSE=https://example.org/raft  # the repository's URL, which the pages show
   "$book/make.sh" "$site"
   python "$book/read_test.py" "$site"
   python "$book/walk_test.py" "$site"

@@ -1,6 +1,10 @@
 // Runs in each page of text. If the URL names a step of the course, it shows only that step. It
 // also makes the questions interactive, and records progress. on_path.py writes the markup: a
 // ".stretch" begins a step, and a ".stop", which holds the "Next" link, ends it.
+//
+// pass(step, how) records in localStorage that the visitor has left a step, as "passed" (finished)
+// or "skipped". markEntries() redraws the steps' progress marks, which look like log entries. STEPS
+// maps the name of a step to its URL.
 import {chooseWay, isFinished, pass} from "./path.js";
 import {markEntries} from "./progress.js";
 import {STEPS} from "./steps.js";
@@ -78,7 +82,8 @@ function hideAfterOpenQuestion(runs, stop, isDone) {
 }
 
 // A step is done when all its questions are answered, rightly or not. They stand before its "Next"
-// link, which also works while they are unanswered.
+// link, which also works while they are unanswered. That link's data-from names the step, and a
+// ".skip" link leaves it unfinished.
 let runs = [];
 for (const one of document.querySelectorAll("ol + details, a[data-from]")) {
   if (one.tagName === "DETAILS") {
@@ -89,6 +94,7 @@ for (const one of document.querySelectorAll("ol + details, a[data-from]")) {
   const isOpen = () => one.matches(".skip") || own.some((run) => run.hidden);
   const recordProgress = () => {
     pass(step, isOpen() ? "skipped" : "passed");
+    // From now on, "Next" links follow the whole course, and not only its steps about Raft.
     chooseWay("whole");
     markEntries();
   };

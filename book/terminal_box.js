@@ -3,15 +3,17 @@
 import {allProgress} from "./progress.js";
 
 const FILE = "raft-progress.json";
+// ".door" selects the box. drawBox() rewrites its last command; `clone` has those before it.
 const box = document.querySelector(".door"), commands = box.querySelector("pre");
 const clone = commands.textContent.replace(/.*$/, "");
 
 // Returns the id of the step at which ./practice continues; "" means the first unfinished step.
+// That is the box's own step, or else the terminal-only step that the URL's fragment names.
 const nextStep = () => box.dataset.next || document.querySelector(".terminal:target")?.id || "";
 
 function drawBox() {
   const hasProgress = Object.values(allProgress()).some((one) => Object.keys(one).length);
-  box.querySelector(".bring").hidden = !hasProgress;
+  box.querySelector(".bring").hidden = !hasProgress;  // The button "Save my progress".
   commands.textContent =
     `${clone}./practice ${hasProgress ? `import ~/Downloads/${FILE}` : nextStep()}`.trim();
 }

@@ -15,12 +15,17 @@ from learn.path import site
 WINS = {line[1:].partition("/")[0]: line for line in (
     pathlib.Path(__file__).resolve().parents[1] / "learn/levels/tests/released_links.txt").read_text().split()}
 LEVELS = {one["id"]: one for one in json.loads((SITE / "levels/levels.json").read_bytes())}
+# SEEN % selector is JavaScript for the list of visible elements that match the CSS selector.
 CONTROLS = SEEN % "a[href], button, input, select, textarea, [role=slider], #picture .node"
 STEPS = {step.id: step for step in site.path()}
+# The summary page that follows each of the two shorter lengths, by the id of its last step.
 ENDINGS = {site.up_to(length)[-1].id: page for length, (page, _, _) in site.ENDINGS.items()}
 
 
 class WalkTest(SiteTest):
+    """SiteTest provides find() and says(), which wait for an element and for its text, and done(),
+    the ids of the steps that a page shows as done. `self.site` is the site's URL. Calling setUp()
+    again gives it a new port, and so an empty localStorage, as in another person's browser."""
     def next_of(self, step):
         """Does as much of the step as its "Next" link requires, and returns that link."""
         if step.kind == "cluster":
@@ -36,11 +41,13 @@ class WalkTest(SiteTest):
             self.says("#title", step.title)
         elif step.kind == "quiz":
             self.says("#step", step.title)
+            # Any five answers finish the quiz. "#told .go" leads on to the next question.
             for left in range(5, 0, -1):
                 self.says("#onward", f"Answer {left}")
                 self.find("#buttons button").click()
                 self.find("#told .go").click()
             self.says("#onward", "This step is done")
+        # An excerpt of a page, or a card on the map, which stands for a step without a page.
         elif step.stretch or site.has_card(step):  # The page must show no other step's link.
             self.browser.wait_for(f"{SEEN % 'a.next'}.length === 1")
             return self.find(f'a.next[data-from="{step.id}"]')
@@ -61,6 +68,7 @@ class WalkTest(SiteTest):
             link = self.next_of(step)
             text = self.browser.value("document.body.innerText")
             self.assertNotIn("This step needs a terminal", text)
+            # passed_over() returns the following steps that "Next" skips, as they need a terminal.
             self.assertEqual(bool(site.passed_over(step.id)), "\u201d passes over" in text, step.id)
             self.follow(link)
             if step.id in ENDINGS:
@@ -71,6 +79,8 @@ class WalkTest(SiteTest):
         self.says("#continue", "You have reached the end")
 
     def test_more_raft_leads_through_the_levels_missions_and_hunts_that_are_left(self):
+        # CLOSING, the page at the end of the evening, offers two ways on: the whole course, or only
+        # the steps of "More Raft". The first of those is stored as done, whatever its kind.
         first, *left = site.more_raft()
         self.browser.driver.get(self.site + site.CLOSING)
         self.browser.value(f"localStorage['raft-levels'] = JSON.stringify({{'{first.name}': {{best: 9}}}})")
@@ -136,11 +146,13 @@ class WalkTest(SiteTest):
         for move in LEVELS[level]["solution"].split(", "):
             button = f'[data-move="{move}"]'
             if not self.browser.value(f"document.querySelector('{button}') !== null"):
+                # A move such as "timeout 1" needs two clicks: on its verb, and then on a node.
                 self.browser.click(f".hand .{move.split()[0]}")
             self.browser.click(button)
 
     def copied(self, button):
         self.follow(self.find(button))
+        # The button copies a link, and shows its text in a field.
         return self.browser.wait_for("document.querySelector('.copied')?.value")
 
     def test_a_friend_takes_a_challenge_on_a_phone_and_sees_no_move_of_it(self):
@@ -155,7 +167,7 @@ class WalkTest(SiteTest):
         self.browser.begin_anew(headless.PHONE)
         self.browser.driver.get(self.site + address)
         self.assertIn("A friend elected two leaders in 6 moves. Can you?", self.find("#dare").text)
-        self.find("#fold").click()
+        self.find("#fold").click()  # "Play", below the level's introduction.
         self.win("two-votes")
         self.says("#verdict", "You matched your friend\u2019s 6.")
         self.check_page()
@@ -169,18 +181,20 @@ class WalkTest(SiteTest):
         self.browser.value("localStorage['write 6.5'] = JSON.stringify({text: 'of the phone'})")
         self.browser.driver.get(self.site + site.address(STEPS["6.4"]))
         self.find("#narrow a")
+        # On a phone, the editor offers to play on (#narrow a), or a link for a laptop (#laptop).
         self.assertEqual([], self.browser.off_screen("#narrow a, #laptop"))
         address = self.copied("#laptop").removeprefix(self.site)
         self.find("#narrow a").click()
         self.says("#title", "Amnesia")
 
         self.setUp()
-        self.browser.driver.get(self.site + address[:-9])
+        self.browser.driver.get(self.site + address[:-9])  # The link is cut short.
         self.says("#carried", "This link is incomplete")
         self.browser.value("localStorage['raft-levels'] = JSON.stringify({twice: {best: 7}})")
         self.browser.value("localStorage['write 6.5'] = JSON.stringify({text: 'of the laptop', isDone: true})")
         self.browser.driver.get(self.site + address)
-        self.find("#bring").click()
+        self.find("#bring").click()  # Imports the link's progress.
+        # The exercise replays the phone's win against the learner's function.
         self.says("#attack", "your 6 moves")
         self.assertEqual([], self.browser.value(SEEN % "#narrow"))
         kept = json.loads(self.browser.value("localStorage['write 6.5']"))

@@ -2,6 +2,7 @@ load("@rules_cc//cc:defs.bzl", "cc_library")
 load("//tools:cc.bzl", "string_of")
 load("//tools:tree.bzl", "package_files")
 
+# Declares :all_code and :all_pages, this package's files, for tests that read the source tree.
 package_files()
 
 # The modules that the Python packages below this folder share.
@@ -18,7 +19,7 @@ string_of(
     visibility = ["//stage6_election:__pkg__"],
 )
 
-# A header for //learn/playground, whose sources each stage compiles.
+# A header that runs simulated servers, for //learn/playground, whose sources each stage compiles.
 cc_library(
     name = "driver",
     testonly = True,

@@ -16,9 +16,9 @@ class Verdicts:
         self.file = file
         self.is_stream = self.file.exists() and not self.file.is_file()
         self.suite = xml.Element("testsuite", name=name, tests="0", failures="0")
-        self.began = time.monotonic()
+        self.began = time.monotonic()  # when the current test case began
         if not self.is_stream:
-            # Write() must replace a symlink's target, not the link.
+            # write() must replace a symlink's target, not the link.
             self.file = self.file.resolve()
             self.file.parent.mkdir(parents=True, exist_ok=True)
             self.write()
@@ -26,7 +26,8 @@ class Verdicts:
     def add(self, group: str, claim: str, report: str, message: str = "",
             skipped: str = "") -> None:
         """Adds a test case named `claim`. It has failed if `report` or `message` is not empty, and
-        was skipped if `skipped` gives a reason."""
+        was skipped if `skipped` gives a reason. `report` is the failure's full text, and `message`
+        its summary."""
         now = time.monotonic()
         case = xml.SubElement(self.suite, "testcase", classname=group, name=claim,
                               time=f"{now - self.began:.1f}")

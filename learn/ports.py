@@ -2,10 +2,11 @@
 import random
 import socket
 
-# Offsets from the base port, for a cluster of up to nine nodes.
+# Offsets from the base port, for a cluster of up to nine nodes. A relay is a learner's program
+# that listens on a node's peer port, and forwards the traffic to the node.
 CLIENT_OFFSETS = range(0, 10)
 PEER_OFFSETS = range(101, 110)
-BEHIND_RELAY_OFFSETS = range(201, 204)  # the peer ports of three nodes behind learners' relays
+BEHIND_RELAY_OFFSETS = range(201, 204)  # the peer ports of three nodes behind relays
 
 
 class Ports:
@@ -26,6 +27,8 @@ class Ports:
                 reserved = socket.socket()
                 self.sockets.append(reserved)
                 reserved.bind(("127.0.0.1", base + port))
+                # After bind(), so that bind() fails for a port that is taken, but a server with the
+                # same option can still use this one.
                 reserved.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
             return True
         except OSError:

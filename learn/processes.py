@@ -3,8 +3,8 @@
 start() gives a program a process group of its own, and end() kills that group. guard() also
 covers processes that leave the group, and a host that is killed before it can call end().
 
-own_node/bridge runs this file's text with python3 -c, and raft-exam.pyz contains it. So it imports
-only the standard library of Python 3.8.
+own_node/bridge runs this file's text with python3 -c. It is also in raft-exam.pyz, the conformance
+tests as one file for learners to download. So it imports only the standard library of Python 3.8.
 """
 from __future__ import annotations
 
@@ -67,7 +67,7 @@ def exit_on_signals() -> None:
 def guard(*pipes: int) -> None:
     """Forks a watchdog that kills the learner's processes when their host ends, even by kill -9.
 
-    The host is the examiner (exam.py), or a node of a real cluster (own_raft_node.cc). This
+    The host is a conformance test (exam.py), or a node of a real cluster (own_raft_node.cc). This
     function sets an environment variable that all later descendants inherit, even in a new session.
     The watchdog kills every process that has it.
 
@@ -102,7 +102,7 @@ def guard(*pipes: int) -> None:
 
 if __name__ == "__main__":
     # own_node/bridge runs this, with stdin from the node. stderr leads to the cluster's launcher,
-    # which may end first.
+    # which may end first. So the descriptors 0 and 2 are both pipes to watch.
     guard(0, 2)
     os.setsid()
     signal.signal(signal.SIGPIPE, signal.SIG_DFL)

@@ -12,7 +12,7 @@ base=${BASE_PORT:-7000}
 bazel build "//$stage:server" "//$stage:client"
 
 # start 1 2 [OPTION...]: starts these nodes, and waits until each one responds, or has exited.
-# Stages 0 and 1 have only node 1.
+# Stages 0 and 1 have only node 1. The array `pid` has each started node's process id.
 start() {
   local id ids=() place=()
   while [[ ${1-} == [1-9] ]]; do ids+=("$1"); shift; done
@@ -20,6 +20,7 @@ start() {
     if [[ $stage != stage[01]_* ]]; then place=(--nodes "$nodes" --id "$id"); fi
     "bazel-bin/$stage/server" "${place[@]}" "$@" &>"node-$id.log" &
     pid[id]=$!
+    # Waits until the port accepts a connection (bash's /dev/tcp), or the process is gone.
     until (: <>"/dev/tcp/127.0.0.1/$((base + id))") 2>/dev/null || [[ ! -e /proc/${pid[id]} ]]; do
       sleep 0.02
     done

@@ -5,6 +5,7 @@ load("//tools:tree.bzl", "package_files")
 
 package(default_visibility = ["//:__subpackages__"])
 
+# Declares :all_code and :all_pages, this package's files, for tests that read the source tree.
 package_files()
 
 # For mutation testing (//tests/sim), which builds a stage with one source altered.
@@ -35,6 +36,8 @@ _FILES_OF_LIBRARY = {
     for library, prefixes in _PREFIXES_OF_LIBRARY.items()
 }
 
+# The files of guard/ need no prefix. guarded_node selects one of them, for a stage that compiles
+# it apart from the others.
 _FILES_OF_LIBRARY.update(
     guard = ["{stage}/guard/*"],
     guarded_node = ["{stage}/guard/guarded_node"],

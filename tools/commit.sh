@@ -13,6 +13,7 @@ archived='$Format:%H %ct$'
 
 case $archived in
   \$*)
+    # The placeholder is still there, so this is a checkout, not an archive.
     # With an explicit GIT_DIR, git also reads a repository that another user owns, as when
     # root builds the package.
     export GIT_DIR=../.git GIT_WORK_TREE=..

@@ -17,7 +17,8 @@ import re
 import sys
 from typing import Any
 
-# The floors, in percent. The first applies to each stage, and the others to the last stage.
+# The floors, in percent. The first applies to each stage, and the others to the last stage: two to
+# its total, and one to each of its folders.
 CORE_BRANCHES_MIN = 100
 LINES_MIN = 98
 BRANCHES_MIN = 93

@@ -1,5 +1,8 @@
 #!/usr/bin/env python3
-"""Tests how coverage_table.py counts branches, and when it finds coverage too low."""
+"""Tests how coverage_table.py counts branches, and when it finds coverage too low.
+
+A floor is a minimum coverage, and shortfalls() returns a line for each that is missed. The core, a
+stage's folder raft/, has a floor of its own."""
 import tempfile
 import unittest
 
@@ -9,6 +12,8 @@ import coverage_table
 def file(name, *branches):
     """Returns one file's record as llvm-cov exports it. Each branch is given as its line, and how
     often it was true and false."""
+    # llvm-cov's branch has a start and an end, each a line and a column, and then the two counts.
+    # coverage_table.py ignores its last three numbers.
     return {"filename": name, "summary": {"lines": {"count": 10, "covered": 10}},
             "branches": [[line, 1, line, 9, true, false, 0, 0, 4] for line, true, false in branches]}
 

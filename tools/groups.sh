@@ -1,6 +1,11 @@
 # shellcheck shell=bash
 # The functions behind ./check --all, which runs all checks of the course in named groups.
 # CONTRIBUTING.md says what each group checks. ./check sources this file after setup.sh.
+#
+# From setup.sh come: `say` and `die`, which print a message, the latter also exiting; `stages`,
+# which lists the stages' folders; $tree, the repository's root; and `enter_tree`, which goes there
+# and prepares it for Bazel. $npm is set only if npm is missing. With --strict, a test that skips
+# counts as failed, unless tools/allowed_skips.txt lists it.
 # shellcheck disable=SC2154 # setup.sh sets the lists of packages.
 
 readonly groups=(lint tests site console firefox exercises mutants seeds pages builds apart bazels asan tsan coverage root)
@@ -47,12 +52,14 @@ run_group() {
       run python3 -B tests/chapters.py --nightly
       run examples/patroni/demo.sh ;;
     builds) require_packages cmake; run packaging/try.sh ;;
+    # Each source file must also compile alone, and not only as a part of its library's unit.
     apart) run bazel build --config=ci --keep_going --define=files=apart //... ;;
     bazels) require_packages ${npm:+npm}; run check_later_bazels ;;
     asan | tsan) options+=("--config=$1") ;;
     coverage) for stage in $(stages); do ./check --strict --coverage "$stage" || status=1; done ;;
     root)
       require_packages sudo systemd-container
+      # A chaos test of 600 seconds, on a disk so small that the test can fill it.
       # shellcheck disable=SC2016 # The inner shell expands $0.
       run unshare --map-root-user --mount sh -c 'mount -t tmpfs -o size=100m tmpfs "$0" &&
         python3 -B library/queue_test.py 600 "$0"' "$(mktemp -dp "$scratch")" ;;
@@ -69,7 +76,7 @@ run_group() {
 # Fails if a test is in no group, or if the nightly workflow leaves out a group.
 check_groups() (
   nightly=.github/workflows/nightly.yml
-  # A suite runs as a part of its program: see tools/suites.bzl.
+  # A CppUnit suite needs no group: it runs as a part of its test program. See tools/suites.bzl.
   others=$(bazel query --noshow_progress "tests(//...) - attr(tags, '\bsuite\b', //...)
     $(printf -- '- tests(%s) ' "${tests_of_group[@]}")") || exit
   [[ ! $others ]] || die "these tests are in no group of tools/groups.sh: ${others//$'\n'/ }"

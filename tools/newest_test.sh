@@ -10,11 +10,13 @@ command -v micromamba >/dev/null || { echo "SKIPPED: micromamba is not installed
 newest=$HOME/newest
 micromamba create -y -p "$newest" --override-channels -c conda-forge \
   conda-gcc-specs cpp-expected gxx libedit libprotobuf openssl pkg-config poco prometheus-cpp zlib
+# Both are from setup.sh: this goes to the repository's root, and prepares it for Bazel.
 enter_tree "$tree"
 # --symlink_prefix=/ creates no bazel-* links: those in the tree belong to the user's Bazel.
 bazel build --symlink_prefix=/ --config=werror --repo_env=CC="$newest/bin/gcc" \
   --action_env=PATH="$newest/bin:/usr/bin:/bin" //stage8_membership:server
 cd "$(bazel info bazel-bin)"
+# Console starts a local cluster of the server just built, and gives access to its trace events.
 PYTHONPATH=$tree/tests/console python3 -B - <<'END'
 from console_process import Console
 

@@ -1,6 +1,8 @@
 """Scripts whose paths a release has documented still run, from any directory.
 
-The examiner is the conformance test for a learner's own node: see docs/own_node.md.
+The examiner is the conformance test for a learner's own node: see docs/own_node.md. pack.py packs
+it into one file, and the examiner's option --new writes a node to start from. prove.py validates
+the exercises. Scripts that have moved to learn/ have left a forwarding script in tools/.
 """
 import pathlib
 import subprocess
@@ -53,6 +55,7 @@ class ReleasedCommandsTest(unittest.TestCase):
                        check=True)
         done = subprocess.run([ROOT / "practice", "--node", sys.executable, "my_node.py"],
                               cwd=self.directory, text=True, stdout=subprocess.PIPE, check=False)
+        # The new node already passes the examiner's test 2, of the second rule for RequestVote.
         self.assertIn("ok  2. RequestVote 2: ", done.stdout)
 
 

@@ -11,7 +11,9 @@ import shutil
 import sys
 import tempfile
 
-SOURCES = pathlib.Path("declared_sources")  # see python.bzl
+# The test starts in its runfiles, Bazel's tree of links to its inputs. python.bzl puts the links to
+# source files into this folder, apart from those to built files.
+SOURCES = pathlib.Path("declared_sources")
 
 
 def link_built_files(copy: pathlib.Path) -> None:

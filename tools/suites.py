@@ -10,8 +10,8 @@ import re
 import runpy
 from typing import Any, Optional
 
-ENTRY = "//tests:suites.bzl"
-MACROS = "//tools:suites.bzl"
+ENTRY = "//tests:suites.bzl"  # loads the other lists of suites
+MACROS = "//tools:suites.bzl"  # the real macros, which _Package replaces
 # Matches `if (...) return;` in a test's own body. In a lambda, it would be indented further.
 EARLY_RETURN = re.compile(r"^  if .*\s+return;", re.MULTILINE)
 
@@ -53,6 +53,7 @@ class _Package:
         self.root = root
         self.number = int(stage.removeprefix("stage").partition("_")[0])
         self.suites: list[Suite] = []
+        # what_has() maps each feature, such as "elections", to whether the stage has it.
         features = runpy.run_path(str(root / "tools/stages.bzl"))["what_has"](stage)
         self.macros: dict[str, Any] = {
             "each_stage": self.each_stage,
@@ -80,8 +81,10 @@ class _Package:
 
     def each_stage(self, name: str, folder: str, since: int = 0,
                    until: Optional[int] = None, **attributes: Any) -> None:
+        """Records the suite if the stage is in [since, until]. A `rule` attribute declares another
+        kind of target instead, such as a library."""
         is_in_stage = since <= self.number and (until is None or self.number <= until)
-        if is_in_stage and "rule" not in attributes:  # Other rules make no test suite.
+        if is_in_stage and "rule" not in attributes:
             path = f"{folder.removeprefix('//')}/{name}.cc"
             self.suites.append(Suite(name, path, (self.root / path).read_text("utf-8")))
 

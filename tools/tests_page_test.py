@@ -1,5 +1,9 @@
 #!/usr/bin/env python3
-"""Tests tests_page.py on a temporary tree with two made-up stages, A and B."""
+"""Tests tests_page.py on a temporary tree with two made-up stages, A and B.
+
+The tool writes each stage's TESTS.md: a table with each suite, its opening comment, and the number
+of the chapter's part that runs it, from lesson.parts. It also adds links to the suites in each
+paragraph that begins with "**The test.**" or "**The tests.**". Without --write it only checks."""
 import contextlib
 import io
 import pathlib
@@ -11,6 +15,7 @@ import stages
 import tests_page
 
 A, B = "stage0_a", "stage1_b"
+# `since` and `until` are the first and the last stage that have a suite.
 SUITES = """
 load("//tools:cc.bzl", "combined_library", "each_stage")
 load("//tools:suites.bzl", "suite", "test_program")
@@ -101,6 +106,7 @@ class TestsPageTest(unittest.TestCase):
         self.assertEqual(SUMMARY + tests_page.PAGE_ROW, self.get(f"{B}/README.md"))
 
     def test_write_reports_what_it_cannot_correct(self):
+        # A test that returns early counts as passed, so STYLE.md demands an #if instead.
         for path, text, message in (
                 (f"{B}/README.md", "No table.\n", "0 links to TESTS.md"),
                 (f"{B}/README.md", "[a](TESTS.md) [b](TESTS.md)\n", "2 links to TESTS.md"),

@@ -107,6 +107,6 @@ def pages_in(folders):
     """The Markdown files in and below these packages."""
     return ["//%s:all_pages" % package for package in _packages_in(folders)]
 
-# The whole tree, except for examples/: see //:all_examples.
+# The whole tree, except for examples/, which is a workspace of its own: use //:all_examples.
 ALL_CODE = ["//%s:all_code" % package for package in _PACKAGES]
 ALL_PAGES = ["//%s:all_pages" % package for package in _PACKAGES]

@@ -1,5 +1,6 @@
 """Checks that tree.bzl declares each source file, so that the tests that scan the tree see it.
 
+To declare a file is to list it as an input in Bazel: a test sees only such files.
 This test runs every time, because Bazel can't notice a file that nobody has declared.
 """
 import pathlib
@@ -32,7 +33,8 @@ def files_in_tree() -> list[pathlib.Path]:
 
 
 def must_be_declared(file: pathlib.Path) -> bool:
-    """BUILD files and C++ must be declared anywhere; Markdown and Python only in known folders."""
+    """BUILD files and C++ must be declared anywhere; Markdown and Python only in the top-level
+    folders that have some declared file."""
     is_in_course = (DECLARED / file.parts[0]).is_dir()
     return (file.name in ("BUILD", "BUILD.bazel") or file.suffix in (".h", ".cc")
             or is_in_course and file.suffix in (".md", ".py"))

@@ -1,5 +1,8 @@
-// Shows an answer of the search (learn/ask/page.h lists its fields). An answer may have a story: a
-// sequence of terms, each with its leader and the resulting logs, which is animated.
+// Shows the answer to a question about Raft logs, which the C++ of learn/ask/ has computed. An
+// answer may have a story: a sequence of terms, each with its leader and the resulting logs, which
+// is animated. A log is the list of its entries' terms.
+//
+// tag(name, text, className, parent) creates an element. pack() compresses a text for a URL.
 import {$, button, tag} from "../live/dom.js";
 import {pack} from "../live/packed.js";
 import {drawLogs} from "./drawing.js";
@@ -33,6 +36,7 @@ function playStory(box, begin, story) {
   const play = (next) => {
     const {logs, leader} = steps[next], old = steps[next && next - 1].logs;
     drawLogs(table, logs, {
+      // These create the cells: for the name of server i + 1, and for its entry at + 1.
       server: (name, i) => tag("span", name, i + 1 === leader ? "leader" : ""),
       entry: (term, at, i) => tag("span", term, old[i][at] === term ? "" : "new"),
     });
@@ -46,28 +50,33 @@ function playStory(box, begin, story) {
 }
 
 /**
- * Shows an answer. `rule` names the rule that the searched code lacks, if any; the live cluster has
- * all rules, so it can't play such an answer. With `isPlayed`, an election plays in the page.
+ * Shows an answer (learn/ask/page.h lists its fields). Its `lines` are a sentence for each server
+ * or entry. In a graded quiz answer, the first `mistakes` of them explain the learner's errors.
+ *
+ * `rule` names the Raft rule that the searched code lacks, if any; the live cluster has all rules,
+ * so it can't play such an answer. With `isPlayed`, an election plays in the page.
  * @type {(answer: any, rule?: string, isPlayed?: boolean) => void}
  */
 export function show(answer, rule = "", isPlayed = false) {
   const {question, error, answer: said, why, lines = [], logs = [], down, begin, story = [], mistakes} = answer;
+  // #told is the visible answer, and #heard announces it to screen readers.
   const box = $("told"), heading = error || `${question} ${said}`;
   $("heard").textContent = `${heading} ${why || ""}`;
   box.replaceChildren(tag("h2", heading), tag("p", why));
-  // The live cluster takes each term as one byte.
+  // `term` is that of the next election. The live cluster takes each term as one byte.
   const term = 1 + Math.max(0, ...logs.flat()), canBeWatched = !rule && term < 250;
   for (const [i, {text, is_yes: isYes, server}] of lines.entries()) {
     const line = tag("p", `${text} `, "", box);
     if (i < mistakes) line.prepend(tag("b", isYes ? "✗ You missed this: " : "✗ Wrong choice: ", "bad"));
     else if (mistakes !== undefined) line.prepend(tag("b", "✓ Right: ", "good"));
     if (server && server !== lines[i - 1]?.server && canBeWatched) {
-      line.append(clusterFor(heading, logs, down, [{term, leader: server, text}], false));
+      line.append(clusterFor(heading, logs, down, [{term, leader: server, text}]));
     }
   }
   const [{server = 0, text = ""} = {}] = lines;
   if (isPlayed && server && canBeWatched) {
-    box.append(clusterFor(heading, logs, down, [{term, leader: server, text}], true));
+    const election = [{term, leader: server, text}];
+    box.append(clusterFor(heading, logs, down, election, /*isEmbedded=*/true));
   }
   if (story.length) playStory(box, begin, story);
   // A story that starts from empty logs shows how the logs arose, when no server was down yet.

@@ -1,5 +1,6 @@
-// Runs the search of learn/ask/ in a Web Worker, so the page never freezes. Only the latest
-// question is answered; stop() terminates a search that takes too long.
+// Answers a visitor's questions about Raft logs. The C++ of learn/ask/ searches the terms that can
+// follow these logs, and runs in a Web Worker, so the page never freezes. Only the latest question
+// is answered; stop() terminates a search that takes too long.
 import {$} from "../live/dom.js";
 
 const PROGRESS_DELAY_MS = 300;  // The progress line appears only if a search takes longer.
@@ -14,7 +15,8 @@ export function stop() {
 
 /**
  * Returns the answer to a question: see learn/ask/page.h. The promise never settles if another
- * question comes first. `rule` names a rule of Raft that the searched code is to lack.
+ * question comes first. `rule` selects a mutant that lacks one of Raft's rules, or is "" for the
+ * correct code.
  * @type {(text: string, rule?: string) => Promise<any>}
  */
 export async function ask(text, rule = "") {

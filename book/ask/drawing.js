@@ -1,5 +1,6 @@
-// Logs as the paper draws them: a row for each server, and a column for each index.
-import {tag} from "../live/dom.js";
+// Logs as the paper draws them: a row for each server, and a column for each index. A log is the
+// list of its entries' terms. "The search" is the program of learn/ask, which answers questions.
+import {tag} from "../live/dom.js";  // tag(name, text, class, parent) creates an HTML element.
 
 const plain = (text) => tag("span", text);
 
@@ -21,8 +22,9 @@ export function drawLogs(table, logs, {server = plain, entry = plain, last = nul
     name.classList.toggle("leader", leads.some(([id]) => id === i + 1));
     log.forEach((term, at) => {
       const one = entry(term, at, i);
-      if (one.type) one.setAttribute("aria-label", `Entry ${at + 1} of term ${term}, S${i + 1}`);
-      one.classList.add("term", `t${term % 6}`);
+      const isButton = Boolean(one.type);  // A <span> has no `type`.
+      if (isButton) one.setAttribute("aria-label", `Entry ${at + 1} of term ${term}, S${i + 1}`);
+      one.classList.add("term", `t${term % 6}`);  // The classes t0 to t5 are the terms' colors.
       tag("td", "", "", row).append(one);
     });
     if (last) tag("td", "", "", row).append(last(i));
@@ -35,7 +37,8 @@ const sentenceAbout = (ids, what) =>
   ids.length ? `${names(ids)} ${ids.length > 1 ? "are" : "is"} ${what}. ` : "";
 
 /**
- * Returns the assumptions that precede a question, in the words that the search uses.
+ * Returns the assumptions that precede a question, in the words that the search uses. `members` has
+ * the old and the new ids of a membership change. `after` is a server that is elected first, or 0.
  * @type {(said: any) => string}
  */
 export const assumptionsText = ({down = [], apart = [], leads = [], members = [], after = 0}) =>

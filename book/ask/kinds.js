@@ -1,6 +1,9 @@
-// The kinds of question that the quiz asks, and the learner's results for each. A kind has levels
-// of learn/ask/quiz.h, and a right answer leads to its next level. For a learner who is weak in a
-// kind, `read` names a section of a chapter, and `write` an exercise.
+// The kinds of question that the quiz asks, and the learner's results for each. A "level" here
+// is no puzzle, but the number of a generator of questions in learn/ask/quiz.h. A right answer
+// leads to a kind's next level. For a learner who is weak in a kind, `read` names a section of a
+// chapter as CHAPTER#ANCHOR, and `write` an exercise.
+//
+// The helpers of dom.js are $(id), tag(name, text, class, parent) and button(text, onClick, class).
 import {$, button, tag} from "../live/dom.js";
 import {STAGES} from "../live/stages.js";
 
@@ -21,6 +24,7 @@ export const KINDS = {
   members: {name: "membership changes", levels: [10], read: "8#part-1", write: "8.1"},
 };
 
+// By kind: the number of right answers, and of all answers.
 const results = /** @type {Object<string, {right: number, all: number}>} */ ({});
 
 const resultOf = (kind) => results[kind] ||= {right: 0, all: 0};
@@ -86,8 +90,8 @@ export function showResults(ask) {
   $("hint").textContent = score() +
     (strong.length + weak.length ? "" : "Too few questions to tell more.");
   $("score").replaceChildren();
-  $("drawn").replaceChildren();
-  $("told").hidden = true;
+  $("drawn").replaceChildren();  // the table of logs
+  $("told").hidden = true;  // the explanation of the last answer
   $("buttons").replaceChildren(...listOf("Strong in", strong),
     ...listOf("Needs practice", weak, addAdvice),
     open.length ? button("Continue", () => ask(open[0]), "go") : button("Start over", () => {

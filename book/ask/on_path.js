@@ -1,7 +1,9 @@
 // Shows the quiz as a step of the course, with its heading and its "Next" link. Any five answers
 // finish the step.
 import {$, tag} from "../live/dom.js";
-import {isFinished, nextLink, pass} from "../live/path.js";
+import {isFinished, nextLink, pass as markFinished} from "../live/path.js";
+// book/programs.py generates STEP. Its `place` says where the quiz is in the course. `next`
+// describes the "Next" link: `from` is the quiz's own step id, and `note` a sentence to show.
 import {STEP} from "./rules.js";
 
 const ANSWERS = 5;
@@ -9,15 +11,16 @@ let answers = 0;
 
 function draw() {
   const isDone = isFinished(STEP.next.from) || answers >= ANSWERS;
+  // A click records the step as skipped, unless it is already finished.
   const link = nextLink(STEP.next, "skipped");
-  link.classList.toggle("go", isDone);
+  link.classList.toggle("go", isDone);  // The style of a page's main button.
   $("onward").replaceChildren(tag("p", `${isDone ? "✓ This step is done. Go on asking, if you like."
     : `Answer ${ANSWERS - answers} ${answers ? "more" : "questions"} to finish this step.`} ${
     STEP.next.note}`), link);
 }
 
 export function countAnswer() {
-  if (++answers === ANSWERS) pass(STEP.next.from);
+  if (++answers === ANSWERS) markFinished(STEP.next.from);
   draw();
 }
 

@@ -1,6 +1,10 @@
 #!/usr/bin/python3
 """Tests the quiz page, ask/, in a real browser. site_test.sh starts this with the site's
-directory."""
+directory.
+
+A URL's fragment is either logs and a question, "#S1:1,2,-S2:1,-Who-can-lead?", with the term of
+each entry; or a quiz question, "#quiz-LEVEL-SEED" or "#quiz-KIND". A kind is a topic, such as
+"lead" for elections. Here a level is one of the quiz's question generators, not a puzzle."""
 import pathlib
 import sys
 import unittest
@@ -8,6 +12,7 @@ import unittest
 import headless
 
 SITE = pathlib.Path(sys.argv.pop(1))
+# The logs of these figures of the Raft paper.
 FIGURE_8B = "ask/#S1:1,2,-S2:1,2,-S3:1,-S4:1,-S5:1,3,-"
 FIGURE_7 = ("ask/#S1:1,1,1,4,4,5,5,6,6,6,-S2:1,1,1,4,4,5,5,6,6,-S3:1,1,1,4,-S4:1,1,1,4,4,5,5,"
             "6,6,6,6,-S5:1,1,1,4,4,5,5,6,6,6,7,7,-S6:1,1,1,4,4,4,4,-S7:1,1,1,2,2,2,3,3,3,3,3,-")
@@ -20,10 +25,11 @@ class AskPageTest(headless.PageTest):
         cls.address = headless.serve(SITE, cls.addClassCleanup)
 
     def open(self, page, size=headless.WIDE):
-        self.browser.begin_anew(size)
+        self.browser.begin_anew(size)  # an empty tab
         self.browser.driver.get(self.address + page)
 
     def wait_for(self, pattern, element="told"):
+        """Waits for the pattern in the element with this id. #told shows the answer."""
         return self.browser.wait_for(f"{headless.text_of(element)}.match(/{pattern}/)?.[0]")
 
     def follow(self, selector):
@@ -45,9 +51,9 @@ class AskPageTest(headless.PageTest):
             self.browser.wait_for("document.getElementById('told').hidden")
         # After ten questions, the quiz has moved on to another kind.
         self.assertNotEqual("lead", self.browser.value("document.querySelector('#score select').value"))
-        self.check_page()
+        self.check_page()  # It fits the screen, and has logged no error.
         self.answer()
-        self.browser.click("#told .row button", 1)
+        self.browser.click("#told .row button", 1)  # the second button: "Show my results"
         self.wait_for("^Your results", "question")
         self.wait_for("^(Strong in|Needs practice)", "buttons")
 
@@ -55,12 +61,13 @@ class AskPageTest(headless.PageTest):
         self.open("ask/#quiz-members")
         self.answer()
         self.assertRegex(self.browser.value(headless.text_of("told")), "of 3 old and . of 3 new members")
-        self.browser.click("#told a.button")
+        self.browser.click("#told a.button")  # "Ask about these logs", for a learner with doubts
         self.wait_for("^The members change from .* can lead next", "told")
 
     def test_leaders_and_partitions_are_clicked(self):
         self.open(FIGURE_8B + "Who-can-lead?")
         self.wait_for("can lead next")
+        # The button #leads makes the selected server the leader, and #apart cuts it off.
         for name, what in (("S5", "leads"), ("S1", "apart")):
             self.browser.driver.execute_script("document.getElementById(arguments[0]).click()", name)
             self.browser.click(f"#{what}")
@@ -77,6 +84,7 @@ class AskPageTest(headless.PageTest):
         for level in (1, 6):  # Level 1 asks for servers, and level 6 for entries.
             self.open(f"ask/#quiz-{level}-1")
             self.answer()
+            # A choice's `word` is its name: "S1", or "2/3" for entry 2 of term 3.
             right = self.browser.value(
                 "[...document.querySelectorAll('.right')].map((one) => one.dataset.word)")
             self.browser.driver.refresh()
@@ -86,7 +94,8 @@ class AskPageTest(headless.PageTest):
             self.assertIn("Right", self.answer())
 
     def test_a_link_keeps_its_question_and_marks_say_what_was_wrong(self):
-        self.open("ask/#quiz-13-1810248858")  # It names no edition.
+        # Like the links of earlier releases, this one names no edition (version) of the generator.
+        self.open("ask/#quiz-13-1810248858")
         self.browser.wait_for("document.querySelectorAll('#buttons button').length === 6")
         self.browser.click("#buttons button", 5)
         self.wait_for("✗ Wrong choice: Entry 5 .* cannot have been committed")
@@ -121,7 +130,7 @@ class AskPageTest(headless.PageTest):
                   "Which-entries-can-be-executed-already?")
         self.wait_for("Term .*", "progress")
         self.browser.click("#stop")
-        self.browser.click("#asks")
+        self.browser.click("#asks")  # the mode "You ask"
         self.wait_for("S1, S2, S3 or S5 can lead next")
 
     def test_half_a_link_says_so(self):

@@ -19,8 +19,8 @@ from learn.web.builder import ROOT
 
 SITE = pathlib.Path(sys.argv.pop(1))
 
-# Pairs of a hunt's label and tests. They exercise the code that only the page has: runner.cc,
-# hunt_program.js, checked.cc and stand_ins/.
+# Pairs of a hunt's label, such as "1" or "A", and C++ tests. They exercise the code that only the
+# page has: runner.cc, hunt_program.js, checked.cc and stand_ins/.
 PAGE_SPECIFIC_TESTS = [
     ("1", """
     int deep(int depth) { return depth < 0 ? 0 : 1 + deep(depth + 1); }
@@ -49,6 +49,7 @@ def answers():
     """Returns (label of a hunt, text of a file) for each file that the terminal's tests try, and
     for each of PAGE_SPECIFIC_TESTS."""
     tried = subprocess.check_output([sys.executable, "-B", "-m", "learn.hunts.verdicts_test", "--files"])
+    # ladder.get() returns a hunt. Its `start` is the file that a learner begins with.
     return sorted({*map(tuple, json.loads(tried)), *(
         (label, ladder.get(label).start.replace("}  // namespace", code + "\n}  // namespace"))
         for label, code in PAGE_SPECIFIC_TESTS)})
@@ -64,16 +65,19 @@ class AgreementTest(unittest.TestCase):
     def setUp(self):
         scratch = tempfile.TemporaryDirectory()
         self.addCleanup(scratch.cleanup)
+        # The learner's folder mine/, in which begin() creates a hunt's file.
         self.work = ladder.Work(Mine(pathlib.Path(scratch.name).resolve(), Course(ROOT)))
         self.work.prepare()
 
     def in_terminal(self, label, text):
         hunt = ladder.get(label)
         self.work.begin(hunt).write_bytes(text.encode())
+        # Bazel's list of the prebuilt objects that the hunt's tests are linked with.
         table = pathlib.Path(f"{hunt.stage}/practice_hunt_{hunt.name}.json").resolve()
         return hunts.verdict_on(self.work, kits.load_kits(table, hunt.stage), hunt)
 
     def test_both_say_the_same(self):
+        # A Visitor drives the page in a browser.
         visitor, known = Visitor(SITE, self.addCleanup), answers()
         for label in visitor.hunts:
             texts = [text for one, text in known if one == label]

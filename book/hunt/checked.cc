@@ -11,7 +11,8 @@
 
 namespace raft::hunt {
 
-// Never called. It only instantiates the accessors.
+// Never called. It only instantiates the accessors, so only the parameters'
+// types matter. optnone keeps the accessors from being inlined and discarded.
 [[clang::optnone]] void instantiate_checked(
     std::vector<Term> log,
     std::optional<std::vector<Term>> answer,

@@ -5,7 +5,8 @@
 
 #include "learn/hunts/hunt.h"
 
-// Never called. It instantiates the templates that most tests use.
+// Never called. It instantiates the templates that most tests use, so that the
+// browser need not do that. Only the types matter: the values are arbitrary.
 inline void instantiate_for_hunts(raft::hunt::Cluster cluster) {
   using namespace raft::hunt;
   Follower node({.log = {1}});

@@ -1,6 +1,9 @@
 #!/usr/bin/python3
 """Tests the page of the first hunt in a real browser, on a phone's screen. site_test.sh starts this
-with the site's directory."""
+with the site's directory.
+
+browser.value() evaluates JavaScript in the page. visitor.open_file() loads a text into the editor,
+and visitor.kept() returns the record that the page has saved in localStorage."""
 import pathlib
 import sys
 import unittest
@@ -21,7 +24,7 @@ class PageTest(unittest.TestCase):
     def setUpClass(cls):
         cls.visitor = Visitor(SITE, cls.addClassCleanup)
         cls.browser, cls.hunt = cls.visitor.browser, cls.visitor.hunts["1"]
-        cls.browser.begin_anew(headless.PHONE)
+        cls.browser.begin_anew(headless.PHONE)  # An empty tab with a phone's (width, height).
 
     def setUp(self):
         self.visitor.visit("1")
@@ -42,15 +45,15 @@ class PageTest(unittest.TestCase):
 
     def test_a_first_visitor_follows_the_steps_to_a_bug_and_finishes(self):
         browser, visitor = self.browser, self.visitor
-        browser.click("#add")
+        browser.click("#add")  # Adds a copy of the sample test, and selects its name.
         browser.press("too_old")
-        self.type_over("5", "3")
+        self.type_over("5", "3")  # The candidate's term is now too old for a vote.
         self.assertRegex(self.run_tests(), r"^Not valid: too_old fails on a correct core, at line \d+")
         self.assertEqual([], browser.off_screen("#editor, #verdict h2, .objection p"))
         self.assertGreaterEqual(headless.PHONE[0], browser.value("document.documentElement.scrollWidth"))
 
         self.type_over("is_granted", "!is_granted")
-        self.assertTrue(visitor.sees("#ahead"))
+        self.assertTrue(visitor.sees("#ahead"))  # The note that the code is newer than the verdict.
         self.assertIn("Bug 2 is found by too_old, at line", self.run_tests())
         self.assertFalse(visitor.kept("hunt-1")["isDone"])
 
@@ -74,6 +77,7 @@ class PageTest(unittest.TestCase):
     def test_hints_come_one_at_a_time_and_the_solution_on_request(self):
         self.assertEqual([], self.browser.value(HINTS))
         self.assertFalse(self.visitor.sees(SOLUTION + " pre"))
+        # Asks for the first general hint, and twice for a hint on bug 3.
         for selector in "#hints button", ".part:nth-of-type(3) button", ".part:nth-of-type(3) button":
             self.browser.click(selector)
         self.browser.click(SOLUTION + " summary")
@@ -89,9 +93,10 @@ class PageTest(unittest.TestCase):
         self.assertEqual(self.hunt["start"], file.read_text("utf-8"))
 
     def test_a_hunt_keeps_the_learners_text_and_place_among_the_exercises(self):
+        # The key "write " holds the id of the exercise on which the learner has worked last.
         self.browser.value("localStorage['write '] = '3.1'")
         self.visitor.open_file("// mine")
-        self.browser.click("#anew")
+        self.browser.click("#anew")  # "Start over" moves the text to the `former` versions.
 
         self.assertEqual("// mine", self.visitor.kept("hunt-1")["former"][0]["text"])
         self.assertEqual("3.1", self.browser.value("localStorage['write ']"))

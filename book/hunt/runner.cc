@@ -18,6 +18,7 @@
 
 // Ends the test, and records the call stack.
 extern "C" OF_PAGE("end") [[noreturn]] void end_in_page();
+// Ends the test, and reports that it has called exit().
 extern "C" OF_PAGE("exit") [[noreturn]] void exit_in_page();
 // Ends the test if its time is up.
 extern "C" OF_PAGE("check_time") void check_time();
@@ -27,6 +28,7 @@ namespace {
 
 constexpr unsigned kBranchesPerCheck = 256;
 
+// A TEST() of the learner. Registration, below, records it at startup.
 struct Registered {
   const char* name = "";
   Test* (*make)() = nullptr;
@@ -49,13 +51,14 @@ std::vector<Registered>& tests() {
 
 }  // namespace
 
+// Prints a line for each test, in the order of the indexes that run() takes.
 [[clang::export_name("print_names")]] void print_names() {
   for (const Registered& test : tests()) std::printf("\nhunt: %s", test.name);
 }
 
-// Runs the test with this index. With `announces`, leaders announce each commit
-// at once. With a seed other than 0, the nodes give random false answers: see
-// learn/hunts/trial.h.
+// Runs the test with this index. With `announces`, a leader tells its followers
+// of each commit at once. With a seed other than 0, the nodes give random false
+// answers, which shows whether the test can fail: see learn/hunts/trial.h.
 [[clang::export_name("run")]] void run(std::size_t number,
                                        bool announces,
                                        unsigned seed) {
@@ -118,7 +121,7 @@ void* __cxa_allocate_exception(std::size_t size) noexcept {
 }
 
 // Nothing can be caught here. Only the standard library's exceptions are known
-// to have a what().
+// to have a what(). Their mangled names begin with "St".
 void __cxa_throw(void* thrown, std::type_info* type, void (*)(void*)) {
   const std::string_view name = type->name();
   if (!name.starts_with("St")) {

@@ -19,6 +19,7 @@ class Kit(NamedTuple):
     core: str = "raft"  # the stage's folders with the code under test
 
 
+# The sources behind text_cluster.h, which the hunts of stages 7 and 8 share.
 _TEXT_CLUSTER = "learn/hunts/{calls,text_cluster}.cc tests/paper/{compactions,hand_driven}.cc"
 KITS = {
     "stage4_cluster_client": Kit(
@@ -30,11 +31,17 @@ KITS = {
     "stage8_membership": Kit("text_cluster.h", _TEXT_CLUSTER + " tests/paper/changing_cluster.cc"
                              " common/netstrings.cc"),
 }
+# The hunts that run in a browser, in the course's order. ladder.py loads them from hunts.bzl.
 _HUNTS = [ladder.get(step.name) for step in site.path() if step.kind == "hunt" and step.in_browser]
 
 
 def _exported(hunt: ladder.Hunt) -> dict[str, Any]:
-    """Returns a hunt's element of hunts.json."""
+    """Returns a hunt's element of hunts.json.
+
+    `start` is the file that a learner begins with. `right` has the correct cores besides the
+    course's own. With `settles`, the tests must also pass if leaders announce each commit at once.
+    `subject` is a verdict's word for the code under test, "core" or "store". A bug's `place` is
+    where its rule is stated, such as "§5.2"."""
     header = ladder.HERE / KITS[hunt.stage].header
     return {"id": hunt.exercise.id, "label": hunt.label, "title": hunt.title,
             "file": hunt.task.name, "start": hunt.start, "solution": hunt.solution,
@@ -53,5 +60,6 @@ def mutants(stage: str) -> list[str]:
 def write(out: pathlib.Path) -> None:
     (out / "hunts.json").write_text(
         json.dumps([_exported(one) for one in _HUNTS]), encoding="utf-8")
+    # EXHAUSTED has the phrases for a test that exceeds a limit, such as its CPU time.
     (out / "hunt/words.json").write_text(json.dumps({
         "sentences": sentences.SENTENCES, "exhausted": sentences.EXHAUSTED}), encoding="utf-8")

@@ -15,6 +15,8 @@ _VERDICT = """[...document.querySelectorAll(".part"), ...document.querySelectorA
 
 
 class Visitor:
+    """A learner's browser. `site` is the built site's directory; a hunt's label is its name."""
+
     def __init__(self, site: pathlib.Path, add_cleanup: Callable[..., None]) -> None:
         self.hunts = {one["label"]: one for one in json.loads((site / "write/hunts.json").read_bytes())}
         self.browser = headless.Browser()

@@ -1,6 +1,11 @@
 // Keeps the URL in step with the page: "?stage=6&scene=A split vote" while a scene (a scripted
-// demonstration) plays, and otherwise the moment of moment.js after "#". So a visitor can share
-// either, and the browser's Back button leaves a scene, not the page.
+// demonstration) plays, and otherwise a moment after "#": the actions that replay the cluster up to
+// one point in time. So a visitor can share either, and the browser's Back button leaves a scene,
+// not the page.
+//
+// The "picture" is the cluster's animation, and `view.at` is the time that it shows. call() sends a
+// request to the simulated cluster. rest() is a slower requestAnimationFrame(). `isLearners` says
+// that the nodes run a learner's function.
 import {end, go, view} from "./clock.js";
 import {$, button, rest} from "./dom.js";
 import {sleep} from "./launcher.js";
@@ -18,7 +23,8 @@ export const sceneInAddress = () => (new URLSearchParams(location.search).get("s
   .replace("A snapshot for a follower", "A follower falls far behind").replace(/^Figure 8:.*/, "Figure 8");
 
 /**
- * Puts a scene or a moment into the URL. The state "ours" tells this from a link that was opened.
+ * Puts a scene or a moment into the URL. The history state "ours" marks a URL that this page has
+ * written, as opposed to a link that was opened.
  * @type {(how: "pushState" | "replaceState", scene: string, moment?: string) => void}
  */
 function writeAddress(how, scene, moment = "") {
@@ -43,7 +49,7 @@ export async function openScene(title) {
 /** Replays the moment in the URL, and pauses the cluster there. */
 export async function openMoment() {
   const isOwn = history.state === "ours";
-  const begin = () => {
+  const begin = () => {  // Shows the welcome card, or else hides the box for cards.
     if (cluster.info.can.elect || isLearners) welcome();
     else $("scene").hidden = true;
   };
@@ -54,8 +60,9 @@ export async function openMoment() {
     return;
   }
   while (!recording.moments.length) await sleep(20);
-  go(end());
-  if (isLearners) {  // A friend is to break this cluster, so it runs on.
+  go(end());  // The picture jumps to the latest time.
+  // A replayed cluster stays paused until a request has `isStill: false`.
+  if (isLearners) {  // The link invites a friend to break this cluster, so it runs on.
     await call("PUT", "speed", {speed: 1, isStill: false});
     return begin();
   }
@@ -64,7 +71,7 @@ export async function openMoment() {
     button("Resume from here", () => call("PUT", "speed", {speed: 1, isStill: false}), "go"));
   const waitForResume = () => {
     if ($("scene").hidden || !text.isConnected) return;  // The card is closed or replaced.
-    if (view.heard.speed) begin(); else rest(waitForResume);
+    if (view.heard.speed) begin(); else rest(waitForResume);  // The speed is 0 while paused.
   };
   rest(waitForResume);
 }
@@ -77,8 +84,9 @@ async function updateAddress() {
   if (title && !(sceneInAddress() && title.startsWith(sceneInAddress()))) {
     writeAddress("pushState", title);
   } else if (!title) {
-    // The URL changes at each flagged event, and when the visitor pauses the picture. An untouched
-    // cluster needs no moment.
+    // The URL changes at each event with a flag on the timeline, such as an election, and when the
+    // visitor pauses the picture. `at.d` is when the picture shows the event. "acts" lists the
+    // actions on the cluster. The first is its creation, which alone needs no moment.
     const flagged = recording.notes.filter(({flag, at}) => flag && at.d <= view.at).pop();
     const now = `${flagged?.at.d} ${view.isLive || view.at}`;
     if (now !== momentKey && (await call("GET", "acts")).length > 1) {

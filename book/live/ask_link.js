@@ -1,17 +1,21 @@
 // Connects the live cluster with the quiz page, ask/. That page can answer questions about this
 // cluster's logs, and its links can carry a story for this cluster to play: see story.js.
-import {view} from "./clock.js";
-import {$, button, rest} from "./dom.js";
-import {call} from "./live_cluster.js";
+import {view} from "./clock.js";  // view.state is the cluster as the animation now shows it.
+import {$, button, rest as requestSlowFrame} from "./dom.js";
+import {call} from "./live_cluster.js";  // Takes a request of the console's HTTP API.
 import {unpack} from "./packed.js";
 import {isCutOff, leadershipOf, membersOf} from "./questions.js";
 import {cluster} from "./state.js";
+// card(title, text, ...buttons) fills the box #scene, and returns the element of its `text`.
 import {card, link} from "./welcome.js";
 
 /** Plays the story in the URL. Returns false if there is none. */
 export async function openStory(packed = location.hash.slice(1)) {
   const told = await unpack(packed).then(JSON.parse).catch(() => ({}));
+  // `told.begin` has each server's first log, and `told.story` has an element for each term.
   if (!told.story) return false;
+  // A new cluster in which no node starts an election, and a message has at most one entry, so that
+  // the story can stop a follower after any entry.
   const options = {nodes: told.begin.length, election_timeout_ms: "never", entries_max: 1, seed: 1};
   ({cluster: cluster.info} = await call("POST", "cluster", options));
   await call("POST", "story", told);
@@ -21,14 +25,15 @@ export async function openStory(packed = location.hash.slice(1)) {
   const updateCard = () => {
     const {term} = leadershipOf(view.state), now = told.story.findLast((one) => one.term <= term);
     text.textContent = now ? `Term ${now.term}: ${now.text}` : "Watch the logs.";
-    if (text.isConnected) rest(updateCard);
+    if (text.isConnected) requestSlowFrame(updateCard);
   };
   updateCard();
   return true;
 }
 
 // Returns the displayed logs in the URL format of ask/. All indexes that any node has compacted
-// into a snapshot become a single entry.
+// into a snapshot become a single entry, of term 1. A node's `first` and `last` are the range of
+// indexes in its log. For example, "S1:1,2,-S2:1,-without-S2" has two logs, and S2 is down.
 function logsInPicture() {
   const {state} = view, nodes = membersOf(state).members.map((id) => state.nodes[id]);
   const first = Math.max(...nodes.map((node) => node.first));

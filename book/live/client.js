@@ -1,6 +1,19 @@
 // The client of the cluster in the page. It behaves like the stage's own client. Its functions are
 // generators: at each yield, the cluster's virtual time advances. A result has the exit `status`
 // and the `output` that the real client would have.
+//
+// `servers` is the interface to the cluster:
+//   has                the stage's features, such as `sessions` and `members`
+//   state              the nodes' present state
+//   now()              the virtual time, in microseconds
+//   nextRequest()      returns a new id, for a client or a request
+//   ask()              sends a request to a node; returns false if the command can't be decoded
+//   answerTo(id)       the response to that request, once it has arrived
+//   waitFor(f, ms)     yields until f() is truthy, or for `ms` at most; returns f()
+//   tell(name, data)   publishes an event, which the page shows
+//
+// `program` is the text of a state machine that the visitor has written, or "" without one. The
+// command "run" sends it a line.
 import {program} from "./replicas.js";
 import {leadersOf, membersOf} from "./questions.js";
 
@@ -19,8 +32,10 @@ export function encode(words, id, has) {
   const options = words.filter((word) => word.startsWith("--"));
   const [what, key, ...rest] = words[0] === "run" ? ["put", "", words.slice(1).join(" ")]
     : words.filter((word) => !word.startsWith("--"));
+  // "as CLIENT SERIAL" names the session, and "for SECONDS" is a lease. Each client sends one
+  // command, so the serial is 1.
   const ttl = options.join().match(/--ttl-s=(\d+)/);
-  // The log has the new value before the one that is expected.
+  // For a cas, the log has the new value before the expected one, hence reverse().
   return encoder.encode([
     ...has.sessions ? ["as", `page${id}`, "1"] : [],
     ...ttl ? ["for", ttl[1]] : [], what, key, ...rest.reverse()]
@@ -58,6 +73,8 @@ function* answerOfProgram({index}, {answerTo, waitFor}) {
     : {status: EXIT.ok, output: JSON.stringify({value})};
 }
 
+// A read's response has a `value`, null for an absent key. A write's has the `index` of its entry,
+// and an ApplyStatus as `result`, which is 0 for success.
 function resultOf({value, index, result}) {
   if (value === null) return {status: EXIT.rejected, output: "no such key"};
   if (value !== undefined) return {status: EXIT.ok, output: JSON.stringify({value})};

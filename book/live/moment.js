@@ -1,15 +1,21 @@
 // Encodes a moment of the cluster's history as a link. The URL's fragment lists the actions on the
 // cluster, with their times. All randomness comes from one seed, so opening the link replays the
 // same history up to that moment, and pauses there.
+//
+// The "picture" is the page's animation, which may show the past. It shows the state view.state, at
+// realAt() ms after the first event. On the cluster's own clock, in ms, that event was at
+// recording.origin, and the latest poll at view.heard.now.
 import {realAt, view} from "./clock.js";
+// call() sends a request to the cluster's API. `isLearners`: the cluster runs a learner's function.
 import {call, isLearners, checksumOf} from "./live_cluster.js";
-import {pack, unpack} from "./packed.js";
+import {pack, unpack} from "./packed.js";  // Convert a text to and from a compact form for a URL.
 import {recording} from "./recording.js";
 
 const US_MAX = 30 * 60e6;  // 30 minutes, which take some seconds to replay.
 
 // A learner's function must be compiled before its moment can be replayed, so such a link also has
-// a still picture. This replacer for JSON.stringify() keeps only the state that the picture needs.
+// a still picture. This replacer for JSON.stringify() keeps only the state that the picture needs:
+// it drops four fields that hold past messages and elections, and shortens logs and commands.
 const onlyDrawnState = (key, value) => /^(asked|candidates|incoming|leader)$/.test(key) ? undefined
   : key === "log" ? value.slice(-9) : key === "command" ? value?.slice(0, 40)
     : value;
@@ -20,6 +26,7 @@ export async function momentInPicture() {
   const now = Math.round(1000 * Math.min(realAt() + recording.origin, view.heard.now || Infinity));
   const picture =
     isLearners ? JSON.stringify({t: realAt(), state: view.state}, onlyDrawnState) : "null";
+  // An action is [time in microseconds, API path, body]. The path "cluster" starts a new cluster.
   const all = (await call("GET", "acts")).filter(([time]) => time <= now);
   const acts = all.slice(all.map(([, path]) => path).lastIndexOf("cluster"));
   const [[began]] = acts, until = now - began;
@@ -38,6 +45,6 @@ export async function playMoment(text) {
   } catch {
     // The link is truncated or malformed.
   }
-  await call("POST", "cluster");
+  await call("POST", "cluster");  // Starts a new cluster instead.
   return false;
 }

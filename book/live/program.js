@@ -1,6 +1,9 @@
 // The card "Run your code": an editor for the visitor's JavaScript program, which three nodes
 // replicate, a field for commands, and the replicas' answers. The URL holds the program, so it can
 // be shared.
+//
+// `recording.last` is the cluster's latest state, and `view.state` the displayed one, which lags
+// behind. The CSS class "go" highlights a button.
 import {runClient} from "./actions.js";
 import {view} from "./clock.js";
 import {setProgram} from "./replicas.js";
@@ -22,7 +25,9 @@ function answer(line) {
 
 const COMMANDS = ["book 7 ada", "book 7 bob"];  // The second shows that the seat stays booked.
 
-// Returns the latest answer of each running replica, by descending log index.
+// Returns the latest answer of each running replica, by descending log index. An answer has
+// the command's `line`, its result `value` or `error`, the program's variables as `state`, and the
+// number of earlier commands that were `replayed` because the program was edited.
 const answersIn = ({nodes}) => Object.values(nodes).flatMap(({process, answer}) =>
   process === "running" && answer || []).sort((a, b) => b.index - a.index);
 
@@ -85,13 +90,13 @@ export async function openProgram() {
     asked = answersIn(recording.last)[0]?.index || 0;
     // It fails if a new cluster begins meanwhile.
     const {status, output} = await runClient(["run", line.value]).catch(() => ({}));
-    // These exit statuses mean that no replica has answered: see EXIT in client.js.
+    // Exit status 3 (unavailable) or 4 (outcome unknown) means that no replica has answered.
     if (status > 2) problem = `No result: ${output || "no node has responded"}.`;
     if (line.value === COMMANDS[0]) [, line.value] = COMMANDS;
   });
   const show = () => {
     leaveScene();
-    const {text, choice} = card("Your program, on three machines", "");
+    const {text, choice} = card("Your program, on three machines", "");  // `choice` is for buttons.
     text.before(tag("p", "Each machine calls answer(line) with every command. Edit the code, or " +
       "kill a machine: nothing is lost."), editor, form);
     let shown = "";
@@ -104,7 +109,7 @@ export async function openProgram() {
         text.textContent = said;
         choice.replaceChildren(...more);
       }
-      if (text.isConnected) rest(updateCard);
+      if (text.isConnected) rest(updateCard);  // Calls it again in about 200 ms.
     };
     updateCard();
   };

@@ -11,6 +11,8 @@ const CLOCK_SKEW_MS = 34e9;  // About 13 months, so that the nodes' dates and ti
 /** The text of the visitor's program; empty if there is none. */
 export let program = "";
 
+// By node id: its Worker (`thread`), the program `text` in that, the commands that it has
+// `applied`, and a promise for the end of its `latest` command. A `line` is a command's text.
 const replicas = {};
 /** @type {Map<number, {text: string, outcome?: {error?: string}}>} */
 const entries = new Map();  // By index.
@@ -19,7 +21,8 @@ const entries = new Map();  // By index.
 export const setProgram = (text) => { program = text; };
 
 // Runs in a replica's thread, so it can use nothing else of this file. `load` runs the
-// visitor's text, and returns a function that evaluates a name there.
+// visitor's text, and returns a function that evaluates a name there. `names` are the text's
+// top-level variables, which are shown as the replica's state.
 function serve(load, names, clockOffset) {
   const thread = /** @type {any} */ (globalThis);
   thread.Date = class extends Date {

@@ -11,6 +11,11 @@ const termsOf = ({log}) => log.map(({term}) => term).join();
  * A generator that yields how many ms it wants to wait. `begin` has each log at the start, as a
  * list of terms, and `down` the ids of servers that take no part. For each term, `story` has the
  * leader, and all logs at the term's end.
+ *
+ * The second argument controls the cluster. write(id) sends a client's put to that node.
+ * holdDisk(id) stalls its disk, so that its next crash loses all later entries. act(id, "log", ...)
+ * forges messages to it: an AppendEntries from `leader` with entries of these `terms`, or a
+ * RequestVote from the candidate `vote` in `term`. Any other node will do as their sender.
  * @type {(told: {begin: number[][], down: number[], story: any[]}, cluster: any) => any}
  */
 export function* play({begin, down, story}, {state, act, holdDisk, write}) {
@@ -28,6 +33,7 @@ export function* play({begin, down, story}, {state, act, holdDisk, write}) {
       const mustRestart = isRunning && (id === leader || role === "leader");
       if (mustRestart) act(id, "kill", {});
       if (mustRestart || !isRunning) {
+        // Only the next leader gets an election timeout, as MIN:MAX.
         act(id, "restart", {election_timeout_ms: id === leader ? "300:300" : "never"});
       }
     }
@@ -39,6 +45,8 @@ export function* play({begin, down, story}, {state, act, holdDisk, write}) {
     if (!logs) return;  // A term without logs shows only its election.
 
     const newEntryCounts = logs.map((log) => log.filter((one) => one === term).length);
+    // The leader appends `entries` entries, the first of which is its no-op, but keeps only
+    // `stored` of them: it sends the others, and crashes before its disk has them.
     const entries = Math.max(1, ...newEntryCounts), stored = newEntryCounts[leader - 1];
     while (state.nodes[leader].term < term) yield POLL_MS;
     if (!stored) holdDisk(leader);

@@ -1,7 +1,7 @@
 // A learner's function may never return. So a cluster that contains one runs in a Web Worker
 // (worker.js), which the page terminates after a time limit. This file forwards the calls of
 // live_cluster.js to that worker.
-const TIME_LIMIT_MS = 10000;  // For one poll for events, which only computes.
+const TIME_LIMIT_MS = 10000;  // A poll for events that takes longer counts as an endless loop.
 
 let worker = /** @type {Worker | null} */ (null), requests = 0;
 let failure = /** @type {Error | null} */ (null);  // Why the thread has ended.
@@ -20,6 +20,7 @@ function end(error) {
 function begin(program) {
   worker = new Worker(`worker.js${location.search}${location.hash}`, {type: "module"});
   worker.postMessage({program});
+  // The page shows an error's `advice` to the visitor.
   worker.onerror = ({message = "its thread could not be loaded"}) => end(Object.assign(
     new Error(message), {advice: `The page has failed: ${message}. Reload it.`}));
   worker.onmessage = ({data: {id, result, error}}) => {
@@ -30,7 +31,10 @@ function begin(program) {
   };
 }
 
-/** Runs call(...request) of live_cluster.js in the worker, and returns its result. */
+/**
+ * Runs call(...request) of live_cluster.js in the worker, and returns its result. `program` is the
+ * cluster's compiled WebAssembly, and `request` is like one of HTTP: a method, a path and a body.
+ */
 export async function ask(program, ...request) {
   const isPoll = request[1].startsWith("events");
   if (isPoll) await new Promise(requestAnimationFrame);  // A hidden tab waits here.

@@ -3,6 +3,8 @@ import {call} from "./live_cluster.js";
 
 globalThis.requestAnimationFrame = undefined;  // thread.js already waits for the page's frames.
 
+// The first message has the compiled `program`, which live_cluster.js takes from globalThis. Each
+// later one has a request for the console's API, which call() handles.
 globalThis.onmessage = async ({data: {program, id, request}}) => {
   if (program) Object.assign(globalThis, {program});
   const [method, path, body] = request || [];

@@ -42,10 +42,10 @@ for (const path of Object.keys(read(".package-lock.json").packages)) {
   licences.push(`${name} ${version}`, text(`${modules}/${name}/LICENSE`));
 }
 writeFileSync(`${out}/licences.txt`, licences.join("\n\n"));
-const early = Object.values(imports).map(
+const preloads = Object.values(imports).map(
   (name) => `<link rel="modulepreload" href="${name}">`).join("\n");
 const page = text(`${out}/index.html`).replace("IMPORTS</script>",
-  `${JSON.stringify({imports})}</script>\n${early}`);
+  `${JSON.stringify({imports})}</script>\n${preloads}`);
 writeFileSync(`${out}/index.html`, page);
 writeFileSync(`${out}/hunt.html`, page.replace("write.js", "hunt.js"));
 
@@ -66,6 +66,8 @@ function folder(path) {
 }
 
 const stages = readdirSync(out).filter((name) => existsSync(`${work}/${name}/course`));
+// The compiler's virtual file system: all headers that a learner's code may include. compileGiven()
+// precompiles given.h, which includes the common ones.
 const given = {
   "given.h": text("book/write/given.h"),
   learn: {web: folder("learn/web")},
@@ -79,13 +81,14 @@ const given = {
 };
 write("system/headers", JSON.stringify(given));
 write("system/given", await compileGiven(tools, given));
-for (const name of LIBRARY) {
+for (const name of LIBRARY) {  // the C and C++ runtime libraries
   write(`system/${name}`, readFileSync(execFileSync(`${llvm}/bin/clang`,
     ["--target=wasm32-wasi", `-print-file-name=${name}`], {encoding: "utf8"}).trim()));
 }
 
-// Links a live cluster for each known mistake that has a scene, so that watching it needs no
-// compiler.
+// An exercise's `answers` are stored solutions, wrong and right. A mistake's `scene` shows its
+// effect. This links a live cluster for each such mistake, so that watching it needs no compiler.
+// link() loads the prebuilt objects with part().
 const part = async (name) => gunzipSync(readFileSync(`${out}/${name}.bin`));
 for (const exercise of JSON.parse(text(`${out}/exercises.json`))) {
   for (const [i, {text: answer, scene}] of exercise.answers.entries()) {

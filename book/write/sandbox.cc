@@ -1,6 +1,10 @@
 // Implements tests/kernel/sandbox.h for a web page, together with trial.js.
 // Each test has its own WebAssembly instance, so a crash or a missing system
 // call simply ends the test.
+//
+// The tests of a socket exercise run the learner's function against a simulated
+// kernel, the "model". A "trial" is one such run. OF_PAGE declares a function
+// that trial.js implements.
 #include "tests/kernel/sandbox.h"
 
 #include <cerrno>
@@ -11,7 +15,8 @@
 
 #include "book/write/suite.h"
 
-// A JavaScript exception unwinds WebAssembly's frames, in place of longjmp().
+// The first calls act(what), and the second returns from that call at once. A
+// JavaScript exception unwinds WebAssembly's frames, in place of longjmp().
 extern "C" OF_PAGE("attempt") void attempt_in_page(void (*act)(void*),
                                                    void* what);
 extern "C" OF_PAGE("abandon") [[noreturn]] void abandon_in_page();
@@ -19,11 +24,13 @@ extern "C" OF_PAGE("abandon") [[noreturn]] void abandon_in_page();
 // lacks.
 extern "C" OF_PAGE("lack")
     [[noreturn]] void lack(const char* text, std::size_t size);
+// Discards the output so far, and tells the page that the test makes progress.
 extern "C" OF_PAGE("begin_trial") void begin_trial();
 
 // Not null if the learner has a thread_local variable: see linux/two_threads.h.
 extern "C" [[gnu::weak]] char __start_per_thread[];
 
+// A web page has no environment variables.
 extern "C" char* getenv(const char*) {
   return nullptr;
 }
@@ -54,6 +61,7 @@ void renew_time_limit() {
   begin_trial();
 }
 
+// Returns memory that all sandboxes share. Here, any memory is shared.
 void* share(std::size_t bytes) {
   return std::calloc(bytes, 1);
 }
@@ -88,6 +96,7 @@ void abandon() {
   abandon_in_page();
 }
 
+// A web page has no signals, so nothing can ignore, handle or block SIGPIPE.
 bool survives_sigpipe() {
   return false;
 }

@@ -23,12 +23,15 @@ NOTES = ["A `Deadline` is a point in time, and `Clock::now()` is the present. A 
 
 def calls(root: pathlib.Path) -> dict[str, list[str]]:
     """Returns the system calls that the simulated kernel has, and those that it lacks."""
+    # The simulated kernel replaces the call NAME with __wrap_NAME, through the linker's --wrap.
     simulated = {name for file in root.glob("tests/kernel/calls_of_*.cc")
                  for name in re.findall(r"__wrap_(\w+)", file.read_text(encoding="utf-8"))}
     linux = {*re.findall(r"#define __NR_(\w+)", SYSTEM_CALLS.read_text(encoding="utf-8")),
              *MORE_CALLS}
+    # exit() needs no simulation, because WebAssembly's C library has it.
     return {"simulated": sorted(simulated), "missing": sorted(linux - simulated - {"exit"})}
 
 
 def shown(course: Course) -> dict[str, Any]:
+    """Returns the further fields of a socket exercise in exercises.json."""
     return {"calls": calls(course.root), "notes": NOTES}

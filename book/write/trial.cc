@@ -1,6 +1,7 @@
 // The parts of a page's test program besides the suites: the simulator's entry
-// point, a minimal runtime for its exceptions, and the trace of the Raft nodes'
-// calls (the "tape"), which goes to trial.js instead of a file.
+// point, a minimal runtime for its exceptions, and the trace (the "tape"),
+// which goes to trial.js instead of a file. The trace records calls into a
+// RaftNode's methods: each tick, received message and taken Output is a "call".
 #include <cstdio>
 #include <cstdlib>
 #include <typeinfo>
@@ -11,6 +12,7 @@
 // Returns after how many calls the trace ends: 0 for never, below 0 for no
 // trace. The tracing code reads its settings from the environment, and opens a
 // file, so getenv() and fopen() are replaced. trial.js reads descriptor 9.
+// OF_PAGE marks a function that trial.js implements.
 extern "C" OF_PAGE("tape") int calls_max();
 extern "C" char* getenv(const char* name) {
   static std::string text;
@@ -22,6 +24,8 @@ namespace std {
 inline FILE* open_tape() {
   return fdopen(9, "w");
 }
+// The tracing code also installs a handler for SIGABRT. WebAssembly has no
+// signals, so this and the macro below only let that line compile.
 inline void signal(int, void (*)(int)) {}
 }  // namespace std
 #define SIGABRT 0
@@ -45,6 +49,7 @@ extern "C" __attribute__((export_name("room"))) char* room(std::size_t size) {
 extern "C" __attribute__((export_name("sim"))) void run_seed(
     std::uint32_t seed) {
   raft::SimOptions options{.seed = current_seed = seed};
+  // The simulator's option --only turns all other faults off.
   if (!faults.empty()) set_option(options, "--only", faults);
   raft::Sim(options).run();
 }

@@ -1,5 +1,11 @@
 // Answers each type of question: see ask.h. A story is a sequence of terms that
 // demonstrates an answer, and the core is the stage's own RaftNode.
+//
+// A log (Terms) is the list of its entries' terms. A Question's `leads` maps
+// each current leader to its term, and `after` is a server that is assumed to
+// lead first. narrate() returns a "Yes." with a story put into words.
+// history_of() searches for a past that leads to the question's logs, and in
+// which a server has applied the question's entry, if it names one.
 #include "learn/ask/ask.h"
 
 #include <algorithm>
@@ -36,7 +42,9 @@ Answer about_server(const Question& question, NodeId id) {
 
 // Returns a story for each log with which a server can come to lead: in the
 // next term, or after other leaders have replaced the entries that cost it
-// votes. `applied` is as in SearchOptions.
+// votes. The search also tracks whether the entry at the index `applied` has
+// been applied: 0 tracks no entry, and kAnyEntry all. Search::play() explores
+// one more term, and appends the states in which that term can end.
 std::vector<Story> future_leaders(const Question& question,
                                   const ProgressListener& listener,
                                   Index applied = 0) {
@@ -53,6 +61,7 @@ std::vector<Story> future_leaders(const Question& question,
     if (term > first) search.play({.term = term - 1}, kStatesMax);
     is_complete = search.size() < kStatesMax && !search.has_given_up();
     Search last = search;
+    // With `is_last`, only the logs with which a server can win are explored.
     last.play({.term = term, .is_last = true});
     for (std::size_t state = search.size(); state < last.size(); ++state) {
       const StoryStep step = last.step(state);
@@ -72,6 +81,7 @@ std::string why_always(const Question& question, bool is_there) {
   if (holders.size() == logs.size())
     return "All servers have it, and no leader deletes it (§5.3).";
   const bool is_majority = AskedCore(logs.size()).wins(holders.size());
+  // have() returns "S1 has it", or "S1 and S2 have it".
   return (is_there ? "" : "Only ") + have(holders, "it") +
          (is_majority ? ", a majority" : "") +
          ". No candidate wins an election " + (is_there ? "without" : "with") +
@@ -88,6 +98,8 @@ Answer about_entry(const Question& question,
                               .asks = Asks::kWrong};
   static const bool is_core_safe = answer_to(probe).story.empty();
   const Asks asks = question.asks;
+  // "Can it still be committed?" needs a future leader that has the entry. The
+  // other questions look for one that lacks it.
   const bool needs_it = asks == Asks::kCommittable;
   const bool is_past = asks == Asks::kApplied || asks == Asks::kAcknowledged;
   const auto found = std::ranges::find_if(leaders, [&](const Story& story) {
@@ -132,6 +144,8 @@ Answer disappears(const Question& question) {
                    "their leader's log (§5.3).")};
 }
 
+// Answers for each entry that the question matches. kWhatIf asks which entries
+// disappear if the question's server leads.
 Answer about_entries(const Question& question,
                      const ProgressListener& listener) {
   const bool is_what_if = question.asks == Asks::kWhatIf;
@@ -226,7 +240,8 @@ Answer commit_index(Question question, const ProgressListener& listener) {
   return answer;
 }
 
-// Searches for a future leader that lacks an applied entry.
+// Answers kWrong, "What can go wrong?": searches for a future leader that lacks
+// an applied entry.
 Answer what_goes_wrong(const Question& question,
                        const ProgressListener& listener) {
   for (const Story& story : future_leaders(question, listener, kAnyEntry)) {
@@ -284,6 +299,7 @@ Answer answer_to(const Question& question, const ProgressListener& listener) {
   if (!is_about_servers(question.asks)) asked.down.clear();
   Answer answer = answer_of_core(asked, listener);
   answer.asked = question;
+  // The questions about entries before kCommitsNow concern the past or future.
   if (question.asks < Asks::kCommitsNow && is_about_entries(question.asks) &&
       !question.down.empty())
     answer.why += (answer.why.empty() ? "" : " ") +

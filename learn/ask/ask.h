@@ -30,11 +30,13 @@ struct Answer {
   Logs begin = {};  // the logs at the start of the story
   Story story = {};
 
+  // The second text is the "yes" about an entry in "What if S3 leads?".
   bool is_yes() const { return answer == "Yes." || answer == "It disappears."; }
   std::string line() const;  // one line, for a part of another answer
   std::string text() const;  // the whole answer, for a terminal
 };
 
+// Both call `listener` with progress messages during a long search.
 Answer answer_to(const std::string& question,
                  const ProgressListener& listener = {});
 Answer answer_to(const Question& question,

@@ -11,6 +11,10 @@
 
 namespace raft::ask_history_test {
 
+// A log is a list of Terms, one for each entry, and Logs has a log for each
+// server. A Search collects the states that logs can reach: its play() explores
+// one more term, and step(i) returns state i with that term's leader.
+
 using Entries = std::set<std::pair<Index, Term>>;
 
 constexpr std::size_t kServers = 3;
@@ -29,6 +33,7 @@ void play(std::vector<std::size_t> entries, std::map<Logs, Entries>& all) {
     for (; entries.back() <= most; ++entries.back()) play(entries, all);
     return;
   }
+  // It begins with empty logs, and tracks for all entries if they are applied.
   Search search(Logs(kServers), {.applied = kAnyEntry});
   for (Term term = 1; term <= entries.size(); ++term) {
     const std::size_t count = entries[term - 1];
@@ -71,6 +76,7 @@ Terms log_of_number(std::size_t number) {
 TEST(short_cuts_miss_no_history) {
   constexpr std::size_t kLogs = 12;  // the values of log_of_number(): 2 * 3 * 2
   for (std::size_t number = 1; number < kLogs * kLogs * kLogs; ++number) {
+    // kArise asks: can these logs arise?
     Question question{.logs = {log_of_number(number % kLogs),
                                log_of_number(number / kLogs % kLogs),
                                log_of_number(number / kLogs / kLogs)},
@@ -81,6 +87,7 @@ TEST(short_cuts_miss_no_history) {
     CPPUNIT_ASSERT_EQUAL(can_arise, answer_to(question).answer == "Yes.");
     if (!can_arise) continue;
     for (const auto& [index, term] : question.entries()) {
+      // Now it also asks whether a server may have applied this entry.
       question.entry = {index, term};
       CPPUNIT_ASSERT_EQUAL(found->second.contains({index, term}),
                            history_of(question).is_yes());
@@ -93,12 +100,15 @@ TEST(a_few_leaders_decide_what_becomes_of_an_entry) {
     Search search(logs);
     for (const Term term : {kTerms + 1, kTerms + 2, kTerms + 3})
       search.play({.term = term});
+    // Of the last term, only the possible logs of its leader matter.
     search.play({.term = kTerms + 4, .is_last = true});
-    std::set<Terms> leaders;
+    std::set<Terms> leaders;  // the logs of all possible later leaders
     for (std::size_t i = 1; i < search.size(); ++i) {
       const StoryStep step = search.step(i);
       leaders.insert(step.logs[step.leader - 1]);
     }
+    // An entry can be lost if such a leader lacks it, and can still be
+    // committed if one has it.
     for (const Asks asks : {Asks::kLost, Asks::kCommittable}) {
       const Question question{.logs = logs, .asks = asks};
       std::vector<EntryId> entries = question.entries();

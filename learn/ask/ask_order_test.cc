@@ -1,5 +1,6 @@
-// The search explores one term at a time. Events in random order reach no state
-// that it misses.
+// Search (search.h) lists all logs that a cluster can reach from given logs,
+// but it explores only one term at a time. This tests that events in random
+// order reach no logs that it misses. A log is the list of its entries' terms.
 #include <random>
 #include <set>
 #include <vector>
@@ -10,12 +11,15 @@
 
 namespace raft::ask_order_test {
 
+// The number of new terms with a leader that the comparison covers.
 constexpr Term kLeadersMax = 2;
 
 // Messages come in any order, late, twice or never, while servers stand for
-// election, crash and restart, also while they write.
+// election, crash and restart, also while they write. The base class,
+// Elections, is a cluster in which nothing happens unless the test says so.
 class RandomCluster : public Elections {
  public:
+  // With a `message_bytes_max` of 0, an AppendEntries has at most one entry.
   RandomCluster(const Logs& logs, Term term, unsigned seed)
       : Elections({.term = term, .logs = logs, .message_bytes_max = 0}),
         random_(seed) {}
@@ -23,11 +27,13 @@ class RandomCluster : public Elections {
   void step() {
     const NodeId id = 1 + random_below(size());
     const std::size_t roll = random_below(60);
+    // A server is "held" while its disk finishes no write.
     const bool can_stand = role(id) != Role::kLeader && !is_held(id);
     if (roll < 2 && can_stand) return campaign(id);
     if (roll == 2) return restart(id);
     if (roll < 5) return is_held(id) ? release_disk(id) : hold_disk(id);
     for (NodeId other = 1; other <= size(); ++other) {
+      // If a message waits on this link, usually move it into late_.
       if (has(id, other) && random_below(3) > 0)
         late_.push_back(take(id, other));
     }
@@ -48,7 +54,7 @@ class RandomCluster : public Elections {
   std::size_t random_below(std::size_t count) { return random_() % count; }
 
   std::mt19937 random_;
-  std::vector<Envelope> late_;
+  std::vector<Envelope> late_;  // delayed messages, to deliver in any order
 };
 
 // Returns each sorted set of logs that the search reaches after the term
@@ -79,6 +85,7 @@ Logs renumbered(Logs logs, Term last, const std::set<Term>& led) {
   return logs;
 }
 
+// `last` is the term in which all servers start.
 void run_at_random(const Logs& logs, Term last, unsigned runs) {
   const std::set<Logs> found = found_by_search(logs, last);
   for (unsigned seed = 1; seed <= runs; ++seed) {
@@ -95,8 +102,8 @@ void run_at_random(const Logs& logs, Term last, unsigned runs) {
 }
 
 TEST(no_order_of_events_leads_elsewhere) {
-  run_at_random({{1, 2}, {1, 1}, {1}}, 2, 150);
-  run_at_random({{1, 2}, {1, 2}, {1}, {1}, {1, 3}}, 3, 50);
+  run_at_random({{1, 2}, {1, 1}, {1}}, /*last=*/2, /*runs=*/150);
+  run_at_random({{1, 2}, {1, 2}, {1}, {1}, {1, 3}}, /*last=*/3, /*runs=*/50);
 }
 
 }  // namespace raft::ask_order_test

@@ -1,4 +1,10 @@
 // The quiz: its questions stay the same, can be answered, and can't be guessed.
+//
+// quiz(level, seed, edition) generates a question. A level is a type of
+// question, and an edition is a version of the generator. Seeds up to kOldSeeds
+// always belong to the first edition, which has only kOldLevels levels. In a
+// Quiz, `right` has the correct choices, `answer.asked` is the question as
+// data, and `answer.parts` has an answer for each server or entry.
 #include <algorithm>
 #include <map>
 #include <sstream>
@@ -16,6 +22,8 @@ namespace raft::ask_quiz_test {
 constexpr unsigned kArise = 5, kSafe = 6, kMembers = 10, kPartitions = 12,
                    kCommitIndex = 13;
 
+// Returns the correct choices of the levels 1 to `levels`, each level ended by
+// "|". A choice such as "2/3" is entry 2 of term 3.
 std::string right_answers(unsigned levels, unsigned seed, unsigned edition) {
   std::string all;
   for (unsigned level = 1; level <= levels; ++level) {
@@ -29,6 +37,9 @@ std::string right_answers(unsigned levels, unsigned seed, unsigned edition) {
 }
 
 TEST(a_terminal_quiz_asks_again_after_a_typo_and_counts_the_right_answers) {
+  // hold_quiz() asks the levels 1, 4, 6, 11 and 8, and returns false if the
+  // input ends early. The first four get right answers, and the last a wrong
+  // one.
   const unsigned seed = kOldSeeds + 1;
   std::string typed = "\nS9\n";
   for (const unsigned level : {1U, 4U, 6U, 11U}) {
@@ -65,6 +76,8 @@ TEST(a_seed_asks_the_same_forever) {
       right_answers(kLevels, kOldSeeds + 42, 3));
 }
 
+// A sheet is a printed exam. Those from kFirstSheet on have the third edition.
+// Both of these sheets begin with the same seed.
 TEST(a_sheet_has_the_edition_of_its_number) {
   for (const auto& [sheet, edition] :
        {std::pair(1'000'001U, 2U), {kFirstSheet, 3U}}) {
@@ -76,7 +89,7 @@ TEST(a_sheet_has_the_edition_of_its_number) {
 }
 
 // A randomly chosen old leader often can't have won its term, and the quiz must
-// avoid such questions.
+// avoid such questions. Each current leader, in `leads`, is a choice.
 TEST(a_question_on_partitions_can_arise_and_has_choices) {
   for (unsigned seed = 1; seed <= 40; ++seed) {
     const Quiz asked =
@@ -125,8 +138,9 @@ TEST(a_wrong_commit_index_is_told_which_entries_make_it_wrong) {
   CPPUNIT_ASSERT_EQUAL(std::string("4: No. 5: No. "), mistakes_of("5"));
 }
 
-// Returns the rules of thumb that answer the quiz correctly. This list is
-// independent of rules_of_thumb().
+// Returns the rules of thumb that answer the quiz correctly. "what 3 have"
+// chooses the entries that at least 3 logs hold. This list is independent of
+// the rules_of_thumb() that the generator itself avoids.
 std::vector<std::string> winners_of(const Quiz& asked) {
   const Logs& logs = asked.answer.asked.logs;
   std::vector<std::string> winners;

@@ -1,4 +1,8 @@
 // Questions of exams, lectures and forums, and their answers.
+//
+// A question begins with the servers' logs, as the terms of their entries: in
+// "S1: 1 1 4", entry 3 of server S1 has term 4. The figures and the sections at
+// the ends of tests' names are those of the Raft paper.
 #include "learn/ask/ask.h"
 
 #include <iterator>
@@ -77,7 +81,8 @@ TEST(logs_arise_or_not_5_2_5_3) {
          "S1: 1  S2: 4 5  S3: 4 4  S4: 3 3  S5: 1  Can these logs arise?");
   expect("No.", "S1: 1 1 1 3 2 4. Could this log occur?");
   expect("Yes.", "S1: 1 1 2 5 5 9. Could this log occur?");
-  // The story replicates as little as possible.
+  // The story is the history that produces the logs, term by term. In each
+  // term, it replicates as little as possible.
   const Answer answer = answer_to("S1: 1  S2: 2  S3: 2  Can these logs arise?");
   CPPUNIT_ASSERT(answer.story.at(0).logs == Logs({{1}, {}, {}}));
 }
@@ -140,8 +145,9 @@ TEST(a_server_that_is_down_may_come_back) {
          logs + "Can entry 2 be lost?");
   CPPUNIT_ASSERT(answer_to(logs + "Can these logs arise?").answer == "Yes.");
   const Answer answer = answer_to(logs + "Can S3 win?");
+  // `parts` has an answer for each server that the question is about.
   CPPUNIT_ASSERT_EQUAL(std::string("S3 is down."), answer.parts[0].why);
-  // S1 is not reached, and keeps its entry.
+  // S1 is not reached, so the list of entries that disappear is empty.
   const std::string up = "S1: 1 2  S2: 1  S3: 1  S1 is down. ";
   CPPUNIT_ASSERT(answer_to(up + "What if S3 leads?").entries.empty());
 }
@@ -347,8 +353,10 @@ TEST(logs_are_read_as_people_write_them) {
   }
 }
 
-// This includes each allowed condition. An added word may change the meaning,
-// so it must cause an error.
+// Tries each type of question (kWrong is the last), after each condition that
+// it allows: a membership change, a partition ("cut"), a current leader, or an
+// earlier one ("after"). An added word, here the meaningless "frobs", may
+// change the meaning, so it must cause an error.
 TEST(every_standard_wording_is_parsed_and_an_extra_word_is_rejected) {
   const Logs logs = {{1, 1, 2, 2}, {1, 1, 2}, {1, 3}};
   for (int asks = 0; asks <= static_cast<int>(Asks::kWrong); ++asks) {
@@ -360,6 +368,7 @@ TEST(every_standard_wording_is_parsed_and_an_extra_word_is_rejected) {
       if (said == "after") asked.after = 3;
       if (said == "leads" || asked.asks == Asks::kCommitsNow)
         asked.leads = {{1, 4}};
+      // {index, term}, where 0 matches any.
       for (const EntryId entry : {EntryId{}, {2, 1}, {0, 2}}) {
         if (is_about_entries(asked.asks)) asked.entry = entry;
         if (entry.index > 0 && asked.asks == Asks::kLead) asked.server = 2;

@@ -33,6 +33,7 @@ Messages give(RaftNode& server, const Messages& given, bool is_stored = true) {
     if (output.empty()) return sent;
     std::ranges::move(output.messages, std::back_inserter(sent));
     if (!output.write || !is_stored) continue;
+    // These messages may be sent only once the write is durable.
     std::ranges::move(output.write->messages, std::back_inserter(sent));
     server.written();
   }
@@ -79,12 +80,14 @@ RaftNode elected(std::size_t servers,
       servers, kFirst, {log.begin(), std::ranges::find(log, term)}, term - 1);
   campaign(server);
   const RaftLog& written = server.log();
-  sent = give(
-      server, answers(servers, term, servers), written.last_index() < stored);
+  // On winning, the leader appends a no-op entry, at last_index() + 1.
+  sent = give(server,
+              answers(servers, term, /*votes=*/servers),
+              /*is_stored=*/written.last_index() < stored);
   CHECK(server.role() == Role::kLeader);
   while (written.last_index() < log.size()) {
     server.propose("x");
-    give(server, {}, written.last_index() <= stored);
+    give(server, {}, /*is_stored=*/written.last_index() <= stored);
   }
   return server;
 }
@@ -103,9 +106,9 @@ bool AskedCore::votes(const Terms& voter, const Terms& candidate) const {
 }
 
 bool AskedCore::wins(std::size_t votes) const {
-  RaftNode server = start(servers_, kFirst, {}, 0);
+  RaftNode server = start(servers_, kFirst, /*log=*/{}, /*term=*/0);
   campaign(server);
-  give(server, answers(servers_, 1, votes));
+  give(server, answers(servers_, /*term=*/1, votes));
   return server.role() == Role::kLeader;
 }
 
@@ -139,7 +142,7 @@ Index AskedCore::committed(const Terms& leader,
                                      .success = true,
                                      .match_index = match,
                                      .match_term = leader[match - 1]};
-    give(leads, {{id, kFirst, result}}, stored == leader.size());
+    give(leads, {{id, kFirst, result}}, /*is_stored=*/stored == leader.size());
   }
   return leads.commit_index();
 }

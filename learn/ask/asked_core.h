@@ -47,6 +47,7 @@ struct FollowerState {
 
 class AskedCore {
  public:
+  // `servers` is the size of the cluster.
   explicit AskedCore(std::size_t servers) : servers_(servers) {}
 
   // True if a server with the log `voter`, which has not voted in this term,

@@ -1,6 +1,10 @@
 // Generates the quiz questions of earlier editions. Old links depend on the
 // exact sequence of random numbers here: see earlier_editions.h. A rule of
 // thumb is a way to guess an answer without understanding Raft.
+//
+// A level is a Kind of question. `drawn` is a question drawn at random, and
+// `is_old` selects the first edition. Logs have a trick if some server can lead
+// without an entry that a majority has, as in Fig. 8 (c).
 #include "learn/ask/earlier_editions.h"
 
 #include <algorithm>
@@ -31,6 +35,7 @@ Choices best_logs(const Question& drawn, bool by_length) {
 std::vector<Choices> guesses(const Question& drawn, bool is_old) {
   const Logs& logs = drawn.logs;
   const bool is_index = drawn.asks == Asks::kCommitIndex;
+  // Whether the choices to return are the entries that disappear, or that stay.
   const bool is_lost = drawn.asks == Asks::kWhatIf && !is_old;
   std::vector<Choices> all;
   // The number of servers that must have an entry. 0 stands for the best log.
@@ -58,7 +63,8 @@ Question random_earlier_question(const Kind& kind,
                                  std::mt19937& random) {
   Question drawn{.logs = random_logs(kind, has_trick && !is_old, random),
                  .asks = kind.asks};
-  // In the second edition, sometimes too few servers are up.
+  // In the second edition, sometimes too few servers are up for a plain
+  // election: one of chapter 6, which has no membership change.
   const bool is_plain = kind.asks == Asks::kLead && kind.chapter == 6;
   const std::size_t down =
       is_old || !is_plain ? kind.down : random() % (kind.down == 0 ? 3 : 4);
@@ -69,17 +75,19 @@ Question random_earlier_question(const Kind& kind,
 }  // namespace
 
 Quiz earlier_quiz(unsigned level, unsigned seed) {
+  // kOldLevels is the number of levels in the first edition.
   std::mt19937 random(seed * kOldLevels + level);
   const Kind& kind = kKinds[level - 1];
   const bool is_old = seed <= kOldSeeds;
   const bool by_length = random() % 2 == 0;
+  // The answer that "Can these logs arise?" (kArise) is to have.
   const std::string wanted = random() % 2 == 0 ? "Yes" : "No";
   const bool is_often = random() % 4 > 0;
   // A question with a trick must defeat the rules of thumb.
   const bool needs_trick = is_old ? is_often : wanted == "Yes";
-  const bool is_safe = kind.asks == Asks::kSafe ||
-                       kind.asks == Asks::kApplied ||
-                       kind.asks == Asks::kCommitIndex;
+  const bool is_about_safety = kind.asks == Asks::kSafe ||
+                               kind.asks == Asks::kApplied ||
+                               kind.asks == Asks::kCommitIndex;
   const auto is_guessed = [&](const Question& drawn, const Choices& right) {
     if (drawn.asks == Asks::kLead)
       return are_same(best_logs(drawn, by_length), right);
@@ -94,8 +102,8 @@ Quiz earlier_quiz(unsigned level, unsigned seed) {
   const std::size_t most = kind.asks == Asks::kLead ? kind.servers : 1;
   const std::size_t count = is_counted ? random() % (most + 1) : 0;
   for (int tries = 1;; ++tries) {
-    const Question drawn =
-        random_earlier_question(kind, is_old, needs_trick && is_safe, random);
+    const Question drawn = random_earlier_question(
+        kind, is_old, needs_trick && is_about_safety, random);
     if (needs_trick && drawn.asks == Asks::kApplied) {
       // An unsafe entry was never applied, and safety is much faster to decide.
       Question safe = drawn;
@@ -108,7 +116,8 @@ Quiz earlier_quiz(unsigned level, unsigned seed) {
     const Choices& right = quiz.right;
     bool is_good = true;
     const bool has_empty = std::ranges::count(drawn.logs, Terms()) > 0;
-    // Whether some log is empty must not give the answer away.
+    // Whether some log is empty must not give the answer away, so a coin
+    // decides that. `by_length` has no other use here, and serves as the coin.
     if (drawn.asks == Asks::kArise)
       is_good = right.front() == wanted &&
                 (is_old || has_empty == by_length || tries > kTriesMax / 2);

@@ -1,5 +1,9 @@
 // Decides and explains elections and commits: see election.h. A story is a
 // sequence of terms that demonstrates an answer.
+//
+// A log is given as Terms, the terms of its entries. AskedCore(n) asks the
+// stage's real RaftNode what it does in a cluster of n servers. In a Question,
+// `apart` is one side of a partition, and `leads` maps each leader to its term.
 #include "learn/ask/election.h"
 
 #include <algorithm>
@@ -68,6 +72,7 @@ Answer election(const Question& question, NodeId candidate, bool is_in_story) {
       rejecters[reason_against(log, logs[id - 1])].insert(id);
     }
   }
+  // During a membership change, `members` has the old set and the new one.
   const auto groups =
       question.members.empty() ? std::vector{all} : question.members;
   const bool is_member = std::ranges::any_of(
@@ -107,11 +112,12 @@ Answer election(const Question& question, NodeId candidate, bool is_in_story) {
 }
 
 Answer narrate(Question question, Story story) {
+  // `begin` has the logs before the first step.
   Answer answer{.answer = "Yes.", .begin = question.logs};
   std::size_t applied = 0;
   for (StoryStep& step : story) {
-    step.text = election(question, step.leader, true).why + " " +
-                name_of(step.leader) + " leads.";
+    step.text = election(question, step.leader, /*is_in_story=*/true).why +
+                " " + name_of(step.leader) + " leads.";
     if (step.applied.size() > applied) {
       applied = step.applied.size();
       step.text += " Entry " + std::to_string(applied) + " is committed.";
@@ -132,6 +138,7 @@ Answer can_commit_new_entry(const Question& question, NodeId leader) {
   Term latest = last_term(logs);
   for (const auto& [other, term] : question.leads)
     latest = std::max(latest, term);
+  // Whether this leader's term is over.
   const bool is_over = latest > question.leads.at(leader);
   const bool is_enough = AskedCore(logs.size()).wins(reached);
   return {
@@ -154,7 +161,7 @@ Answer can_commit_now(const Question& question) {
   Terms log = question.logs[leader - 1];
   const Index stored = log.size();
   const bool has_it = has_entry(log, entry);
-  std::vector<Index> matches;
+  std::vector<Index> matches;  // each follower's match_index
   for (const Terms& other : question.logs) {
     if (&other != &question.logs[leader - 1])
       matches.push_back(
@@ -171,6 +178,7 @@ Answer can_commit_now(const Question& question) {
     Question own = question;
     const Index first = Index(std::ranges::find(log, term) - log.begin()) + 1;
     own.entry = {std::max(entry.index, first), term};
+    // Asks whether a history with these logs exists that applies own.entry.
     const Answer history = history_of(own);
     if (!history.error.empty()) return history;
     is_true = history.is_yes();

@@ -1,5 +1,7 @@
 // Decides who can win an election and what a leader can commit, and explains
-// each result in English.
+// each result in English. A Question (question.h) has the servers' Logs, each a
+// list of its entries' terms. A Story is a sequence of terms, with one step for
+// each, that demonstrates an answer.
 #pragma once
 
 #include <set>
@@ -10,7 +12,7 @@
 namespace raft {
 
 // Answers whether the candidate wins, and lists its voters. `is_in_story`
-// shortens the explanation.
+// shortens the explanation, for a step of a Story.
 Answer election(const Question& question,
                 NodeId candidate,
                 bool is_in_story = false);
@@ -20,7 +22,7 @@ Answer election(const Question& question,
 Answer narrate(Question question, Story story);
 
 // Answers whether `leader` can commit a new entry. REQUIRES: it is in
-// question.leads.
+// question.leads, the current leaders.
 Answer can_commit_new_entry(const Question& question, NodeId leader);
 
 // Answers whether the question's only leader can commit the question's entry

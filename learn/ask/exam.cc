@@ -1,4 +1,9 @@
 // Formats questions of the quiz as printable HTML sheets: see exam.h.
+//
+// A "level" is here one kind of question, not a puzzle. An "edition" is a
+// version of the question generator. A sheet's number selects its edition, so
+// that a printed sheet keeps its questions. kOldSeeds and kOldLevels are the
+// highest seed and level of the first edition; kEdition is the current, third.
 #include "learn/ask/exam.h"
 
 #include <algorithm>
@@ -29,12 +34,13 @@ constexpr const char* kSheet =
 // The order of the levels on a sheet. A short sheet has only the first few.
 constexpr unsigned kLevelsInOrder[kLevels] = {
     1, 4, 3, 5, 6, 11, 7, 12, 8, 10, 13, 2, 9};
-constexpr unsigned kSheetsPerReport = 10;
+constexpr unsigned kSheetsPerReport = 10;  // of progress, to the listener
 // The third edition reuses the seeds of the second, whose sheets have numbers
 // that are lower by this much.
 constexpr unsigned kThirdEditionOffset = 4'000'000;
 constexpr unsigned kSeedsPerSheet = 1000;
 
+// Returns the question's logs as an HTML table.
 std::string table_of(const Question& drawn) {
   std::size_t longest = 0;
   for (const Terms& log : drawn.logs) longest = std::max(longest, log.size());
@@ -79,7 +85,7 @@ std::string text_of(const Exam& exam, const ProgressListener& listener) {
   std::string text = kHead;
   for (unsigned i = 0; i < exam.students; ++i) {
     const unsigned sheet = exam.seed + i;
-    const bool is_old = sheet <= kOldSeeds / kSeedsPerSheet;
+    const bool is_old = sheet <= kOldSeeds / kSeedsPerSheet;  // first edition
     const bool is_current = sheet >= kFirstSheet;
     const unsigned seed =
         kSeedsPerSheet * (is_current ? sheet - kThirdEditionOffset : sheet);

@@ -9,14 +9,15 @@
 
 namespace raft {
 
-// Sheets with smaller numbers have the questions of earlier editions: quiz.h.
+// A sheet's number seeds its questions. Numbers below kFirstSheet reprint the
+// sheets of earlier releases, which generated other questions: see quiz.h.
 constexpr unsigned kFirstSheet = 5'000'001, kLastSheet = 8'000'000;
 
 struct Exam {
-  unsigned questions = 10;
+  unsigned questions = 10;  // on each sheet
   unsigned seed = kFirstSheet;  // the first sheet's number
   unsigned students = 1;
-  bool has_answers = false;
+  bool has_answers = false;  // The sheets show the answers, not the choices.
 };
 
 // Returns the HTML. `listener` gets a message after every ten sheets.

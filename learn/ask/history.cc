@@ -1,6 +1,11 @@
 // Searches for a history of terms that leads to a question's logs: see
 // history.h. A story is such a history, and a TermSpec describes one term to
 // search (search.h).
+//
+// A log is the list of its entries' terms (Terms). Besides the servers' logs, a
+// Question may name servers that lead now, each with its term (`leads`), and an
+// `entry` that must have been applied (index 0 for none). narrate() returns a
+// "Yes." with a story, and a sentence for each of its terms.
 #include "learn/ask/history.h"
 
 #include <algorithm>
@@ -12,12 +17,15 @@
 namespace raft {
 namespace {
 
+// Limits on the states that one term may add: for a quick search, and a full
+// one.
 constexpr std::size_t kFewStates = 500;
 constexpr std::size_t kAllStates = SIZE_MAX;
 
 // Returns the terms to search: those that the logs and the leaders reveal. A
 // leader may also have replicated older entries, and left none of its own. So
-// two optional terms follow each known one.
+// two optional terms follow each known one. A known term's spec has the number
+// of `entries` that its leader appends, and the `log` with which it is elected.
 std::vector<TermSpec> terms_to_search(const Question& question) {
   std::map<Term, TermSpec> all;
   const auto add = [&](Term term, const Terms& log) {
@@ -67,7 +75,11 @@ std::vector<Terms> needed_after(Term term,
 std::string why_not_elected(const Question& question, const TermSpec& spec) {
   if (!spec.log) return "";
   const Logs& logs = question.logs;
+  // core.votes(voter, candidate) asks the real RaftNode about two logs, and
+  // core.wins(n) whether n votes are a majority.
   const AskedCore core(logs.size());
+  // The servers that refuse their vote, and those that still lead an earlier
+  // term, and so can't have taken part.
   std::set<NodeId> ahead, absent;
   for (NodeId id = 1; id <= logs.size(); ++id) {
     const Terms& log = logs[id - 1];
@@ -107,6 +119,8 @@ void rename(Story& story, const Logs& logs) {
   }
 }
 
+// Returns a sentence on the first leader in the story that could commit the
+// entry.
 std::string who_committed(const EntryId& applied, const Story& story) {
   const StoryStep& step =
       *std::ranges::find_if(story, [&](const StoryStep& one) {
@@ -137,6 +151,9 @@ Answer find_history(const Question& question,
     spec.needed = needed_after(spec.term, logs, specs);
     for (const auto& [leader, term] : question.leads) {
       if (term >= spec.term) continue;
+      // A server that still leads an earlier term has taken no part in this
+      // one. If the question is whether it can commit now, the commits of later
+      // leaders don't count.
       spec.absent.push_back(logs[leader - 1]);
       spec.commits = question.asks != Asks::kCommitsNow;
     }
@@ -159,12 +176,14 @@ Answer find_history(const Question& question,
          .listener = listener});
     for (const TermSpec& spec : specs) {
       const std::size_t before = search.size();
+      // Explores one more term. size() is the number of states found so far.
       search.play(spec, states_max);
       if (search.has_given_up())
         return {.error =
                     "The search takes too long. Draw fewer servers, or shorter "
                     "logs."};
       if (search.size() == before && !spec.is_optional) break;
+      // find() returns size() if no state has these logs.
       const std::size_t found = search.find(logs, applied_prefix);
       if (found == search.size() || spec.term < last) continue;
       Story story = search.story(found);
@@ -188,10 +207,11 @@ void remove_term(Question& question, Term term) {
                 [&](const auto& leader) { return leader.second == term; });
 }
 
-// Explains why the logs can't arise. They do if every leader has a majority.
-// A leader that seems to lack one may have had it, because its voters got their
-// older entries later. So this names the first such leader whose election the
-// search rules out, also without the ones that follow it.
+// Explains why the logs can't arise: some leader can't have had a majority. But
+// a leader that seems to lack one may have had it, if its voters got their
+// older entries only later. So this goes back from the latest suspect, and
+// blames an earlier one only if the logs are still impossible without the terms
+// of the later suspects.
 std::string why_impossible(Question question,
                            const ProgressListener& listener) {
   std::string why = "No history leads to these logs.";

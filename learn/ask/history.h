@@ -1,5 +1,6 @@
 // Searches for a history that leads from a new cluster to the logs of a
-// question.
+// question. A history is a sequence of terms, each with a leader that is
+// elected, replicates some entries, and crashes.
 #pragma once
 
 #include <string>
@@ -10,6 +11,7 @@ namespace raft {
 
 // Answers whether the question's logs can arise. If the question names an
 // entry, a server must also have applied that entry in the same history.
+// `listener` gets progress messages during a long search.
 Answer history_of(const Question& question,
                   const ProgressListener& listener = {});
 

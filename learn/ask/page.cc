@@ -49,7 +49,8 @@ void add(JsonWriter& json, const Answer& answer) {
   }
   std::vector<JsonWriter> lines, story;
   // The page can play a server's election in a simulated cluster, but only
-  // without a joint configuration, a partition or an earlier leader.
+  // without a joint configuration (`members`), a partition (`apart`) or an
+  // earlier leader (`after`). The types up to kWhatIf are about an election.
   const Question& asked = answer.asked;
   const bool is_played = asked.members.empty() && asked.apart.empty() &&
                          asked.after == kNoNode && asked.asks <= Asks::kWhatIf;

@@ -7,19 +7,24 @@
 
 namespace raft {
 
-// Returns a JSON object. Not thread-safe. There are three kinds of `text`.
+// Returns a JSON object. `listener` is told the progress of a long search. Not
+// thread-safe. There are three kinds of `text`.
 //
 // A question, as answer_to() reads it, gets these fields:
 //
 //   logs, question     the question, as it was understood
-//   down, apart, leads, after, members   its conditions: see question.h
+//   down, apart        its conditions: the servers that are down, or cut off;
+//   leads, after       the leaders as [id, term]; a server that is elected
+//   members            first; the old and the new members during a change
 //   error              the reason, if there is no answer; nothing follows then
 //   answer, why        the answer in a few words, and its explanation
-//   lines              [{text, is_yes, server}] for each server or entry
-//   begin, story       the first logs, and [{term, leader, text, logs}]
+//   lines              [{text, is_yes, server}] for each server or entry; the
+//                      page can play the election of `server`, unless it is 0
+//   begin, story       a history that proves the answer: its first logs, and
+//                      [{term, leader, text, logs}]
 //
-// "quiz 3 42" gets the quiz question of level 3 and seed 42. An optional third
-// number selects an earlier edition (quiz.h):
+// "quiz 3 42" gets the quiz question of level 3 (a type of question) and seed
+// 42. An optional third number selects an earlier edition of the generator:
 //
 //   logs, question, and the conditions
 //   chapter, hint

@@ -11,7 +11,9 @@ namespace {
 struct Text {
   const char* one = "";  // the question about one server or entry
   const char* all = "";  // the question about all of them
-  const char* conditions = "";  // the conditions that it allows
+  // The conditions that may precede it: a change of the "members", a partition
+  // ("cut"), a server that "leads" now, or "after" a server has led.
+  const char* conditions = "";
   const char* yes = "";  // the predicate of an entry whose answer is yes
   const char* no = "";
 };
@@ -117,9 +119,11 @@ std::string verdict_on_entry(const Question& question, bool is_yes) {
 
 std::string what_can_be_asked() {
   std::string text = "Ask one of these:";
+  // kWrong, "What can go wrong?", is the last type of question.
   for (std::size_t i = 0; i <= static_cast<std::size_t>(Asks::kWrong); ++i) {
-    Question example{.asks = Asks(i), .entry = {2, 1}};
+    Question example{.asks = Asks(i), .entry = {.index = 2, .term = 1}};
     if (needs_server(example.asks)) example.server = 2;
+    // For the question that needs a leader, S1 leads term 4.
     if (example.asks == Asks::kCommitsNow) example.leads = {{1, 4}};
     text += "\n  " + text_of(example);
   }

@@ -11,7 +11,8 @@
 
 namespace raft {
 
-// The types of questions. Some code compares them, so their order matters.
+// The types of questions. The functions below compare them, and question.cc has
+// a table in the same order.
 enum class Asks {
   kLead,  // Who can lead next?
   kVote,  // Who votes for S3?
@@ -40,7 +41,7 @@ inline bool is_about_entries(Asks asks) {
 
 // The fields from `down` to `after` are the question's conditions.
 struct Question {
-  Logs logs = {};
+  Logs logs = {};  // of S1, S2 and so on, each as the terms of its entries
   std::set<NodeId> down = {};
   std::set<NodeId> apart = {};  // one side of a network partition, if any
   // The old and the new members during a membership change. A leader needs a
@@ -73,7 +74,8 @@ std::string verdict_on_entry(const Question& question, bool is_yes);
 bool needs_server(Asks asks);
 
 // True if this type of question can be combined with the condition, which is
-// "members", "cut", "leads" or "after".
+// "members", "leads" or "after" for the field of that name, or "cut" for
+// `apart`.
 bool allows_condition(Asks asks, const std::string& condition);
 
 // Returns a help text with an example of each type of question.

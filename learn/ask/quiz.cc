@@ -1,6 +1,16 @@
 // Generates and grades the questions of the quiz's current edition: see quiz.h.
 // It prefers questions that defeat the rules of thumb, which are ways to guess
 // an answer without understanding Raft (rules_of_thumb.h).
+//
+// A Kind describes the questions of one level, and its `asks` is their type:
+//
+//   kLead         Who can lead next?
+//   kWhatIf       What if this server leads?
+//   kSafe         Is an entry safe from being overwritten?
+//   kCommittable  Can an entry still be committed?
+//   kApplied      Could a server already have applied an entry?
+//   kCommitIndex  What is a server's highest possible commit index?
+//   kArise        Can these logs arise?
 #include "learn/ask/quiz.h"
 
 #include <algorithm>
@@ -24,7 +34,8 @@ struct Candidate {
 
 // True if the logs have so many branches that only their elections decide
 // whether they can arise. With fewer branches they nearly always can. With
-// more, or if all branches start at index 1, they can't.
+// more, or if all branches start at index 1, they can't. A branch is a log that
+// no other log extends.
 bool is_close_call(const Logs& logs) {
   std::set<Terms> branches;
   std::set<Term> first_terms;
@@ -58,24 +69,28 @@ bool has_stale_entry(const Logs& logs) {
       });
 }
 
-// Returns random logs and conditions.
+// Returns random logs and conditions, such as which servers are down.
 Question random_question(Kind kind, std::mt19937& random) {
+  // The logs result from simulating this many terms.
   if (kind.asks == Asks::kArise) kind.terms = 6;
   // Random logs seldom show the cases in which counting replicas misleads. So a
-  // quarter of the questions is forced to have each of two such cases.
+  // quarter of the questions is forced to have each of two such cases. With the
+  // "trick", a server can lead without an entry that a majority has (Fig. 8).
   const auto special_case = is_slow(kind) ? 1 + random() % 4 : 0;
   const bool has_trick = special_case == 1, is_stale = special_case == 2;
   Question drawn{.asks = kind.asks};
   do {
     drawn.logs = random_logs(kind, has_trick, random);
   } while (is_stale && !has_stale_entry(drawn.logs));
-  // Usually few servers are down, and sometimes too many for a quorum.
+  // Usually few servers are down, and sometimes too many for a quorum. Chapter
+  // 6 is on elections; chapter 8's kLead is about a membership change instead.
   std::size_t down = 0;
   if (kind.asks == Asks::kLead && kind.chapter == 6)
     down = kind.down / 2 + std::min({random() % 3, random() % 3});
   if (kind.asks == Asks::kWhatIf) down = random() % 2;
   add_conditions(drawn, kind, down, random);
-  // The text names either side of a partition.
+  // `apart` is the side of a network partition that the question's text names.
+  // It should be either side equally often.
   if (!drawn.apart.empty() && random() % 2 == 0) {
     for (NodeId id = 1; id <= kind.servers; ++id) {
       if (drawn.apart.erase(id) == 0) drawn.apart.insert(id);
@@ -102,7 +117,8 @@ Candidate random_candidate(const Kind& kind, std::mt19937& random) {
                                ? random_disputed_question(kind, random)
                                : random_question(kind, random);
     if (drawn.asks == Asks::kArise && !is_close_call(drawn.logs)) continue;
-    // An empty log has no configuration entry.
+    // `members` is set during a membership change, which needs a configuration
+    // entry. An empty log has none.
     if (!drawn.members.empty() && std::ranges::count(drawn.logs, Terms()) > 0)
       continue;
     Candidate candidate{.quiz = make_quiz(kind, drawn)};
@@ -182,6 +198,8 @@ Verdict judge(const Quiz& quiz, const Choices& chosen) {
   verdict.mistakes = static_cast<std::size_t>(others - parts.begin());
   verdict.is_right = are_same(chosen, quiz.right);
   if (verdict.mistakes > 0) {
+    // Demonstrates the first mistake: `story` is a sequence of terms, which
+    // starts from the logs `begin`.
     verdict.answer.begin = parts[0].begin;
     verdict.answer.story = parts[0].story;
   }

@@ -1,6 +1,6 @@
 // The quiz, which asks the learner questions about random logs. A seed
-// generates the logs, and answer_to() computes the correct answer. Each level
-// is one kind of question: see quiz_kinds.h.
+// generates the logs, and answer_to() computes the correct answer. A level,
+// here, is one kind of question (see quiz_kinds.h), not a puzzle of levels/.
 #pragma once
 
 #include <string>
@@ -16,8 +16,8 @@ constexpr unsigned kLevels = 13;
 // the generator makes a new edition, and earlier_editions.h keeps the old ones.
 constexpr unsigned kEdition = 3;
 
-// Seeds up to kOldSeeds always belong to the first edition, which has fewer
-// levels.
+// Seeds up to kOldSeeds always belong to the first edition, which has only
+// kOldLevels levels.
 constexpr unsigned kOldLevels = 10, kOldSeeds = 1'000'000'999;
 
 // A choice is a server ("S1"), an entry ("2/3" is entry 2 of term 3), "Yes",
@@ -28,6 +28,7 @@ struct Quiz {
   unsigned chapter = 0;  // the course's chapter on this topic
   std::string question = {};
   std::string hint = {};  // explains the terms in the question
+  // The correct answer. Its `parts` explain it for each server or entry.
   Answer answer = {};
   Choices choices = {};  // never empty
   Choices right = {};  // the correct choices; may be empty

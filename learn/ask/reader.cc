@@ -1,6 +1,10 @@
 // Implements read_question() of question.h. It normalizes the words (words.h),
 // removes the conditions, such as "S1 is down", and compares the rest with the
 // standard wording of each type of question.
+//
+// In normalized words, "S" stands for one or more servers, "E" for an entry,
+// "#" for a number, and "." for the end of a sentence. The enum Asks lists the
+// types of questions, and text_of() returns a question's standard wording.
 #include <algorithm>
 #include <tuple>
 #include <utility>
@@ -78,6 +82,7 @@ std::string Reader::read(const std::string& text) {
   const bool is_future = asks == Asks::kCommittable;
   const bool is_past = asks == Asks::kApplied || asks == Asks::kAcknowledged ||
                        asks == Asks::kCommitsNow;
+  // The first word of the text that is in the list, or "".
   const std::string word = first_of(is_future ? "now yet already point"
                                     : is_past ? "still"
                                               : "",
@@ -109,6 +114,7 @@ std::string Reader::name_unknown_word(const std::vector<Wording>& all) const {
 // entry, and about all.
 std::vector<Wording> Reader::all_known() {
   std::vector<Wording> all;
+  // kWrong is the last type. An empty EntryId stands for all entries.
   for (int asks = 0; asks <= static_cast<int>(Asks::kWrong); ++asks) {
     for (const EntryId entry : {EntryId{1, 1}, EntryId{}}) {
       Question known{.leads = {{1, 1}}, .asks = Asks(asks), .entry = entry};
@@ -157,7 +163,10 @@ bool Reader::take_phrase(const std::string& phrase) {
   return false;
 }
 
-// Reads one condition. Returns false if there is none left.
+// Reads one condition. Returns false if there is none left. The conditions are
+// the servers that are `down`, one side of a partition (`apart`), the old and
+// new `members`, the term that a server `leads`, and a server that leads first,
+// `after` which the question applies.
 bool Reader::take_condition() {
   auto& [logs, down, apart, members, leads, after, asks, server, entry] =
       question_;
@@ -194,6 +203,8 @@ bool Reader::take_condition() {
 std::string Reader::check_conditions() {
   auto& [logs, down, apart, members, leads, after, asks, server, entry] =
       question_;
+  // Each row has a condition's key for allows_condition(), whether the question
+  // has it, and its name for the learner.
   const std::tuple<const char*, bool, const char*> said[] = {
       {"members", !members.empty(), "a membership change"},
       {"cut", !apart.empty(), "a network partition"},
@@ -233,6 +244,7 @@ std::string Reader::check() {
       }
     }
     if (word == "E") entry = {word.number, word.term};
+    // kLast stands for the last entry of the server's log.
     if (entry.index == kLast)
       entry.index = std::max<Index>(1, logs[server - 1].size());
   }
@@ -247,6 +259,7 @@ std::string Reader::check() {
   const Term last = last_term(logs);
   const bool is_short = std::ranges::all_of(
       logs, [](const Terms& log) { return log.size() < 2; });
+  // The learner may have typed "112" for the log 1 1 2.
   if (is_short && last > 9)
     return "Is " + std::to_string(last) +
            " one term? Put spaces between terms.";

@@ -1,5 +1,6 @@
 // Ways to guess the answer to a quiz question without understanding Raft: see
-// rules_of_thumb.h. `drawn` is the generated question.
+// rules_of_thumb.h. `drawn` is the randomly generated question. A "rule" is one
+// way to guess, and its Choices are the boxes that it would tick.
 #include "learn/ask/rules_of_thumb.h"
 
 #include <algorithm>
@@ -79,6 +80,7 @@ std::vector<Choices> rules_on_candidates(const Question& drawn) {
 // fact.
 std::vector<Choices> rules_on_leaders(const Question& drawn) {
   const Logs& logs = drawn.logs;
+  // `apart` is one side of the partition, and `leads` has each leader's term.
   const bool is_larger_apart = 2 * drawn.apart.size() > logs.size();
   Choices larger;
   std::size_t larger_log = 0, smaller_log = 0;
@@ -106,13 +108,15 @@ std::vector<Choices> rules_on_leaders(const Question& drawn) {
 std::vector<Choices> rules_on_entries(const Question& drawn) {
   const Logs& logs = drawn.logs;
   Question asked = drawn;
-  // As a question about entries, it lists only those of the question's server.
+  // entries() lists the entries that a question is about. A question for a
+  // server's commit index is treated like "Which of its entries are safe?".
   if (drawn.asks == Asks::kCommitIndex) asked.asks = Asks::kSafe;
   const std::vector<EntryId> entries = asked.entries();
   std::vector<Choices> all;
   const auto add = [&](const auto& stays) {
     std::vector<EntryId> chosen = entries;
     std::erase_if(chosen, [&](const EntryId& entry) {
+      // kWhatIf asks which entries are lost, and the others which stay.
       return stays(entry) == (drawn.asks == Asks::kWhatIf);
     });
     all.push_back(drawn.asks == Asks::kCommitIndex
@@ -176,7 +180,7 @@ std::vector<std::uint64_t> counts_in(const Logs& logs) {
 
 // Guesses whether logs can arise, by comparing each statistic with each limit.
 std::vector<Choices> rules_on_logs(const Logs& logs) {
-  constexpr std::uint64_t kLimitMax = 14;
+  constexpr std::uint64_t kLimitMax = 14;  // the highest limit that is tried
   std::vector<Choices> all;
   for (const std::uint64_t count : counts_in(logs)) {
     for (std::uint64_t limit = 0; limit <= kLimitMax; ++limit) {

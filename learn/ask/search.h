@@ -9,6 +9,9 @@
 // So a state is the servers' logs between two terms. States that differ only in
 // which server has which log count as one. The stage's own RaftNode decides
 // what can happen in a term: see asked_core.h.
+//
+// A log is the list of its entries' terms (Terms), and Logs has one for each
+// server.
 #pragma once
 
 #include <functional>
@@ -29,7 +32,9 @@ struct TermSpec {
   Term term = 0;
   std::size_t entries = 1;  // the leader's new entries, with its no-op
   bool is_optional = false;  // The term may also have no leader.
-  bool is_last = false;  // Only the possible logs of its leader matter.
+  // No term follows, and it only matters which logs its leader can have. So one
+  // outcome for each such log is enough.
+  bool is_last = false;
   bool commits = true;  // If false, the search ignores its leader's commits.
   std::optional<Terms> log = {};  // the leader's log when it wins, if known
   std::vector<Terms> needed = {};  // logs that must exist at the term's end
@@ -42,7 +47,7 @@ struct StoryStep {
   NodeId leader = kNoNode;
   Logs logs = {};  // at the end of the term
   Terms applied = {};  // the entries that some server has applied by then
-  std::string text = {};  // a description, which narrate() adds
+  std::string text = {};  // a sentence, added by narrate() of election.h
 };
 
 // A sequence of terms that demonstrates an answer.
@@ -75,7 +80,8 @@ class Search {
 
   // States are numbered in order of discovery. State 0 has the initial logs.
   std::size_t size() const { return states_.size(); }
-  // Returns the state with these logs in any order, or size() if there is none.
+  // Returns the state with these logs in any order, in which the entries
+  // `applied` have been applied, or size() if there is none.
   std::size_t find(const Logs& logs, const Terms& applied);
   // Returns the term that has led to a state.
   StoryStep step(std::size_t state) const;
@@ -83,7 +89,8 @@ class Search {
   Story story(std::size_t state) const;
 
  private:
-  // This takes a few seconds.
+  // Here a step is the choice of one server's outcome in one term. This many
+  // take a few seconds. The listener is called every kStepsPerReport steps.
   static constexpr std::uint64_t kStepsMax = 1'000'000;
   static constexpr std::uint64_t kStepsPerReport = 20'000;
 
@@ -138,7 +145,7 @@ class Search {
 
   // The state of the current call of play().
   std::size_t states_max_ = SIZE_MAX;
-  Numbers needed_;
+  Numbers needed_;  // TermSpec::needed
   // The partial states already tried.
   std::unordered_set<std::u16string> tried_;
 };

@@ -1,5 +1,7 @@
 // Suggests a valid question in place of one that was not understood: see
-// suggest.h. words.h explains the placeholders "S", "E" and "#".
+// suggest.h. Among the Words of a question, "S" stands for servers, "E" for
+// entries, and "#" for a number. Asks is the type of a question, and `read` is
+// the part of a question that was understood.
 #include "learn/ask/suggest.h"
 
 #include <algorithm>
@@ -13,7 +15,8 @@ constexpr const char* kVotes =
     "vote votes voted voting voters grant grants granted reject rejects "
     "rejected deny denies";
 
-// A question has a topic if it has a word from each of the topic's lists.
+// A question has a topic if it has a word from each of the topic's lists:
+// `names`, and `with` and `and_with` unless they are null.
 struct Topic {
   Asks asks = Asks::kLead;
   const char* names = "";
@@ -71,6 +74,7 @@ EntryId entry_in(const Words& words, const Terms& log) {
   for (std::size_t at = 0; at < words.size(); ++at) {
     const Word& word = words[at];
     const bool is_term = word == "#" && at > 0 && words[at - 1] == "term";
+    // The number kLast stands for the last entry of a log.
     if (entry.index == 0 && !is_term)
       entry.index = word.number == kLast ? log.size() : word.number;
     if (entry.term == 0) entry.term = is_term ? word.number : word.term;
@@ -98,6 +102,7 @@ Question subject_of(const Words& words, const Question& read) {
     question.server = some_server;
   else if (std::ranges::count(words, "who", &Word::text) == 0)
     question.server = server;
+  // The types from kArise on are about all logs together.
   if (question.asks >= Asks::kArise) question.server = kNoNode;
   return question;
 }
@@ -124,6 +129,9 @@ bool is_topic(const Word& word) {
 }
 
 std::vector<Question> suggestions(const Words& words, const Question& read) {
+  // Each guess comes with all conditions, with only the servers that are down,
+  // and with none. `apart` is a partition, and `after` a server that leads
+  // first.
   std::vector<Question> all;
   for (const Question& plain :
        {subject_of(words, read), subject_of({}, read)}) {

@@ -9,15 +9,17 @@
 
 namespace raft {
 
-// Returns the type of question that the words suggest; kLead by default.
+// Returns the type of question that the words suggest. The default is kLead:
+// "Who can lead next?"
 Asks topic_of(const Words& words);
 
 // True if the word names a topic, as "leader" and "commit" do.
 bool is_topic(const Word& word);
 
-// Returns questions of the type `read.asks` about the same logs, best guess
-// first. The best guess has the server or entry that the words name, and the
-// conditions in `read`. Some questions may be invalid.
+// `read` is the part of the question that was understood. Returns questions of
+// its type, `read.asks`, about the same logs, best guess first. The best guess
+// has the server or entry that the words name, and the conditions in `read`,
+// such as which servers are down. Some questions may be invalid.
 std::vector<Question> suggestions(const Words& words, const Question& read);
 
 }  // namespace raft

@@ -1,5 +1,6 @@
 // Splits a question into logs and normalized words. words.h explains the
-// placeholders "S", "E" and "#".
+// placeholders: "S" for servers, "E" for entries, and "#" for a number. A Word
+// keeps their values in `servers`, `number` and `term`.
 #include "learn/ask/words.h"
 
 #include <algorithm>
@@ -67,6 +68,7 @@ constexpr std::pair<const char*, const char*> kSynonyms[] = {
      "cut off|partitioned away|partitioned|isolated|separated|disconnected"},
     {"S apart", "S is apart"},
     {"others", "rest of cluster|rest|other server"},
+    // "c old new" is the paper's C_old,new, the joint configuration (§6).
     {"S", "S and c old new is in force|S and all have c old new"},
     // Entries
     {"entry", "entries|log entry"},
@@ -121,7 +123,7 @@ constexpr std::pair<const char*, const char*> kSynonyms[] = {
 // inherits the values of the old ones, and a new "E" those of all old words.
 void replace(Words& words, const std::string& from, const std::string& to) {
   for (std::size_t at = 0; at < words.size();) {
-    const Words old = take(words, at, from);
+    const Words old = take(words, at, from);  // removes them, if they match
     if (old.empty()) {
       ++at;
       continue;
@@ -141,7 +143,7 @@ void replace(Words& words, const std::string& from, const std::string& to) {
           made.number += one.number;
         }
         made.term += one.term;
-        if (one == "last") made.number = kLast;
+        if (one == "last") made.number = kLast;  // the log's last index
       }
       place = words.insert(place, std::move(made));
     }

@@ -17,7 +17,7 @@ struct Word {
   // entries, and "." for the end of a sentence.
   std::string text = {};
   std::string typed = {};  // the word as it was typed, for error messages
-  std::set<NodeId> servers = {};  // the ids of an "S", or an "E"'s owner
+  std::set<NodeId> servers = {};  // an "S"'s ids, or whose log has an "E"
   std::uint64_t number = 0;  // the value of a "#", or an entry's index, or 0
   Term term = 0;  // an entry's term, or 0
 
@@ -35,10 +35,10 @@ bool read_words(const std::string& text, Logs& logs, Words& words);
 // none.
 Words take(Words& words, std::size_t at, const std::string& phrase);
 
-// Returns the first word of `text` that is in `list`, or "".
+// Returns the first word of `text` that is_in() `list`, or "".
 std::string first_of(const std::string& list, const std::string& text);
 
-// True if the word occurs in a phrase that read_words() knows.
+// True if the word occurs in one of the synonyms that read_words() replaces.
 bool is_in_a_phrase(const std::string& word);
 
 // True if `word` is in `list`, whose words are separated by spaces.

@@ -9,6 +9,7 @@
 namespace raft {
 namespace {
 
+// The Content-Security-Policy: the page may load and contact only the console.
 constexpr char kPolicy[] =
     "default-src 'none'; script-src 'self'; style-src 'self'; connect-src "
     "'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
@@ -41,7 +42,8 @@ std::optional<ApiError> ConsoleAccess::refusal_of(const HttpRequest& request,
     return ApiError{403, "the console accepts only requests for localhost"};
   }
   const auto origin = header_in(request.headers, "Origin");
-  // https where a tunnel ends at a web server, as in GitHub Codespaces.
+  // The origin has https if the browser reaches the console through a proxy, as
+  // in GitHub Codespaces.
   if (origin && *origin != "http://" + host && *origin != "https://" + host) {
     return ApiError{403, "cross-origin requests are not allowed"};
   }

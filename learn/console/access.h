@@ -7,9 +7,9 @@
 // - Cross-origin requests are rejected, and no CORS header allows another
 //   origin to read a response.
 // - Every request, except for the page's own files, must carry the token from
-//   the address that the launcher has printed.
+//   the URL that the launcher (the program that starts the nodes) has printed.
 //
-// Pure; any thread may call.
+// It does no I/O, and any thread may call it.
 #pragma once
 
 #include <optional>

@@ -1,3 +1,4 @@
+// Opens the console's page in a browser when the learner presses Enter.
 #include "learn/console/browser_offer.h"
 
 #include <cstdlib>
@@ -41,9 +42,9 @@ void BrowserOffer::run_iteration(const std::string& address) {
   }
   // The browser gets its own session, so that Ctrl-C here doesn't end it. Every
   // user of the machine can read its command line, and the address contains the
-  // token, so the command line only names a file that redirects there. The file
-  // is in the home directory, because Ubuntu's sandboxed browsers can read
-  // neither hidden files nor /tmp.
+  // console's secret access token, so the command line only names a file that
+  // redirects there. The file is in the home directory, because Ubuntu's
+  // sandboxed browsers can read neither hidden files nor /tmp.
   ChildProcess browser({.command = {"/usr/bin/setsid", "-f", "sh", "-c", R"(
       exec >/dev/null 2>&1
       page=$(mktemp ~/raft-console-XXXXXX.html)

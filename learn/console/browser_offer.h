@@ -15,7 +15,8 @@ class BrowserOffer {
   // Returns the text to print: " (Enter opens it)", or "" if it is not active.
   std::string text() const;
 
-  // Opens `address` if the learner has pressed Enter since the last call.
+  // Opens `address` if the learner has pressed Enter since the last call. It
+  // does not wait for input, so the launcher's loop calls it in each iteration.
   void run_iteration(const std::string& address);
 
  private:

@@ -28,8 +28,8 @@ bool is_for_page(const ClientOptions& options) {
          options.value_file.empty() && options.output_file.empty();
 }
 
-// Returns the value of --server. In a stage without sessions, the client takes
-// only one address: the first, which is the leader's.
+// Returns the value of --server. In a stage without client sessions, a retry
+// is not safe. There the client takes only the first address, the leader's.
 std::string servers_of(const std::vector<NodeAddress>& servers,
                        const std::string& stage) {
   std::string list;
@@ -67,7 +67,8 @@ ClientCommands::Finished run_client(const std::vector<std::string>& command,
                                     const std::atomic<bool>& is_stopping) {
   constexpr std::size_t kOutputBytesMax = 4 << 20;
   constexpr std::int64_t kPollMs = 100;
-  constexpr int kOutcomeUnknown = 4;  // an exit status of the client
+  // The client's exit status for a write that may or may not have happened.
+  constexpr int kOutcomeUnknown = 4;
   const TimePoint begin = Clock::now();
   ChildProcess client(
       {.command = command, .captures_stdout = true, .captures_stderr = true});
@@ -95,6 +96,7 @@ ClientCommands::Finished run_client(const std::vector<std::string>& command,
       Clock::now() - begin);
   std::string& text = output.empty() ? error : output;
   if (text.ends_with('\n')) text.pop_back();
+  // json_excerpt() shortens JSON so that it stays valid.
   return {.output = text.starts_with('{') ? json_excerpt(text)
                                           : text.substr(0, kExcerptBytesMax),
           .status = status->signal == 0 ? status->code : kOutcomeUnknown,
@@ -114,6 +116,7 @@ ClientCommands::~ClientCommands() {
 ApiResult<std::vector<std::string>> ClientCommands::command_line(
     const std::vector<std::string>& given,
     const std::vector<NodeAddress>& servers) const {
+  // refusal() returns an error for the page, with this HTTP status.
   std::vector<std::string> line = {
       client_, "--server", servers_of(servers, stage_)};
   if (!given.empty() && given.front() == "bench") {
@@ -124,6 +127,7 @@ ApiResult<std::vector<std::string>> ClientCommands::command_line(
   }
   std::vector<std::string> words = given;
   add_addresses(words, servers);
+  // Inserts "--" where a key or a value would be taken for an option.
   words = typed_words(stage_, words);
   const auto command = parse_command(stage_, words);
   if (!command) return refusal(400, command.error().message);

@@ -26,7 +26,8 @@ const std::vector<NodeAddress> kServers = {
 constexpr char kStage[] = "stage8_membership";
 
 struct Fixture : Test {
-  ClientCommands commands_{"client", kStage};
+  // Its command_line() rejects a command that the console's page may not run.
+  ClientCommands commands_{/*client=*/"client", kStage};
 };
 
 // Returns the parsed options as text, so that tests can compare them.
@@ -83,9 +84,12 @@ Words random_command(std::uint64_t seed) {
   return words;
 }
 
-// On the command line, a key or a value that looks like an option needs "--".
+// A command may be typed on the command line, at the client's prompt, or in the
+// console's page. Only on the command line does a key or a value that looks
+// like an option need "--" before it, which typed_words() inserts.
 TEST(command_means_the_same_wherever_it_is_typed) {
-  for_each_seed(80, [&](std::uint64_t seed) {
+  constexpr std::uint64_t kSeeds = 80;
+  for_each_seed(kSeeds, [&](std::uint64_t seed) {
     const Words words = random_command(seed);
     const std::string strict = on_command_line(words);
     const std::string meaning = on_command_line(typed_words(kStage, words));
@@ -93,6 +97,7 @@ TEST(command_means_the_same_wherever_it_is_typed) {
 
     if (!strict.empty()) CPPUNIT_ASSERT_EQUAL(strict, meaning);
     CPPUNIT_ASSERT_EQUAL(meaning, at_the_prompt(words));
+    // The page's first three words are the program, --server and its value.
     CPPUNIT_ASSERT_EQUAL(
         meaning, page ? on_command_line({page->begin() + 3, page->end()}) : "");
   });
@@ -113,6 +118,7 @@ TEST(time_of_each_command_is_limited) {
     CPPUNIT_ASSERT(line);
     CPPUNIT_ASSERT(std::ranges::find(*line, "--timeout-ms") != line->end());
   }
+  // "bench" generates load, and is limited by its duration instead.
   const Words load = *commands_.command_line({"bench"}, kServers);
   CPPUNIT_ASSERT(std::ranges::find(load, "--seconds") != load.end());
 }

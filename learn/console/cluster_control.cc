@@ -1,3 +1,9 @@
+// Implements ClusterControl: see the header. It is part of the launcher, the
+// process behind ./play that starts the nodes and serves the console's page.
+//
+// `nodes_` has the nodes' processes, and `events_` collects the events for the
+// page. An action returns the equivalent shell command, or refusal(), an error
+// with an HTTP status. has() tells whether the cluster's stage has a feature.
 #include "learn/console/cluster_control.h"
 
 #include <algorithm>
@@ -34,6 +40,7 @@ bool is_stop_pending() {
   return false;
 }
 
+// Returns the node's default addresses, whose ports derive from `base_port`.
 NodeAddress built_in_address(std::uint64_t base_port, NodeId id) {
   return built_in_cluster(id, base_port).nodes.back();
 }
@@ -41,6 +48,7 @@ NodeAddress built_in_address(std::uint64_t base_port, NodeId id) {
 // Returns the error that `ability` needs the first stage that has `feature`.
 tl::unexpected<ApiError> needs_later_stage(const std::string& ability,
                                            const std::string& feature) {
+  // first_with() maps each feature to the number of that stage.
   const std::string stage = std::to_string(first_with().at(feature));
   return refusal(409, ability + " from stage " + stage + " on");
 }
@@ -75,6 +83,8 @@ ClusterControl::ClusterControl(ConsoleOptions options,
 void ClusterControl::launch() {
   events_.add("cluster", wall_clock_us(), JsonWriter().add("size", size_));
   for (const NodeAddress& address : options_.cluster.nodes) {
+    // `has_joined` is the launcher's --join. `first_options`, such as
+    // --restore, are not repeated at a restart.
     Node& node = known_[address.id];
     node = {.address = address,
             .joins = options_.has_joined,
@@ -100,7 +110,7 @@ ApiResult<std::string> ClusterControl::renew(const NewCluster& wanted) {
   }
   nodes_.clear();
   for (const auto& [id, node] : known_) {
-    events_.forget(id);
+    events_.forget(id);  // only its partial line and its last messages
     remove_data(id);
   }
   known_.clear();
@@ -150,6 +160,7 @@ ApiResult<std::string> ClusterControl::signal(NodeId id,
   (*node)->state = state;
   const std::string command =
       "kill " + name + " " + std::to_string(process.process.pid());
+  // "by" tells the page that the learner has done this.
   record_process_event(**node,
                        JsonWriter().add("by", "you").add("command", command));
   return command;
@@ -253,6 +264,7 @@ void ClusterControl::deliver_faults(Node& node) {
   node.next_delivery = deadline_in_ms(kPauseMs);
 }
 
+// `history` describes a log and a vote, which the node gets by Raft's own RPCs.
 ApiResult<std::string> ClusterControl::preset_log(NodeId id,
                                                   const JsonObject& history) {
   if (!has("elections")) {
@@ -306,6 +318,8 @@ JsonWriter ClusterControl::description() const {
   JsonWriter all;
   for (const auto& [what, first] : first_with()) all.add(what, has(what));
   const bool can_renew = options_.is_temporary && options_.base_port;
+  // Whether the nodes replicate a user's program, to which the page can send
+  // commands.
   const bool has_program =
       std::ranges::any_of(options_.command, [](const std::string& word) {
         return word.starts_with("--state-machine");
@@ -404,6 +418,7 @@ void ClusterControl::start(Node& node,
   std::vector<std::string> command = command_for(node, election_timeout_ms);
   command.insert(command.end(), more_options.begin(), more_options.end());
   events_.forget(node.address.id);
+  // The node finds the pipe for its events in this environment variable.
   nodes_.start(node.address, command, kTracePipeVariable);
   node.state = State::kRunning;
   node.has_undelivered_faults = has_faults;
@@ -411,7 +426,7 @@ void ClusterControl::start(Node& node,
   record_process_event(
       node,
       JsonWriter()
-          .add("is_new", true)
+          .add("is_new", true)  // a new process, not a resumed one
           .add_numbers("election_timeout_ms",
                        range_of(election_timeout_ms.empty()
                                     ? options_.election_timeout_ms

@@ -2,8 +2,9 @@
 // pauses, restarts and partitions them. Each action is recorded as an event,
 // and returns the shell command with which a learner could do the same.
 //
-// Use it only on the main thread, like LocalNodes. Nothing here waits for a
-// node to start: is_ready() says when it serves clients.
+// It is part of the launcher, the process behind ./play. Use it only on the
+// main thread, like LocalNodes, which has the nodes' processes. Nothing here
+// waits for a node to start: is_ready() says when it serves clients.
 #pragma once
 
 #include <cstdint>
@@ -26,7 +27,7 @@ namespace raft {
 struct NewCluster {
   std::uint64_t nodes = 5;
   std::string election_timeout_ms = {};  // MIN:MAX
-  std::uint64_t snapshot_log_bytes = 0;
+  std::uint64_t snapshot_log_bytes = 0;  // the log's size for a snapshot
 };
 
 class ClusterControl {
@@ -79,6 +80,7 @@ class ClusterControl {
   std::vector<NodeAddress> addresses() const;
 
  private:
+  // kKilled is by the learner; with kEnded, the process has ended by itself.
   enum class State { kRunning, kPaused, kKilled, kEnded };
 
   struct Node {
@@ -112,8 +114,8 @@ class ClusterControl {
 
   const ConsoleOptions options_;
   LocalNodes& nodes_;
-  TraceMerger& events_;
-  std::uint64_t size_;
+  TraceMerger& events_;  // collects the events for the page
+  std::uint64_t size_;  // the number of initial nodes, without those that join
   std::uint64_t snapshot_log_bytes_;
   std::map<NodeId, Node> known_;  // all nodes, running or not
   bool has_seen_crash_ = false;

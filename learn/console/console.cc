@@ -66,7 +66,8 @@ std::string Console::serve() {
                             [](int status, const auto&, const auto& message) {
                               return console_error(status, message);
                             },
-                        .serves_pages = true,  // see ConsoleAccess
+                        // Admits browsers, which access_ then checks.
+                        .serves_pages = true,
                         .body_bytes_max = kBodyBytesMax,
                         .connections_max = kConnectionsMax,
                         .stop_timeout_ms = 100});
@@ -84,8 +85,8 @@ void Console::run_iteration() {
     const auto tasks = tasks_.pop_all(end);
     for (const auto& task : *tasks) task();
   }
-  // Every event before `begin_us` is already in its pipe: see
-  // TraceMerger::take_before().
+  // Each node writes its trace events into a pipe. Every event before
+  // `begin_us` is already there, so no effect is recorded before its cause.
   constexpr std::uint64_t kMarginUs = 1000;
   const std::uint64_t begin_us = wall_clock_us() - kMarginUs;
   for (auto& [id, node] : nodes_.all()) {
@@ -104,7 +105,7 @@ void Console::handle(HttpRequest request,
     const std::string path(request.path() == "/" ? "/console.html"
                                                  : request.path());
     const bool is_page = request.method == "GET" && page_files().contains(path);
-    const auto refusal = access_.refusal_of(request, !is_page);
+    const auto refusal = access_.refusal_of(request, /*needs_token=*/!is_page);
     if (refusal) {
       respond(console_error(refusal->status, refusal->message));
     } else if (is_page) {

@@ -44,9 +44,10 @@ class Console {
   // Starts all nodes.
   void launch() { control_.launch(); }
 
-  // Starts serving the page on the base port, which no node uses, or on any
-  // free port if there is no base port or it is in use. Returns the address for
-  // the browser. It contains the token, so it gives full control of the nodes.
+  // Starts serving the page on the base port, or on any free port if there is
+  // none or it is in use. The nodes' ports derive from the base port, but none
+  // of them uses it. Returns the address for the browser. It contains the
+  // secret access token, so it gives full control of the nodes.
   std::string serve();
 
   // Handles requests for kIterationMs, and then reads the nodes' new events.
@@ -63,7 +64,7 @@ class Console {
   LocalNodes& nodes_;
   const std::optional<std::uint64_t> base_port_;
   Inbox<std::function<void()>> tasks_;  // for the main thread
-  std::string pipe_buffer_;  // reused for each read from a pipe
+  std::string pipe_buffer_;  // reused for each read of a node's trace events
   TraceMerger events_;
   Recording recording_;
   ClientCommands clients_;

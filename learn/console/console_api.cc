@@ -1,3 +1,6 @@
+// Implements the routes that console_api.h lists. refusal(status, message)
+// makes a failed ApiResult. Each action of `control_` returns a `command`: the
+// shell command with which a learner could do the same, for the page to show.
 #include "learn/console/console_api.h"
 
 #include <algorithm>
@@ -15,7 +18,7 @@ namespace raft {
 namespace {
 
 constexpr char kJson[] = "application/json";
-constexpr std::int64_t kStartTimeoutMs = 10'000;
+constexpr std::int64_t kStartTimeoutMs = 10'000;  // for nodes to get ready
 
 // The election timeout for "never", in ms: so long that no election starts.
 constexpr char kNoElectionTimeout[] = "50000:60000";
@@ -35,7 +38,7 @@ ApiResult<std::string> election_timeout_in(const JsonObject& body) {
   const auto text = body.string("election_timeout_ms");
   if (!text) return refusal(400, text.error().message);
   if (*text == "never") return kNoElectionTimeout;
-  if (range_in(*text, 60'000)) return *text;
+  if (range_in(*text, /*max=*/60'000)) return *text;
   return refusal(400, "election_timeout_ms must be MIN:MAX or never");
 }
 
@@ -156,11 +159,14 @@ bool ConsoleApi::answer_poll(const Poll& poll) {
   constexpr auto kDelay = std::chrono::milliseconds(50);
   constexpr auto kTimeout = std::chrono::seconds(20);
   const auto waited = Clock::now() - poll.since;
+  // Events are numbered, and end() is the next number. A poll beyond it comes
+  // from a page that was opened for an earlier run of this program.
   const bool has_events = recording_.end() != poll.after;
   const bool has_many =
       has_events && (poll.after > recording_.end() ||
                      recording_.end() - poll.after > kManyEvents);
   if (!has_many && waited < (has_events ? kDelay : kTimeout)) return false;
+  // batch.lost counts the wanted events that the recording has already dropped.
   const Recording::Batch batch = recording_.after(poll.after);
   poll.respond(
       console_response(200,
@@ -175,6 +181,8 @@ bool ConsoleApi::answer_poll(const Poll& poll) {
   return true;
 }
 
+// Replaces the cluster with a new, empty one. Responds once its nodes are
+// ready.
 ApiResult<void> ConsoleApi::renew(const JsonObject& body,
                                   const Respond& respond) {
   const auto timeout = election_timeout_in(body);
@@ -196,6 +204,8 @@ ApiResult<void> ConsoleApi::renew(const JsonObject& body,
   return {};
 }
 
+// Runs the stage's client program with the query's words as its arguments, and
+// responds when it has finished.
 ApiResult<void> ConsoleApi::run_client(const HttpRequest& request,
                                        const Respond& respond) {
   const auto query = split_query(request.query());

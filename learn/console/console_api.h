@@ -10,9 +10,9 @@
 //   GET  scenes               the scripted demonstrations in scenes/
 //   POST nodes/3/ACTION       kill, pause, continue, restart or join
 //   PUT  nodes/3/faults       fields of /v1/faults
-//   PUT  nodes/3/log          see ClusterControl::preset_log
+//   PUT  nodes/3/log          gives the node a prepared log, for a scene
 //   PUT  links/2-4            {"cut":true}
-//   POST client?word=put&word=n&word=3
+//   POST client?word=put&word=n&word=3     runs the client program: put n 3
 //
 // All paths begin with /api/. A response is JSON; an error is {"error":"…"}.
 #pragma once
@@ -37,16 +37,19 @@ class ConsoleApi {
   // Queues a function for the main thread. Any thread may call it.
   using Post = std::function<void(std::function<void()>)>;
 
+  // `control` acts on the nodes, and `clients` runs the client program.
+  // `events` collects new events, which later reach `recording`.
   ConsoleApi(ClusterControl& control,
              ClientCommands& clients,
              TraceMerger& events,
              Recording& recording,
              Post post);
 
-  // Responds at once, or in a later iteration.
+  // Responds at once, or later, when the result is ready.
   void handle(const HttpRequest& request, const Respond& respond);
 
-  // Responds to the waiting requests whose events or nodes are ready.
+  // Responds to the waiting requests whose events or nodes are ready. Call it
+  // in each iteration of the main thread's loop.
   void run_iteration();
 
  private:
@@ -60,12 +63,13 @@ class ConsoleApi {
   struct PendingStart {
     std::vector<NodeId> nodes = {};  // the nodes that are not ready yet
     Deadline deadline = {};
-    std::string command = {};
+    std::string command = {};  // the equivalent shell command, for the page
     Respond respond = {};
   };
 
   ApiResult<void> dispatch(const HttpRequest& request, const Respond& respond);
   ApiResult<void> get(const HttpRequest& request, const Respond& respond);
+  // Replaces the cluster with a new one.
   ApiResult<void> renew(const JsonObject& body, const Respond& respond);
   ApiResult<void> run_client(const HttpRequest& request,
                              const Respond& respond);
@@ -74,7 +78,7 @@ class ConsoleApi {
                               const std::string& what,
                               const JsonObject& body,
                               const Respond& respond);
-  ApiResult<void> set_link(const std::string& ends,
+  ApiResult<void> set_link(const std::string& ends,  // such as "2-4"
                            const JsonObject& body,
                            const Respond& respond);
   bool answer_poll(const Poll& poll);

@@ -12,19 +12,21 @@ namespace raft {
 
 struct ConsoleOptions {
   std::string stage = {};  // "stage6_election"
-  Cluster cluster = {};
+  Cluster cluster = {};  // the nodes' ids and addresses
   // A node's command line is `command`, the options below that its stage takes,
   // and --id N. `first_options` are added only at its first start.
   std::vector<std::string> command = {};
   std::vector<std::string> first_options = {};
-  bool has_joined = false;  // each node also gets --join and its addresses
+  // Each node also gets its addresses and --join: it takes the members from its
+  // log or from a leader, and not from `command`.
+  bool has_joined = false;
   // Empty unless the nodes have the built-in addresses, which derive from this
   // port. Without it, the page can't start nodes that are not in `cluster`.
   std::optional<std::uint64_t> base_port = {};
   std::string election_timeout_ms = {};  // MIN:MAX
-  std::uint64_t snapshot_log_bytes = 0;
+  std::uint64_t snapshot_log_bytes = 0;  // the log size that causes a snapshot
   std::uint64_t heartbeat_ms = 50;
-  std::string data_dir = {};  // of all nodes; empty: none
+  std::string data_dir = {};  // for all nodes; empty if they have no data
   // Whether a new, empty cluster may take the place of this one.
   bool is_temporary = true;
 };

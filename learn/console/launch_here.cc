@@ -11,9 +11,12 @@ namespace raft {
 
 void launch(const ServerOptions& options, int argc, char** argv) {
   // The first call of page_files() sets the files that all later calls return.
+  // Bazel generates page_text.inc: all files of the page, packed into a string.
   page_files(
 #include "learn/console/page_text.inc"
   );
+  // Starts a cluster on this machine, in which each node runs this same
+  // program.
   std::exit(run_local_cluster(local_cluster(options, argc, argv)));
 }
 

@@ -33,6 +33,9 @@ ConsoleOptions console_options(const ServerOptions& options,
   if (!options.log_level) {
     console.command.insert(console.command.end(), {"--log-level", "error"});
   }
+  // A node gets `first_options` only at its first start. With
+  // --accept-responses, a restored user's program may respond otherwise than
+  // the backup records.
   if (!options.restore_file.empty()) {
     console.first_options = {"--restore", options.restore_file};
   }
@@ -60,6 +63,8 @@ std::filesystem::path temporary_directory() {
 }  // namespace
 
 ServerOptions launched_options(int& argc, char**& argv) {
+  // A server without --id executes this program. It inserts a JSON argument
+  // with its stage, and with the members if its data directory has stored them.
   const auto more = JsonObject::parse(argc > 1 ? argv[1] : "");
   if (!more || !more->has("stage")) {
     fatal("start a stage's server without --id, and it starts this program");
@@ -85,7 +90,7 @@ LocalCluster local_cluster(const ServerOptions& options,
   LocalCluster local{.cluster = options.cluster,
                      .command = {argv, argv + argc}};
   const NodeAddress* leader = options.cluster.find(options.cluster.leader);
-  local.has_joined = options.join;
+  local.has_joined = options.join;  // then each node gets --join
   local.has_stored_addresses = options.has_stored_addresses;
   local.has_fixed_leader = !stage_has(options.stage, "elections");
   local.data_dir = options.data_dir;
@@ -94,6 +99,7 @@ LocalCluster local_cluster(const ServerOptions& options,
     local.temporary_data_dir =
         temporary_directory() / (options.stage + "-XXXXXX");
   }
+  // A command that the launcher suggests to the user.
   local.client_command = client_command(options, leader->client);
   if (options.console) local.console = console_options(options, local);
   return local;

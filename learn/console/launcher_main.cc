@@ -7,9 +7,12 @@
 
 int main(int argc, char** argv) {
   raft::prepare_stop_signal();
+  // The options of the server that has executed this program.
   auto options = raft::launched_options(argc, argv);
+  // Sets up logging, TLS and so on, as the main() of that server's stage would.
   raft::set_up_any_stage(options);
-  // Loads the page now, so that a missing file is fatal before any node starts.
+  // Loads the console's web page now, so that a missing file is fatal before
+  // any node starts.
   if (options.console) raft::page_files();
   return run_local_cluster(raft::local_cluster(options, argc, argv));
 }

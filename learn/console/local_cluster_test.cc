@@ -24,15 +24,17 @@ namespace raft::local_cluster_test {
 
 using namespace std::string_literals;
 
-// A launcher with three nodes, which behave as `how` says: see test_program.cc.
-// `taken` replaces node 1's client address. With `has_data`, the nodes get a
-// temporary directory.
+// A launcher with three nodes. `how` is "serve" for nodes that listen and wait,
+// "exit" for nodes that end at once with status 7, or "shout" for serving nodes
+// that log 200 lines each. A serving node's last output is "half a line",
+// without a newline. `taken` replaces node 1's client address. With `has_data`,
+// the nodes get a temporary directory.
 class Launched {
  public:
   explicit Launched(const std::string& how,
                     const std::string& taken = "",
                     bool has_data = false)
-      : ports_(6),
+      : ports_(6),  // three for clients, then three for peers
         file_(directory_.write("cluster.json", cluster(taken))),
         launcher_({kTestProgram,
                    "launch",
@@ -48,7 +50,7 @@ class Launched {
   // Returns once the launcher has said that the nodes answer.
   void await_ready() { launcher_.wait_for_output("talk to them\n"); }
 
-  // Reads the node's pid from the table that the launcher prints.
+  // Reads the node's pid from the fifth column of the launcher's table.
   // REQUIRES: await_ready() has returned.
   pid_t pid(std::size_t id) const {
     std::istringstream lines(launcher_.output());
@@ -164,6 +166,7 @@ TEST(a_dead_node_is_reported_and_the_others_go_on) {
                    ") was killed by signal 9 (Killed); it is not restarted, "
                    "2 of 3 nodes are still up\n",
                cluster.process().error()));
+  // patience() is a deadline so late that only a broken program misses it.
   for (const std::size_t id : {1U, 2U}) {
     CPPUNIT_ASSERT(LineConnection::connect(cluster.client(id), patience()));
   }
@@ -205,7 +208,7 @@ TEST(no_node_survives_its_launcher) {
 // would take 16 MiB for each node.
 TEST(each_signal_ends_all_nodes_with_their_temporary_directory) {
   for (const int signal : {SIGTERM, SIGINT, SIGHUP}) {
-    Launched cluster("serve", "", true);
+    Launched cluster("serve", /*taken=*/"", /*has_data=*/true);
     cluster.await_ready();
     std::filesystem::create_directory(cluster.data_dir() + "/node-1");
 
@@ -223,7 +226,7 @@ TEST(each_signal_ends_all_nodes_with_their_temporary_directory) {
 
 // The data may show the cause of the crash.
 TEST(after_a_crash_the_temporary_directory_is_kept_and_named) {
-  Launched cluster("serve", "", true);
+  Launched cluster("serve", /*taken=*/"", /*has_data=*/true);
   cluster.await_ready();
   CPPUNIT_ASSERT_EQUAL(0, kill(cluster.pid(3), SIGKILL));
   cluster.process().wait_for_error("nodes are still up\n");
@@ -277,7 +280,7 @@ TEST(a_name_that_does_not_resolve_starts_no_node) {
 // restarted. The launcher then runs its own executable. Here that is this test
 // program, whose argument selects no test.
 TEST(a_node_starts_though_its_program_was_deleted) {
-  LocalNodes nodes({});
+  LocalNodes nodes(/*environment=*/{});
   auto& node = nodes.start({.id = 1}, {"/no/such/program", "no such test"});
   CPPUNIT_ASSERT_EQUAL(0, node.process.wait(patience()).value().signal);
 }

@@ -78,7 +78,7 @@ std::int64_t LocalNodes::running() const {
 std::optional<LocalNodes::Death> LocalNodes::take_death() {
   for (auto& [id, node] : nodes_) {
     if (!node.is_running) continue;
-    const auto status = node.process.wait(Clock::now());
+    const auto status = node.process.wait(Clock::now());  // It does not block.
     if (!status) continue;
     node.is_running = false;
     return Death{.node = &node, .status = *status};
@@ -101,12 +101,12 @@ void LocalNodes::clear() {
 
 bool LocalNodes::stop() {
   for (auto& [id, node] : nodes_) {
-    node.process.close_pipe();
+    node.process.close_pipe();  // the one for its trace events
     node.process.send_signal(SIGINT);
     node.process.send_signal(SIGCONT);  // a paused node must wake up
   }
   const Deadline deadline = deadline_in_ms(kStopTimeoutMs);
-  bool in_order = true;
+  bool is_clean = true;
   for (auto& [id, node] : nodes_) {
     if (!node.is_running) continue;
     auto status = node.process.wait(deadline);
@@ -120,13 +120,14 @@ bool LocalNodes::stop() {
     // That is not a crash.
     const sigset_t early = stop_signals();
     const bool was_early = sigismember(&early, status->signal) == 1;
+    // ExitStatus{} is an exit with status 0.
     if (*status != ExitStatus{} && !was_early) {
-      in_order = false;
+      is_clean = false;
       say_on_stderr(node.name() + " " + describe(*status));
     }
   }
   join_outputs();
-  return in_order;
+  return is_clean;
 }
 
 void LocalNodes::join_outputs() {

@@ -1,5 +1,6 @@
 // Edits the faults that are injected at one node. They are the JSON document of
-// /v1/faults (common/cluster/faults.h), as a string. Pure.
+// /v1/faults (common/cluster/faults.h), as a string. The functions have no side
+// effects.
 #pragma once
 
 #include <string>
@@ -13,8 +14,8 @@ namespace raft {
 // Returns the document of a node without faults.
 std::string no_faults();
 
-// Returns `faults` with the fields that `change` has replaced by their values
-// in `change`. Fails if a value is invalid.
+// Returns `faults`, with each field that `change` contains set to its value
+// there. Fails if a value is invalid.
 Result<std::string> changed_faults(const std::string& faults,
                                    const JsonObject& change);
 

@@ -12,6 +12,8 @@ std::string changed(const std::string& faults, const std::string& change) {
   return result ? *result : "error: " + result.error().message;
 }
 
+// Returns the JSON of a node's faults. `cut` lists the peers whose links are
+// cut, and `loss` is the probability that a message is lost.
 std::string document(const std::string& cut,
                      const std::string& loss,
                      int delay_ms) {
@@ -40,12 +42,14 @@ TEST(an_invalid_change_says_why) {
 }
 
 TEST(a_link_is_cut_and_healed_alone) {
-  const std::string one = faults_with_link(no_faults(), 2, true);
-  const std::string two = faults_with_link(one, 3, true);
+  const std::string one =
+      faults_with_link(no_faults(), /*peer=*/2, /*is_cut=*/true);
+  const std::string two = faults_with_link(one, /*peer=*/3, /*is_cut=*/true);
 
   CPPUNIT_ASSERT_EQUAL(document("2,3", "0", 0), two);
-  CPPUNIT_ASSERT_EQUAL(two, faults_with_link(two, 3, true));
-  CPPUNIT_ASSERT_EQUAL(document("3", "0", 0), faults_with_link(two, 2, false));
+  CPPUNIT_ASSERT_EQUAL(two, faults_with_link(two, /*peer=*/3, /*is_cut=*/true));
+  CPPUNIT_ASSERT_EQUAL(document("3", "0", 0),
+                       faults_with_link(two, /*peer=*/2, /*is_cut=*/false));
 }
 
 }  // namespace raft::node_faults_test

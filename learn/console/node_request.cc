@@ -1,3 +1,4 @@
+// Sends an HTTP request of the launcher to one of its nodes.
 #include "learn/console/node_request.h"
 
 #include "common/deadline.h"

@@ -11,8 +11,8 @@ namespace raft {
 struct NodeRequest {
   std::string address = {};  // HOST:PORT
   std::string method = "POST";
-  std::string target = {};
-  std::string json = {};
+  std::string target = {};  // the path, such as "/v1/faults"
+  std::string json = {};  // the body
   std::int64_t timeout_ms = 500;  // the nodes are on this machine
 };
 

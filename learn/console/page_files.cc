@@ -8,6 +8,9 @@
 namespace raft {
 namespace {
 
+// Returns the files by name. `packed`, or if that is empty the file page.packed
+// beside this program, is a list of netstrings ("3:abc,"), in which names and
+// contents alternate.
 std::map<std::string, std::string> unpack(std::string_view packed) {
   const auto text =
       packed.empty()

@@ -1,5 +1,9 @@
 // Tests, without a browser, what the console's page derives from events: its notes, the
 // leader of each term, the labels of messages, and its limits on memory.
+//
+// The `recording` holds what is derived: `moments` (the events, each with its display time `d` in
+// the animation), `flights` (the messages), `terms`, and `notes` (sentences about what has
+// happened). `cluster.info` lists the stage's features.
 import assert from "node:assert/strict";
 import {readFileSync} from "node:fs";
 import test from "node:test";
@@ -13,7 +17,7 @@ let time_us = 0;
 
 // Records the events, 10 ms apart.
 function happen(...events) {
-  for (const event of events) add({time_us: time_us += 10000, ...event}, 0);
+  for (const event of events) add({time_us: time_us += 10000, ...event}, /*behindMs=*/0);
 }
 
 // Starts a new cluster, and elects node 1 in term 1.
@@ -117,6 +121,8 @@ test("a leader that steps down has seen a later term, or no majority", () => {
 
 test("a vote that is not given has its reason", () => {
   begin();
+  // label() words node 1's refusal at the time 200 ms. `asked` has the request that it got from
+  // node 2, and `ledAt` is when it last heard from its leader.
   const node = {id: 1, role: "follower", term: 2, vote: 0, ledAt: 0, leader: {term: 2},
     timeout: [300, 600]};
   const answer = (voter, request = {}) => label({node: 1, to: 2, term: 2,
@@ -133,6 +139,8 @@ test("a vote that is not given has its reason", () => {
   assert.equal(answer({ledAt: -200}), "no, your log isn't up-to-date");
 });
 
+// A "place" is the key of a rule in rules.json, such as "Leaders 3". A turning point is an event
+// that gets a note.
 test("a message, an entry and a turning point have a rule of the paper", () => {
   const rules = JSON.parse(readFileSync("page/rules.json", "utf8"));
   const types = ["append_entries", "append_entries_result", "request_vote",
@@ -158,13 +166,14 @@ test("a message, an entry and a turning point have a rule of the paper", () => {
 
 test("a jump shows no heartbeats of the moments before", () => {
   begin();
+  // "again" is a repeated heartbeat.
   const beat = {event: "again", node: 2, from: 1}, seen = [];
   happen(beat);
   time_us += 1e6;
   happen({...beat, node: 3});
   listenToEvents((event) => seen.push(event.node));
 
-  look(recording.moments[recording.moments.length - 1].d);
+  look(recording.moments[recording.moments.length - 1].d);  // Jumps to the last event.
 
   assert.deepEqual(seen, [3]);
 });
@@ -178,6 +187,7 @@ test("what the page keeps is bounded", () => {
     if (i % 1000 === 0) happen(kill(5), start(5));
   }
 
+  // These limits are EVENTS_MAX and NOTES_MAX of recording.js. Each kill and start adds a note.
   assert.ok(recording.moments.length <= 120000);
   assert.ok(recording.flights.length <= 120000);
   assert.ok(recording.notes.length <= 2000 + 130000 / 500);

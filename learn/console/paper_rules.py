@@ -63,14 +63,15 @@ def main(paper: str, *stages: str) -> None:
         link = LINK.search(line)
         if not line.startswith("|") or not link or ".md" in link[2]:
             continue
-        # The table of rules has six columns. The others list departures from the paper.
+        # The table of rules has six columns: the second is the rule, and the last its exercise. The
+        # other tables list departures from the paper.
         is_rule = len(cells) == 6
         words = cells[1:2] if is_rule else cells
         file = pathlib.Path(link[2])
         linked_stage = link[2].removeprefix("operations/").partition("/")[0]
         code = {stage_digit(linked_stage): {"file": link[2], "find": link[3]}}
         for stage in map(pathlib.Path, stages):
-            if stage.name >= linked_stage:
+            if stage.name >= linked_stage:  # Later stages may also have the line.
                 around = code_around(link[3], file, stage)
                 if around:
                     code[stage_digit(stage.name)] = around

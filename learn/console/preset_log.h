@@ -1,5 +1,5 @@
 // Builds the Raft RPCs that give a node a preset log, such as a log of the
-// paper's Fig. 7, for a scene (see README.md). Pure.
+// paper's Fig. 7, for a scene: a scripted demonstration. It does no I/O.
 #pragma once
 
 #include <vector>
@@ -11,11 +11,15 @@
 
 namespace raft {
 
-// Returns an AppendEntries request with entries of the terms in `history` (see
-// ClusterControl::preset_log). If `history` has a vote, a RequestVote request
-// follows, whose later term makes the node forget its leader. `is_transfer`
-// marks that request as a leadership transfer, for the stages in which a node
-// that has just heard from a leader ignores every other RequestVote.
+// `history` is like {"terms":[1,1,2],"leader":1,"commit":1,"vote":5,"term":7}:
+// the terms of the entries and their sender, and optionally the commit index,
+// and the candidate and term of a vote.
+//
+// Returns an AppendEntries request with these entries. If `history` has a vote,
+// a RequestVote request follows, whose later term makes the node forget its
+// leader. `is_transfer` marks that request as a leadership transfer, for the
+// stages in which a node that has just heard from a leader ignores every other
+// RequestVote.
 Result<std::vector<NodeRequest>> preset_log_requests(const NodeAddress& node,
                                                      const JsonObject& history,
                                                      bool is_transfer);

@@ -1,3 +1,5 @@
+// Implements Recording, a bounded list of a cluster's events. They are numbered
+// from 0, and `first_` is the number of the oldest one that is still kept.
 #include "learn/console/recording.h"
 
 #include <algorithm>
@@ -6,7 +8,8 @@
 namespace raft {
 namespace {
 
-// The memory that an event takes in addition to its text.
+// The memory that an event takes in addition to its text: the string object,
+// and an estimate for the allocator's bookkeeping.
 constexpr std::size_t kOverheadBytes = sizeof(std::string) + 16;
 
 }  // namespace
@@ -24,6 +27,8 @@ void Recording::add(std::vector<std::string> events) {
 }
 
 Recording::Batch Recording::after(std::uint64_t number) const {
+  // A number beyond end() is from an earlier recording, so start over. `lost`
+  // counts the requested events that were already dropped.
   const std::uint64_t start =
       number > end() ? first_ : std::max(number, first_);
   Batch batch{.next = start, .lost = start > number ? start - number : 0};

@@ -28,8 +28,8 @@ class Recording {
   void add(std::vector<std::string> events);
 
   // Returns the events from `number` on, up to kBatchBytesMax. A number beyond
-  // end() comes from an earlier launcher's recording, so the result then begins
-  // with the oldest event that is left.
+  // end() comes from a page that was opened before ./play was restarted, so the
+  // result then begins with the oldest event that is left.
   Batch after(std::uint64_t number) const;
 
   // Returns the number that the next event will get.

@@ -36,6 +36,9 @@ void TraceMerger::read(NodeId node, std::string_view text) {
   rest += text;
 }
 
+// Adds the line as an event, unless it repeats the previous AppendEntries or
+// result between the same nodes. If a repeated request arrives, only a short
+// event "again" is added, with which the page resets that election timer.
 void TraceMerger::read_line(NodeId node, std::string_view line) {
   const std::string_view head = line.substr(0, kHeadBytes);
   const std::uint64_t time_us = number_after(head, "\"time_us\":");
@@ -46,6 +49,8 @@ void TraceMerger::read_line(NodeId node, std::string_view line) {
     const NodeId peer = from != 0 ? from : number_after(head, "\"to\":");
     const bool is_result =
         head.substr(type).starts_with("\"type\":\"append_entries_result");
+    // The line's first field, such as {"event":"send". The "=" only gives
+    // results another key than requests.
     std::string what(head.substr(0, head.find(',')));
     if (is_result) what += '=';
     std::string& last = last_messages_[{node, peer, std::move(what)}];

@@ -1,5 +1,5 @@
 // Merges the lines that the nodes write to their trace pipes into one list of
-// events, ordered by time, for a Recording.
+// events, ordered by time, which the console's page then plays.
 //
 // It drops an AppendEntries request or result that equals the previous one on
 // its link. The page needs only the arrival of such a repeated heartbeat, to
@@ -10,7 +10,7 @@
 // So an idle cluster of five has 80 events a second instead of 320. It compares
 // text, and parses nothing.
 //
-// Pure. Belongs to one thread.
+// It does no I/O. Use it from one thread only.
 #pragma once
 
 #include <cstdint>
@@ -31,7 +31,7 @@ class TraceMerger {
   // the middle of a line.
   void read(NodeId node, std::string_view text);
 
-  // Adds an event of the launcher itself.
+  // Adds an event of the launcher, the program that starts the nodes.
   void add(const char* event, std::uint64_t time_us, const JsonWriter& fields);
 
   // Discards the node's partial line, and the last messages on its links. Call

@@ -1,4 +1,6 @@
 // Tests that TraceMerger orders events, and drops repeated heartbeats.
+// read(node, text) gives it the output of a node's trace pipe, and
+// take_before(time_us) removes and returns the events before that time.
 #include "learn/console/trace_merger.h"
 
 #include "tests/support/test.h"
@@ -9,9 +11,10 @@ using namespace std::string_literals;
 
 using Events = std::vector<std::string>;
 
-constexpr std::uint64_t kEnd = 1'000'000;
+constexpr std::uint64_t kEnd = 1'000'000;  // later than all events
 
-// Returns a line in the format that Trace writes.
+// Returns a line in the format that Trace writes. "clock" is a Lamport clock,
+// and a message's "sent" is the clock of its send. Any rising number will do.
 std::string line(const std::string& event,
                  std::uint64_t time_us,
                  const std::string& fields) {
@@ -28,8 +31,9 @@ std::string heartbeat(std::uint64_t time_us, int commit = 1) {
                   std::to_string(commit));
 }
 
-// The order covers all pipes and the launcher's own events. Newer events are
-// held back, because an older one may still be in a pipe.
+// The order covers all pipes, and the events that the nodes' launcher adds
+// itself, such as "process" for a node's start or end. Newer events are held
+// back, because an older one may still be in a pipe.
 TEST(events_come_in_the_order_of_time) {
   TraceMerger merger;
   const std::string third = line("role", 30, "\"term\":1");
@@ -56,17 +60,20 @@ TEST(half_a_line_waits_for_the_rest) {
   CPPUNIT_ASSERT(Events({two, two}) == merger.take_before(kEnd));
 }
 
-// The short event keeps the time of arrival, for the follower's timer.
+// The short event, "again", keeps the time of arrival, from which the page
+// draws the follower's election timer.
 TEST(a_repeated_heartbeat_is_shortened) {
   TraceMerger merger;
 
   merger.read(1, heartbeat(10) + "\n" + heartbeat(11) + "\n");
-  merger.read(1, heartbeat(12, 2) + "\n" + heartbeat(13, 2) + "\n");
+  merger.read(
+      1,
+      heartbeat(12, /*commit=*/2) + "\n" + heartbeat(13, /*commit=*/2) + "\n");
 
   CPPUNIT_ASSERT(
       Events({heartbeat(10),
               R"({"event":"again","time_us":11,"node":1,"from":2})",
-              heartbeat(12, 2),
+              heartbeat(12, /*commit=*/2),
               R"({"event":"again","time_us":13,"node":1,"from":2})"}) ==
       merger.take_before(kEnd));
 }

@@ -43,6 +43,8 @@ std::string drawing_of(const History& history) {
   return text;
 }
 
+// Converts the history for the course's checker, and returns its verdict.
+// unknown() marks an operation that may or may not have taken effect.
 bool is_linearizable_for_the_course(const History& history) {
   std::vector<raft::Operation> operations;
   for (const Operation& operation : history) {
@@ -91,7 +93,8 @@ History random_history(Random& random, std::size_t size) {
   return history;
 }
 
-// Parses one line of the output of for_the_exam() in recordings.py.
+// Parses one line of the output of for_the_exam() in recordings.py. Each
+// operation is four words, such as "1 a 0 3". The value "-" is an absent key.
 History parse_history(const std::string& line) {
   std::istringstream words(line);
   History history;
@@ -130,15 +133,17 @@ void judge_recordings(std::istream& lines) {
 }  // namespace
 }  // namespace raft::hunt
 
+// By this namespace, ./practice tells the course's tests from the learner's.
 namespace raft::exam {
 
 TEST(your_checker) {
-  Random random({1});
+  Random random({1});  // a fixed seed
   for (std::size_t size = 1; size <= hunt::kOperationsMax; ++size) {
     for (int i = 0; i < hunt::kHistoriesPerSize; ++i) {
       hunt::checked_verdict(hunt::random_history(random, size));
     }
   }
+  // ./practice sets this to the path of a file for judge_recordings().
   const char* recordings = std::getenv("HUNT_RECORDINGS");
   CHECK(recordings != nullptr);
   std::ifstream lines(recordings);

@@ -32,7 +32,7 @@ from learn.practice.terminal import LEAVING, Terminal
 
 _POLL_SECONDS = 0.1
 _LOCAL_CLUSTER = ",".join(f"127.0.0.1:{port}" for port in range(7001, 7006))
-_RECORDED_KEYS = 300
+_RECORDED_KEYS = 300  # how many keys the clients of `record` use
 _CHECKER_HUNT = HUNTS[-1]  # hunt 9, whose linearizability checker judges the recordings
 _KEY_HELP = "h hint   s solution   e editor   n next   b back   q quit.   Each save is judged."
 
@@ -40,7 +40,11 @@ _KEY_HELP = "h hint   s solution   e editor   n next   b back   q quit.   Each s
 def main(mine: Mine, words: list[str], home: pathlib.Path) -> int:
     """Runs the command in `words`, and returns its exit status. File names are printed relative to
     `home`. A hunt is judged only once here: in a terminal, learn/path/walk.py runs the interactive
-    Session instead."""
+    Session instead.
+
+    `mine` is the learner's folder mine/, a git repository of its own. A Work is that folder for
+    hunts: begin() returns a hunt's file, and creates it if necessary, and `build` is a directory
+    for generated files. Progress records a hunt under `hunt.exercise`."""
     work, terminal = Work(mine), Terminal()
     if {"-h", "--help", "help"} & set(words):
         terminal.write(__doc__)
@@ -96,10 +100,11 @@ def verdict_on(work: Work, kits: Kits, hunt: Hunt,
     """Judges the learner's file, saves the result as progress, and returns the verdict. `kits`
     holds the prebuilt objects of each core, with which the file is linked."""
     file, bench = work.begin(hunt), Workbench(work.course, work.build)
-    with bench.alone():
+    with bench.alone():  # A Workbench compiles and links. This locks out a second ./practice.
         try:
             text = Source.read(file).text
             recorded = _recordings(work) if hunt is _CHECKER_HUNT else {}
+            # The exam is hunt 9's test of the learner's checker. It reads the recordings here.
             exam_input = work.build / "recordings.txt"
             write_atomically(exam_input, recordings.for_the_exam(recorded).encode(errors="replace"))
         except Failure as failure:
@@ -113,6 +118,7 @@ def verdict_on(work: Work, kits: Kits, hunt: Hunt,
     else:
         work.progress.mark_wrong(hunt.exercise, text)
         work.commit(f"Hunt {hunt.label}")
+    # blame() warns if the learner has changed the course's own files, and is otherwise empty.
     if not verdict.is_done and (blame := work.course.blame(hunt.stage)):
         return dataclasses.replace(verdict, text=f"{verdict.text}\n\n{blame}")
     return verdict
@@ -140,7 +146,7 @@ def _record(work: Work, terminal: Terminal, words: list[str], home: pathlib.Path
     write_atomically(work.recordings / name, recordings.text_of(operations).encode())
     shown_path = relative(work.recordings / name, home)
     terminal.write(f"{len(operations)} operations are in {shown_path}\n")
-    terminal.clears = False
+    terminal.clears = False  # The verdict must not erase that line.
     return Session(work, terminal, home, _CHECKER_HUNT).judge_once()
 
 
@@ -187,7 +193,7 @@ class Session:
             raise Failure(self.verdict.text)
         self.judge(self.kits)
         self.show()
-        if bug := self.verdict.hidden:
+        if bug := self.verdict.hidden:  # the first bug that is not found
             number = f" {self.hunt.bugs.index(bug) + 1}" if self.verdict.found else " [BUG]"
             self.terminal.write(f"  For hints: ./practice hunt {self.hunt.label} hint{number}\n")
         return 0 if self.verdict.is_done else 1

@@ -13,7 +13,7 @@ from learn.practice import kits
 from learn.practice.course import Course
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-HUNT = get("7")
+HUNT = get("7")  # `HUNT.right` has its other correct cores, and `HUNT.bugs` its faulty ones.
 
 # A check() that asserts one claim, which the environment variable CLAIM selects. All claims are in
 # one program, so that it is compiled only once.
@@ -148,14 +148,19 @@ class InvariantsTest(unittest.TestCase):
         source.write_text(SOURCE.replace("CASES", "\n".join(
             f"case {number}: CPPUNIT_ASSERT({claim}); break;"
             for number, claim in enumerate(CLAIMS.values()))))
+        # One kit, a set of prebuilt objects, for each core. Its suites[0] is the core's name.
         cores = kits.load_kits(
             pathlib.Path(f"{STAGE}/practice_hunt_{HUNT.name}.json").resolve(), STAGE)
-        bench = kits.Workbench(Course(ROOT), work)
-        bench.compile(cores, source, compiled)
-        cls.programs = {kit.suites[0]: Program(bench, cores, kit, source, compiled, {})
-                        for kit in cores.kits}
+        compiler = kits.Workbench(Course(ROOT), work)
+        compiler.compile(cores, source, compiled)
+        cls.programs = {
+            kit.suites[0]: Program(compiler, cores, kit, source, compiled, environment={})
+            for kit in cores.kits}
 
     def trial(self, claim, core="course", mode="find", first_seed=1):
+        """Checks a claim on random runs of a core. The result has the output as `said`, and
+        `is_assertion` if the claim was refuted. The mode "run" also shrinks a failing run to a few
+        steps; "find" does not."""
         program = self.programs[core]
         program.environment = {"CLAIM": str(list(CLAIMS).index(claim)),
                                "HUNT_FIRST_SEED": str(first_seed)}

@@ -1,5 +1,11 @@
 // Implements the KvCluster of hunt B. The file is compiled for stage 2 and for
-// stage 3. calls.h records each call, and may falsify its result: see trial.h.
+// stage 3. calls::note() records each call of the learner's test, for the
+// report of a failure.
+//
+// To find out whether a test can fail at all, it also runs in a "lie" mode:
+// see trial.h. Only then does liar_for() return a random generator, and may
+// calls::observed() replace a result, with a value from calls::add_value().
+// Within one Moment, the time between two events, a query gets the same lie.
 #include "learn/hunts/kv_cluster.h"
 
 #include <array>
@@ -15,7 +21,7 @@
 namespace raft::hunt {
 namespace {
 
-using calls::literal;
+using calls::literal;  // formats a value as C++ source
 
 constexpr NodeId kLeaderId = 1;
 constexpr NodeId kNodes = 3;
@@ -45,7 +51,7 @@ struct KvNode {
   std::vector<Envelope> messages_of(const Output& output) {
     if (!output.write) return {};
     for (const Entry& entry : output.write->entries) disk.push_back(entry);
-    core->written();
+    core->written();  // tells the RaftNode that the write is durable
     return output.write->messages;
   }
 #else
@@ -79,7 +85,7 @@ std::string prefix_of(const std::string& key) {
 
 struct KvCluster::Nodes {
   // Prints a note for the learner. The verdict shows it if the test finds no
-  // bug.
+  // bug. The promise is that of the task: no acknowledged put is lost.
   ~Nodes() {
     if (has_acknowledged) return;
     std::puts(
@@ -142,7 +148,7 @@ bool KvCluster::put(const std::string& key, const std::string& value) {
   calls::note("put(" + literal(key) + ", " + literal(value) + ") returns " +
               (is_acknowledged ? "true" : "false"));
   calls::add_value(value);
-  std::optional<Random> liar = liar_for(nodes_->moment, 0);
+  std::optional<Random> liar = liar_for(nodes_->moment, /*question=*/0);
   return liar ? liar->below(2) == 0 : is_acknowledged;
 }
 

@@ -15,6 +15,7 @@ from learn.practice.progress import Progress, State
 HERE = pathlib.Path(__file__).resolve().parent
 _TABLE = runpy.run_path(str(HERE / "hunts.bzl"))
 STAGE: str = _TABLE["STAGE"]  # the stage that the numbered hunts test
+# A task, the C++ file of a hunt, has each piece of its solution between these two lines.
 _SOLUTION = re.compile(r"^ *// solution\n(.*?)^ *// end\n", re.M | re.S)
 
 
@@ -36,11 +37,13 @@ class Hunt:
     name: str
     title: str
     stage: str  # the stage whose Bazel package builds the hunt
-    subject: str  # "core" or "store"
+    subject: str  # the verdict's word for the code under test: "core" or "store"
     hints: list[str]
     right: dict[str, str]  # for each other correct core, how it differs from the course's
     bugs: list[Bug]
-    settles: bool  # whether the tests use Cluster::settle(): see hunts.bzl
+    # whether the tests use Cluster::settle(), which delivers all messages. They must then also pass
+    # if a leader tells its followers of each commit at once.
+    settles: bool
     # for each bug added after a release, a phrase that only the older task has
     added: dict[str, str]
 
@@ -74,6 +77,7 @@ def _load(hunt: dict[str, Any], cores: list[dict[str, Any]]) -> Hunt:
     """Converts a row of hunts.bzl. `cores` are the rows of tests/sim/mutants.bzl."""
     stage = hunt.get("stage", STAGE)
     stage_number = int(stage[len("stage")])
+    # The rule of each core that this stage has. STAGE_CORES are whole stages that serve as a bug.
     rules = _TABLE["STAGE_CORES"] | {core["name"]: core["rule"] for core in cores
                                      if core["since"] <= stage_number <= core["until"]}
     shipped = {core: f"The same bug was reported in {project}:\n  https://github.com/{report}"
@@ -104,9 +108,10 @@ class Work(Mine):
     def __init__(self, mine: Mine) -> None:
         super().__init__(mine.path, mine.course)
         self.progress = Progress(self)
-        self.recordings = self.path / "hunts/recordings"
+        self.recordings = self.path / "hunts/recordings"  # clients' histories, for hunt 9
 
     def texts_of(self, exercise: Exercise) -> list[str]:
+        """Returns the code from which Progress tells whether a done hunt has changed since."""
         return [self.text(exercise)]
 
     def begin(self, hunt: Hunt) -> pathlib.Path:
@@ -128,6 +133,7 @@ class Work(Mine):
                 if bug.core in hunt.added and (is_done or hunt.added[bug.core] in text)]
 
     def next_open(self, among: list[Hunt] = HUNTS) -> Hunt | None:
+        """Returns the first of these hunts that is not done, if any."""
         exercises = [hunt.exercise for hunt in among]
         found = self.progress.next_open(exercises)
         return among[exercises.index(found)] if found else None

@@ -1,4 +1,9 @@
 // The nodes and the network that a learner's test drives: see nodes.h.
+//
+// The base class HandDriven runs the RaftNodes and their disks. Its process()
+// carries out a node's output, and calls apply() and send() below. `moment`
+// names the period between two events: to check that a test can fail, the hunt
+// also feeds it random results, and these stay the same within one moment.
 #include "learn/hunts/nodes.h"
 
 #include <algorithm>
@@ -15,6 +20,7 @@ constexpr NodeId kNodesMax = 9;
 
 HandDriven::Spec spec_for(NodeId size) {
   require(1 <= size && size <= kNodesMax, "A cluster has 1 to 9 nodes.");
+  // `is_led` would make node 1 the leader from the start.
   return {.logs = std::vector<Log>(size), .is_led = false};
 }
 
@@ -37,9 +43,10 @@ Nodes::Nodes(NodeId size, const Follower::Start& start, NodeId shown)
               text_of(log) + ": terms rise from 1 to the node's own.");
   for (NodeId id = 1; id <= size; ++id) {
     changeable_disk(id) = {.hard_state = {start.term, start.voted_for},
-                           .entries = entries_of(1, log)};
+                           .entries = entries_of(/*first=*/1, log)};
     restart(id);
   }
+  // A test that fails prints the result of this function.
   picture() = [this] { return draw(); };
 }
 
@@ -117,7 +124,7 @@ std::string Nodes::draw() {
   for (const auto& [link, messages] : links) {
     text += link + "  " + messages + "\n";
   }
-  return text + remark;
+  return text + remark;  // A Follower's remark describes its last request.
 }
 
 RaftNode Nodes::start(NodeId id, const Disk& disk, const NodeSpec& spec) {
@@ -139,6 +146,7 @@ void Nodes::send(Envelope envelope) {
 }
 
 bool Nodes::is_cut_off(const Envelope& envelope) const {
+  // `side` has the nodes on one side of the partition, if there is one.
   return side.contains(envelope.from) != side.contains(envelope.to);
 }
 

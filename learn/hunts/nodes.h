@@ -54,10 +54,16 @@ class Nodes final : public HandDriven {
   std::deque<Envelope> waiting;  // the messages in the network, oldest first
   std::vector<Envelope> packets;  // the messages that the test has taken
   std::set<NodeId> side;  // the nodes on one side of the partition
-  std::vector<std::optional<Log>> answers;  // by the number of the read
+  // For each read, by its number: the entries that were applied when it was
+  // answered, if it has been.
+  std::vector<std::optional<Log>> answers;
   std::string remark;  // draw() appends this text
+  // Names the period since the last event. To check that a test can fail, the
+  // hunt also feeds it random results, and these stay the same within one
+  // Moment.
   Moment moment = new_moment();
-  // If set, it is called with a node's id after each Output of that node.
+  // If set, it is called with a node's id after each Output of that node: a
+  // batch of its RaftNode's writes, messages and committed entries.
   std::function<void(NodeId)> on_output;
 
  private:

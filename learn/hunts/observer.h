@@ -25,8 +25,9 @@ NodeState state_of(NodeId id, const RaftNode& node, NodeId size);
 std::string describe(const NodeState& state);
 
 // Each returns `truth`, except in the "lie" mode, where it may return a random
-// value. `question` distinguishes the queries within one Moment: the same query
-// gets the same result.
+// value. A Moment is the time between two actions of the test, and `question`
+// distinguishes the queries within it: the same query gets the same result. A
+// Log lists the terms of its entries.
 bool observed(bool truth, Moment moment, std::uint64_t question = 0);
 NodeState observed(NodeState truth, Moment moment);
 std::optional<Log> observed(const std::optional<Log>& truth,

@@ -1,4 +1,5 @@
-// Performs the steps of a Run, and describes each step in a line of text.
+// Performs the steps of a Run, and describes each step in a line of text. A
+// step is one event in a simulated cluster, such as a timeout or a delivery.
 #include "learn/hunts/random_run.h"
 
 #include <algorithm>
@@ -46,6 +47,8 @@ std::string arrival_of(const Envelope& envelope) {
 }
 
 // Returns a copy of the message that the step delivers, if the network has it.
+// `nodes.waiting` has all messages so far, the oldest first. The step passes
+// over the `skipped` latest ones of its kind on its link.
 std::optional<Envelope> selected_message(const Step& step, const Nodes& nodes) {
   const bool is_response = step.kind == Step::Kind::kResponse;
   std::size_t passed = 0;
@@ -67,7 +70,8 @@ std::optional<Envelope> selected_message(const Step& step, const Nodes& nodes) {
 }  // namespace
 
 Run::Run(NodeId size, Watchers watchers)
-    : nodes_(size, {.term = 0}, size), watchers_(std::move(watchers)) {
+    : nodes_(size, {.term = 0}, /*shown=*/size),
+      watchers_(std::move(watchers)) {
   nodes_.on_output = [this](NodeId id) { report_if_changed(id); };
   for (NodeId id = 1; id <= size; ++id) {
     states_[id] = nodes_.state(id);
@@ -117,6 +121,7 @@ void Run::deliver(const Step& step) {
   if (watchers_.trace) watchers_.trace(arrival_of(*envelope));
   nodes_.deliver(*envelope);
   report_if_changed(step.other);
+  // A kCall is a whole RPC, so its response arrives in the same step.
   if (step.kind != Step::Kind::kCall) return;
   deliver({Step::Kind::kResponse, step.other, step.node});
 }

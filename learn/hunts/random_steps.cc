@@ -1,7 +1,13 @@
 // Generates the random steps of a Run: see random_run.h. Independent random
 // steps rarely get as far as a second leader. So the generator picks "moves" of
 // several steps, such as a whole election, and each seed gives the moves other
-// weights. random_.happens(n) is true in n of 1000 cases.
+// weights. random_.happens(n) is true in n of 1000 cases, and random_.below(n)
+// is in [0, n).
+//
+// A Run is a simulated cluster, and a Step is one event in it: {kind, node,
+// other, skipped, entries_cut}. kRequest and kResponse deliver a message from
+// `node` to `other`: the latest such message, or the one `skipped` before it.
+// kCall delivers a request, and then its response.
 #include <algorithm>
 #include <array>
 #include <vector>
@@ -89,7 +95,7 @@ class Moves {
   // replicates its log without the last entry. Then a majority may store an
   // entry that is not committed, and that the other leader replaces (Fig. 8).
   void take_turns() {
-    const std::vector<NodeId> rivals = others(kNoNode, 2);
+    const std::vector<NodeId> rivals = others(kNoNode, /*count=*/2);
     for (std::size_t turn = 0; turn < 4; ++turn) {
       const NodeId id = rivals[turn % 2];
       isolated_ = rivals[1 - turn % 2];
@@ -119,12 +125,17 @@ class Moves {
 
   void replicate(NodeId id, const Replication& replication) {
     for (NodeId follower : others(id, replication.followers)) {
+      // A follower may reject a request, so kCall gets up to three round trips.
       for (int trips = replication.kind == kCall ? 3 : 1; trips > 0; --trips) {
         const NodeState& leader = run_.state(id);
         if (leader.role != Role::kLeader) return;
         const Index match = leader.match_index.at(follower);
         if (match + replication.entries_cut >= leader.log.size()) break;
-        take({replication.kind, id, follower, 0, replication.entries_cut});
+        take({replication.kind,
+              id,
+              follower,
+              /*skipped=*/0,
+              replication.entries_cut});
       }
     }
   }

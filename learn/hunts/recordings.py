@@ -19,7 +19,7 @@ from learn.practice.course import Failure
 ABSENT = "-"
 OPERATIONS_MAX = 12  # per key, because a learner's checker may try every order
 _UNKNOWN = "?"
-_NEVER = 2**64 - 1  # as in history.h
+_NEVER = 2**64 - 1  # kNever of history.h: the return time of a put without a response
 
 
 @dataclasses.dataclass(frozen=True)

@@ -1,5 +1,11 @@
 #!/usr/bin/env python3
-"""Tests that recordings.py reads the files that it writes, also after an editor has saved them."""
+"""Tests that recordings.py reads the files that it writes, also after an editor has saved them.
+
+A recording lists what a cluster's clients saw, for a linearizability checker. Each line is
+"KEY KIND VALUE INVOKED RETURNED". "-" is an absent key, and "?" a put without a response.
+for_the_exam() converts recordings to the input of the program that tests a learner's checker: a
+name, and then a line for each key, with "IS_PUT VALUE INVOKED RETURNED" for each operation.
+"""
 import pathlib
 import random
 import tempfile
@@ -63,6 +69,8 @@ class RecordingsTest(unittest.TestCase):
 
     def test_times_become_ranks_and_operations_that_touch_overlap(self):
         self.read("k get - 20 35\nk put a 10 20\nk put b 40 ?\n")
+        # The put and the get that meet at time 20 get the ranks 0 to 2 and 1 to 3. The put without
+        # a response returns at the largest time.
         self.assertEqual(f"run\n1 a 0 2 0 - 1 3 1 b 4 {2**64 - 1}\n\n",
                          recordings.for_the_exam({"run": self.file}))
 

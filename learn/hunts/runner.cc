@@ -4,10 +4,12 @@
 //
 //   program                    prints the name of each test
 //   program run NAME...        runs these tests, each in a child process
-//   program find NAME...       as run, but hunt 7 does not shrink a failure
+//   program find NAME...       as run, but hunt 7 does not shorten the
+//                              simulator's run that has failed
 //   program announce NAME...   as run, but leaders announce commits at once:
 //                              see cluster.cc
-//   program lie NAME...        as run, but with random results: see trial.h
+//   program lie NAME...        as run, but the nodes give random wrong results,
+//                              to find out whether a test can fail at all
 //
 // Nothing catches an exception. So when a test fails, the stack trace still has
 // the learner's lines, and the nodes still exist and can be printed.
@@ -54,6 +56,8 @@ void print_stack_trace(int signal) {
   std::raise(signal);
 }
 
+// Handles an uncaught exception. end_test() prints its text and the nodes'
+// states, and aborts.
 [[noreturn]] void report_exception() {
   try {
     if (std::current_exception()) throw;
@@ -132,7 +136,7 @@ int main(int argc, char** argv) {
     CppUnit::Test& test = *all->findTest(argv[i]);
     trial_mode = kModes.at(argv[1]);
     const bool is_lie = trial_mode == TrialMode::kLie;
-    if (is_lie ? passes_despite_lies(test) : passes(test, 0)) {
+    if (is_lie ? passes_despite_lies(test) : passes(test, /*seed=*/0)) {
       std::printf("\nhunt: passed\n");
     }
   }

@@ -1,8 +1,9 @@
 """Templates for the verdict on a learner's tests in a hunt. judge.py and the web site's page
 (book/hunt) both use them.
 
-{title} is a test's name, {where} its failing line, and {said} its output. {subject} is "core" or
-"store": the code under test.
+{title} is a test's name, {where} its failing line (", at line 12"), and {said} its output.
+{subject} is "core" or "store": the code under test. {place} is where a rule is stated, such as
+"§5.2". {shipped} is empty, or a sentence on a real project that had the same bug.
 
 The page only replaces each {name}, so a field must have no format specifier and no attribute.
 """
@@ -20,6 +21,7 @@ SENTENCES = {
                 "for work that is repeated though nothing has changed.",
     "too_strict": "Too strict: {title} passes on the course's {subject}, but fails{where} on another "
                   "correct one. There, {difference}:\n{said}",
+    # One {difference} of "too_strict".
     "announcing": "its leader announces a commit at once, and not with the next heartbeat (Fig. 2)",
     "copied": "Copied from the output: {title} expects {number}, which looks like a checksum of "
               "the core's behaviour. Such a test would pass on a buggy core too, had you copied "

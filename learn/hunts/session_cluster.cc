@@ -1,5 +1,9 @@
-// Implements the SessionCluster of hunt C. calls.h records each call, and may
-// falsify its result: see trial.h.
+// Implements the SessionCluster of hunt C. calls::note() records each method
+// that a test calls, for the report of a failure.
+//
+// To find out whether a test can fail at all, it also runs in the "lie" mode of
+// trial.h. Only then does liar_for() return a random number generator, and
+// calls::observed() a false value, such as one given to calls::add_value().
 #include "learn/hunts/session_cluster.h"
 
 #include <array>
@@ -85,10 +89,12 @@ struct SessionCluster::Nodes {
                           .value = put.value,
                           .client_id = put.client,
                           .serial = put.serial};
-    run(id, {Proposal{command, TimePoint::max(), std::move(done)}});
+    const TimePoint no_deadline = TimePoint::max();
+    run(id, {Proposal{command, no_deadline, std::move(done)}});
     moment = new_moment();
   }
 
+  // Lets kSettleTicks pass, and delivers all messages after each tick.
   void settle() {
     for (int i = 0; i < kSettleTicks; ++i) {
       now += kTick;
@@ -103,6 +109,8 @@ struct SessionCluster::Nodes {
   std::deque<Envelope> network = {};
   TimePoint now = {};
   Response response = {};  // to the latest call()
+  // Is renewed by each write and restart. Until then, a repeated query gets the
+  // same lie.
   Moment moment = new_moment();
 };
 
@@ -120,7 +128,7 @@ Response SessionCluster::call(NodeId id, const Put& put) {
   nodes_->settle();
   calls::note("call" + arguments_of(id, put) + " returns " +
               kResponses.at(static_cast<std::size_t>(response)));
-  std::optional<Random> liar = liar_for(nodes_->moment, 0);
+  std::optional<Random> liar = liar_for(nodes_->moment, /*question=*/0);
   if (!liar || liar->below(2) == 0) return response;
   return static_cast<Response>(liar->below(kResponses.size()));
 }

@@ -1,6 +1,7 @@
 // The course's test for hunt 8. It generates random steps until they violate a
 // safety property of Raft, and checks the result of the learner's shrink() on
-// them.
+// them. A Step is one call of a Cluster's function: see steps.h. A Log is a
+// list of terms.
 #include "learn/hunts/steps.h"
 
 #include <algorithm>
@@ -57,13 +58,15 @@ std::string take_step(Cluster& cluster, const Step& step) {
     case Step::Kind::kTimeOut:
       cluster.time_out(step.node);
       return "time_out(" + node + ")";
-    case Step::Kind::kCall:
+    case Step::Kind::kCall:  // delivers its messages, and their responses
       cluster.call(step.node, step.other);
       return "call(" + node + ", " + other + ")";
     case Step::Kind::kCampaign:
       cluster.campaign(step.node, {step.other});
       return "campaign(" + node + ", {" + other + "})";
     case Step::Kind::kReplicate: {
+      // The last entry is held back. So a majority can get an old entry without
+      // the new leader's no-op, as in Figure 8.
       const Index last = cluster.state(step.node).log.size() - 1;
       cluster.replicate(step.node, step.other, last);
       return "replicate(" + node + ", " + other + ", " + std::to_string(last) +

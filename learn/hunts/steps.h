@@ -13,7 +13,8 @@ namespace raft::hunt {
 
 // One call of a Cluster's function, such as restart(2). `node` is the first
 // argument, and `other` the second node, if the function takes one. Any list of
-// steps is valid.
+// steps is valid. hunt.h describes the functions; kCall is call(), which
+// delivers one node's messages to another, and the responses.
 struct Step {
   enum class Kind { kTimeOut, kCall, kCampaign, kReplicate, kRestart };
 

@@ -1,6 +1,11 @@
 // Implements the KvStore of hunt A, a wrapper around stage 0's store. To find
 // out whether a learner's test can fail at all, the test is also run with
-// random results. Only then does liar_for() return a generator: see trial.h.
+// random results. Only then does liar_for() return a random number generator,
+// and may calls::observed() replace the true value: see trial.h.
+//
+// A Moment numbers the time between two changes of the store. It seeds the
+// random results, so that repeating a query repeats its result. calls::note()
+// records a call for the report of a failed test.
 #include "learn/hunts/store.h"
 
 #include <array>
@@ -11,7 +16,7 @@
 namespace raft::hunt {
 namespace {
 
-using calls::literal;
+using calls::literal;  // formats a value as C++ source
 
 constexpr std::array kStatuses = {"kDone", "kNotFound", "kConflict"};
 
@@ -45,10 +50,10 @@ ApplyResult KvStore::apply(const Command& command) {
   const std::lock_guard lock(calls_mutex);
   ApplyResult result = store_.apply(command);
   calls::note("apply(" + text_of(command) + ") returns " + text_of(result));
-  calls::add_value(command.value);
+  calls::add_value(command.value);  // observed() may return it from now on.
   const Moment moment = new_moment();
   result.value = calls::observed(result.value, moment, command.key);
-  std::optional<Random> liar = liar_for(moment, 0);
+  std::optional<Random> liar = liar_for(moment, /*question=*/0);
   if (liar && liar->below(2) == 0) {
     result.status = static_cast<ApplyStatus>(liar->below(kStatuses.size()));
   }
@@ -67,7 +72,7 @@ std::size_t KvStore::size() const {
   const std::lock_guard lock(calls_mutex);
   const std::size_t size = store_.size();
   calls::note("size() returns " + std::to_string(size));
-  std::optional<Random> liar = liar_for(Moment{moment_}, 0);
+  std::optional<Random> liar = liar_for(Moment{moment_}, /*question=*/0);
   return liar && liar->below(2) == 0 ? liar->below(2 * size + 4) : size;
 }
 

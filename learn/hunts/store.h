@@ -30,7 +30,10 @@ class KvStore {
 
  private:
   raft::KvStore store_;
-  std::uint64_t moment_ = 0;  // the current Moment of trial.h
+  // To see whether a test can fail at all, it is also run with made-up results.
+  // This number seeds them. It changes only in apply(), so that a repeated
+  // query gets the same result.
+  std::uint64_t moment_ = 0;
 };
 
 }  // namespace raft::hunt

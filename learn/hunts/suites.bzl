@@ -49,7 +49,9 @@ def hunt_suites():
         _variants("levels", LEVEL_BUGS, [":hunt_nodes"])
 
 def _hunts(library, solutions_need = [], tags = []):
-    """Declares the hunts of this stage, which all link `library`."""
+    """Declares the hunts of this stage, which all link `library`. `solutions_need` lists further
+    libraries for the course's solutions. A hunt's "right" and "bugs" name its cores: the other
+    correct ones, and the faulty ones."""
     here = "stage%d_" % stage_number()
     hunts = [hunt for hunt in HUNTS if hunt.get("stage", STAGE).startswith(here)]
     for hunt in hunts:
@@ -69,9 +71,11 @@ def _hunts(library, solutions_need = [], tags = []):
     )
 
 def _variants(name, cores, libraries):
-    """Declares a program with the course's core, and with each of `cores`."""
+    """Declares a kit (a prebuilt program that lacks only the learner's tests) with the course's
+    core, and one with each of `cores`."""
     variants = {"course": libraries + [_RUNNER]}
     for core in cores:
+        # Such a core is an earlier stage's unchanged code, and is named after its package.
         if core in STAGE_CORES:
             variants[core] = ["//" + core + library for library in libraries] + [_RUNNER]
         else:
@@ -92,6 +96,7 @@ def _light_library(name, deps):
     )
 
 def _library(name, srcs, deps):
+    """Compiles sources of //learn/hunts against this stage's headers, as one translation unit."""
     each_stage(
         name = name,
         folder = "//learn/hunts",

@@ -43,6 +43,10 @@ bool is_changing([[maybe_unused]] const RaftNode& node) {
 
 }  // namespace
 
+// Compactions is the tests' hand-driven cluster whose nodes take snapshots.
+// Messages wait "on the wire" until they are delivered or dropped. process(id)
+// performs a node's pending output, state(id) is the text of the commands that
+// it has applied, and stored_base(id) the last entry of its stored snapshot.
 class TextCluster::Nodes final : public Compactions {
  public:
   // The base class starts all nodes as members. So restart them with start()
@@ -52,6 +56,7 @@ class TextCluster::Nodes final : public Compactions {
                          RAFT_HAS_MEMBERS ? kNodesMax : first_members)}),
         first_members_(first_members) {
     for (NodeId id = 1; id <= size(); ++id) restart(id);
+    // end_test(), which fails the test, prints the text of picture().
     picture() = [this] { return draw(); };
   }
   ~Nodes() { picture() = nullptr; }
@@ -108,16 +113,18 @@ class TextCluster::Nodes final : public Compactions {
     });
   }
 
-  // These two return `truth`, except in the "lie" mode of trial.h, where they
-  // may return a random result. observed_result() also begins a new Moment.
+  // These two return `truth`, except in the "lie" mode, whose random results
+  // show whether a test can fail at all. A Moment is the time between two
+  // actions of the test, within which a `question` keeps its result.
+  // observed_result() ends an action, so it begins a new Moment.
   bool observed_result(bool truth) {
     moment = new_moment();
-    std::optional<Random> liar = liar_for(moment, 0);
+    std::optional<Random> liar = liar_for(moment, /*question=*/0);
     return liar && liar->below(2) == 0 ? !truth : truth;
   }
   std::string observed_text(const std::string& truth,
                             const std::string& question) {
-    calls::add_value(truth);
+    calls::add_value(truth);  // Later lies may use this value.
     return calls::observed(truth, moment, question).value_or("");
   }
 
@@ -157,6 +164,8 @@ class TextCluster::Nodes final : public Compactions {
 
   RaftNode start(NodeId id, const Disk& disk, const NodeSpec& spec) override {
     NodeSpec own = spec;
+    // The first members are the nodes 1 to `nodes`; with 0, a node waits to
+    // join.
     own.nodes = id <= first_members_ ? first_members_ : 0;
     return Compactions::start(id, disk, own);
   }

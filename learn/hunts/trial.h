@@ -17,7 +17,8 @@
 
 namespace raft::hunt {
 
-// runner.cc describes these modes.
+// kRun is the normal mode. In kFind, hunt 7 does not shrink a failing random
+// run. In kAnnounce, leaders announce each commit at once.
 enum class TrialMode { kRun, kFind, kAnnounce, kLie };
 inline TrialMode trial_mode = TrialMode::kRun;
 inline std::uint64_t liars_seed = 0;  // seeds the lies of this trial

@@ -1,7 +1,9 @@
 """Links a learner's tests of a hunt with one core, runs them, and parses the output of runner.cc.
 
 A "core" is a correct or a faulty version of the code under test. A "kit" holds the objects that
-Bazel has built for one core, so that only the learner's file needs to be compiled."""
+Bazel has built for one core, so that only the learner's file needs to be compiled. A Workbench runs
+the compiler and the linker. limits.run() runs a program under resource limits. Its result has the
+`output` (stdout), the `errors` (stderr), and the `reason` if a limit has ended the program."""
 import dataclasses
 import pathlib
 import re
@@ -43,7 +45,8 @@ class Program:
         self.source = source
         self.environment = environment
         self.path = compiled.with_name(f"core{kits.kits.index(kit)}")
-        # Every kit has runner.cc, so the learner's object is always linked.
+        # link() adds an object only if the kit has the source file that is its key. Every kit has
+        # runner.cc, so the learner's object is always linked.
         bench.link(kits, kit, {"runner.cc": compiled}, self.path)
 
     def tests(self) -> list[str] | Trial:
@@ -64,7 +67,8 @@ class Program:
         trials = [self._trial(name, outputs[name]) for name in names if name in outputs]
         # A limit has ended the last test, so the remaining tests have not begun.
         if done.reason and trials:
-            trials[-1] = Trial(trials[-1].name, False, False, done.reason.capitalize(), [])
+            trials[-1] = Trial(trials[-1].name, has_passed=False, is_assertion=False,
+                               said=done.reason.capitalize(), lines=[])
         if 0 < len(trials) < len(names):
             return trials + self.run(names[len(trials):], mode)
         return trials or [self._trial(name, done.errors + done.reason) for name in names]

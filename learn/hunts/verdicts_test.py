@@ -1,7 +1,20 @@
 #!/usr/bin/env python3
 """Tests the verdicts of `./practice hunt`, in which a learner's tests must find the bugs of faulty
 "cores" (versions of the code under test). A hunt's starting file must leave it open, its solution
-must complete it, and each typical mistake must get the right explanation."""
+must complete it, and each typical mistake must get the right explanation.
+
+A hunt's label is a letter or a number, and `start` is the text of its starting file. The C++ here
+is a learner's: hunt.h has its API for hunts 1 to 8, store.h for A, kv_cluster.h for B,
+session_cluster.h for C, and text_cluster.h for D and E. Some of it omits the fields' names:
+
+    Follower({term, log, voted_for})     a log lists the terms of its entries
+    grants({term, candidate_id, last_log_index, last_log_term})     a RequestVote
+    accepts({term, leader_id, prev_log_index, prev_log_term})       an AppendEntries
+    Put{client, sequence number, key, value}
+
+In a verdict, a bug "hides" if no test finds it. A test is "not valid" if it fails on the course's
+core, and "too strict" if it fails only on another correct one.
+"""
 import json
 import pathlib
 import subprocess
@@ -42,6 +55,7 @@ class VerdictsTest(unittest.TestCase):
     def setUp(self):
         scratch = tempfile.TemporaryDirectory()
         self.addCleanup(scratch.cleanup)
+        # The learner's folder mine/, with the hunts' files and the saved progress.
         self.work = ladder.Work(Mine(pathlib.Path(scratch.name).resolve(), Course(ROOT)))
         self.work.prepare()
 
@@ -49,6 +63,7 @@ class VerdictsTest(unittest.TestCase):
         """Judges `text` as the learner's file. The verdict must match each regular expression."""
         hunt = hunt_of(label)
         self.work.begin(hunt).write_bytes(text.encode())
+        # Bazel's list of the kits, the prebuilt cores with which the file is linked.
         table = pathlib.Path(f"{hunt.stage}/practice_hunt_{hunt.name}.json").resolve()
         verdict = hunts.verdict_on(self.work, kits.load_kits(table, hunt.stage), hunt, environment)
         self.assertEqual(is_done, verdict.is_done, verdict.text)
@@ -72,6 +87,7 @@ class VerdictsTest(unittest.TestCase):
                     self.expect(hunt.label, old.stdout, is_done=True)
 
     def test_an_added_bug_takes_more_than_the_earlier_solution(self):
+        # The bug with the number `last` was added to the hunt after the release 811b09e.
         for label, last in ("A", 5), ("B", 2):
             hunt = hunt_of(label)
             old = subprocess.check_output(
@@ -229,6 +245,7 @@ class VerdictsTest(unittest.TestCase):
                     "newcomer_is_down is valid", "Found: 1 of 4")
 
     def test_a_find_names_the_line_the_rule_and_a_real_project(self):
+        # Copycat is a Raft library in which the same bug was reported.
         text = hunt_of(2).solution
         self.expect(2, text, f"Bug 5 is found by .*, called from line {line_of(text, 'commit beyond')}"
                     r"\. .* rule: min\(leaderCommit.* Copycat:\n  https://", is_done=True)
@@ -393,6 +410,8 @@ class VerdictsTest(unittest.TestCase):
             }"""), "^Too strict: lags .* announces a commit at once")
 
     def test_a_checksum_finds_nothing_but_a_summary_from_the_paper_does(self):
+        # A learner could copy a large number from the correct core's output, without knowing the
+        # rule. The formula of this checksum is arbitrary.
         rows = """std::string said;
             for (RequestVote request : {RequestVote{3, 2, 2, 2}, {4, 2, 1, 2}, {4, 2, 9, 1}}) {
               said += Follower({.term = 4, .log = {2, 2}}).grants(request) ? 'y' : 'n';
@@ -428,6 +447,7 @@ class VerdictsTest(unittest.TestCase):
             }"""), "^Too slow: endless", "Node 1 does not win", "impossible crashes(?s:.*)CHECK failed")
 
     def test_shrinkers(self):
+        # In hunt 8, the learner writes a function that removes needless steps from a failing run.
         one_pass = """for (std::size_t i = 0; i < steps.size();) {
               Steps fewer = steps;
               fewer.erase(fewer.begin() + i);
@@ -441,6 +461,7 @@ class VerdictsTest(unittest.TestCase):
             self.expect(8, with_body(8, "  return steps;", body), told)
 
     def test_checkers(self):
+        # In hunt 9, the learner writes a linearizability checker.
         right = hunt_of(9).solution
         for wrong, told in [
                 (with_body(9, "  return true;", "return false;"), "returns false, but"),
@@ -454,6 +475,7 @@ class VerdictsTest(unittest.TestCase):
     def test_the_learners_checker_judges_the_learners_recordings(self):
         self.work.recordings.mkdir(parents=True)
         file = self.work.recordings / "run.txt"
+        # Key, kind, value, start and end time. "-" is an absent key, and "?" a missing response.
         file.write_text("k put a 0 10\nk get - 20 30\nl put a 0 ?\nl get - 20 30\n")
         self.expect(9, hunt_of(9).solution, r"stage5_rpc: [1-9]\d* of", "stage6_election: 0 of",
                     "your run.txt: 1 of 2 histories", r"put a  \[-\]\n *get -      \[-\]", is_done=True)

@@ -1,4 +1,10 @@
 // The simulated cluster of the lab's experiments: see lab_cluster.h.
+//
+// In the base class Elections, nothing happens unless it is asked for. Messages
+// wait "on the wire" until they are delivered; settle() delivers them until
+// none is left. process() carries out a node's output, such as writes and
+// messages. Two servers are connected if one of groups_ has both, so a server
+// in no group is not even connected to itself, and gets no ticks.
 #include "learn/lab/lab_cluster.h"
 
 #include <algorithm>
@@ -24,7 +30,8 @@ LabCluster::LabCluster(const Setup& setup)
                  .message_bytes_max = setup.message_bytes_max}),
       setup_(setup),
       groups_(1) {
-  // Elections would alter the messages to help candidates.
+  // Otherwise the base class would help candidates: it would grant their
+  // pre-votes itself, and mark their requests so that no voter ignores them.
   is_favoring_ = false;
   for (NodeId id = 1; id <= size(); ++id) {
     groups_.front().insert(id);
@@ -59,7 +66,7 @@ void LabCluster::connect(std::vector<std::set<NodeId>> groups) {
   groups_ = std::move(groups);
   for (NodeId from = 1; from <= size(); ++from) {
     for (NodeId to = 1; to <= size(); ++to) {
-      if (!is_connected(from, to)) lose(from, to, SIZE_MAX);
+      if (!is_connected(from, to)) lose(from, to, /*count=*/SIZE_MAX);
     }
   }
 }
@@ -91,6 +98,8 @@ void LabCluster::hold_election(NodeId id) {
   while (!leads(id) && on_the_wire() > 0) deliver_once();
 }
 
+// Lets the server stand for election. First the others' clocks advance, because
+// a voter that has recently heard from a leader would ignore it (§6).
 void LabCluster::stand(NodeId id) {
   for (NodeId voter = 1; voter <= size(); ++voter) {
     if (voter == id || !is_connected(id, voter)) continue;
@@ -111,7 +120,7 @@ bool LabCluster::could_elect(const std::set<NodeId>& group) const {
       copy.changeable_disk(id) = whole_disk(id);
       copy.restart(id);
     }
-    if (copy.node(candidate).is_outside()) return false;
+    if (copy.node(candidate).is_outside()) return false;  // not a member
     copy.stand(candidate);
     return copy.leads(candidate);
   });

@@ -1,5 +1,9 @@
 // Each experiment of the lab fails without its rule of Raft, and succeeds with
 // it.
+//
+// The lab is a program that shows membership changes step by step. A prefix
+// such as M_12 in a test's name is a row of tests/SCENARIOS.md, and a suffix
+// such as _6 is a section of the paper.
 #include <sstream>
 #include <string>
 #include <vector>
@@ -15,7 +19,7 @@ std::vector<std::string> lines_of(const std::vector<std::string>& arguments) {
   std::vector<std::string> command = {RAFT_STAGE "/lab"};
   command.insert(command.end(), arguments.begin(), arguments.end());
   Program lab(command);
-  CPPUNIT_ASSERT(lab.wait() == ExitStatus{});
+  CPPUNIT_ASSERT(lab.wait() == ExitStatus{});  // success
   std::istringstream output(lab.output());
   std::vector<std::string> lines;
   for (std::string line; std::getline(output, line);) {

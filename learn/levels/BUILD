@@ -5,8 +5,10 @@ load("//tools:python.bzl", "python_test")
 load("//tools:stages.bzl", "needs_stage")
 load("//tools:tree.bzl", "ALL_PAGES", "code_in", "package_files")
 
+# Declares :all_code and :all_pages, this package's files, for tests that read the source tree.
 package_files()
 
+# needs_stage(8) leaves a test out of //... in the git tags of earlier stages.
 python_test(
     name = "table_test",
     data = code_in(["learn", "tests/sim"]) + ALL_PAGES,
@@ -21,6 +23,7 @@ python_test(
     tags = needs_stage(8),
 )
 
+# Builds the levels that `args` names, and plays them in Node.js and in a browser.
 sh_test(
     name = "levels_test",
     size = "large",
@@ -38,6 +41,8 @@ sh_test(
     tags = ["browser", "external", "learn/levels", "local", "manual", "slow"],
 )
 
+# The same for all levels, with exhaustive searches that prove that no moves win on the correct
+# code. It links the C++ tests that wins generate with the objects of :practice_levels.
 sh_test(
     name = "proofs_test",
     size = "enormous",

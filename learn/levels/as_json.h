@@ -20,13 +20,15 @@ namespace raft {
 // The only key that the clients use.
 inline constexpr char kKey[] = "x";
 
-// Returns the digit that is stored under kKey, without its padding.
+// Returns the digit that is stored under kKey. servers.cc pads a value to
+// control the size of a snapshot, so only its first character counts.
 inline std::optional<std::string> value_in(const KvStore& store) {
   const std::optional<std::string> value = store.get(kKey);
   return value ? value->substr(0, 1) : value;
 }
 
 #if RAFT_HAS_MEMBERS
+// Adds a configuration. "next" has the new members during joint consensus.
 inline void add_members(const MemberSets& sets, JsonWriter& json) {
   json.add_numbers("members", {sets.members.begin(), sets.members.end()})
       .add_numbers("next", {sets.new_members.begin(), sets.new_members.end()});
@@ -67,6 +69,7 @@ inline JsonWriter json_of(const auto& any) {
   FIELD(read_index);
   FIELD(last_included_index);
   FIELD(last_included_term);
+  // Only a follower's request for a read index, and its result, have this id.
   if constexpr (requires { any.request_id; }) json.add("is_for_read", true);
   if constexpr (requires { any.entry; }) {
     json.add_objects("entries", {json_of_entry(any.entry)});
@@ -81,8 +84,9 @@ inline JsonWriter json_of(const auto& any) {
 #undef FIELD
 
 #if RAFT_HAS_ELECTIONS
-// Returns the state that messages change and that the page does not show. The
-// search merges two states only if this is also equal: see page/servers.js.
+// Returns the state that messages change and that the page does not show, as a
+// flat list that is only compared. The search for a winning sequence of moves
+// merges two states only if this is also equal: see page/servers.js.
 inline std::vector<std::uint64_t> hidden_state_of(const RaftNode& node) {
   std::vector<std::uint64_t> all = {node.read_round_, node.pending_read_index_};
   if (node.role() != Role::kFollower && node.role() != Role::kLeader) {
@@ -127,7 +131,7 @@ inline const char* name_of_role(const RaftNode& node) {
   return node.role() == Role::kFollower ? "follower" : "pre-candidate";
 }
 
-// Describes a SimServer. If it is down, the log is the one on its disk.
+// Describes a simulated server. If it is down, the log is the one on its disk.
 inline JsonWriter state_as_json(const auto& server) {
   JsonWriter json;
   json.add("id", server.id());

@@ -16,6 +16,8 @@ from learn.web.builder import (COURSE, ROOT, SERVER, STAGES, Builder, Object, co
 HERE = pathlib.Path(__file__).resolve().parent
 LEVELS = json.loads((HERE / "page/levels.json").read_text(encoding="utf-8"))
 
+# An element of levels.json. It is played on the code of `stage`, with the bug `mutant` if it has
+# one. `fixed_in` is the later stage that removes a flaw of the stage itself.
 Level = dict[str, Any]
 
 
@@ -36,7 +38,7 @@ def fix_of(level: Level) -> dict[str, Any]:
 
 def build(builder: Builder, out: pathlib.Path, levels: list[Level]) -> dict[str, Future[str]]:
     """Starts building the levels' cores into `out`, in order. Returns futures by file name."""
-    shared: dict[str, Object] = {}
+    shared: dict[str, Object] = {}  # By stage: a future of the object file of the unchanged code.
     programs = {}
     stage_of_core: dict[str, int] = {}
     for level in levels:
@@ -47,6 +49,8 @@ def build(builder: Builder, out: pathlib.Path, levels: list[Level]) -> dict[str,
                    for one in LEVELS if one["stage"] == number and "mutant" in one}
         mutated = sorted({one.path for one in mutants.values()})
         if stage not in shared:
+            # core_of() lists the sources that need no thread, socket or file. A stage with a log
+            # also gets the simulator's server. servers.cc reads private members, hence the flag.
             sources = core_of(stage) + (files(SERVER) if stage in COURSE["LOG_STAGES"] else [])
             shared[stage] = builder.compile(f"levels/{stage}.o", stage, [
                 *(one for one in sources if one not in mutated), "learn/levels/servers.cc"],

@@ -17,7 +17,7 @@ using Letter = Envelope;  // the simulator's name for a message on the wire
 
 struct ClientRequest {
   unsigned client = 0;
-  unsigned number = 0;
+  unsigned number = 0;  // counts the client's requests, as in the simulator
   bool is_read = false;
   std::string command = {};
 };
@@ -31,6 +31,7 @@ struct ClientAnswer {
 
 class SimServer {
  public:
+  // The output of one call of iterate().
   struct Done {
     std::vector<Letter> messages = {};
     std::vector<ClientAnswer> answers = {};
@@ -44,7 +45,7 @@ class SimServer {
     process_ = std::make_unique<Process>(Process{RaftNode(options_)});
   }
   void crash() { process_.reset(); }
-  void tick() {}  // it has no timer
+  void tick() {}  // Stage 2 has no timer.
   void push(const Letter& letter) {
     if (process_) process_->node.receive(letter);
   }
@@ -83,7 +84,9 @@ class SimServer {
 
 // Replaces run_until_idle() of learn/web/driver.h. There is no disk, so one
 // iteration does all the work.
-inline void run_until_idle(SimServer& server, bool, const auto& take) {
+inline void run_until_idle(SimServer& server,
+                           bool /*is_disk_held*/,
+                           const auto& take) {
   if (server.is_running()) take(server.iterate());
 }
 

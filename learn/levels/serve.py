@@ -30,7 +30,8 @@ _WON = os.environ.get("LEVELS_WON")
 
 
 def is_in_container() -> bool:
-    """Whether this runs in tools/setup.sh's container. See run_in_container for $RAFT_PORT_N."""
+    """Whether this runs in tools/setup.sh's container. There $RAFT_BAZEL, the command with which a
+    learner starts Bazel, is like "docker exec -it NAME bazel"."""
     return " exec " in os.environ.get("RAFT_BAZEL", "")
 
 
@@ -40,7 +41,8 @@ def default_port() -> int:
 
 
 def address_of(port: int) -> str:
-    """Returns the URL at which the learner's browser reaches this port."""
+    """Returns the URL at which the learner's browser reaches this port. In a container,
+    $RAFT_PORT_N is the host's port at which port N is published."""
     if codespace := os.environ.get("CODESPACE_NAME"):
         return f"https://{codespace}-{port}.app.github.dev/"
     return f"http://127.0.0.1:{os.environ.get(f'RAFT_PORT_{port}') or port}/"
@@ -90,9 +92,12 @@ def main(out: pathlib.Path) -> None:
     make_page(out, is_on_site=False)
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     with contextlib.closing(Builder(pathlib.Path(os.environ["LEVELS_CACHE"]))) as builder:
+        # The chosen levels are built first.
         Handler.building = build(builder, out, chosen + LEVELS)
         address = address_of(server.server_port)
         if chosen:
+            # `only` limits the page to these levels, and `report` makes it send the wins to
+            # do_PUT().
             address += f"?only={','.join(map(str, options.numbers))}{'&report' if _WON else ''}#{chosen[0]['id']}"
         print(f"The levels are at {address} until Ctrl-C.", flush=True)
         if not options.no_open and (os.environ.get("DISPLAY") or os.environ.get("WAYLAND_DISPLAY") or

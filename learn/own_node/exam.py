@@ -76,8 +76,9 @@ def main(words: List[str]) -> int:
     junit = Verdicts(pathlib.Path(options.junit), "raft") if options.junit else None
     directory = pathlib.Path(tempfile.mkdtemp())
     numbers = itertools.count()
-    command = split(options.command)
+    command = split(options.command)  # It may have been given as one quoted word.
     if options.kind:
+        # The tables of that page list the tests, which it calls "steps".
         verdicts = Examiner(options.kind, command).examine(read("docs/own_network.md"), again,
                                                            options.seed)
     else:
@@ -127,7 +128,8 @@ def write_starter(file: pathlib.Path) -> int:
 
 
 def save(verdict: Verdict, directory: pathlib.Path, command: List[str]) -> str:
-    """Saves the events or moves of a failure. Returns advice on how to repeat it."""
+    """Saves the inputs that reproduce a failure: a node's events, or the examiner's moves on
+    sockets. Returns advice on how to repeat it."""
     file = directory / f"{verdict.name}.jsonl"
     try:
         directory.mkdir(parents=True, exist_ok=True)
@@ -138,7 +140,7 @@ def save(verdict: Verdict, directory: pathlib.Path, command: List[str]) -> str:
                 output.write(json.dumps(event) + "\n")
     except OSError as error:
         return f"Cannot save this failure in {directory}/: {error.strerror}"
-    if directory != FAILURES:
+    if directory != FAILURES:  # a server, a client or a relay
         return ("--again repeats only the steps that have failed. "
                 "docs/own_network.md lists all steps.")
     if os.name == "nt":  # PowerShell has no "<".
@@ -174,7 +176,7 @@ if __name__ == "__main__":
         import resource  # Windows lacks this module.
         # A program that crashes must not leave core dumps.
         resource.setrlimit(resource.RLIMIT_CORE, (0, resource.getrlimit(resource.RLIMIT_CORE)[1]))
-        guard()
+        guard()  # A watchdog kills the learner's processes when this one ends.
         for number in signal.SIGINT, signal.SIGTERM, signal.SIGHUP:
             if signal.getsignal(number) != signal.SIG_IGN:  # nohup ignores SIGHUP.
                 signal.signal(number, stop)

@@ -1,5 +1,8 @@
 """Tests the examiner of Raft nodes: a correct node passes, and a broken one gets a report that
-names the rule."""
+names the rule.
+
+The examiner tests a learner's node, a program that reads an event from each line of its input and
+prints an answer to it: see docs/own_node.md. pack.pack() writes the examiner as a single file."""
 import json
 import os
 import pathlib
@@ -21,6 +24,7 @@ from learn.own_node.raft.node import ANSWER, REQUESTS, Node, parse_answer
 from learn.own_node.raft.process import Process
 from learn.own_node.verdict import NoAnswer
 
+# The source of a correct node.
 RIGHT = (pathlib.Path(__file__).parent / "solutions/raft.py").read_text(encoding="utf-8")
 
 # Each mistake has the rule that it breaks, a text in the correct node, and that text's replacement.
@@ -95,6 +99,7 @@ class InThisProcess:
         names = {"__name__": "node"}
         exec(self.code, names)
         self.lines = []
+        # The node's generator answers(lines) yields a line of output for each line of input.
         self.answers = names["answers"](iter(self.lines.pop, None))
 
     def kill(self) -> None:
@@ -120,6 +125,7 @@ def examine(source: str) -> str:
 class ExamTest(unittest.TestCase):
     def test_a_correct_node_passes(self, _fsync: object) -> None:
         self.assertEqual(RIGHT.count(RETURN), 1)
+        # To save time, the last round of fuzzing has 60 random cases instead of 250.
         for answer in RETURN, LATER_RETURN, RESIGN, RESUME:
             with self.subTest(answer), unittest.mock.patch.object(fuzz, "FINAL_CASES", 60):
                 self.assertEqual("", examine(RIGHT.replace(RETURN, answer)))
@@ -136,14 +142,16 @@ class ExamTest(unittest.TestCase):
             wrong = RIGHT.replace("match >= index for", "True for")
             mistakes = []
             for seed in range(20):
-                case = FuzzCase(InThisProcess(RIGHT, directory), seed, generate_moves(seed, 40))
-                self.assertIsNone(case.run())
+                moves = generate_moves(seed, length=40)  # random things that happen to the node
+                case = FuzzCase(InThisProcess(RIGHT, directory), seed, moves)
+                self.assertIsNone(case.run())  # run() and replay() return the first mistake.
                 events = [event for event, _ in case.node.transcript]
                 part = [event for event in events if random.random() < 0.7 or event is events[0]]
                 for told in events, part:
                     self.assertIsNone(
-                        replay.replay(told, lambda: InThisProcess(RIGHT, directory), 0))
-                mistakes.append(replay.replay(events, lambda: InThisProcess(wrong, directory), 0))
+                        replay.replay(told, lambda: InThisProcess(RIGHT, directory), seed=0))
+                mistakes.append(
+                    replay.replay(events, lambda: InThisProcess(wrong, directory), seed=0))
             self.assertIn('expected "commit_index": ', str(mistakes))
 
 
@@ -151,6 +159,7 @@ class AnswerTest(unittest.TestCase):
     """Any output of a program is either parsed, or reported with an explanation."""
 
     def test_any_line_is_an_answer_or_a_mistake(self) -> None:
+        # ANSWER has the type of each field of an answer, and REQUESTS the fields of each RPC.
         rng = random.Random(1)
         values = [None, True, 0, -1, 2.0, 1.5, "x", "\ud800", [], {}, [1], [{}], {"term": 1},
                   [{**dict.fromkeys(fields, 1), "type": kind, "entries": None, "data": None}
@@ -222,6 +231,7 @@ class PackedTest(unittest.TestCase):
                     report = run("raft-exam.pyz", *start.split())
                     self.assertIn("ok  2. RequestVote 2: ", report)
                     self.assertIn("NO  3. State, persistent: ", report)
+            # --again repeats only the failures that the last run has saved in failures/.
             run("raft-exam.pyz", "--again", "--junit", "verdicts.xml", sys.executable, "my_node.py")
             verdicts = pathlib.Path(directory, "verdicts.xml").read_text(encoding="utf-8")
             self.assertIn('tests="1" failures="1"', verdicts)

@@ -1,6 +1,7 @@
 """Runs the learner's program as a child process, on Linux, macOS or Windows.
 
-The program may hang, print or allocate without end, or leave other processes behind."""
+The program may hang, print or allocate without end, or leave other processes behind. NoAnswer
+is the exception for any failure that keeps it from giving a valid response."""
 from __future__ import annotations
 
 import contextlib
@@ -19,7 +20,8 @@ from learn.own_node.verdict import NoAnswer
 IS_LINUX = sys.platform == "linux"
 CHECK_INTERVAL_S = 1.0  # the interval between checks of the program's memory and processes
 LINE_BYTES_MAX = 4 << 20
-MEMORY_BYTES_MAX = 4 << 30  # the resident memory of each process; checked only on Linux
+# The limit on each process's resident memory, without its shared pages. Only Linux checks it.
+MEMORY_BYTES_MAX = 4 << 30
 
 
 def split(words: List[str]) -> List[str]:

@@ -1,4 +1,5 @@
-"""The mistakes and verdicts that the examiners in raft/ and wire/ report."""
+"""The mistakes and verdicts that the examiners report: raft/ tests a learner's Raft node rule by
+rule, and wire/ tests a server, client or relay step by step. A *step* is one test on sockets."""
 from typing import Any, Dict, List, NamedTuple
 
 Fields = Dict[str, Any]  # a JSON object
@@ -24,7 +25,7 @@ class Verdict(NamedTuple):
     claim: str  # the behavior of a correct program
     name: str  # the name of the rule or step
     report: str  # the explanation of the failure, or "" if the program has passed
-    events: List[Fields]  # the events or moves that reproduce the failure
+    events: List[Fields]  # reproduce the failure: a node's inputs, or actions on sockets
     skipped: str = ""  # the reason, if the test can't run on this system
 
 

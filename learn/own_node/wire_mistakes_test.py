@@ -1,5 +1,12 @@
 """Mutation tests of the examiner in wire/: the solutions of docs/own_network.md pass, and each step
-detects a mistake that is inserted into a solution."""
+detects a mistake that is inserted into a solution.
+
+The examiner is the conformance test of a learner's server, client or relay. A step is one of its
+cases, and a row in that page's tables. reports() runs steps on a program, and returns the report of
+each one that does not pass.
+
+A mistake is Python text that must fit into a solution's line. So it uses sys.argv as a global list,
+to count events, or to keep something from being freed."""
 import subprocess
 import sys
 import unittest
@@ -11,8 +18,9 @@ PROGRAMS = {"server": "kv_server", "client": "kv_client", "relay": "relay"}
 # Pairs of a text in a solution and its faulty replacement, which several mistakes share.
 SIGPIPE = "import sys", "import sys, signal; signal.signal(signal.SIGPIPE, signal.SIG_DFL)"
 ONE_THREAD = "accept()[0],)).start()", "accept()[0],)).run()"
-NAGLE = "TCP_NODELAY, 1", "TCP_NODELAY, 0"
+NAGLE = "TCP_NODELAY, 1", "TCP_NODELAY, 0"  # leaves Nagle's algorithm on
 SPINS = "import sys", "import sys, _thread; _thread.start_new_thread(exec, ('while 1: 0', {}))"
+# Unlike create_server(), this does not set SO_REUSEADDR.
 NO_REUSE = ('socket.create_server(("127.0.0.1", int(sys.argv[1])))',
             'socket.socket(); listener.bind(("127.0.0.1", int(sys.argv[1]))); listener.listen()')
 # Texts that several mistakes look for or insert.

@@ -1,5 +1,9 @@
 """Tests the examiner in wire/: correct programs pass each step of docs/own_network.md, and the
-command behaves as that page says. wire_mistakes_test.py shows that each step can fail."""
+command behaves as that page says. wire_mistakes_test.py shows that each step can fail.
+
+A step is one of the examiner's tests, and PAGE is the text of that page. reports() returns the
+steps that a program does not pass. The step "fuzz" plays random conversations with the program,
+each a list of moves. --again repeats only the steps that have a file in failures/."""
 import pathlib
 import re
 import subprocess
@@ -21,6 +25,7 @@ class CorrectProgramsTest(unittest.TestCase):
     maxDiff = None
 
     def test_the_server_of_stage_0_passes(self):
+        # The examiner appends the port, which becomes $0. The server listens at its base port + 1.
         command = ["sh", "-c", "exec stage0_kv/server --base-port $(($0 - 1))"]
         self.assertEqual({}, reports("server", command))
 
@@ -33,6 +38,8 @@ class CorrectProgramsTest(unittest.TestCase):
 
 
 class PackedTest(unittest.TestCase):
+    """Runs raft-exam.pyz, the examiner as one file that learners download."""
+
     def setUp(self):
         directory = tempfile.TemporaryDirectory()
         self.addCleanup(directory.cleanup)
@@ -80,7 +87,7 @@ class FuzzTest(unittest.TestCase):
         def verdict(source, moves):
             examiner = Examiner("server", [sys.executable, "-c", source])
             return next(examiner.examine(PAGE, {"fuzz": moves}))
-        with unittest.mock.patch.object(fuzz, "SHRINK_S", 1):
+        with unittest.mock.patch.object(fuzz, "SHRINK_S", 1):  # the time limit of shrinking
             moves = verdict(wrong, []).events
             self.assertIn("but got", verdict(wrong, moves).report)
         self.assertEqual("", verdict(correct, moves).report)

@@ -50,8 +50,8 @@ def names_of(nodes: Collection[int]) -> str:
 
 def _connect(cluster: Cluster, node: int) -> contextlib.closing[record.Client]:
     """Returns an HTTP client of the node, which is closed at the end of a `with`."""
-    host, port = cluster.clients[node]
-    return contextlib.closing(record.Client(host, port, True))
+    host, port = cluster.clients[node]  # the address at which the node serves clients
+    return contextlib.closing(record.Client(host, port, is_http=True))
 
 
 class _Clients:
@@ -92,6 +92,7 @@ class _Clients:
                 invoked = time.monotonic_ns()
                 response = client.call(kind, key, value)
                 asked = Operation(key, kind, value, invoked, time.monotonic_ns())
+            # learned() returns the operation with its result in a list, or [] if it doesn't count.
             if learned := record.learned(asked, response):
                 self.history += learned
                 return True
@@ -147,7 +148,8 @@ class ChaosRun:
         self._clients.reachable -= set(nodes)
 
     def set_faults(self, node: int, **faults: object) -> None:
-        """Replaces the node's faults. The arguments are the fields of PUT /v1/faults."""
+        """Replaces the node's faults. The arguments are the fields of PUT /v1/faults, such as
+        `drop_to` and `drop_from`: the peers to and from which it drops all messages."""
         def is_set() -> bool:
             with contextlib.suppress(OSError, http.client.HTTPException):
                 with contextlib.closing(self.send(node, "/v1/faults", faults)) as connection:
@@ -182,6 +184,7 @@ class ChaosRun:
     def send(self, node: int, path: str, body: object) -> http.client.HTTPConnection:
         """Sends a PUT, and does not wait for the response."""
         connection = http.client.HTTPConnection(*self.cluster.clients[node], timeout=5)
+        # The cluster is an ExitStack, so this closes the connection when the cluster ends.
         self.cluster.callback(connection.close)
         connection.request("PUT", path, json.dumps(body), {"Content-Type": "application/json"})
         return connection

@@ -1,6 +1,10 @@
 """Types the commands of a page's console blocks into a shell, and compares their output.
 
-tests/chapters.py describes the blocks, and what differs from a reader's shell.
+A console block is Markdown's ```console, in which "$ " begins a command, "> " continues it, and the
+other lines are its expected output. A block marked "nightly" builds or takes long, and shows only
+an excerpt of the output. tests/chapters.py has the details.
+
+Each command prints to a pseudo-terminal of its own, a Terminal.
 """
 import contextlib
 import os
@@ -28,7 +32,7 @@ class Block(NamedTuple):
     line: int  # of its opening fence, from 1
     info: str  # the text after the opening fence, such as "console eventually"
     lines: list[str]
-    section: str = ""
+    section: str = ""  # the heading above it
 
 
 class Command(NamedTuple):
@@ -64,6 +68,7 @@ class Ports(ports.Ports):
     def in_command(self, command: str) -> str:
         """Replaces the pages' ports in a command with ours, also in 700$id and 700{1,2}."""
         for usual in (700, 710):
+            # `base` is our port for 7000, a multiple of ten. All digits but the last are replaced.
             ours = self.base // 10 + usual - 700
             command = re.sub(rf"(?<!\d){usual}(?=\d(?!\d)|[${{])", str(ours),
                              command)
@@ -145,7 +150,7 @@ class Session(shell_session.ShellSession):
         write_script(scratch / "bin/bazel",
                      BAZEL.replace("{bin}", str(home / "bazel-bin"))
                      .replace("{root}", str(root)).replace("{bazel}", bazel))
-        self.files = set(os.listdir(home))
+        self.files = set(os.listdir(home))  # at the start, to detect files that commands leave
         environment = {name: value for name, value in os.environ.items()
                        if not name.startswith(("BUILD_", "BASH_", "RAFT_")) and name != "CI"}
         environment.update(PATH=f"{scratch / 'bin'}:{os.environ['PATH']}",
@@ -213,7 +218,7 @@ def keys_of(output: list[str]) -> Keys:
     for number, line in enumerate(output):
         if line == "^C":
             yield pattern_of(output[:number]), "\x03"
-        elif line.startswith("raft> "):
+        elif line.startswith("raft> "):  # the prompt of the course's client
             yield pattern_of(output[:number] + ["raft>"]), line[len("raft> "):] + "\n"
 
 
@@ -231,7 +236,7 @@ def run_command(session: Session, command: Command, block: Block) -> str | None:
         elif command.output:
             fits = bool(pattern.search(session.read(terminal)))
         else:
-            fits = session.statuses()[-1] == 0
+            fits = session.statuses()[-1] == 0  # the command's exit status
         if fits:
             return None
         if not block.info.endswith("eventually") or time.monotonic() > deadline:

@@ -8,6 +8,10 @@ Where the learner has written nothing, the course's code runs, and the output sa
 that is written but has not passed its exercise runs too, unless --done-only is given.
 
 One run can't prove a function right. So the finale is done only if its exercises are done.
+
+`mine` is the learner's folder mine/, and `mine.build` a directory for generated files. An exercise
+with a `detour` is about sockets, not Raft. One with `replaces` has functions in common with those
+other exercises, so in_one_program() keeps only one version of each.
 """
 import contextlib
 import dataclasses
@@ -57,6 +61,7 @@ class Finale:
         self.terminal = terminal
         self.is_done_only = is_done_only
         self.progress = Progress(mine)
+        # mine/ again, for the hunts. A hunt's file and progress are found by its `exercise`.
         self.hunts = ladder.Work(mine)
         self.work = mine.build / STEP
         checker = self.hunts.text(_HUNT.exercise)
@@ -79,7 +84,7 @@ class Finale:
                 histories[act] = act.play(server, self.terminal)
             except BuildError as error:
                 return self._report_failure(act, f"The server does not build:\n{error}")
-            except chaos_run.Broken as broken:
+            except chaos_run.Broken as broken:  # The cluster has failed during the act.
                 self.terminal.write("\n")
                 return self._report_failure(act, str(broken))
             self.terminal.write("\n")
@@ -97,7 +102,7 @@ class Finale:
                       f"{len(skipped)} of its exercises. The first of them is "
                       f"{_names([skipped[0]])}: `./practice {skipped[0].id}`.", "yellow")
             return True
-        self.progress.tick(STEP)
+        self.progress.tick(STEP)  # Marks the step as done.
         self._say("✓ The finale is done.", "green")
         if self.terminal.is_interactive:
             with contextlib.suppress(EOFError):
@@ -200,6 +205,7 @@ class Finale:
         for act, history in histories.items():
             files[act.title] = self.work / f"history-{act.stage}.txt"
             write_atomically(files[act.title], recordings.text_of(history).encode())
+        # The exam is the input of hunt 9's test program: all recordings in one file.
         exam, source = self.work / "exam.txt", self.hunts.file(_HUNT.exercise)
         write_atomically(exam, recordings.for_the_exam(files).encode())
         if not self.has_checker:
@@ -239,6 +245,7 @@ class Finale:
     def _ending(self, history: list[Operation]) -> list[str]:
         """Returns the closing screen."""
         paint, wrap = self.terminal.paint, self.terminal.wrap
+        # `returned` is the time of the response, or None if there was none.
         writes = sum(one.kind == "put" and one.returned is not None for one in history)
         lines = [paint("bold", "The end"), "", *(paint("green", line) for line in wrap(
             "Leaders have crashed, the network has split, and every machine was replaced. "

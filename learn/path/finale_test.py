@@ -4,6 +4,11 @@
 finale_test.py stage8_membership/practice_server.json
 
 The argument names stage 8's server kit: see learn/practice/kit.bzl.
+
+In the finale, real servers of stages 6, 7 and 8 each go through an act, a script of faults. Then
+the learner's linearizability checker, written in hunt 9, judges the clients' history. Mine is the
+learner's folder of solutions. A tick marks the finale as done, and a starter is an exercise's
+unchanged starting code. "6.4" and the like are exercises: see learn/practice/exercises/.
 """
 import contextlib
 import io
@@ -53,7 +58,8 @@ class FinaleTest(unittest.TestCase):
 
     def expect(self, stages, outcome, *patterns, is_done_only=False):
         """Plays the acts of these stages, and checks the output against `patterns`. `outcome` is
-        "done", "failed", or "survived": the run passed, but some exercises were skipped."""
+        "done", "failed", or "survived": the run passed, but some exercises were skipped. With
+        `is_done_only`, the course's code replaces each function that has not passed its tests."""
         def load(stage, name):
             return kits.load_kits(
                 (KITS.parents[1] / stage / f"practice_{name}.json").resolve(), stage)
@@ -65,6 +71,7 @@ class FinaleTest(unittest.TestCase):
                 acts, load(HUNT.stage, f"hunt_{HUNT.name}"))
         printed = " ".join(output.getvalue().split())
         is_done = outcome == "done"
+        # Only a finale that is done suggests Patroni as the next thing to try.
         self.assertEqual(
             (outcome != "failed", is_done, is_done, is_done),
             (result, self.progress.is_ticked(finale.STEP), "The finale is done" in printed,
@@ -108,6 +115,7 @@ class FinaleTest(unittest.TestCase):
 
     @mock.patch.object(finale, "_PATH_EXERCISES", {"6.14"})
     def test_the_exercises_that_one_replaces_count_for_it_if_all_are_done(self):
+        # Exercise 6.14 replaces 6.2 and 6.6 on the path.
         self.write("6.2", is_done=True)
         self.expect("6", "survived", r"stands in for 6\.14")
         self.write("6.6", is_done=True)
@@ -143,5 +151,6 @@ class FinaleTest(unittest.TestCase):
 
 
 if __name__ == "__main__":
+    # The path in the first argument. The text is the reason to skip this test under a sanitizer.
     KITS = given_kits.take("a kit is linked without a sanitizer's library")
     unittest.main()

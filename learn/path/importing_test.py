@@ -1,5 +1,8 @@
 #!/usr/bin/env python3
-"""Tests that ./practice import imports a visitor's work, and never overwrites the learner's."""
+"""Tests that ./practice import imports a visitor's work, and never overwrites the learner's.
+
+The web site saves a visitor's work as JSON: the `levels` and other `steps` that are done, the code
+that was `written`, and the `next` step. `mine` is the learner's folder, which receives it."""
 import contextlib
 import io
 import json
@@ -16,6 +19,7 @@ from learn.practice.progress import State
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 COURSE = Course(ROOT)
 VOTE, HUNT = COURSE.get("6.4"), ladder.get("1")
+# Another exercise whose functions are in the same file of the learner.
 NEIGHBOR = next(one for one in COURSE.exercises if one.source == VOTE.source and one is not VOTE)
 EMPTY = {"levels": [], "steps": [], "written": {}, "next": ""}
 
@@ -58,12 +62,14 @@ class ImportingTest(unittest.TestCase):
         self.run_import(levels=["twice"], steps=["full-buffers"], next="chapter-0a", written=passed(
             {"6.4": helped, "hunt-1": HUNT.solution}) | {
                 NEIGHBOR.id: {"text": solution(NEIGHBOR), "isDone": False}})
+        # A walk is a session over some steps. "full-buffers" is a step of the page "detour-1".
         walk = self.practice.walk(self.practice.path)
         self.assertEqual(["twice", "6.4", "1", "detour-1"],
                          [step.name for step in walk.steps if walk.state(step) == State.DONE])
         self.assertTrue(functions.is_same_code(helped, self.mine.text_of(VOTE)))
         self.assertEqual(solution(NEIGHBOR).strip(), self.mine.text_of(NEIGHBOR))
         self.assertRegex(self.mine.text(VOTE), r"\A#include <bit>\n")
+        # This file says where ./practice continues: the selection of steps, and the step.
         self.assertEqual("all chapter-0a\n", self.practice.last.read_text())
 
     def test_each_exercise_arrives_beside_the_others_and_a_second_import_changes_nothing(self):
@@ -74,7 +80,7 @@ class ImportingTest(unittest.TestCase):
         self.assertEqual((report, files), (self.run_import(written=written), self.files()))
 
     def test_what_a_learner_has_written_stays_even_if_it_is_a_comment(self):
-        self.mine.open(VOTE)
+        self.mine.open(VOTE)  # adds the exercise's starting code
         file, at = self.mine.file(VOTE), self.mine.line_of(VOTE) - 1
         lines = file.read_text().split("\n")
         file.write_text("\n".join([*lines[:at], "  // my plan", *lines[at:]]))

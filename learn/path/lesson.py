@@ -2,6 +2,10 @@
 
 At each of the text's questions (predictions.py), the learner predicts an outcome. Then the
 question's commands run, and show the answer.
+
+A step's `stretch` is its excerpt of a page, with the questions in it. A Prediction is one question,
+on the page's lines [start, end). Its commands are a `run` in the playground, or else `blocks` for a
+shell. The keys in LEAVING leave a step: n (next), b (back) and q (quit).
 """
 import concurrent.futures
 import contextlib
@@ -44,7 +48,8 @@ _WITH_KEYS = {
     re.compile(r"\*\*This detour is optional\.\*\*(?:.+\n)+"):
         r"\g<0>Press `g` to go on with Raft. `./practice networks` brings you back.\n",
 }
-_SET_UP = re.compile(rf"source {SHELL} .*|finish")  # commands that are hidden until the key s
+# The commands that load the chapters' shell functions, and clean up. Only the key s shows them.
+_SET_UP = re.compile(rf"source {SHELL} .*|finish")
 _Programs = concurrent.futures.Future[list[pathlib.Path]]
 
 
@@ -54,6 +59,7 @@ def prepare(builds: Builds, step: Step, work: pathlib.Path) -> list[_Programs]:
     found = []
     for one in step.stretch.predictions if step.stretch else ():
         name = f"{step.id}-{one.start}"
+        # other() queues a build under this name. `bench` runs the compiler and the linker.
         found.append(builds.other(name, functools.partial(
             runs.build, builds.bench, builds.kits, one, work / name)))
     return found
@@ -95,6 +101,7 @@ class Lesson:
             self.actions["o open the paper"] = lambda: self._open(addresses)
 
     def offer_to_put_off(self) -> None:
+        """Adds the key PUT_OFF to the prompts."""
         def leave() -> None:
             raise _StepLeft(PUT_OFF)
 
@@ -113,7 +120,7 @@ class Lesson:
         except _StepLeft as left:
             key: str = left.args[0]
         if key == "n" and not self.predictions:
-            self.progress.tick(self.step.id)
+            self.progress.tick(self.step.id)  # Marks the step as done.
         return key
 
     def _show_text_and_questions(self) -> None:
@@ -166,13 +173,14 @@ class Lesson:
             run = self._run_in_playground if prediction.run else self._run_in_shell
             run(prediction, self._wait_for_programs(number))
         except (BuildError, Failure, OSError) as problem:
-            self.builds.forget()
+            self.builds.forget()  # A repetition builds again.
+            # blame() warns if the learner has changed files of the course.
             self._say([*terminal.wrap(f"No verdict: {problem}", 0), "",
                        *terminal.wrap(self.builds.course.blame("stage*"), 0),
                        "The step stays open. At its end, r repeats it."])
             return False
         finally:
-            terminal.drop_keys()
+            terminal.drop_keys()  # those that were pressed during the run
         self._show([terminal.paint("green", "\u2713 As you predicted.") if chosen == answer else
                     terminal.paint("yellow", "A surprise!")])
         for option in dict.fromkeys([chosen, answer]):
@@ -186,6 +194,7 @@ class Lesson:
         program, = programs
         with Engine(program, program.with_name("output.txt")) as engine:
             take = runs.run_in_playground(engine, prediction)
+        # `take` has a report for each command (`told`), and the cluster `before` and after them.
         self._show([line for report in take.told
                     for line in transcript.lines_of(report, terminal.width, terminal.paint)])
         paint = terminal.paint if terminal.has_colours else None
@@ -197,7 +206,7 @@ class Lesson:
         """Replays the question's run, and lets the learner command the resulting cluster."""
         self._say(self.terminal.wrap("The cluster is yours. Type help for the commands, undo to go "
                                      "back in time, and quit to read on."))
-        self.terminal.restore()
+        self.terminal.restore()  # The terminal reads whole lines, until resume().
         try:
             with (Engine(program, program.with_name("output.txt")) as engine,
                   contextlib.suppress(KeyboardInterrupt)):
@@ -228,7 +237,7 @@ class Lesson:
         programs = prepare(self.builds, self.step, self.work)[number]
         while not concurrent.futures.wait([programs], _POLL_SECONDS).done:
             self.terminal.status(f"  Its programs are still being built: {self.builds.progress}")
-            if (key := self.terminal.key(0)) in LEAVING:
+            if (key := self.terminal.key(0)) in LEAVING:  # 0: does not wait for a key
                 raise _StepLeft(key)
         self.terminal.status("")
         return programs.result()
@@ -254,8 +263,8 @@ class Lesson:
             terminal.write("\n" + terminal.paint("dim", "\n".join(lines)))
             actions = {name[0]: action for name, action in self.actions.items()}
             while (key := terminal.key(60)) not in (*keys, *LEAVING, *actions):
-                pass
-            # Erase the prompt.
+                pass  # Another key, or none within 60 seconds.
+            # Erase the prompt, if the terminal understands escape codes.
             terminal.write(f"\r\x1b[{len(lines)}A\x1b[J" if terminal.clears else "\n")
             if key in LEAVING:
                 raise _StepLeft(key)

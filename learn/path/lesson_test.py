@@ -2,6 +2,10 @@
 """Tests how a terminal shows a question that runs in the playground, the simulated cluster.
 
 lesson_test.py stage6_election/playground
+
+A Lesson shows one step of reading. At a question, a digit key predicts an option, and then the
+commands run. After that, "t" lets the learner take the cluster over and type commands. "q" quits.
+The step is "ticked" once it counts as done.
 """
 import concurrent.futures
 import contextlib
@@ -20,6 +24,8 @@ from learn.practice.mine import Mine
 from learn.practice.progress import Progress
 from learn.practice.terminal import Terminal
 
+# Any step of reading will do: its `stretch`, the part of a page that it covers, is replaced by
+# PAGE.
 STEP = next(step for step in site.path() if step.id == "slow-network")
 PAGE = """\
 ## Two leaders
@@ -67,14 +73,16 @@ class LessonTest(unittest.TestCase):
         (home / "playground").symlink_to(ENGINE)
         built = concurrent.futures.Future()
         built.set_result([home / "playground"])
+        # The lesson asks builds.other() for a future of its programs. Here the engine is ready.
         builds = mock.Mock(course=site.COURSE, other=lambda *_: built)
+        # Mine is the learner's directory.
         self.progress = Progress(Mine(home, site.COURSE))
         stretch = dataclasses.replace(STEP.stretch, start=0, text=page,
                                       predictions=tuple(predictions.find(page)))
         waiting = list(keys)
 
         def key(_):
-            print("|")
+            print("|")  # separates the output before and after this key
             return waiting.pop(0)
 
         with (contextlib.redirect_stdout(io.StringIO()) as shown,
@@ -83,7 +91,7 @@ class LessonTest(unittest.TestCase):
             terminal.is_ascii = False
             terminal.key, terminal.drop_keys = key, lambda: None
             Lesson(terminal, self.progress, builds, dataclasses.replace(STEP, stretch=stretch),
-                   home, list).run(["A step"])
+                   work=home, nearby=list).run(["A step"])
         return [" ".join(part.split()) for part in shown.getvalue().split("|")]
 
     def test_the_table_comes_before_the_prediction_and_again_after_the_run(self):

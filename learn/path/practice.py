@@ -54,6 +54,10 @@ class Practice:
     The course is in `tree`, and mine/ is in `home`. These are the same directory, unless Bazel
     works in a tree of links to the course, or the course is read-only. `directory` is the user's
     working directory.
+
+    `mine` manages the learner's files in mine/, and `ladder` is the list of hunts. A Walk is a
+    session that leads through some steps. A step is open until it is done. "all" and a subject,
+    such as "raft", are selections of steps.
     """
 
     def __init__(self, tree: pathlib.Path, home: pathlib.Path,
@@ -160,10 +164,12 @@ class Practice:
         walk = Walk(self.mine, self.terminal, self.home, chosen, optional)
         first = next((one for one in walk.steps + self.path if one.id == name), None)
         first = first or (walk.first_open() if len(walk.steps) > 1 else walk.steps[0])
+        # once() checks or prints a single step, without interaction.
         if first and not self.terminal.is_interactive:
             return walk.once(first)
         if first:
             try:
+                # welcome_back() returns any news of an update. run() is false if the learner quits.
                 if not walk.run(first, returning.welcome_back(self.mine)):
                     return 0
             finally:
@@ -187,6 +193,7 @@ class Practice:
             which, name = self.last.read_text().split()
             name = self.name_of(name) or name
             if which == "all":
+                # An update may have moved that step behind a chapter, which must not be missed.
                 name = returning.place_for(self.mine, self.path, name)
             if name[0].isdigit() and which == "all" and not self.name_of(name):
                 which = name  # An exercise off the path, or a whole file.
@@ -197,7 +204,8 @@ class Practice:
             choices, name = {}, ""
         for which, chosen in {**choices, "all": self.steps_of("all")}.items():
             ids = [one.id for one in chosen]
-            # After an exercise that is off the path, continue with its chapter.
+            # After an exercise that is off the path, continue with its chapter. For exercise 6.4,
+            # the chapter's first step is "chapter-6a".
             places = (name, self.name_of(f"chapter-{name[:1]}a"))
             start = next((ids.index(one) for one in places if one in ids), 0)
             if step := self.walk(chosen).first_open(start):

@@ -1,4 +1,9 @@
-"""Builds and runs a chapter's question (predictions.py), for ./practice and tests/chapters.py."""
+"""Builds and runs a chapter's question (predictions.py), for ./practice and tests/chapters.py.
+
+A Prediction is such a question: what will these commands print? Its `changes` are a diff to the
+course's code. Its commands run either in the playground (`set_up`, and then `run`), or in a shell
+(`blocks`, the page's code blocks). A Workbench runs the compiler and the linker.
+"""
 import pathlib
 from collections.abc import Callable
 
@@ -47,6 +52,7 @@ def build(bench: Workbench, kits_of: Callable[[str, str], Kits], prediction: Pre
 def run_in_playground(engine: Engine, prediction: Prediction) -> recording.Take:
     """Plays the set-up and the run, and returns the run's result. Raises Failure if either differs
     from the page."""
+    # A Take is the result of playing one recording. The second continues from the first.
     take = None
     for recorded in filter(None, [prediction.set_up, prediction.run]):
         take = recording.play(engine, recorded.script, take)
@@ -65,14 +71,18 @@ def run_in_shell(session: commands.Session, prediction: Prediction,
     show("output", text) after it, or show("answer", text) if that output decides the question.
     """
     for block in prediction.blocks:
+        # In a block that is marked "eventually", a command is repeated until its output matches.
         is_note_due = block.info.endswith("eventually")
         for command in commands.commands_of(block):
             if is_note_due and command.output:
                 show("command", "# The nodes need a moment, so we ask until they have caught up.")
                 is_note_due = False
             show("command", command.text)
+            # run_command() returns the output only if it differs from the page.
             is_as_stated = commands.run_command(session, command, block) is None
             printed = session.read(session.terminals[-1])
+            # The comment DECIDES marks the command whose output answers the question. shown_by()
+            # returns the number of the option that an output contains.
             decides = command.text.endswith(DECIDES)
             if not is_as_stated or (decides and prediction.shown_by(printed) != prediction.answer):
                 raise Failure(f"this run differs from the chapter's: line {command.line} "

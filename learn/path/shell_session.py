@@ -74,7 +74,8 @@ class ShellSession:
         modes[3] &= ~termios.ECHO  # Index 3 holds the local modes.
         termios.tcsetattr(self.keyboard.slave, termios.TCSANOW, modes)
         self.terminals = [self.keyboard]
-        self.prompts_needed = 1
+        self.prompts_needed = 1  # the first prompt, and one after each command so far
+        # `export -n` keeps shells that a command starts from inheriting PROMPT_COMMAND.
         self.shell = subprocess.Popen(
             ["bash", "--noprofile", "--norc", "--noediting", "-i"], cwd=directory,
             env={**environment, "PS1": "", "PS2": "", "HISTFILE": "", "TERM": "xterm",

@@ -1,6 +1,9 @@
 """Leads the learner through steps of the path (table.py), with the right screen for each kind.
 
-The key n goes to the next open step, b goes back, and q quits.
+The key n goes to the next open step, b goes back, and q quits. A step is open until it is done.
+
+A step's `length` is the part of the path that it belongs to, such as "An evening", and its `idea`
+is its topic. Its card is the screen that says what to do, and runs the step's command on Enter.
 """
 import contextlib
 import itertools
@@ -33,13 +36,14 @@ class Walk:
         self.steps = steps
         self.optional = optional
         self.step = steps[0]  # where the learner is
-        self.hunts = ladder.Work(mine)
+        self.hunts = ladder.Work(mine)  # the learner's files and progress for the hunts
         exercises = [self.course.get(one.name) for one in steps if one.kind == "exercise"]
+        # The Session runs the exercises. Watching lets it show a learner's function in a cluster.
         self.session = Session(self.course, mine, terminal, home,
                                exercises or self.course.exercises,
                                self.nearby, Watching(mine, terminal))
         self.progress = self.session.progress
-        # For the programs of chapters' questions.
+        # The directory in which the programs for the chapters' questions are built.
         self.work = mine.build / f"questions-{os.getpid()}"
 
     def state(self, step: Step) -> State:
@@ -47,6 +51,7 @@ class Walk:
             return self.progress.state(self.course.get(step.name))
         if step.kind == "hunt":
             return self.hunts.progress.state(ladder.get(step.name).exercise)
+        # A step without code is "ticked" when it is done.
         return State.DONE if self.progress.is_ticked(step.id) else State.OPEN
 
     def first_open(self, start: int = 0) -> Step | None:
@@ -113,6 +118,8 @@ class Walk:
                 lines += ["", self.terminal.paint("bold", length.upper())]
             for idea, same in itertools.groupby(steps, lambda one: one.idea):
                 lines += ["", self.terminal.paint("bold", idea), *map(self._line, same)]
+        # These exercises are each about all functions of one source file. Only `chosen` ones of
+        # the others have been listed above.
         wholes = ", ".join(one.id for one in self.course.whole_files)
         more = ", ".join(f"{one.id} {_MARKS[self.progress.state(one)]}".strip()
                          for one in self.course.exercises if one not in self.session.chosen)
@@ -131,6 +138,7 @@ class Walk:
         return [*lines, "", "  * also runs on the web site. ./practice list shows the whole path."]
 
     def _place(self, step: Step) -> str:
+        """Returns the counter for the first line of each screen, such as "step 3 of 10"."""
         if step == self.optional:
             return "optional; n leads back to the path"
         counted = [one for one in self.steps if one != self.optional]
@@ -151,11 +159,12 @@ class Walk:
             "n goes there")
 
     def _tell(self, title: str, text: str, key_n: str) -> bool:
-        """Shows a message, and waits for n or q. Returns whether the learner pressed n."""
+        """Shows a message, and waits for n or q. Returns whether the learner pressed n. `key_n` is
+        that key's label."""
         self.terminal.show([self.terminal.paint("bold", title), "", *self.terminal.wrap(text), "",
                             f"  {key_n}   q quit"])
         while (key := self.terminal.key(60)) not in ("n", "q"):
-            pass
+            pass  # Another key, or none within 60 seconds.
         return key == "n"
 
     def _line(self, step: Step) -> str:
@@ -186,7 +195,7 @@ class Walk:
     def _read(self, step: Step) -> str:
         """Runs a step of reading. Meanwhile builds the programs for it and for the next step."""
         builds = self.session.builds
-        builds.put_first(lesson.prepare(builds, step, self.work))
+        builds.put_first(lesson.prepare(builds, step, self.work))  # Cancels other builds.
         for following in self.steps[self.steps.index(step) + 1:][:1]:
             lesson.prepare(builds, following, self.work)
         reader = lesson.Lesson(self.terminal, self.progress, builds, step, self.work, self.nearby)

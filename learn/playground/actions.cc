@@ -1,5 +1,6 @@
 // Checks and carries out the playground's commands: see actions.h. A Mistake is
-// the reason why a command is rejected.
+// the reason why a command is rejected. An Action is a parsed command, and
+// `command` is its text. subject(1) returns "Node 1".
 #include "learn/playground/actions.h"
 
 #include "common/check.h"
@@ -8,6 +9,7 @@
 namespace raft::playground {
 namespace {
 
+// The simulated time that passes after a command, for its messages.
 constexpr std::uint64_t kSettleMs = 1000;
 
 // --- Mistakes ---------------------------------------------------------------
@@ -62,6 +64,8 @@ std::optional<Mistake> mistake_in_change(const Action& action,
 // --- Effects ----------------------------------------------------------------
 
 #if RAFT_HAS_ELECTIONS
+// Makes the node's election timer run out. role_story() collects the sentences
+// about elections that the report will show.
 void nominate(NodeId id, Cluster& cluster) {
   constexpr std::uint64_t kTimeoutMs = 300;
   // A real timeout takes time, in which the voters stop trusting a silent
@@ -82,6 +86,8 @@ void nominate(NodeId id, Cluster& cluster) {
 }
 #endif
 
+// A client reads or writes at `node`: the one that the command names, or else
+// the leader. It is null if there is neither. fail() gives the client an error.
 void use_store(const Action& action,
                const std::string& command,
                const NodeView* node,
@@ -109,6 +115,7 @@ void change_members(const Action& action,
     members.insert(id);
     if (view.find(id) == nullptr) cluster.restart(id);
   }
+  // ask() runs the function on the node's server, unless the node is down.
   const bool is_asked = cluster.ask(leader->id, [&](SimServer& server) {
     cluster.clients().change_members(command, server, members);
   });
@@ -180,6 +187,7 @@ void carry_out(const Action& action,
     case Verb::kWait:
       return cluster.wait(action.time_ms);
     case Verb::kCluster:
+      // The action has an initial log for each node of the new cluster.
       for (NodeId id = 1; id <= action.logs.size(); ++id) cluster.restart(id);
       break;
     case Verb::kRestart:

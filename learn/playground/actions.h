@@ -18,8 +18,9 @@
 
 namespace raft::playground {
 
-// Returns why the action is impossible now, or std::nullopt if it is possible.
-// `view` is from the cluster's last report.
+// Returns a Mistake, the reason why the action is impossible now, or
+// std::nullopt if it is possible. `view` is the nodes' state after the previous
+// command.
 std::optional<Mistake> mistake_in(const Action& action,
                                   const Cluster& cluster,
                                   const ClusterView& view);

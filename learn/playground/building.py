@@ -1,7 +1,8 @@
 """Builds the playground's engine, a C++ program, with the functions that a learner has written.
 
 Bazel builds the course's objects once, as a "kit". The learner's functions are then compiled and
-linked with that kit."""
+linked with that kit. `builds` is the queue of background builds, and `mine` is the learner's
+folder, whose subfolder `mine.build` has the generated files."""
 import concurrent.futures
 import pathlib
 
@@ -17,6 +18,7 @@ _POLL_SECONDS = 0.05
 
 def prepare(builds: Builds, stage: str) -> concurrent.futures.Future[Kits]:
     """Queues the Bazel build of the stage's kit, and returns its future."""
+    # other() queues any function, once for each key.
     return builds.other(f"{stage}:playground", lambda: builds.kits(stage, "playground"))
 
 
@@ -25,14 +27,14 @@ def build(builds: Builds, mine: Mine, terminal: Terminal, exercises: list[Exerci
     """Builds `program`, and shows the progress. Returns the exercises whose functions it contains.
     The directory of `program` must have the stage's name."""
     kits = prepare(builds, program.parent.name)
-    builds.put_first([kits])
+    builds.put_first([kits])  # Cancels the other builds, because the learner waits for this one.
     try:
         while concurrent.futures.wait([kits], _POLL_SECONDS).not_done:
             terminal.status(f"Building: {builds.progress}")
         terminal.status("Compiling your functions")
         return link(mine, kits.result(), exercises, program)
     except BuildError as error:
-        builds.forget()
+        builds.forget()  # Clears the cached failure, so that the next attempt builds again.
         raise Failure(f"the playground does not build:\n{error}") from None
     finally:
         terminal.status("")
@@ -43,13 +45,13 @@ def link(mine: Mine, kits: Kits, exercises: list[Exercise],
     """Links `program` from a kit that is already built. Returns the exercises whose functions it
     contains."""
     kit, = kits.kits
-    bench = Workbench(mine.course, mine.build)
+    compiler = Workbench(mine.course, mine.build)
     used = [exercise for exercise in exercises if kit.has_source(exercise.file)]
     program.parent.mkdir(parents=True, exist_ok=True)
     # This locks only the program's directory, so an exercise can be checked meanwhile.
     with Workbench(mine.course, program.parent).alone():
-        objects = play.compile_functions(bench, mine, kits, used, program.parent)
-        bench.link(kits, kit, objects, program)
+        objects = play.compile_functions(compiler, mine, kits, used, program.parent)
+        compiler.link(kits, kit, objects, program)
     return used
 
 

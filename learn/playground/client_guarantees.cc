@@ -20,7 +20,8 @@ std::string ClientGuarantees::breach_in(const Action& action,
   const std::size_t now = moves_.size();
   moves_.push_back({action});
   for (const Answer& answer : report.answers) {
-    // The request was made before these checks began.
+    // `age` says how many moves ago the request was made. A larger one than
+    // `now` means that it was made before these checks began.
     if (answer.age > now) continue;
     Move& move = moves_[now - answer.age];
     move.answer = answer;
@@ -61,8 +62,8 @@ std::string ClientGuarantees::breach_by_read(std::size_t read) const {
   return "";
 }
 
-// A write in a session is never sure, because a retry also gets "ok" without
-// being applied again.
+// A write in a session, which names its `client`, is never sure, because a
+// retry also gets "ok" without being applied again.
 bool ClientGuarantees::is_surely_applied(std::size_t write) const {
   const Move& move = moves_[write];
   return move.answer.text == "ok" && move.action.client.empty();
@@ -73,6 +74,7 @@ bool ClientGuarantees::is_surely_applied(std::size_t write) const {
 bool ClientGuarantees::may_follow(std::size_t write,
                                   std::size_t earlier) const {
   const Move& move = moves_[write];
+  // kFailed means that the request surely had no effect.
   if (move.answer.outcome == Outcome::kFailed) return false;
   return !move.done_at || *move.done_at >= earlier;
 }

@@ -15,7 +15,8 @@ namespace raft::playground {
 class ClientGuarantees {
  public:
   // Call this after each move: a command that acts on the cluster. Returns a
-  // sentence that names a violated guarantee, or "" if there is none.
+  // sentence that names a violated guarantee, or "" if there is none. `before`
+  // is the cluster's state before the move.
   std::string breach_in(const Action& action,
                         const ClusterView& before,
                         const Report& report);
@@ -26,9 +27,10 @@ class ClientGuarantees {
   struct Move {
     Action action = {};
     Answer answer = {};  // the latest answer, if the move is a client's request
-    std::optional<std::size_t> done_at = {};  // when the outcome became kDone
+    std::optional<std::size_t> done_at = {};  // when the request succeeded
   };
 
+  // `read`, `write` and `earlier` are indexes of moves_.
   std::string breach_by_read(std::size_t read) const;
   std::string breach_by_retry(const ClusterView& before,
                               const ClusterView& after) const;

@@ -1,5 +1,6 @@
 // The playground's simulated clients: see clients.h. An Ending (writes.h) is
-// the result of a request, in words for the learner.
+// the result of a request, in words for the learner. `command` is the text that
+// the learner has typed, and named({1}) is "node 1".
 #include "learn/playground/clients.h"
 
 #include <utility>
@@ -17,6 +18,7 @@ Ending ending_of(const ClientAnswer& answer, const SimServer& server) {
     if (!is_done) {
       return {Outcome::kFailed, node + " can't confirm that it is up to date"};
     }
+    // In the server's request for a read, `command` is the key instead.
     const auto value = server.kv_store().get(answer.request.command);
     return {Outcome::kDone, value.value_or(kNoSuchKey)};
   }
@@ -112,6 +114,8 @@ void Clients::note_death(NodeId id) {
 
 std::vector<Answer> Clients::take_answers() {
   for (auto& [id, client] : waiting_) {
+    // This runs once after each typed command, so `age` counts commands. Only a
+    // new request gets a "no answer yet".
     if (client.age++ > 0) continue;
     answers_.push_back({.command = client.command,
                         .outcome = Outcome::kWaiting,

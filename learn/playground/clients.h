@@ -48,10 +48,11 @@ class Clients {
     std::string command = {};
     NodeId node = kNoNode;
     bool is_read = false;
-    std::size_t age = 0;  // as in Answer
+    std::size_t age = 0;  // how many typed commands ago it was sent
   };
 
   ClientId add(Client client);
+  // Answers a waiting client. An Ending is an outcome and its text.
   void end(ClientId id, const Ending& ending);
 
   ClientId last_id_ = 0;

@@ -1,6 +1,12 @@
-// The playground's simulated cluster from stage 3 on: see cluster.h. crashes.h
-// explains "steps", and a "story" is the sentences that describe the effects of
-// a command.
+// The playground's simulated cluster from stage 3 on: see cluster.h. A "story"
+// is the sentences that describe the effects of a command.
+//
+// A "step" is one call into one node's code, which may be a learner's and may
+// crash this process. A dry run finds such steps in advance (crashes.h), and
+// take_step() then kills the simulated node instead. begin_engine_work() marks
+// code whose crash would be no node's fault.
+//
+// `nodes`, `schedule`, start() and run() are inherited: see live_cluster.h.
 #include "learn/playground/cluster.h"
 
 #include <algorithm>
@@ -22,8 +28,8 @@ constexpr int kTimeoutTicksMax = 30;  // as on a real server
 // so that a leader that is cut off still accepts writes a few commands later.
 constexpr int kHeldTimeoutTicksMax = 60'000;
 
-// A node is taken to be in an endless loop if it has more iterations and
-// messages than this between two ticks. A correct node has under 200.
+// A node is taken to be in an endless loop if the iterations of its event loop
+// and its messages exceed this between two ticks. A correct node has under 200.
 constexpr std::size_t kWorkMax = 10'000;
 
 // Returns the initial disk of node `id`, with its log from the "cluster"
@@ -36,6 +42,7 @@ Durable disk_of(const std::vector<GivenLog>& logs, NodeId id) {
     if (log.empty()) continue;
     Term& term = disk.ballot.current_term;
     term = std::max(term, log.back().term);
+    // All given logs get the same id, so that the guard sees one cluster.
     disk.cluster_number = 1;
   }
   for (const GivenEntry& given : logs[id - 1]) {
@@ -94,6 +101,8 @@ void Cluster::time_out(NodeId id) {
     const bool has_timer = server.is_running() && !server.is_writing() &&
                            server.node().role() != Role::kLeader;
     if (!has_timer || !take_step(id)) return;
+    // Advances by up to `left` ticks, but stops before the tick that begins an
+    // election. So 0 means that this tick is the next.
     const int ticks = server.tick_before_election(left);
     if (ticks == 0) server.tick();
     work_[id] = 0;
@@ -138,7 +147,8 @@ std::unique_ptr<SimServer> Cluster::make_server(NodeId id) {
   const NodeId size = setup_.logs.size();
   SimServer::Spec spec{
       .core = {.id = id,
-               .nodes = id <= size ? size : 0,
+               .nodes = id <= size ? size : 0,  // 0: it waits to be added
+               // The id that the log gets if this node is the first leader.
                .cluster_number = id,
                .election_ticks_min = kTimeoutTicksMin,
                .election_ticks_max =
@@ -151,12 +161,14 @@ std::unique_ptr<SimServer> Cluster::make_server(NodeId id) {
             role_story_.note_run(id, node);
             log_story_.note_run(id, node);
           },
-      // A snapshot discards as much of the log as it may, so its effect is
-      // visible.
+      // After a snapshot, the log keeps no replaced entries for lagging
+      // followers, so the snapshot's effect is visible.
       .adjust = [](CoreSpec& core) { core.kept_bytes_max = 0; }};
   return std::make_unique<SimServer>(std::move(spec), disk_of(setup_.logs, id));
 }
 
+// Returns how the message travels, or std::nullopt if it is lost at once. The
+// Trip's `receipt` is called when the message arrives.
 std::optional<LiveCluster::Trip> Cluster::trip_of(Letter& letter) {
   const SimServer& sender = *nodes.at(letter.from).server;
   Election* election = role_story_.note_sent(letter, sender.node());
@@ -181,7 +193,7 @@ void Cluster::boot(SimServer& server) {
   log_story_.note_disk(server);
   if (!take_step(id)) return;
   server.start();
-  if (!server.refusal().empty()) {
+  if (!server.refusal().empty()) {  // It rejects the contents of its disk.
     return end_with_story(id, "stopped", stop_sentence(server.refusal()));
   }
   role_story_.note_start(id, server.node());
@@ -191,7 +203,7 @@ void Cluster::boot(SimServer& server) {
 void Cluster::tick(SimServer& server) {
   work_[server.id()] = 0;
   if (!server.is_running() || !take_step(server.id())) return;
-  if (has_timers()) {
+  if (has_timers()) {  // Elections begin by themselves, not only on command.
     server.tick();
   } else {
     server.tick_before_election(1);
@@ -205,6 +217,7 @@ void Cluster::before_run(SimServer& server) {
 void Cluster::after_iteration(SimServer& server, const SimServer::Done& done) {
   const NodeId id = server.id();
   if (!server.is_running()) {
+    // end() says why the server has stopped itself.
     return end_with_story(id, "stopped", stop_sentence(server.end()));
   }
   for (const ClientAnswer& answer : done.answers) {

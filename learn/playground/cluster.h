@@ -28,12 +28,14 @@ class Cluster : private LiveCluster {
   explicit Cluster(Action setup) : setup_(std::move(setup)) {}
 
   // Each command begins and ends with these two calls, and all calls below must
-  // come between them. crashes.h explains the parameters.
+  // come between them. A "step" is one call into a node's code, which may be a
+  // learner's. `crashes` has the steps that crashed the process in a dry run,
+  // and `watcher` is called before each step: see crashes.h.
   void begin_command(Crashes crashes, StepWatcher watcher);
   Report end_command();
 
   // These four also accept a node that is down. restart() also accepts a new
-  // id, and creates that node.
+  // id, and creates that node. wipe() restarts a node with an empty disk.
   void restart(NodeId id);
   void wipe(NodeId id);
   void kill(NodeId id) { end(id, "down"); }
@@ -60,6 +62,7 @@ class Cluster : private LiveCluster {
   Links& links() { return links_; }
   void wait(std::uint64_t ms);
 
+  // Whether elections begin by themselves, and not only by time_out().
   bool has_timers() const { return setup_.has_timers; }
   bool is_running(NodeId id) const { return nodes.at(id).server->is_running(); }
   bool waits_for_disk(NodeId id) const {
@@ -69,7 +72,8 @@ class Cluster : private LiveCluster {
   RoleStory& role_story() { return role_story_; }
 
  private:
-  // live_cluster.h documents these overrides.
+  // live_cluster.h documents these overrides. trip_of() decides how a message
+  // travels.
   std::unique_ptr<SimServer> make_server(NodeId id) override;
   std::optional<Trip> trip_of(Letter& letter) override;
   void boot(SimServer& server) override;
@@ -77,6 +81,7 @@ class Cluster : private LiveCluster {
   void before_run(SimServer& server) override;
   void after_iteration(SimServer& server, const SimServer::Done& done) override;
 
+  // Fills snapshots_.
   void note_snapshots(NodeId id,
                       const RaftNode& node,
                       const ReplicaOutput& output);
@@ -95,9 +100,11 @@ class Cluster : private LiveCluster {
   const Action setup_;
   Links links_;
   Microseconds last_sent_at_ = 0;
-  std::set<std::string> keys_ = {kGivenKey};  // all keys that clients have used
+  // All keys that clients have used, and the key of the initial logs' entries.
+  std::set<std::string> keys_ = {kGivenKey};
   std::map<NodeId, std::string> roles_when_down_;
-  // The iterations and messages of each node since its last tick.
+  // The event loop's iterations, and the messages, of each node since its last
+  // tick. Too many reveal an endless loop.
   std::map<NodeId, std::size_t> work_;
   // The values in each snapshot, by its node and its last index.
   std::map<std::pair<NodeId, Index>, std::map<std::string, std::string>>

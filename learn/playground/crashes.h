@@ -29,7 +29,7 @@ inline constexpr Step kNoStep = 0;
 // name in the report, such as "crashes: it divides by zero."
 using Crashes = std::map<Step, std::string>;
 
-// Is called before each step.
+// Is called before each step, so that a dry run knows which one has crashed.
 using StepWatcher = std::function<void(Step)>;
 
 // Counts the steps of one command.

@@ -1,6 +1,11 @@
 // Judges the playground's missions for the stages that have elections. A
 // mission is a puzzle that the learner solves with commands: missions/NAME.md
 // states its goal and rules, and mission.h describes the base class.
+//
+// A Mission is constructed with the verbs that the player may use.
+// rule_against() returns why a move is forbidden, or "". After each move,
+// judge() returns won(), lost() or open(), each with a text for the player.
+// subject({1, 2}, "lead") returns "Nodes 1 and 2 lead".
 #include <algorithm>
 #include <map>
 
@@ -26,6 +31,7 @@ class ThreeLeaders : public Mission {
     const std::string who =
         leaders.empty() ? "No node leads." : subject(leaders, "lead") + ".";
     if (leaders.size() >= 3) return won(who);
+    // The mission begins with these two as leaders, and both must remain so.
     for (const NodeId id : {1U, 3U}) {
       if (leaders.contains(id)) continue;
       return lost(subject(id) +
@@ -39,6 +45,7 @@ class ThreeLeaders : public Mission {
 };
 
 // The goal: an acknowledged write is lost, with the help of one wiped disk.
+// The key "color" begins as "red", and the write makes it "blue".
 class LostWrite : public Mission {
  public:
   LostWrite()
@@ -71,7 +78,8 @@ class LostWrite : public Mission {
       if (answer.command.starts_with("put") && !moves_since_ok_) {
         moves_since_ok_ = 0;
       }
-      // A read that began before the ok may return the old value.
+      // A read that began before the ok may return the old value. An answer's
+      // `age` is how many moves ago its request was made.
       const bool is_later = moves_since_ok_ && answer.age < *moves_since_ok_;
       if (is_later && answer.command.starts_with("get") &&
           answer.text == "red") {
@@ -192,6 +200,7 @@ class NewMachines : public Mission {
  public:
   NewMachines() : Mission({Verb::kAdd, Verb::kRemove}) {}
 
+  // Returns the command that the mission itself issues next, or "".
   std::string forced_move() const override { return forced_move_; }
 
  private:

@@ -1,5 +1,8 @@
 // Describes an election in the playground in sentences, its "story": see
-// election.h.
+// election.h. `news` has the events that no earlier story has described.
+//
+// The helpers of english.h write nodes into a sentence: named({1, 2}) is "nodes
+// 1 and 2", subject(1) is "Node 1", and subject({1}, "vote") is "Node 1 votes".
 #include "learn/playground/election.h"
 
 namespace raft::playground {

@@ -16,6 +16,7 @@ struct Election {
   // goes on while the learner gives several commands.
   struct News {
     bool has_begun = false;
+    // The voters that have said yes, even if the candidate has not heard it.
     std::set<NodeId> granted = {};
     // Each voter that has refused, with its reason; "" if that is not known.
     std::map<NodeId, std::string> refused = {};
@@ -24,10 +25,11 @@ struct Election {
 
   NodeId candidate = kNoNode;
   Term term = 0;
-  // A pre-vote counts as won when the real election begins.
+  // In a pre-vote, a node only asks whether it would get the votes. That counts
+  // as won when the real election begins.
   bool is_pre_vote = false;
-  // Whether the candidate has started a new term. Only a faulty function asks
-  // for real votes without doing so.
+  // Whether the candidate has started a new term. Only a learner's faulty
+  // function asks for real votes without doing so.
   bool starts_term = false;
   std::set<NodeId> asked = {};  // the nodes to which it has sent a request
   // The voters whose votes have reached the candidate, and the candidate

@@ -15,10 +15,10 @@ from learn.practice.course import Failure
 class Entry(TypedDict):
     index: int
     term: int
-    kind: str
+    kind: str  # "put", "delete", "cas" or "no-op"; "joint" or "new" for a configuration
     key: str
     value: str
-    is_stored: bool
+    is_stored: bool  # on the node's disk, and not only in its memory
     is_committed: bool
 
 
@@ -34,7 +34,7 @@ class Node(TypedDict):
     log: list[Entry]
     store: dict[str, str]
     members: list[int]
-    new_members: list[int]
+    new_members: list[int]  # during joint consensus
     is_disk_hung: bool
 
 
@@ -48,26 +48,28 @@ class Cluster(TypedDict):
 
 
 class Answer(TypedDict):
+    """The result of a client's request, of a change of members, or of a "show"."""
     command: str
-    is_late: bool
+    is_late: bool  # whether an earlier command has made the request
     outcome: str
     text: str
 
 
 class Verdict(TypedDict):
-    state: str
+    """Says whether the goal, such as a mission's, is reached."""
+    state: str  # "open", "won" or "lost"; "none" without a goal
     text: str
 
 
 class Report(TypedDict):
     command: str
-    mistake: str
+    mistake: str  # why the command is rejected, or ""
     story: list[dict[str, str]]  # sentences, each under the key "text"
     answers: list[Answer]
     help: list[dict[str, str]]  # each with the keys "form" and "meaning"
     cluster: Cluster
     verdict: Verdict
-    is_forced: bool
+    is_forced: bool  # whether a mission has issued the command, and not the learner
 
 
 class Engine:

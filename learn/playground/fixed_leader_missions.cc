@@ -1,6 +1,10 @@
 // Judges the playground's missions for the stages in which node 1 always leads.
 // A mission is a puzzle that the learner solves with commands: missions/NAME.md
 // states its goal and rules, and mission.h describes the base class.
+//
+// Its constructor takes the permitted commands. rule_against() returns the rule
+// that a command would break, or "". After each command, judge() returns won(),
+// lost(), or open() if the mission is still undecided.
 #include <algorithm>
 
 #include "learn/playground/english.h"
@@ -23,6 +27,7 @@ class TwoOwners : public Mission {
  private:
   std::string rule_against(const Action& action,
                            const ClusterView&) const override {
+    // `expected` is empty if the cas expects an absent key.
     if (action.verb == Verb::kCas &&
         (action.key != "lock" || action.expected)) {
       return "The only write here is: cas lock absent NAME";
@@ -117,9 +122,11 @@ class Ahead : public Mission {
                  ? lost("No follower has red, and your kill is used up.")
                  : open("No follower has red in its store.");
     }
+    // For example, "Node 2 serves red".
     const std::string text = subject(with_red, "serve") + " red";
     if (!leader.is_running) return open(text + ". The leader does not run.");
     if (!leader.store.empty()) return open(text + ", and so does the leader.");
+    // Whether this command is a get of that key at the leader.
     const bool is_read = action.verb == Verb::kGet && action.key == "color" &&
                          report.cluster.addressee_of(action) == &leader;
     return is_read ? won(text + ", yet the leader knows no such key.")
@@ -239,6 +246,7 @@ class NeverCommitted : public Mission {
       return "That would cut four links. Cut them one by one: cut N M";
     }
     const bool is_new = !view.cuts.contains({action.nodes[0], action.nodes[1]});
+    // `cuts` has both directions of each link.
     if (is_new && view.cuts.size() / 2 == kCutsMax) {
       return "At most three links may be cut at a time.";
     }

@@ -12,11 +12,13 @@ namespace {
 class Guarantees : public Judge {
  public:
   Verdict verdict_after(const Action& action, const Report& report) override {
+    // `action` is the player's parsed command. "cluster" starts a new cluster.
     if (action.verb == Verb::kCluster) *this = {};
     if (breach_.empty()) breach_ = logs_.breach_in(action, report.cluster);
     if (breach_.empty()) breach_ = clients_.breach_in(action, before_, report);
     if (breach_.empty()) breach_ = progress_.breach_in(action, before_, report);
     before_ = report.cluster;
+    // As in a mission, the player's attempt is undecided (kOpen) or has failed.
     return {breach_.empty() ? Standing::kOpen : Standing::kLost, breach_};
   }
 
@@ -24,7 +26,7 @@ class Guarantees : public Judge {
   LogGuarantees logs_;
   ClientGuarantees clients_;
   ProgressGuarantees progress_;
-  ClusterView before_;
+  ClusterView before_;  // the cluster after the previous command
   std::string breach_;  // describes the first violation; empty if there is none
 };
 

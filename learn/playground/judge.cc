@@ -1,5 +1,6 @@
 // Creates the Judge of a mission, or of Raft's guarantees, by name: see
-// judge.h.
+// judge.h. A Judge gives a verdict after each command in the playground. Each
+// function below makes the Judge of the mission in missions/NAME.md.
 #include "learn/playground/judge.h"
 
 #include "learn/playground/guarantees.h"
@@ -8,8 +9,8 @@
 
 namespace raft::playground {
 
-// kStage is a constant, so the compiler drops the missions of other stages.
-// That keeps the engine small for a web page.
+// kStage, the stage's number, is a constant, so the compiler drops the missions
+// of other stages. That keeps the engine small for a web page.
 std::unique_ptr<Judge> judge_named(const std::string& name) {
   if (name == "guarantees") return guarantees();
   if (kStage == 2 && name == "two-owners") return two_owners();

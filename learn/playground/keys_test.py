@@ -35,6 +35,7 @@ class KeysTest(unittest.TestCase):
         for path in ROOT.iterdir():
             if path.name != "bazel-bin":
                 (self.tree / path.name).symlink_to(path)
+        # KITS is the path in this test's argument, two levels below Bazel's output directory.
         (self.tree / "bazel-bin").symlink_to(KITS.resolve().parents[1])
         self.mine = Mine(self.home / "mine", COURSE)
 
@@ -67,7 +68,8 @@ class KeysTest(unittest.TestCase):
         mission = missions.load(ROOT)["two-owners"]
         self.start("mission", mission.name)
         for line in mission.solution:
-            self.wait_for("Also: ")
+            self.wait_for("Also: ")  # The mission's screen lists its extra commands there.
+            # A step of the course is "ticked" once it is done.
             self.assertFalse(Progress(self.mine).is_ticked(mission.step))
             self.type_line(line)
         self.wait_for("You have won")
@@ -78,6 +80,7 @@ class KeysTest(unittest.TestCase):
 
     def test_after_a_failed_check_w_shows_the_function_and_quit_leads_back(self):
         exercise = COURSE.get("2.1")
+        # One of the exercise's known wrong answers, selected by a part of its name.
         wrong = next(one for one in mistakes.of(COURSE, exercise) if "holds its own" in one.name)
         self.mine.file(exercise).parent.mkdir(parents=True)
         self.mine.file(exercise).write_text(mistakes.file_with(exercise, wrong.bodies))
@@ -97,5 +100,5 @@ class KeysTest(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    KITS = given_kits.take("a kit is linked without a sanitizer's library")
+    KITS = given_kits.take(why_not_sanitized="a kit is linked without a sanitizer's library")
     unittest.main()

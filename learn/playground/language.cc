@@ -1,4 +1,9 @@
 // The parser and the help of the playground's commands: see language.h.
+//
+// Words is the tokenizer. Its skip() consumes a word if it comes next. name(),
+// any() and number() consume any such word; their text describes it for an
+// error. After the first error, further results are meaningless, so parse()
+// checks only once.
 #include "learn/playground/language.h"
 
 #include <algorithm>
@@ -12,9 +17,11 @@ namespace {
 constexpr int kSessionStage = 4;
 constexpr int kElectionStage = 6;
 constexpr std::uint64_t kSerialMax = 99;
-constexpr std::uint64_t kGivenTermMax = 99;
+constexpr std::uint64_t kGivenTermMax = 99;  // in a log given to "cluster"
 
-// In the order of the help, which must fit 24 lines of 80 columns.
+// In the order of the help, which must fit 24 lines of 80 columns. A row is the
+// verb, its form, its meaning, an example, and the first stage that has it, by
+// default 2.
 // clang-format off
 constexpr Usage kUsages[] = {
     {Verb::kPut, "put KEY VALUE [at N]",
@@ -102,6 +109,7 @@ Mistake unknown_command(const std::string& word, int stage) {
   std::vector<std::string> names;
   for (const Usage& usage : usages_in(stage)) names.push_back(name_of(usage));
   const std::string text = "There is no command \"" + word + "\". ";
+  // guess() finds the command for a synonym or a typo.
   const Usage* meant = usage_of(guess(word, names));
   if (meant == nullptr || meant->first_stage > stage) {
     return {text + "Type help for a list."};
@@ -221,6 +229,7 @@ void read_show(Words& words, int stage, Action& action) {
   words.fail("This stage can show: " + names + ".");
 }
 
+// Reads "judge NAME", with which the terminal or the page sets the goal.
 std::variant<Action, Mistake> read_judge(Words& words) {
   const Action action{.verb = Verb::kJudge, .judge = words.any("a name")};
   words.expect_end();

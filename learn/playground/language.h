@@ -18,14 +18,14 @@ inline constexpr NodeId kNodesMax = 9;
 
 enum class Verb {
   kCluster,
-  kNominate,
+  kNominate,  // makes a node time out, and start an election
   kPut,
   kGet,
   kDelete,
   kCas,
   kKill,
   kRestart,
-  kWipe,
+  kWipe,  // restarts nodes with empty disks
   kHangDisk,
   kCut,
   kHeal,
@@ -37,7 +37,9 @@ enum class Verb {
   kShow,
   kUndo,
   kHelp,
-  kJudge,  // only sent by the terminal or the page, so not in the help
+  // Sets the goal: a mission's, or to break a guarantee. Only the terminal or
+  // the page sends it, so it is not in the help.
+  kJudge,
 };
 
 inline bool is_write(Verb verb) {
@@ -76,7 +78,7 @@ struct Action {
   std::uint64_t time_ms = 0;
   std::vector<GivenLog> logs = {};  // cluster: one for each node
   bool has_timers = false;  // cluster: elections begin by themselves
-  std::string judge = {};  // judge: the name of the judge
+  std::string judge = {};  // judge: a mission's name, or "guarantees"
   bool operator==(const Action&) const = default;
 };
 
@@ -92,7 +94,7 @@ struct Usage {
   std::string_view form = {};
   std::string_view meaning = {};
   std::string_view example = {};
-  int first_stage = 2;
+  int first_stage = 2;  // the first stage that has the command
 };
 
 std::vector<Usage> usages_in(int stage);

@@ -1,5 +1,8 @@
 // The playground reads each form of its commands, and says what is wrong with
 // any other text.
+//
+// Random::below(n) returns a number in [0, n), and happens(n) is true in n of
+// 1000 cases. for_each_seed(n, test) runs the test with n seeds.
 #include "learn/playground/language.h"
 
 #include <algorithm>
@@ -90,6 +93,7 @@ class Sampler {
       sample.text += " " + action.value;
     }
     if (action.verb != Verb::kGet && random_.happens(500)) {
+      // "as NAME SERIAL" makes it a write of that client's session.
       action.client = name();
       action.serial = 1 + random_.below(99);
       sample.text +=
@@ -144,6 +148,7 @@ class Sampler {
     Sample sample{"cluster ", {.verb = Verb::kCluster}};
     sample.action.logs.resize(1 + random_.below(kNodesMax));
     sample.text += std::to_string(sample.action.logs.size());
+    // With timers, elections begin by themselves.
     sample.action.has_timers = random_.happens(500);
     if (sample.action.has_timers) sample.text += " with timers";
     return sample;
@@ -154,6 +159,7 @@ class Sampler {
     Sample sample{"cluster", {.verb = Verb::kCluster}};
     std::uint64_t term = 0;
     sample.action.logs.resize(1 + random_.below(kNodesMax));
+    // "[1 2:blue]" is a no-op of term 1, and a put of "blue" in term 2.
     for (GivenLog& log : sample.action.logs) {
       sample.text += " [";
       log.resize(random_.below(4));
@@ -224,7 +230,7 @@ TEST(each_example_of_the_help_is_right_from_its_first_stage_on) {
     ASSERT_EQUAL("", mistake_in(example, usage.first_stage));
     CPPUNIT_ASSERT(std::get<Action>(parse(example, kLastStage)).verb ==
                    usage.verb);
-    if (usage.first_stage == 2) continue;
+    if (usage.first_stage == 2) continue;  // the playground's first stage
     const std::string needs =
         "needs stage " + std::to_string(usage.first_stage);
     CPPUNIT_ASSERT(mistake_in(example, usage.first_stage - 1).find(needs) !=
@@ -258,7 +264,7 @@ TEST(a_typo_or_a_synonym_leads_to_the_command) {
 
 TEST(no_command_of_a_later_stage_is_suggested) {
   ASSERT_EQUAL("There is no command \"timeout\". Type help for a list.",
-               mistake_in("timeout 1", 5));
+               mistake_in("timeout 1", /*stage=*/5));
 }
 
 TEST(a_mistake_names_the_wrong_word_and_gives_an_example) {
@@ -282,7 +288,7 @@ TEST(show_lists_the_facts_of_its_stage) {
   ASSERT_EQUAL(
       "This stage can show: leaders, store, log, commit.\n"
       "For example: show store at 2",
-      mistake_in("show term", 3));
+      mistake_in("show term", /*stage=*/3));
 }
 
 TEST(a_number_that_overflows_is_a_mistake) {

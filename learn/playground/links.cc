@@ -1,4 +1,6 @@
-// The cut and slow links of the playground's network: see links.h.
+// The cut and slow links of the playground's network: see links.h. A Link is a
+// pair of sender and receiver. breaks_ counts how often each has broken, so
+// that a message that is on its way at that time can be dropped.
 #include "learn/playground/links.h"
 
 namespace raft::playground {
@@ -24,6 +26,7 @@ std::uint64_t Links::delay_ms_of(Link link) const {
   return own == delays_.end() ? delay_ms_ : own->second;
 }
 
+// 1 ms is the default delay.
 bool Links::is_any_slow() const {
   for (const auto& [link, ms] : delays_) {
     if (ms > 1) return true;

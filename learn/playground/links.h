@@ -1,4 +1,5 @@
 // The state of the playground's network: which links are cut, and which slow.
+// A Link is one direction between two nodes: a pair of sender and receiver.
 #pragma once
 
 #include <cstdint>
@@ -26,9 +27,10 @@ class Links {
   void delay_all(std::uint64_t ms);
   void delay(Link link, std::uint64_t ms) { delays_[link] = ms; }
   std::uint64_t delay_ms_of(Link link) const;
-  bool is_any_slow() const;
+  bool is_any_slow() const;  // whether any delay is above the default, 1 ms
 
-  // Adds the cuts and delays between the view's nodes to the view.
+  // Adds the cuts and delays between the view's nodes to the view, which is
+  // the cluster's state as the learner sees it.
   void add_to(ClusterView& view) const;
 
  private:

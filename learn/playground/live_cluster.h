@@ -78,9 +78,10 @@ class LiveCluster {
     SimServer& server = *node.server;
     before_run(server);
     for (const auto& [letter, receipt] : std::exchange(node.unread, {})) {
-      receipt(letter, true);
+      receipt(letter, /*is_read=*/true);
       server.push(letter);
     }
+    // `done` is the output of one iteration of the server's event loop.
     run_until_idle(server, node.is_disk_held, [&](SimServer::Done done) {
       for (Letter& letter : done.messages) send(letter);
       after_iteration(server, done);
@@ -91,8 +92,9 @@ class LiveCluster {
   std::map<NodeId, Node> nodes = {};
 
  private:
-  // A paused node drops further messages. The limit is low because trace_pipe.h
-  // skips the events of a node that does too much at once.
+  // A paused node keeps this many messages, and drops further ones. It reads
+  // them all at once, and its trace (trace_pipe.h) would skip the events of a
+  // larger burst.
   static constexpr std::size_t kUnreadMax = 20;
 
   virtual std::unique_ptr<SimServer> make_server(NodeId id) = 0;
@@ -110,6 +112,8 @@ class LiveCluster {
   virtual void before_run(SimServer&) = 0;
   virtual void after_iteration(SimServer&, const SimServer::Done&) = 0;
 
+  // Ticks the node's clock now, and again after each kSimTick (10 ms). The
+  // first argument of schedule.at() is a delay.
   void keep_ticking(Node& node) {
     schedule.at(kSimTick, [this, &node] { keep_ticking(node); });
     tick(*node.server);
@@ -128,7 +132,7 @@ class LiveCluster {
   void deliver(const Arrival& arrival) {
     Node& node = nodes.at(arrival.letter.to);
     if (!node.server->is_running()) {
-      return arrival.receipt(arrival.letter, false);
+      return arrival.receipt(arrival.letter, /*is_read=*/false);
     }
     if (node.unread.size() < kUnreadMax) node.unread.push_back(arrival);
     run(node);

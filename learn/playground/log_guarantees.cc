@@ -1,5 +1,9 @@
 // Checks the safety properties of Figure 3 on the playground's reports: see
 // log_guarantees.h. A "breach" is a violation of one of them.
+//
+// A View is a plain copy of the state of an entry, a node or the cluster after
+// an Action, which is a parsed command. named({1, 2}) is "nodes 1 and 2", and
+// counted(2, "node") is "2 nodes".
 #include "learn/playground/log_guarantees.h"
 
 #include <algorithm>
@@ -50,6 +54,9 @@ std::string LogGuarantees::breach_by_leader(const NodeView& leader) {
            " have both led term " + text_of(leader.term) + ".";
   }
   for (const auto& [index, commit] : commits_) {
+    // commits_ has each committed entry, with the first node that was seen to
+    // commit it, and that node's term then. It binds no leader of an earlier
+    // term.
     if (leader.term < commit.term || may_have(leader, commit.entry)) continue;
     return "Leader Completeness is broken: " + named({leader.id}) +
            " has led without the entry that " + named({commit.node}) +
@@ -70,6 +77,8 @@ std::string LogGuarantees::breach_by_commits(const NodeView& node,
              " has committed another entry at index " + text_of(entry.index) +
              " than " + named({first.node}) + " had.";
     }
+    // An entry must be on a majority when it is first committed. Once members
+    // have changed, a majority of all nodes is no longer the right measure.
     if (!is_new || have_members_changed_) continue;
     const auto copies = static_cast<std::size_t>(std::ranges::count_if(
         view.nodes,

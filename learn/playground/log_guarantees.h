@@ -12,8 +12,9 @@ namespace raft::playground {
 
 class LogGuarantees {
  public:
-  // Call this after each move: a command that acts on the cluster. Returns a
-  // sentence that names a violated guarantee, or "" if there is none.
+  // Call this after each command that acts on the cluster, with the parsed
+  // command and the cluster's state after it. Returns a sentence that names a
+  // violated guarantee (a "breach"), or "" if there is none.
   std::string breach_in(const Action& action, const ClusterView& view);
 
  private:
@@ -29,6 +30,7 @@ class LogGuarantees {
 
   std::map<std::uint64_t, NodeId> leaders_;  // by term
   std::map<std::uint64_t, Commit> commits_;  // by index
+  // From then on, it does not check that a committed entry is on a majority.
   bool have_members_changed_ = false;
 };
 

@@ -17,7 +17,8 @@ class LogStory {
   // reported as new.
   void note_disk(const SimServer& server);
 
-  // Call these when a node has started, and after each run of its replica.
+  // Call these when a node has started, and each time it has handled a batch
+  // of events (a run of its replica).
   void note_start(NodeId id, const RaftNode& node);
   void note_run(NodeId id, const RaftNode& node);
 
@@ -28,7 +29,7 @@ class LogStory {
  private:
   // The state of a server that earlier sentences have already described.
   struct Told {
-    Durable disk = {};
+    Durable disk = {};  // its log, and the end of its snapshot
     std::uint64_t installs = 0;  // the number of snapshots from a leader
   };
 

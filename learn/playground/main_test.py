@@ -3,6 +3,9 @@
 its engine.
 
 main_test.py stage6_election/practice_playground.json
+
+The argument names the engine's kit. The screen prints a story, the sentences on what each command
+has caused, and below it a table of the nodes. Mine is the learner's folder of solutions.
 """
 import contextlib
 import io
@@ -86,6 +89,7 @@ class PlaygroundTest(unittest.TestCase):
 
     def test_a_finished_exercise_displaces_those_whose_functions_it_has_too(self):
         with mock.patch.object(Progress, "state", return_value=State.DONE):
+            # Exercise 6.14 has the function of 6.2 too, and a program can link only one version.
             used = {one.id for one in play.finished(self.mine, "stage6_election")}
 
         self.assertEqual({"6.14"}, used & {"6.2", "6.14"})
@@ -103,17 +107,18 @@ class PlaygroundTest(unittest.TestCase):
 
         lines = self.shown("help").splitlines()[1:]
 
-        # Stage 8 has three more commands.
+        # Stage 8 has three more commands than this engine's stage 6.
         self.assertLessEqual(len(lines) + 3 + len(["prompt"]), 24)
         self.assertLess(max(map(len, lines)), 80)
 
     def test_a_new_table_replaces_the_old_one_but_not_the_story(self):
         self.start()
-        self.terminal.clears = True
+        self.terminal.clears = True  # The terminal can move its cursor, and erase text.
         below_the_story = self.shown("cluster 3").count("\n") - 1
 
         shown = self.shown("kill 1")
 
+        # The escape sequences move the cursor up, and erase the rest of the screen.
         self.assertTrue(shown.startswith(f"\r\x1b[{below_the_story}A\x1b[J  > kill 1"))
 
     def test_a_function_that_fails_takes_down_only_its_node(self):
@@ -134,23 +139,25 @@ class PlaygroundTest(unittest.TestCase):
         self.assertIn("asked by 1", self.output.read_text())
 
     def test_a_node_has_heard_the_vote_on_which_it_crashes(self):
-        self.start("6.8", "  std::abort();\n")
+        self.start("6.8", "  std::abort();\n")  # It runs when a candidate becomes the leader.
 
         self.assertIn("Node 2 votes for it. With 2 votes, node 1 is not elected. Node 1 crashes.",
                       self.said("cluster 2; nominate 1"))
 
     def test_a_node_that_never_rests_is_stopped(self):
+        # This function always has another disk write to do.
         self.start("6.10", "  is_writing_ = true;\n  return Write();\n")
 
         self.assertIn("Node 1 is stopped: it never comes to rest.", self.said("cluster 3"))
 
     def test_a_refusal_that_has_no_reason_is_given_none(self):
-        self.start("6.5", "  return false;\n")
+        self.start("6.5", "  return false;\n")  # No candidate's log counts as up-to-date.
 
         self.assertIn("Node 2 refuses. Node 3 refuses. With only its own vote, node 1 is not",
                       self.said("cluster 3; nominate 1"))
 
 
 if __name__ == "__main__":
+    # The path in the first argument. The text is the reason to skip this test under a sanitizer.
     KITS = given_kits.take("a kit is linked without a sanitizer's library")
     unittest.main()

@@ -1,9 +1,13 @@
-// The rules that all missions of the playground share: see mission.h.
+// The rules that all missions of the playground share: see mission.h. A Verb is
+// the first word of a command, and a Mistake the reason to reject a command.
+// Each mission supplies its `verbs_`, rule_against() and judge(). "Lost" means
+// that the player's attempt has failed.
 #include "learn/playground/mission.h"
 
 namespace raft::playground {
 namespace {
 
+// Whether the verb only shows, explains or takes back moves.
 bool is_no_move(Verb verb) {
   return verb == Verb::kShow || verb == Verb::kUndo || verb == Verb::kHelp;
 }
@@ -11,6 +15,7 @@ bool is_no_move(Verb verb) {
 }  // namespace
 
 bool Mission::permits(Verb verb) const {
+  // After a win, the player may do anything but start a new cluster.
   if (verdict_.state == Standing::kWon) return verb != Verb::kCluster;
   return is_no_move(verb) || verb == Verb::kGet || verb == Verb::kWait ||
          verbs_.contains(verb);

@@ -18,6 +18,8 @@ namespace raft::playground {
 
 class Mission : public Judge {
  public:
+  // These implement Judge. A Verb is the first word of a command. objection()
+  // returns why the player may not give a command, or nothing if it is allowed.
   bool permits(Verb verb) const final;
   std::optional<Mistake> objection(const Action& action,
                                    const ClusterView& view) const final;
@@ -27,6 +29,7 @@ class Mission : public Judge {
   // Permits `verbs`, and always "get", "wait", "show", "undo" and "help".
   explicit Mission(std::set<Verb> verbs) : verbs_(std::move(verbs)) {}
 
+  // A verdict is open while the attempt is neither won nor lost.
   static Verdict open(std::string text) {
     return {Standing::kOpen, std::move(text)};
   }
@@ -50,7 +53,8 @@ class Mission : public Judge {
   Verdict verdict_ = {Standing::kOpen};
 };
 
-// In fixed_leader_missions.cc.
+// Each of these returns the judge of the mission with its name, such as
+// missions/two-owners.md. The first four are in fixed_leader_missions.cc.
 std::unique_ptr<Judge> two_owners();
 std::unique_ptr<Judge> ahead();
 std::unique_ptr<Judge> two_unknowns();

@@ -18,14 +18,15 @@ class Mission:
     task: str
     goal: str
     rules: str
-    set_up: list[str]
+    set_up: list[str]  # the lines of commands that prepare the cluster
     hints: list[str]
-    solution: list[str]
-    lesson: str
+    solution: list[str]  # lines of commands that win
+    lesson: str  # the text to show after a win
 
     @property
     def opening(self) -> list[str]:
-        """Returns the lines of commands that start the mission in a new engine."""
+        """Returns the lines of commands that start the mission in a new engine. The command "judge"
+        makes the engine check the mission's rules and goal from then on."""
         return [*self.set_up, f"judge {self.name}"]
 
     @property
@@ -43,6 +44,8 @@ def load(root: pathlib.Path) -> dict[str, Mission]:
 
 
 def _read(file: pathlib.Path) -> Mission:
+    # `parts` has the text below each heading. script() returns the lines of its ```text blocks,
+    # and items() those of its numbered list.
     parts = sections(file.read_text(encoding="utf-8"))
     title = next(iter(parts))
 

@@ -3,6 +3,12 @@
 engine's verdicts must be fair, and each screen must fit the window.
 
 It runs in a directory that has STAGE/playground for stages 2 to 8. SEED=N varies the random plays.
+
+engine.run(line) returns a report for each command of the line. It has the "cluster" afterwards,
+the clients' "answers", a "story" in sentences, and the "verdict": "open", "won" or "lost". A
+"mistake" says why the command was refused. A report "is_forced" if the mission itself has issued
+the command, such as a machine's failure. "as alice 1" puts a write into Alice's session, with the
+serial number 1. missions/NAME.md has each mission's goal and rules.
 """
 import contextlib
 import io
@@ -137,7 +143,7 @@ def is_ahead(reports):
 def has_two_unknowns(reports):
     leader = nodes(reports[-1])[0]
     values = "".join(one["value"][0] for one in leader["log"] if one["is_committed"])
-    return (values == "rbr"
+    return (values == "rbr"  # red, blue, red
             and any(nodes(one)[0]["store"] == {"color": "red"} for one in reports)
             and leader["store"] == {"color": "blue"}
             and "as alice" in next(one["command"] for one in reports if nodes(one)[0]["log"])
@@ -196,6 +202,7 @@ class MissionsTest(unittest.TestCase):
 
     @contextlib.contextmanager
     def begin(self, name):
+        """Yields an engine in which the mission is set up, and is being judged."""
         with self.engine(MISSIONS[name].stage) as engine:
             for line in MISSIONS[name].opening:
                 self.assertEqual("", engine.run(line)[-1]["mistake"])
@@ -218,6 +225,7 @@ class MissionsTest(unittest.TestCase):
             for line, ending, words in plays:
                 with self.subTest(name, line=line), self.begin(name) as engine:
                     last = engine.run(line)[-1]
+                    # The whole line has run. In new-machines, the mission's own write comes last.
                     self.assertEqual(line.split("; ")[-1] if not last["is_forced"] else
                                      "put color blue", last["command"])
                     self.assertEqual(ending,
@@ -237,6 +245,7 @@ class MissionsTest(unittest.TestCase):
 
     def test_after_a_loss_only_undo_goes_on_and_after_a_win_all_does(self):
         with self.begin("new-machines") as engine:
+            # The mission then kills node 2, and tries a write. That fails, so the mission is lost.
             self.assertEqual([False, True, True],
                              [one["is_forced"] for one in engine.run("add 4")])
             self.assertIn("undo", engine.run("add 5")[-1]["mistake"])
@@ -280,6 +289,8 @@ class MissionsTest(unittest.TestCase):
         def explore(engine, members, dead):
             for line, after in changes(members):
                 state = engine.run(line)[-1]["verdict"]["state"]
+                # A change is made only if the new members have a majority. Then the next old
+                # machine fails: node 2, and then node 1.
                 is_made, later = has_majority(after, dead), dead | {min(dead) - 1}
                 survives = not is_made or has_majority(after, later)
                 self.assertEqual("open" if survives else "lost", state, (members, line))
@@ -296,7 +307,7 @@ class MissionsTest(unittest.TestCase):
                 "remove 1"]
         for stage in range(2, 9):
             with self.engine(stage) as engine:
-                engine.run(scripts.JUDGE)
+                engine.run(scripts.JUDGE)  # From now on, the verdict is on Raft's guarantees.
                 for play in range(16):
                     size = rng.choice([3, 3, 4, 5])
                     lines = [random_command(rng, size) for _ in range(25)]
@@ -323,12 +334,13 @@ class MissionsTest(unittest.TestCase):
         for name, mission in MISSIONS.items():
             wins = []
             with self.subTest(name), self.engine(mission.stage) as engine:
-                screen = MissionScreen(terminal, engine, mission, lambda: wins.append(1), True)
+                screen = MissionScreen(terminal, engine, mission, lambda: wins.append(1),
+                                       is_on_path=True)
                 for line in [None, *["hint"] * len(mission.hints), "task", "solution", "help",
                              NEAR_MISSES[name][0][0].split(";")[0], "again", *mission.solution]:
                     with contextlib.redirect_stdout(io.StringIO()) as text:
                         if line is None:
-                            screen.begin("your 6.4")
+                            screen.begin("your 6.4")  # The heading names the learner's exercises.
                         else:
                             screen.handle_line(line)
                     shown = text.getvalue().removeprefix("\n")
@@ -350,7 +362,7 @@ class MissionsTest(unittest.TestCase):
     def test_a_win_in_the_middle_of_a_line_shows_the_lesson(self):
         mission = MISSIONS["ahead"]
         with self.engine(3) as engine, contextlib.redirect_stdout(io.StringIO()) as text:
-            screen = MissionScreen(Terminal(), engine, mission, lambda: None, False)
+            screen = MissionScreen(Terminal(), engine, mission, lambda: None, is_on_path=False)
             screen.begin("your 3.5")
             screen.handle_line(";".join([*mission.solution, "get color"]))
 

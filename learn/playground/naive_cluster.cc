@@ -1,6 +1,11 @@
 // The playground's simulated cluster for stage 2: see naive_cluster.h.
-// crashes.h explains "steps", and a "story" is the sentences that describe the
-// effects of a command.
+// A "story" is the sentences that describe the effects of a command. An Ending
+// is the outcome of a client's request.
+//
+// A command runs as numbered "steps", in each of which one node's code runs. A
+// learner's faulty function may crash there. An earlier dry run has found such
+// steps (Crashes), so take_step() kills that node instead: see crashes.h. Work
+// of the engine between steps belongs to no node.
 #include "learn/playground/naive_cluster.h"
 
 #include <utility>
@@ -14,6 +19,7 @@ constexpr std::uint64_t kCallTimeoutMs = 500;  // as in peers/transport.cc
 }  // namespace
 
 Cluster::Cluster(const Action& setup) {
+  // The command "cluster" has an element of `logs` for each node.
   for (NodeId id = 1; id <= setup.logs.size(); ++id) members_.push_back(id);
 }
 
@@ -79,6 +85,7 @@ Ending Cluster::write(const Action& action,
   describe_followers(progress);
   if (!take_step(id)) return {Outcome::kUnknown, node + kHasDied};
 
+  // No further result is awaited for this entry.
   nodes_.at(id).core->forget(*index);
   report_.story.push_back(
       subject(id) + " hears from " +
@@ -91,6 +98,8 @@ Ending Cluster::write(const Action& action,
   return {Outcome::kFailed, node + " reaches no follower"};
 }
 
+// Makes an RPC to a follower, and waits for its result or the timeout. `write`
+// is the typed command, for the story.
 void Cluster::call(const Envelope& request, const std::string& write) {
   // A node that is down refuses the connection at once.
   if (!nodes_.at(request.from).core || !nodes_.at(request.to).core) return;
@@ -131,6 +140,7 @@ bool Cluster::deliver_next(std::uint64_t deadline_ms) {
   now_ms_ = trips_.begin()->first;
   const Trip trip = trips_.extract(trips_.begin()).mapped();
   const Envelope& envelope = trip.envelope;
+  // A message is lost if its link was cut, or a node has died, on its way.
   if (links_.breaks_of({envelope.from, envelope.to}) > trip.breaks) return true;
   if (std::holds_alternative<AppendEntries>(envelope.message)) {
     deliver_request(trip);

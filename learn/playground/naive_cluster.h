@@ -22,7 +22,10 @@ namespace raft::playground {
 
 class Cluster {
  public:
-  // cluster.h documents these functions.
+  // cluster.h documents these functions. An Action is a parsed command, and
+  // `command` its text. use_store() is a client's read or write at a node, and
+  // fail() rejects one. `crashes` lists the steps (see take_step()) in which a
+  // learner's function is known to crash, and `watcher` is called before each.
   explicit Cluster(const Action& setup);
   void begin_command(Crashes crashes, StepWatcher watcher);
   Report end_command();
@@ -44,7 +47,7 @@ class Cluster {
   struct Trip {
     Envelope envelope = {};
     std::string write = {};  // the typed command that has caused the message
-    std::uint64_t breaks = 0;  // Links::breaks_of() when it was sent
+    std::uint64_t breaks = 0;  // how often its link had broken when it was sent
   };
 
   // The state of the write on which the leader is working.
@@ -57,6 +60,7 @@ class Cluster {
     bool may_have_arrived = false;  // at any follower
   };
 
+  // An Ending is the outcome of a client's request. call() is one RPC.
   Ending write(const Action& action, const std::string& command, NodeId id);
   void call(const Envelope& request, const std::string& write);
   void describe_followers(const Progress& progress);
@@ -66,9 +70,10 @@ class Cluster {
   void deliver_result(const Envelope& result);
   std::optional<ApplyStatus> apply(NodeId id, const Output& output);
 
-  // Call this before a node's code runs. Returns false if the node is down, or
-  // crashes in this step: see crashes.h.
+  // Call this before a node's code runs, which counts as one step. Returns
+  // false if the node is down, or crashes in this step: see crashes.h.
   bool take_step(NodeId id);
+  // Kills the node. `role` is what the table shows for it from then on.
   void end(NodeId id, const std::string& role);
   NodeView view_of(NodeId id);
 
@@ -77,7 +82,7 @@ class Cluster {
   Links links_;
   std::uint64_t now_ms_ = 0;
   std::multimap<std::uint64_t, Trip> trips_;  // by the time of their arrival
-  std::set<std::string> keys_;
+  std::set<std::string> keys_;  // all keys that clients have used
   std::optional<Progress> progress_;
 
   // These belong to the current command.

@@ -7,6 +7,11 @@
 //
 // The same commands always give the same reports, so "undo" is a replay. The
 // engine does no I/O and reads no clock. Not thread-safe.
+//
+// A Step, here, is one run of one node's code within a command. A learner's
+// faulty function may crash the real process in it. The caller finds such steps
+// with a dry run, and passes them as Crashes, so that only the simulated node
+// dies. A Judge checks each move against a goal, such as a mission's.
 #pragma once
 
 #include <memory>
@@ -24,7 +29,8 @@ class Cluster;
 
 class Playground {
  public:
-  // A caller that catches crashes passes a `watcher`: see crashes.h.
+  // A caller that catches crashes passes a `watcher`, which is called before
+  // each step: see crashes.h.
   explicit Playground(StepWatcher watcher = [](Step) {});
   ~Playground();
 
@@ -45,7 +51,7 @@ class Playground {
     std::string command = {};
     Action action = {};
     Crashes crashes = {};
-    bool is_forced = false;
+    bool is_forced = false;  // a mission has issued it, not the player
   };
 
   std::optional<Mistake> mistake_in_move(const Action& action) const;
@@ -58,8 +64,8 @@ class Playground {
   const StepWatcher watcher_;
   std::vector<Move> history_;  // including the moves on earlier clusters
   std::unique_ptr<Cluster> cluster_;  // null before the first "cluster"
-  ClusterView view_;
-  std::unique_ptr<Judge> judge_;  // null before a "judge"
+  ClusterView view_;  // the cluster's state after the last move
+  std::unique_ptr<Judge> judge_;  // null before the command "judge"
   Verdict verdict_;
 };
 

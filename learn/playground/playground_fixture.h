@@ -22,11 +22,12 @@ struct PlaygroundFixture : Test {
       ASSERT_EQUAL("", report.mistake);
       report = playground.run(command);
     }
-    std::string output = report.mistake;
+    std::string output = report.mistake;  // why the command is rejected, or ""
     for (const std::string& sentence : report.story) output += sentence + "\n";
     for (const Answer& answer : report.answers) {
-      output +=
-          (answer.age > 0 ? answer.command + " -> " : "-> ") + answer.text;
+      const bool is_for_earlier_command = answer.age > 0;
+      output += (is_for_earlier_command ? answer.command + " -> " : "-> ") +
+                answer.text;
     }
     return output;
   }

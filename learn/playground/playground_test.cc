@@ -24,6 +24,12 @@ const std::string kWithLeader =
 // The index of the first put.
 const std::string kFirstIndex = RAFT_HAS_ELECTIONS ? "2" : "1";
 
+// In a test, run(line) runs the line's commands, and returns the last one's
+// output: its "story", which are sentences on what has happened, and after "->"
+// the responses to clients. `report` is that command's whole result, and
+// node(id) a node in it. The command "nominate N" makes node N start an
+// election, and "cluster [1 2:blue] [1]" gives each node a log: these are the
+// entries' terms, with optional values.
 using Fixture = PlaygroundFixture;
 
 TEST(a_put_is_stored_committed_and_acknowledged) {
@@ -132,6 +138,8 @@ TEST(undo_returns_to_the_cluster_before) {
 TEST(a_known_crash_takes_down_one_node_also_in_a_replay) {
   run(kWithLeader);
 
+  // The second argument says that step 1 of the command is known to crash. A
+  // step is one run of one node's code.
   report = playground.run("put color red", {{1, "crashes: a test."}});
 
   ASSERT_EQUAL(Sentences{"Node 1 crashes: a test."}, report.story);
@@ -142,7 +150,8 @@ TEST(a_known_crash_takes_down_one_node_also_in_a_replay) {
 
 #if RAFT_HAS_ELECTIONS
 
-// Returns the sentence that precedes an election in a stage with pre-votes.
+// Returns the sentence that precedes an election in a stage with pre-votes,
+// which is the stage with membership changes.
 std::string pre_vote_of(const std::string& id) {
   return RAFT_HAS_MEMBERS ? "Node " + id + " asks for pre-votes first.\n" : "";
 }
@@ -312,11 +321,11 @@ TEST(with_timers_all_machines_are_replaced_while_one_is_dead) {
 
 // --- Random scripts ---------------------------------------------------------
 
-// Returns random commands. They have no "wipe", because in some stages that
-// makes a node fail a CHECK.
+// Returns random commands. They have no "wipe", which erases a disk, because in
+// some stages that makes a node fail a CHECK.
 std::vector<std::string> random_script(std::uint64_t seed) {
   Random random({seed});
-  const bool has_timers = RAFT_HAS_ELECTIONS && random.happens(200);
+  const bool has_timers = RAFT_HAS_ELECTIONS && random.happens(/*of_1000=*/200);
   std::vector<std::string> script = {has_timers ? "cluster 3 with timers"
                                                 : "cluster 3"};
   for (int i = 0; i < 16; ++i) {
@@ -413,6 +422,7 @@ void check_story(const NodeView& old_node,
   if (old_node.is_disk_hung) return;
   const auto stored = claims_of(report, "store");
   const auto deleted = claims_of(report, "delete");
+  // No random script makes a log of 40 entries.
   for (std::uint64_t index = new_node.snapshot_index + 1; index < 40; ++index) {
     const auto before = term_at(old_node, index);
     const auto after = term_at(new_node, index);
@@ -423,12 +433,13 @@ void check_story(const NodeView& old_node,
 }
 
 TEST(the_story_of_a_random_script_agrees_with_its_tables) {
-  for_each_seed(60, [](std::uint64_t seed) {
+  for_each_seed(/*count=*/60, [](std::uint64_t seed) {
     Playground engine;
     ClusterView before;
     for (const std::string& command : random_script(seed)) {
       const Report latest = engine.run(command);
 
+      // The engine says this of a node that never becomes idle.
       CPPUNIT_ASSERT(!says(latest, "is stopped"));
       for (std::size_t i = 0; i < before.nodes.size(); ++i) {
         check_story(before.nodes[i], latest.cluster.nodes[i], latest);
@@ -439,7 +450,7 @@ TEST(the_story_of_a_random_script_agrees_with_its_tables) {
 }
 
 TEST(a_command_that_is_undone_leaves_no_trace) {
-  for_each_seed(6, [](std::uint64_t seed) {
+  for_each_seed(/*count=*/6, [](std::uint64_t seed) {
     Playground plain;
     Playground with_undo;
     for (const std::string& command : random_script(seed)) {

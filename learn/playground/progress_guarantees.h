@@ -15,8 +15,9 @@ namespace raft::playground {
 
 class ProgressGuarantees {
  public:
-  // Call this after each move: a command that acts on the cluster. Returns a
-  // sentence that names a violated guarantee, or "" if there is none.
+  // Call this after each command that acts on the cluster, with the parsed
+  // command, the cluster's state before it, and its report. Returns a sentence
+  // that names a violated guarantee (a "breach"), or "" if there is none.
   std::string breach_in(const Action& action,
                         const ClusterView& before,
                         const Report& report);

@@ -21,6 +21,7 @@ from learn.playground.engine import Cluster, Engine, Report
 from learn.playground.table import Table
 from learn.practice.course import Failure
 
+# Matches a recording in Markdown.
 BLOCK = r"```playground \d\n> .*\n(?:(?!```).*\n)*```"
 
 _WIDTH = 77  # so that a recording still fits 80 columns when it is indented
@@ -64,6 +65,7 @@ class Take:
 
     def as_on_a_page(self) -> list[str]:
         """Returns the lines of the recording: the commands with their stories, and the table."""
+        # The lambda leaves out the colours. The table marks the rows that differ from `before`.
         stories = [line.removeprefix("  ") for report in self.told
                    for line in transcript.lines_of(report, _WIDTH + 2, lambda _, text: text)]
         return [*stories, "", *Table(self.cluster, _WIDTH).rows(self.before)]
@@ -75,6 +77,7 @@ def play(engine: Engine, script: list[str], before: Take | None = None) -> Take:
     for line in script:
         if len(f"> {line}") > _WIDTH:
             raise Failure(f"this line is too long for a terminal: {line}")
+        # There is a report for each command. Its "mistake" says why the command was rejected.
         reports = engine.run(line)
         if not reports or reports[-1]["mistake"]:
             raise Failure(f"{line}: {reports[-1]['mistake'] if reports else 'this is no command'}")

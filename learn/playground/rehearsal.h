@@ -1,6 +1,10 @@
-// A rehearsal is a dry run: it runs code where a crash does no harm. crashes.h
-// explains why the playground needs that. rehearsal_process.cc implements these
-// functions for a native program, and book/live/playground/ for a web page.
+// A rehearsal is a dry run: it runs code where a crash does no harm. All nodes
+// of the playground share a process, which a learner's faulty function could
+// crash. So each command is rehearsed, to find the Step that would: a command's
+// steps are numbered, and each runs the code of one node. See crashes.h.
+//
+// rehearsal_process.cc implements these functions for a native program, and
+// book/live/playground/ for a web page.
 #pragma once
 
 #include <functional>
@@ -14,7 +18,7 @@ namespace raft::playground {
 // Where and how a rehearsal has crashed.
 struct Death {
   Step step = kNoStep;  // the last step that was passed to note_step()
-  std::string how = {};  // the text for Crashes
+  std::string how = {};  // such as "crashes: it divides by zero."
 };
 
 // Records that the rehearsed code begins this step.

@@ -1,5 +1,8 @@
-// Implements rehearsal.h with fork(): the dry run happens in a child process,
-// which is ended if one of its steps does not finish.
+// Implements rehearsal.h with fork(). A rehearsal is a dry run of a playground
+// command, which finds out whether a learner's function crashes or hangs. It
+// happens in a child process, which is ended if one of its steps does not
+// finish. A Step is one run of one node's code, and kNoStep is the engine's own
+// work between them.
 #include <array>
 #include <atomic>
 #include <csignal>
@@ -43,8 +46,8 @@ Progress& progress() {
                                    sizeof(Progress),
                                    PROT_READ | PROT_WRITE,
                                    MAP_SHARED | MAP_ANONYMOUS,
-                                   -1,
-                                   0);
+                                   /*fd=*/-1,
+                                   /*offset=*/0);
   CHECK(memory != MAP_FAILED);
   static Progress* const shared = new (memory) Progress();
   return *shared;
@@ -89,7 +92,8 @@ std::string last_line_of(int descriptor) {
   return line;
 }
 
-// Returns the text for Crashes. `status` is from waitpid().
+// Returns the words that follow the node's name in the report. `status` is from
+// waitpid(). crash_after() takes the reason from the last line of stderr.
 std::string describe_death(int status, const std::string& last_line) {
   if (WIFEXITED(status)) {
     const bool is_loop = WEXITSTATUS(status) == kLoopStatus;

@@ -1,5 +1,6 @@
 // Looks up nodes in the playground's reports, and writes reports as JSON: see
-// report.h.
+// report.h. A Report is the result of one typed command. Its `mistake` says why
+// the command was rejected, and its `story` what has happened, in sentences.
 #include "learn/playground/report.h"
 
 #include <algorithm>
@@ -12,7 +13,7 @@ namespace {
 // In the order of Outcome.
 constexpr const char* kOutcomes[] = {"done", "waiting", "failed", "unknown"};
 
-// In the order of Standing.
+// In the order of Standing, the state of a player's attempt at a goal.
 constexpr const char* kStandings[] = {"none", "open", "won", "lost"};
 
 // Converts each of `values` to a JSON object, with the function `object_of`.
@@ -29,7 +30,7 @@ JsonWriter entry_object(const EntryView& entry) {
       .add("kind", entry.kind)
       .add("key", entry.key)
       .add("value", entry.value)
-      .add("is_stored", entry.is_stored)
+      .add("is_stored", entry.is_stored)  // on the node's disk
       .add("is_committed", entry.is_committed);
 }
 
@@ -82,7 +83,7 @@ JsonWriter sentence_object(const std::string& sentence) {
 JsonWriter answer_object(const Answer& answer) {
   return JsonWriter()
       .add("command", answer.command)
-      .add("is_late", answer.age > 0)
+      .add("is_late", answer.age > 0)  // it answers an earlier command
       .add("outcome", kOutcomes[static_cast<int>(answer.outcome)])
       .add("text", answer.text);
 }
@@ -118,6 +119,7 @@ const NodeView* ClusterView::leader() const {
   return latest;
 }
 
+// A command names the node for its request with "at N".
 const NodeView* ClusterView::addressee_of(const Action& action) const {
   return action.nodes.empty() ? leader() : find(action.nodes[0]);
 }
@@ -131,7 +133,7 @@ std::string json_of(const Report& report) {
       .add_objects("help", objects_of(report.help, usage_object))
       .add_json("cluster", cluster_object(report.cluster).text())
       .add_json("verdict", verdict_object(report.verdict).text())
-      .add("is_forced", report.is_forced)
+      .add("is_forced", report.is_forced)  // a mission has issued the command
       .text();
 }
 

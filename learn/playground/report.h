@@ -32,8 +32,8 @@ struct NodeView {
   NodeId id = kNoNode;
   bool is_running = false;
   // For a running node: "leader", "follower", "candidate", "pre-candidate", or
-  // "outside" if it is no member. Otherwise: "down", "crashed", or "stopped" if
-  // it has stopped itself.
+  // "outside" if it is no member. Otherwise: "down" if it was killed, "crashed"
+  // if its code has failed, or "stopped" if it has stopped itself.
   std::string role = {};
   std::uint64_t term = 0;
   NodeId vote = kNoNode;
@@ -59,7 +59,7 @@ using Link = std::pair<NodeId, NodeId>;  // from the first node to the second
 
 struct ClusterView {
   std::vector<NodeView> nodes = {};  // by id; none before the first cluster
-  std::set<Link> cuts = {};
+  std::set<Link> cuts = {};  // the links that drop all messages
   std::uint64_t delay_ms = 0;  // the time that a message takes
   std::map<Link, std::uint64_t> delays = {};  // overrides for single links
   bool has_logs = false;  // whether the stage's nodes have logs
@@ -106,10 +106,10 @@ struct Report {
   std::string mistake = {};
   std::vector<std::string> story = {};  // what has happened, in sentences
   std::vector<Answer> answers = {};
-  std::vector<Usage> help = {};
+  std::vector<Usage> help = {};  // the rows that "help" prints
   ClusterView cluster = {};  // after the command
   Verdict verdict = {};  // after the command
-  bool is_forced = false;  // whether a mission has issued the command
+  bool is_forced = false;  // a mission, not the player, gave the command
 };
 
 // Returns one line of JSON, whose fields have the names of the members above.

@@ -17,12 +17,13 @@
 
 namespace raft::playground {
 
-// The shortest election timeout of a real server.
+// The shortest election timeout of a real server, in ticks.
 inline constexpr int kTimeoutTicksMin = 15;
 
 class RoleStory {
  public:
-  // Call these when a node has started, and after each run of its replica.
+  // Call these when a node has started, and each time that it has processed its
+  // inputs.
   void note_start(NodeId id, const RaftNode& node);
   void note_run(NodeId id, const RaftNode& node);
 
@@ -43,8 +44,8 @@ class RoleStory {
   bool has_tried(NodeId id) const;
 
   // If the node's last attempt is a pre-vote, and a voter has reacted by
-  // checking the node's identity, removes the attempt from the story and
-  // returns true.
+  // checking the node's identity (a defence of stage 8 against two processes
+  // with one node id), removes the attempt from the story and returns true.
   bool forget_attempt_with_identity_check(NodeId id);
 
   // Returns the sentences for all events since the last call.
@@ -55,6 +56,7 @@ class RoleStory {
   struct Observed {
     bool is_leader = false;
     Term term = 0;
+    // The time of its last valid AppendEntries, plus the shortest timeout.
     Microseconds hears_leader_until = 0;
     Election* own = nullptr;  // its latest attempt to be elected
     Election* answered = nullptr;  // the election whose request it read last
@@ -71,7 +73,8 @@ class RoleStory {
 
   void begin(Election election, const RaftNode& candidate);
   void note_win(NodeId id, Term term);
-  // Returns the election's news, and adds the election to episodes_ if needed.
+  // Returns the election's news: its events that no story has described yet.
+  // Adds the election to episodes_ if needed.
   Election::News& news_of(Election& election);
   Sentences summary() const;
 

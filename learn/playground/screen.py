@@ -25,6 +25,7 @@ class Screen:
         self._terminal = terminal
         self._engine = engine
         self._cluster: Cluster | None = None  # as the last table has shown it
+        # The engine's last verdict on a mission or on Raft's guarantees, for subclasses.
         self._verdict: Verdict = {"state": "none", "text": ""}
         self._rows_to_erase = 0  # of that table, and of the prompt below it
 
@@ -43,7 +44,7 @@ class Screen:
         """Lets the learner go on from where a script has left the engine."""
         self._cluster = cluster
         self._terminal.write("\n")
-        self.run("")
+        self.run("")  # An empty line only redraws the table.
         self.interact()
 
     def handle_line(self, line: str) -> None:
@@ -57,6 +58,7 @@ class Screen:
 
     def _show_reports(self, reports: list[Report]) -> None:
         terminal = self._terminal
+        # `clears` says whether the terminal can erase lines.
         if not reports and not terminal.clears:
             return
         permanent = [text for report in reports
@@ -83,6 +85,7 @@ class Screen:
         return [*table.snapshots(), "", *table.legend()]
 
     def _below_help(self) -> list[str]:
+        """Returns the lines to show below the help, in place of the table."""
         return []
 
     def _draw(self, permanent: list[str], temporary: list[str]) -> None:

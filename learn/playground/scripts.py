@@ -27,6 +27,7 @@ def load(root: pathlib.Path, exercise: str) -> list[Script]:
     file = root / f"learn/playground/watch/{exercise}.md"
     if not file.exists():
         return []
+    # Each section but the first, the file's title, is a script: prose, and a block of commands.
     _, *parts = sections(file.read_text(encoding="utf-8")).items()
     return [Script(title, paragraphs(text)[0], script(text),
                    dict(re.findall(r"(?m)^- `(.+)` (?:breaks (.+)|crashes a node)\.$", text)))
@@ -38,6 +39,6 @@ def breach_in(engine: Engine, lines: list[str]) -> str:
     they break, or "". REQUIRES: the engine has run the command JUDGE."""
     for line in lines:
         report = engine.run(line)[-1]
-        if report["mistake"]:
+        if report["mistake"]:  # The engine has refused the command.
             break
     return report["verdict"]["text"]

@@ -4,6 +4,10 @@ exercise, and must find nothing wrong with the course's own functions.
 
 scripts_test.py stage2_naive_repl/practice_playground.json [unittest's options]
 That file describes a "kit": a stage's prebuilt objects. The other stages' folders have theirs.
+
+A script is a list of commands. A mistake is a known wrong solution of an exercise, and
+scripts.STARTER names the starting code as one. A WatchScreen runs the script's first line at once,
+and the next one for each empty line that is typed. `mine` is a learner's folder mine/.
 """
 import contextlib
 import io
@@ -64,6 +68,7 @@ class ScriptsTest(unittest.TestCase):
         return shown
 
     def check_exercise(self, exercise):
+        # The playground's engine must contain the exercise's functions.
         self.assertTrue(watching.Watching(self.mine, self.terminal).runs(exercise))
         known = scripts.load(ROOT, exercise.id)
         right = self.program_with(exercise)
@@ -73,6 +78,8 @@ class ScriptsTest(unittest.TestCase):
                 self.assertIn(f"Enter runs `{line}`", " ".join(screen.split()))
             self.assertIn("No guarantee has been seen to break", shown[-1])
             for screen in shown:
+                # With an empty line and the prompt below it, a screen must fit 24 lines of 80
+                # columns.
                 self.assertLessEqual(len(screen.splitlines()) + len(["", "prompt"]), 24, screen)
                 self.assertLess(max(map(len, screen.splitlines())), 80, screen)
         for script in known:
@@ -106,5 +113,6 @@ for _exercise in EXERCISES:
             lambda self, exercise=_exercise: self.check_exercise(exercise))
 
 if __name__ == "__main__":
+    # Takes the first argument. The text says why the test is skipped under a sanitizer.
     KITS = given_kits.take("a kit is linked without a sanitizer's library")
     unittest.main()

@@ -13,8 +13,8 @@ def playground_suites():
         name = "playground_lib",
         srcs = _FOR_ALL_STAGES + ["naive_cluster.cc"],
         until = 2,
-        rule = combined_library,
-        deps = ["//learn/playground:parts"],
+        rule = combined_library,  # compiles its files as one unit
+        deps = ["//learn/playground:parts"],  # the code that is the same for all stages
     )
     _each_stage(
         name = "playground_lib",
@@ -46,18 +46,19 @@ def playground_suites():
     )
     test_program(
         name = "playground_suites_test",
-        again_in = [3, 4, 5, 7],
+        again_in = [3, 4, 5, 7],  # In these stages it finds little new, so it runs nightly.
         folder = "//learn/playground",
         of = _top_folder(),
         suites = [
             suite("naive_cluster_test", since = 2, until = 2),
             suite("playground_test", since = 3),
         ],
-        tags = ["thorough"],
+        tags = ["thorough"],  # ./check leaves it out, except in CI.
         deps = [":playground_lib"],
     )
 
 def _each_stage(since = 2, **kwargs):
+    """Declares a target in each stage from `since` on. `of` limits what it may depend on."""
     each_stage(
         folder = "//learn/playground",
         of = _top_folder(),

@@ -10,7 +10,7 @@ from collections.abc import Callable
 from learn.playground.engine import Cluster, Entry, Node
 from learn.practice.terminal import TERM_COLOURS
 
-Paint = Callable[[str, str], str]  # as Terminal.paint()
+Paint = Callable[[str, str], str]  # colours a text: paint(name of the colour, text)
 
 _ROLE_COLOURS = {"leader": "green", "candidate": "yellow", "pre-candidate": "yellow",
                  "crashed": "red", "stopped": "red"}
@@ -128,6 +128,7 @@ class Table:
         nodes = self.cluster["nodes"]
         columns = [self._column("store", lambda node: _values_text(node["store"]))]
         everybody = [node["id"] for node in nodes]
+        # The members get a column once they have changed. A "joint" entry begins a change (§6).
         have_changed = any(entry["kind"] == "joint" for entry in _entries(self.cluster)) or any(
             node["members"] not in ([], everybody) for node in nodes)
         return columns + [self._column("members", _members)] if have_changed else columns
@@ -150,6 +151,7 @@ class Table:
         return columns
 
     def _entry(self, node: Node, index: int, has_one_key: bool) -> Cell:
+        """Returns the cell for a log index. node["log"] begins after the node's snapshot."""
         position = index - node["snapshot_index"] - 1
         if position < 0:
             return Cell("snapshot", "dim", "[]") if position == -1 else Cell("·", "dim")
@@ -176,6 +178,7 @@ class Table:
 
     def _bracketed(self, cell: Cell, width: int = 0) -> str:
         text = cell.text.ljust(width - len(cell.brackets))
+        # Only a committed entry has a "filling", a background. Its "edge" is that colour as text.
         if not self.paint or not cell.colour.startswith("filling"):
             return self._paint(cell.colour, cell.brackets[0] + text + cell.brackets[1])
         # Half blocks take the place of the brackets, and leave a gap between two entries.
@@ -256,7 +259,7 @@ def _faults(cluster: Cluster) -> list[str]:
         elif one < other:
             faults.append(f"link {one}–{other} is cut")
     faults += [f"disk {node['id']} hangs" for node in cluster["nodes"] if node["is_disk_hung"]]
-    if cluster["delay_ms"] > 1:
+    if cluster["delay_ms"] > 1:  # 1 ms is the default.
         faults.append(f"a message takes {cluster['delay_ms']} ms")
     return faults + _slow_links(cluster)
 

@@ -1,6 +1,9 @@
 #!/usr/bin/env python3
 """Tests that table.py and transcript.py show a playground report in a window of any width, with and
-without colour."""
+without colour.
+
+Table(cluster, width) draws the nodes, for a width in columns. rows() returns the table and the
+injected faults, and lines() adds the legend. A report's "story" is its effects, in sentences."""
 import random
 import re
 import unittest
@@ -64,7 +67,8 @@ class TableTest(unittest.TestCase):
                          Table(cluster(*nodes), 79).snapshots())
 
     def test_brackets_show_how_far_an_entry_has_come_and_a_star_what_has_changed(self):
-        leader = node(1, "leader", [(1,), (1, "red"), (2, "blue")], 2, store={"color": "red"})
+        leader = node(1, "leader", [(1,), (1, "red"), (2, "blue")], commit=2,
+                      store={"color": "red"})
         leader["log"][2]["is_stored"] = False
         down = node(2, "down", [(1,), (1, "green")], vote=1)
 
@@ -86,7 +90,8 @@ class TableTest(unittest.TestCase):
         self.assertEqual("   1   leader    … (v17)(v18)(v19)(v20)", row)
 
     def test_a_snapshot_stands_at_its_last_entry(self):
-        nodes = node(1, "leader", [(1, "c")], 3, snapshot=2), node(2, "down", [(1, "a"), (1, "b")])
+        nodes = (node(1, "leader", [(1, "c")], commit=3, snapshot=2),
+                 node(2, "down", [(1, "a"), (1, "b")]))
 
         self.assertEqual(["   1   leader       ·   [snapshot][c]",
                           "   2   down      (a    )(b       )"],
@@ -123,7 +128,7 @@ class TableTest(unittest.TestCase):
                 lines = Table(shown, width).lines()
 
                 self.assertLessEqual(max(map(len, lines)), width)
-                self.assertLessEqual(len(lines), 18)  # The prompt and a story need the rest.
+                self.assertLessEqual(len(lines), 18)  # The prompt and a story need the rest of 24.
                 self.assertEqual(lines, list(map(plain, Table(shown, width, paint).lines())))
                 if width >= 79 and any(one["log"] for one in shown["nodes"]):
                     last = max(one["snapshot_index"] + len(one["log"]) for one in shown["nodes"])
@@ -132,6 +137,7 @@ class TableTest(unittest.TestCase):
 
 class TranscriptTest(unittest.TestCase):
     def lines(self, width):
+        # A late answer belongs to an earlier command than the report's own.
         answers = [{"command": "put a b", "is_late": True, "outcome": "done", "text": "ok"}]
         report = {"command": "restart 2", "mistake": "", "help": [], "answers": answers,
                   "is_forced": False,

@@ -1,5 +1,9 @@
 """Formats a report of the playground in two columns: the command, and the "story" of its
-effects."""
+effects.
+
+A Report is the result of one command, and an Answer the response to a client. paint(colour, text)
+colours a text.
+"""
 import textwrap
 
 from learn.playground.engine import Answer, Report
@@ -42,6 +46,7 @@ def _effects_of(report: Report, columns: int, paint: Paint) -> list[str]:
 
 
 def _text_of(answer: Answer) -> str:
+    """A late answer belongs to an earlier command, so it names that command."""
     return f"→ {answer['text']}" + (f"  ({answer['command']})" if answer["is_late"] else "")
 
 

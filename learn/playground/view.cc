@@ -13,11 +13,13 @@ std::string role_of(const RaftNode& node) {
 #endif
 #if RAFT_HAS_MEMBERS
   if (node.role() == Role::kPreCandidate) return "pre-candidate";
-  if (node.is_outside()) return "outside";
+  if (node.is_outside()) return "outside";  // not a member, or not yet
 #endif
   return "follower";
 }
 
+// Returns the entries after the snapshot. `disk.base` is the last entry that
+// the snapshot replaces, but `disk.entries` still begins at index 1.
 std::vector<EntryView> log_of(const SimServer& server, Index commit_index) {
   const Durable& disk = server.durable();
   std::vector<EntryView> log;
@@ -40,6 +42,7 @@ void add_volatile_state(const SimServer& server,
   const RaftNode& node = server.node();
   view.role = role_of(node);
   view.term = node.current_term();
+  // A ballot is a node's term and vote.
   view.vote = ballot_of(node).voted_for;
   view.commit_index = node.commit_index();
   for (const std::string& key : keys) {
@@ -56,6 +59,7 @@ void add_volatile_state(const SimServer& server,
 EntryView view_of(const Entry& entry) {
   EntryView view{.index = entry.index, .term = entry.term, .kind = "no-op"};
   if (const auto sets = members_in(entry)) {
+    // A configuration: C_old,new or C_new (§6).
     view.kind = sets->is_joint() ? "joint" : "new";
   } else if (const auto command = decode(entry.command)) {
     view.kind = command->operation == Operation::kPut   ? "put"

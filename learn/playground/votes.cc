@@ -7,6 +7,8 @@ namespace raft::playground {
 
 bool is_identity_check([[maybe_unused]] const Letter& letter) {
 #if RAFT_HAS_MEMBERS
+  // The guard's fields detect an operator's mistakes. `suspect` identifies the
+  // process that a voter asks about, and is 0 in all other messages.
   return letter.guard.suspect != 0;
 #else
   return false;
@@ -23,6 +25,7 @@ std::optional<VoteRequest> vote_request_in(const Letter& letter) {
       .last = {.index = args->last_log_index, .term = args->last_log_term}};
 #if RAFT_HAS_MEMBERS
   request.is_pre_vote = args->pre_vote;
+  // A voter that hears its leader refuses, unless that leader is handing over.
   request.heeds_leader = !args->leadership_transfer;
 #endif
   return request;
@@ -63,7 +66,7 @@ std::string objection_to(const VoteRequest& request,
     if (voter.role() == Role::kLeader) return "it still leads";
     if (hears_leader) return "it still hears its leader";
   }
-  const auto [term, vote] = ballot_of(voter);
+  const auto [term, vote] = ballot_of(voter);  // currentTerm and votedFor
   if (term > request.term) return "it is already in term " + text_of(term);
   const bool has_voted = term == request.term && !request.is_pre_vote &&
                          vote != kNoNode && vote != candidate;

@@ -1,6 +1,7 @@
 // Reads vote requests and their results from messages (Letters), in the same
 // way for all stages, so that the playground can describe elections. A stage
-// without elections has no such messages.
+// without elections has no such messages. A Letter is a Raft message in
+// transit, with its sender and receiver.
 #pragma once
 
 #include <optional>
@@ -32,7 +33,8 @@ bool is_candidate(const RaftNode& node);  // false for a pre-candidate
 
 // Returns a reason for `voter` to refuse the request in its current state, such
 // as "it is already in term 3". Returns "" if there is none, although a
-// learner's faulty function may still refuse.
+// learner's faulty function may still refuse. `hears_leader` says whether the
+// voter has recently heard from a leader.
 std::string objection_to(const VoteRequest& request,
                          NodeId candidate,
                          const RaftNode& voter,

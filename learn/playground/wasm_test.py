@@ -27,7 +27,8 @@ const answer = await loadEngine(readFileSync(process.argv[2]));
 for (const line of readFileSync(0, "utf-8").trimEnd().split("\\n")) console.log(answer(line));
 """
 
-# Before stage 8, these scripts crash nodes: by a failed CHECK, and by fatal().
+# Before stage 8, these scripts crash nodes: by a failed CHECK, and by fatal(). "wipe" erases a
+# node's disk, and "nominate" makes it start an election.
 CRASHES = ["cluster 3; put a 1; wipe 1; put a 2; undo; put a 3",
            "cluster 3; cut 3; nominate 1; cut 1; wipe 2; heal 2 3; nominate 3; heal"]
 
@@ -59,7 +60,7 @@ class WasmTest(unittest.TestCase):
         for program in PROGRAMS:
             stage = program.parent.name
             with self.subTest(stage=stage):
-                module = page / wasm.name_of(STAGES.index(stage), [])
+                module = page / wasm.name_of(STAGES.index(stage), changes=[])
                 for built in wasm.build(builder, stage, page):
                     built.result()
                 native = run(program.absolute(), text=text).splitlines()

@@ -1,5 +1,8 @@
 """The key w of ./practice: after an exercise's check has failed, the learner can watch the faulty
-function run in the playground, with a script that tries to expose the bug (see scripts.py)."""
+function run in the playground, with a script that tries to expose the bug (see scripts.py).
+
+The engine is the simulated cluster's process. It returns a report for each command, whose "mistake"
+says why the command was rejected, or is empty. `mine` is the learner's folder."""
 import contextlib
 
 from learn.playground import building, scripts
@@ -14,9 +17,9 @@ from learn.practice.rendering import wrapped
 from learn.practice.terminal import Terminal
 
 _NO_SCRIPT = Script("Your own experiment", "No script is stored for this exercise.",
-                    ["cluster 3"], {})
+                    lines=["cluster 3"], mistakes={})
 _CRASH = "A node has crashed, and the story above says why. No breach of a guarantee was seen."
-_FIRST_STAGE = 2
+_FIRST_STAGE = 2  # the first stage with a playground
 # The engine contains these folders of a stage; "replica" exists from stage 3 on.
 _FOLDERS = ("raft", "store", "replica")
 
@@ -44,12 +47,13 @@ class Watching:
         mine, terminal = self._mine, self._terminal
         program = mine.build / "watch" / exercise.stage / "playground"
         building.build(builds, mine, terminal, [exercise], program)
+        # An exercise for a whole file consists of parts, the smaller exercises in that file.
         known = [script for part in mine.course.parts(exercise)
                  for script in scripts.load(mine.course.root, part.id)]
         output = program.with_name("output.txt")
         with Engine(program, output) as engine:
             script = choose_script(engine, known or [_NO_SCRIPT])
-        terminal.restore()
+        terminal.restore()  # to its original settings, until resume()
         try:
             with Engine(program, output) as engine, contextlib.suppress(KeyboardInterrupt):
                 screen = WatchScreen(terminal, engine, script)
@@ -62,7 +66,7 @@ class Watching:
 def choose_script(engine: Engine, known: list[Script]) -> Script:
     """Returns the first script that breaks a guarantee, or else the first script. The engine must
     be new."""
-    engine.run(scripts.JUDGE)
+    engine.run(scripts.JUDGE)  # From now on, the engine checks Raft's guarantees.
     for script in known:
         if scripts.breach_in(engine, script.lines):
             return script
@@ -98,6 +102,7 @@ class WatchScreen(Screen):
         self._show_reports(reports)
 
     def _below(self, table: Table) -> list[str]:
+        """Returns the lines below the table of the nodes."""
         terminal = self._terminal
         lines = [*table.snapshots(), *table.legend(), ""]
         has_crash = any(node["role"] == "crashed" for node in table.cluster["nodes"])
@@ -115,4 +120,5 @@ class WatchScreen(Screen):
 
 
 def _is_move(report: Report) -> bool:
+    """Whether the report's command has acted on the cluster."""
     return not report["mistake"] and report["command"].split()[0] not in ("help", "show")

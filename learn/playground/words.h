@@ -30,6 +30,7 @@ class Words {
   // Consumes the next word if it is `word`, and returns whether it was.
   bool skip(std::string_view word);
 
+  // These record an error unless `word` comes next, or no word is left.
   void expect(std::string_view word);
   void expect_end();
 

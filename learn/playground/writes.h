@@ -10,12 +10,14 @@
 
 namespace raft::playground {
 
-// How a client's request has ended.
+// How a client's request has ended: done, failed, or with an unknown outcome.
+// `text` is the result or the reason, such as "ok" or "no such key".
 struct Ending {
   Outcome outcome = Outcome::kDone;
   std::string text = {};
 };
 
+// An Action is a parsed command of the playground.
 // REQUIRES: the action is a "put", a "delete" or a "cas".
 Command command_of(const Action& action);
 

@@ -25,7 +25,7 @@ class Builds:
 
     def __init__(self, course: Course, bench: Workbench) -> None:
         self.course = course
-        self.bench = bench
+        self.bench = bench  # runs the compiler and the linker, without Bazel
         self.bazel = Bazel(course.root)
         self.progress = ""  # describes how far the running build is
         self._open_exercise: Exercise | None = None  # the exercise that the learner has open
@@ -34,8 +34,8 @@ class Builds:
         self._source_mtimes: dict[str, float] = {}  # by stage: the latest mtime of its sources
         self._is_closed = threading.Event()
         self._stops = 0  # counts the calls of _stop()
-        # kits(stage, name) builds practice_NAME, and caches the result. It blocks, so it is meant
-        # for the functions that are passed to other().
+        # kits(stage, name) builds the Bazel target practice_NAME, and caches the result. It blocks,
+        # so it is meant for the functions that are passed to other().
         self.kits = functools.cache(self._build)
 
     def exercise(self, exercise: Exercise) -> _KitsFuture:
@@ -61,7 +61,8 @@ class Builds:
             self._stop()
 
     def core(self, stage: str) -> _KitsFuture:
-        """Queues the build of the stage's regression suites (see regression.py)."""
+        """Queues the build of the stage's regression suites: the course's other tests, which run
+        after an exercise's own have passed (see regression.py)."""
         return self._get(stage, _CORE)
 
     def forget(self) -> None:
@@ -75,6 +76,7 @@ class Builds:
         changed = max(path.stat().st_mtime for folder in (kits.stage, "operations")
                       for path in self.course.root.glob(f"{folder}/**/*.*")
                       if path.suffix in (".h", ".cc", ".proto") and path.exists())
+        # `link` is a file that Bazel has made for the kit.
         kits_exist = all(kit.link.exists() for kit in kits.kits)
         if kits_exist and self._source_mtimes.setdefault(kits.stage, changed) == changed:
             return True
@@ -125,6 +127,8 @@ class Builds:
         if file:
             self.progress = "the header"
             current = self._open_exercise
+            # A "head" is the generated header that a learner's file includes. The last argument is
+            # the one in use, whose precompiled form must not be deleted.
             self.bench.precompile(kits, file, self.bench.head(
                 current.stage, current.file) if current else None)
         return kits

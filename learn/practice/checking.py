@@ -4,6 +4,10 @@ A Check runs in its own thread, and publishes each result as soon as it has it. 
 publishes the first failing test, and then the first difference from the course's trace (traces.py).
 If the exercise's tests pass, it publishes that, runs the regression suites (regression.py), and
 prepares the closing question (questions.py).
+
+`mine` is the learner's folder. A Workbench ("bench") runs the compiler and the linker. A verdict's
+state is "passed" while the regression suites still run, and "done" when they have passed too.
+"unwritten" means that the learner has not begun a function, and "broken" that no check could run.
 """
 import contextlib
 import dataclasses
@@ -41,7 +45,8 @@ class CheckUpdate:
 
 
 class Check:
-    """One check of an exercise, as it is saved now. REQUIRES: Builds.exercise() has finished."""
+    """One check of an exercise, as it is saved now. REQUIRES: Builds.exercise(), which
+    builds the exercise's kits, has finished."""
 
     def __init__(self, course: Course, mine: Mine, progress: Progress, builds: Builds,
                  exercise: Exercise) -> None:
@@ -79,6 +84,7 @@ class Check:
             raise Stopped
 
     def _run(self) -> None:
+        # This hook is polled while a test program runs. Its exception kills the program.
         limits.watch = self._raise_if_stopped
         try:
             for update in self.results(with_question=True):
@@ -94,12 +100,12 @@ class Check:
         try:
             kits = self.builds.exercise(self.exercise).result()
             checker = Checker(self.course, self.exercise, kits, self._bench)
-            with self._bench.alone():
+            with self._bench.alone():  # Locks out any other ./practice.
                 yield from self._judge(checker, with_question)
                 editor.write_compile_commands(self.mine, self._bench, kits)
         except (BuildError, Failure, OSError) as problem:
             self._raise_if_stopped()  # The error may come from stop(), which kills compilers.
-            if stamp(self.mine.file(self.exercise)) is None:
+            if stamp(self.mine.file(self.exercise)) is None:  # The file does not exist.
                 return  # An editor is replacing the file right now.
             # After a full disk or a failure of Bazel, the next save builds again.
             if not isinstance(problem, Failure):
@@ -107,6 +113,7 @@ class Check:
             yield self._update_for(Verdict("broken", message=describe_error(problem)))
 
     def _judge(self, checker: Checker, with_question: bool) -> Iterator[CheckUpdate]:
+        # This runs only the exercise's own tests. `checker.written` is then the code that it saw.
         verdict = checker.check(self.mine.file(self.exercise))
         if verdict.state == "done":
             verdict.state = "passed"
@@ -123,7 +130,7 @@ class Check:
             yield dataclasses.replace(update, note=(
                 "git can't commit in mine/. Your file is there, but not its history: "
                 "`git -C mine status` says why."))
-        if verdict.failed and self.exercise.is_drawn:
+        if verdict.failed and self.exercise.is_drawn:  # Its failures get a sequence diagram.
             self.status = "Looking for the first difference to the course's node"
             difference = traces.compare(checker, verdict.failed)
             if difference:
@@ -131,6 +138,7 @@ class Check:
         if verdict.state == "done" and with_question:
             self.status = "A question is being prepared. Or press n."
             with contextlib.suppress(BuildError, Failure, OSError):
+                # For an exercise made of several others, the time picks one of their questions.
                 question = questions.ask(checker, time.time_ns())
                 if question:
                     yield dataclasses.replace(update, question=question)
@@ -138,6 +146,7 @@ class Check:
     def _update_for(self, verdict: Verdict) -> CheckUpdate:
         """Wraps a copy of the verdict, because the terminal's thread will read it."""
         is_fine = verdict.state in ("done", "passed", "unwritten")
+        # blame() warns if the learner has changed files of the course, which may be the cause.
         return CheckUpdate(dataclasses.replace(verdict, seconds=time.monotonic() - self._began),
                     note="" if is_fine else self.course.blame(self.exercise.stage))
 
@@ -146,12 +155,14 @@ class Check:
         def show_progress(running: str) -> None:
             self.status = f"Your tests pass. Now the rest: {running}"
 
+        # builds.core() returns a future of the regression suites' kits.
         while not (core := self.builds.core(self.exercise.stage)).done():
             self.status = ("Your tests pass. The others are being prepared: "
                            + self.builds.progress)
             time.sleep(_POLL_SECONDS)
             self._raise_if_stopped()
         verdict = RegressionSuites(checker).check(core.result(), show_progress)
+        # Keep the lists of the exercise's own tests: those that passed, and those with no verdict.
         return dataclasses.replace(verdict, passed=own.passed, unjudged=own.unjudged)
 
 

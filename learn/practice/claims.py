@@ -1,7 +1,8 @@
 """Prepares a C++ test and its failure for display to the learner.
 
 A test's *claim* is its name, written as a sentence. This module derives the claim, finds the test's
-source, and parses the output of a failed test.
+source, and parses the output of a failed test. A `failure` is the text of that output, and
+`test` is a name like "suite.case". functions.py finds the function definitions in C++ text.
 """
 import dataclasses
 import pathlib
@@ -9,7 +10,7 @@ import re
 
 from learn.practice import functions
 
-# The id of a row of tests/SCENARIOS.md, such as "E_07", which a test's name may contain.
+# The id of a scenario (a row of tests/SCENARIOS.md), such as "E_07", in a test's name.
 _SCENARIO = re.compile(r"(^|_)[A-Zk]_\d\d(?=_|$)")
 # A test's name may end with a figure or a section of the paper: "_fig_8", "_5_2".
 _FIGURE = re.compile(r"_fig_(\d+)(_.*)?$")
@@ -51,6 +52,7 @@ def claim(test: str) -> str:
         place = f" (\u00a7{section[1].replace('_', '.')})"
         name = name[:section.start()]
     name = _POSSESSIVE.sub(r"\1's ", name.replace("_", " "))
+    # These are the paper's names for the joint and the new configuration (section 6).
     name = re.sub(r"\bc old new\b", "C_old,new", name)
     return re.sub(r"\bc new\b", "C_new", name) + place
 
@@ -116,7 +118,7 @@ def finding(failure: str) -> str:
     if not is_wrong_answer(failure):
         return message(failure)
     message_lines, parts = [], {}
-    for line in message(failure).split("\n")[1:]:
+    for line in message(failure).split("\n")[1:]:  # The first line is like "assertion failed".
         if part := _PART.fullmatch(line):
             parts[part[1]] = part[2]
         else:

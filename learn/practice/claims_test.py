@@ -1,5 +1,9 @@
 #!/usr/bin/env python3
-"""Tests how claims.py parses a failed test's output, and how it turns names into sentences."""
+"""Tests how claims.py parses a failed test's output, and how it turns names into sentences.
+
+A claim is such a sentence. report() splits the output into what the learner's code has printed and
+the failure. message() shortens a failure, and finding() words it for the learner.
+"""
 import unittest
 
 from learn.practice import claims
@@ -42,15 +46,16 @@ class ClaimsTest(unittest.TestCase):
 
     def test_a_claim_is_written_as_the_paper_writes(self):
         for name, claim in [("an_older_terms_entry", "an older term's entry"),
-                           ("c_new_follows_c_old_new_6",
-                            "C_new follows C_old,new (\u00a76)")]:
+                            ("c_new_follows_c_old_new_6",
+                             "C_new follows C_old,new (\u00a76)")]:
             self.assertEqual(claim, claims.claim(f"a_test.{name}"))
 
     def test_a_line_that_calls_the_failing_function_is_marked(self):
         helper = "int one(int a) {\n  ASSERT(a);\n}\n"
-        test = claims.Source("a.cc", 5, "", "TEST(b) {\n  f();\n  one(2);\n}",
-                             f"{helper}\nTEST(b) {{")
-        marked = [claims.marked_lines(test, line, 9) for line in (2, 6)]
+        test = claims.Source("a.cc", line=5, comment="", text="TEST(b) {\n  f();\n  one(2);\n}",
+                             file=f"{helper}\nTEST(b) {{")
+        # The failure is in line 2, within the helper, or in line 6, within the test.
+        marked = [claims.marked_lines(test, line, lines_max=9) for line in (2, 6)]
         self.assertEqual(["one(2);", "f();"], [
             next(line for line in lines if line[0] == "\u2717").split()[-1]
             for lines in marked])

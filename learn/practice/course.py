@@ -3,6 +3,9 @@
 An exercise's folder holds its task, hints and list of tests (see exercises/README.md). Its
 solution, and the declarations that the learner's file needs, come from the stage's own code, which
 is called the *shipped* code.
+
+An *answer* is a stored version of an exercise's functions, right or wrong. After the learner has
+solved an exercise, its *closing question* shows a mistake, and asks what it does to a cluster.
 """
 import dataclasses
 import pathlib
@@ -121,7 +124,7 @@ class Course:
         for folder in sorted(table.parent.glob("exercises/*.*"), key=folders.numbers):
             if stage := stage_by_number.get(folder.name.split(".")[0]):
                 self.exercises.append(_exercise(folder, stage, folder.name in lists["EVENING"]))
-        self.whole_files: list[Exercise] = []
+        self.whole_files: list[Exercise] = []  # the exercises 0.all, 1.all and so on
         for name, file in lists["WHOLE_FILES"].items():
             if stage := stage_by_number.get(name.split(".")[0]):
                 self.whole_files.append(self._whole_file_exercise(name, stage, file))

@@ -6,6 +6,10 @@ from the course's trace (see traces.py). Each node has a column:
       * stores term 4, vote for S3  |                             |
 
 In a window that is too narrow for columns, each event becomes a line of text.
+
+An event is a JSON object whose field "event" is its kind. `mine` is the trace with the learner's
+function, and `course` that with the course's. From timeline_words come span() for a range of
+indexes, brief() for a shortened command, and title() for a message type's name in the paper.
 """
 import textwrap
 from typing import Any
@@ -79,10 +83,12 @@ def _message_label(event: Event) -> str:
                 f"term {event['term']}")
     if event["type"] == "install_snapshot":
         return f"snapshot {event['last_included_index']} from byte {event['offset']}"
+    # A leader numbers the rounds of heartbeats with which it confirms its leadership for reads.
     if event.get("read_round") and (label == "heartbeat" or name.endswith(" result")):
         return f"{label}, round {event['read_round']}"
     if name == "RequestVote result":
         return f"vote {label}, term {event['term']}"
+    # In a refusal, match_index is the follower's hint on where the logs may match.
     if name == "AppendEntries result" and not event["success"] and "match_index" in event:
         return f"refused, try {event['match_index']}, term {event['term']}"
     if name.endswith(" result"):
@@ -204,7 +210,7 @@ def draw(difference: Difference, width: int, mine_is: str = "your node next:",
          course_is: str = "the course's node instead:") -> list[str]:
     """Returns the diagram's lines: the last events that both traces share, the learner's next event
     below the caption `mine_is`, and the course's below the caption `course_is`."""
-    at = difference.at
+    at = difference.at  # the index of the first event that differs
     shown = difference.mine[max(0, at - BEFORE):at]
     next_events = [trace[at] if at < len(trace) else None
                  for trace in (difference.mine, difference.course)]

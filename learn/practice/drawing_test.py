@@ -1,5 +1,10 @@
 #!/usr/bin/env python3
-"""Tests that the first difference of two traces is found and drawn, for any events and width."""
+"""Tests that the first difference of two traces is found and drawn, for any events and width.
+
+A trace lists the events of one test's Raft nodes. `mine` is the trace with the learner's functions,
+and `course` the one with the course's. Difference(mine, course, at) has the index of the first
+event that differs, and drawing.draw() returns lines of text for a width in columns.
+"""
 import pathlib
 import random
 import tempfile
@@ -45,7 +50,7 @@ class DrawingTest(unittest.TestCase):
                 width = rng.randrange(30, 140)
                 lines = drawing.draw(traces.Difference(mine, course, at), width)
                 self.assertLessEqual(max(map(len, lines)), width)
-                self.assertEqual(1, sum(line[0] == "\u2717" for line in lines))
+                self.assertEqual(1, sum(line[0] == "\u2717" for line in lines))  # marks the event
                 self.assertIsNone(traces.first_difference(mine, list(mine)))
 
     def test_a_command_does_not_act_on_the_terminal(self):
@@ -72,6 +77,9 @@ class DrawingTest(unittest.TestCase):
                          drawing.draw(traces.Difference([mine], [course], 0), 100)[-1])
 
     def test_what_follows_a_failed_assertion_is_no_difference(self):
+        # A failed assertion has ended the learner's test after three calls of a RaftNode's methods,
+        # as the last line of its trace says. The course's run would go on, so it gets that number
+        # in $PRACTICE_CALLS, and must stop tracing there.
         self.assertIsNone(self.compare(
             '{"node": 1}\n{"calls": 3}\n',
             'echo \'{"node": 1}\' >"$PRACTICE_TRACE"\n'
@@ -83,8 +91,8 @@ class DrawingTest(unittest.TestCase):
             'echo \'{"node": 1}\' >"$PRACTICE_TRACE"\nexec sleep 60\n'))
 
     def compare(self, trace, script):
-        """Compares the learner's `trace` with the one that `script` writes in the course's
-        place."""
+        """Compares the learner's `trace` with the one that `script` writes to $PRACTICE_TRACE, in
+        place of the test program with the course's functions."""
         with tempfile.TemporaryDirectory() as folder:
             work = pathlib.Path(folder)
             (work / "course").mkdir()
@@ -92,7 +100,9 @@ class DrawingTest(unittest.TestCase):
             program = work / "course" / "program"
             program.write_text(f"#!/bin/sh\n{script}")
             program.chmod(0o755)
-            bench = types.SimpleNamespace(link=lambda *_: None)
+            # These fake a Workbench, which runs the compiler and the linker; a Checker, which has
+            # built and run the learner's code; and the test that has failed.
+            bench = types.SimpleNamespace(link=lambda *_, **__: None)
             checker = types.SimpleNamespace(work=work, trace=work / "mine.jsonl",
                                             bench=bench, kits=None)
             failed = types.SimpleNamespace(

@@ -4,13 +4,14 @@ import unittest
 
 from learn.practice import earlier, functions, written
 
-HEAD = "void RaftNode::receive(const InstallSnapshot& chunk)"
+# One exercise's signature in an earlier release, and today.
+FORMER = "void RaftNode::receive(const InstallSnapshot& chunk)"
 TODAY = "void RaftNode::store_chunk(const InstallSnapshot& args)"
 
 
 class EarlierTest(unittest.TestCase):
     def test_a_function_with_todays_name_is_preferred(self):
-        text = f"{HEAD} {{ old(); }}\n{TODAY} {{ present(); }}\n"
+        text = f"{FORMER} {{ old(); }}\n{TODAY} {{ present(); }}\n"
 
         found = written.find_named(text, [TODAY])
 
@@ -22,6 +23,7 @@ class EarlierTest(unittest.TestCase):
 
         today = earlier.with_todays_names(text)
 
+        # A key is a signature without its layout and its parameters' names.
         self.assertEqual(functions.key_of(TODAY), functions.find(today)[0].key)
         self.assertEqual(3, today[:today.index("use(chunk)")].count("\n") + 1)
 
@@ -45,6 +47,8 @@ class EarlierTest(unittest.TestCase):
         self.assertEqual(text, earlier.with_todays_names(text))
 
     def test_count_seconds_still_reaches_the_replica(self):
+        # This exercise's function has moved from Replica to Extras. That class has its own node_,
+        # now_ and next_second_, and reaches the replica's other members through replica_.
         # Each old body, and its translation; None if it stays the same.
         rows = {"node_.role() && this->next_second_": None,
                 "auto& node = node_; node.store(); that->is_ready()": None,

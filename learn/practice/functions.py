@@ -113,7 +113,7 @@ def end_of_group(found: list[Token], at: int) -> int:
     return len(found)
 
 
-@functools.lru_cache(maxsize=64)  # A page asks for the same file many times.
+@functools.lru_cache(maxsize=64)  # The site's builder asks for the same file many times.
 def find(text: str) -> tuple[Function, ...]:
     """Returns the text's function definitions, in order, from all namespaces."""
     return tuple(_find(text, tokens(text)))

@@ -1,11 +1,13 @@
 #!/usr/bin/env python3
-"""Tests that functions.py finds C++ functions however they are written, on random sources."""
+"""Tests that functions.py finds C++ functions however they are written, on random sources.
+
+A "head" is a function's signature. key_of() normalizes one, so that equivalent ones are equal."""
 import random
 import unittest
 
 from learn.practice import functions
 
-SEEDS = 300
+SEEDS = 300  # the number of random sources in each test
 
 # Code that could confuse a parser: STATEMENTS for bodies, and OTHERS for between functions.
 STATEMENTS = [

@@ -8,6 +8,7 @@ import sys
 
 def take(why_not_sanitized: str) -> pathlib.Path:
     """Removes the first argument, the path of a practice_NAME.json, from sys.argv and returns it.
+    That file lists the kits of one Bazel target, and their compiler options.
 
     If the kits were built with a sanitizer, skips the whole test: prints `why_not_sanitized`, and
     exits with status 0.

@@ -43,7 +43,7 @@ class Kit:
     """One program, ready to be linked."""
     program: str             # its name
     link: pathlib.Path       # the file with the linker's arguments
-    suites: tuple[str, ...]  # the test suites in the program
+    suites: tuple[str, ...]  # the test suites in the program; for a hunt, the name of its core
 
     def has_source(self, file: str) -> bool:
         """Whether the program contains a source file of this name.
@@ -52,6 +52,7 @@ class Kit:
         file, NAME_source.cc, that includes them all.
         """
         file = pathlib.Path(file).name
+        # The line of an object file is like .../bin/PACKAGE/_objs/TARGET/NAME.pic.o.
         for line in self.link.read_text().splitlines():
             name = pathlib.Path(line).name.removesuffix(".pic.o")
             package = line.partition("/bin/")[2].partition("/_objs/")[0]
@@ -152,7 +153,7 @@ class Workbench:
                     fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
                     break
                 except BlockingIOError:
-                    limits.watch()
+                    limits.watch()  # Raises an exception if the check has been cancelled.
                     time.sleep(_POLL_SECONDS)
             yield
 
@@ -162,6 +163,7 @@ class Workbench:
             process.terminate()
 
     def include_flags(self, kits: Kits) -> list[str]:
+        # Bazel's output directory, which has the generated headers.
         out = str(kits.kits[0].link).split("/bin/")[0] + "/bin"
         root = self.course.root
         tops = [root / "operations" / kits.stage, root / kits.stage]
@@ -187,7 +189,7 @@ class Workbench:
 
     def head(self, stage: str, file: str) -> pathlib.Path:
         """Returns the path of the *head*, the generated header that the learner's file includes.
-        Course.head() makes its text."""
+        Course.head() makes its text: the course's `file` without the exercises' functions."""
         return self._headers(stage) / head_name(file)
 
     def write_head(self, stage: str, file: str) -> pathlib.Path:
@@ -210,6 +212,7 @@ class Workbench:
         command = ["g++", *self.flags(kits), "-x", "c++-header", str(head)]
         # The digest covers all included text and its paths. Otherwise a copy of the course would
         # keep using a precompiled header with the original's classes.
+        # These options only preprocess, and keep the macros' definitions.
         text, _ = self._run([*command, "-E", "-dD"])
         digest = hashlib.sha256(f"{command} {text}".encode()).hexdigest()
         if result.exists() and digest_file.exists() and digest_file.read_text() == digest:

@@ -14,14 +14,15 @@ class KitsTest(unittest.TestCase):
     def setUp(self):
         scratch = tempfile.TemporaryDirectory()
         self.addCleanup(scratch.cleanup)
-        self.root = pathlib.Path(scratch.name) / "Ä '#$% b"
-        fake_course.make(self.root / "raft")
+        self.root = pathlib.Path(scratch.name) / "Ä '#$% b"  # characters that need quoting
+        fake_course.make(self.root / "raft")  # a tiny course, whose class Node has no data
 
     def compile(self, name, size):
         """Compiles a learner's file in the tree `name`, and asserts that Node has `size` bytes."""
         tree = self.root / name
-        kit = Kit("x", tree / "bazel-out/k8/bin/x.link", ("a_test",))
-        kits = Kits("stage0_small", (), (kit,), tree)
+        # Nothing is linked, so the kit is a dummy. A Workbench runs the compiler.
+        kit = Kit(program="x", link=tree / "bazel-out/k8/bin/x.link", suites=("a_test",))
+        kits = Kits(stage="stage0_small", copts=(), kits=(kit,), root=tree)
         bench = Workbench(Course(tree, tree / "exercises.bzl"), tree / "mine/.build")
         bench.precompile(kits, "node.cc")
         source = tree / "mine/node.cc"
@@ -33,15 +34,15 @@ class KitsTest(unittest.TestCase):
         return next((self.root / name).glob("mine/.build/**/*.gch")).stat().st_mtime_ns
 
     def test_a_copy_of_the_course_has_its_own_classes(self):
-        self.compile("raft", 1)
+        self.compile("raft", size=1)
         first = self.precompiled_mtime("raft")
-        self.compile("raft", 1)
+        self.compile("raft", size=1)
         self.assertEqual(first, self.precompiled_mtime("raft"))  # It was reused.
         shutil.copytree(self.root / "raft", self.root / "copy")
         header = self.root / "copy/stage0_small/raft/node.h"
         header.write_text(header.read_text().replace(
             "};", " private:\n  char pulled_[64];\n};"))
-        self.compile("copy", 64)
+        self.compile("copy", size=64)
 
 
 if __name__ == "__main__":

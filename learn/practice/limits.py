@@ -26,7 +26,7 @@ class Limits:
     memory_bytes: int = 1 << 30   # of each process
     output_bytes: int = 4 << 20   # on stdout and stderr together
     file_bytes: int = 256 << 20   # of each file
-    processes: int = 200
+    processes: int = 200          # at the same time, in the program's process group
     until: str = ""  # if not empty: the run ends when stdout contains this text
 
 

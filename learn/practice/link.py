@@ -15,7 +15,7 @@ import time
 
 Address = tuple[str, int]
 
-_SEGMENT_BYTES = 1460  # Ethernet's
+_SEGMENT_BYTES = 1460  # the largest TCP payload in an Ethernet frame
 _WINDOW_BYTES = 32 * 1024
 _PIECE_BYTES = 4096  # After so many bytes, another connection gets its turn.
 _CATCH_UP_SECONDS = 0.2  # how much lost time a thread that overslept may make up
@@ -85,14 +85,14 @@ class Link:
         """Relays one direction of a connection until it ends or is silenced."""
         with contextlib.suppress(OSError):
             while (piece := source.recv(_PIECE_BYTES)) and sink not in self._silenced:
-                self._carry(len(piece))
+                self._sleep_for_transmission(len(piece))
                 sink.sendall(piece)
         with self._lock, contextlib.suppress(OSError):
             if sink not in self._silenced:
                 self._open.discard(sink)
                 sink.shutdown(socket.SHUT_RDWR)  # ends the other direction's thread
 
-    def _carry(self, size: int) -> None:
+    def _sleep_for_transmission(self, size: int) -> None:
         """Sleeps for as long as the link needs to transmit `size` bytes."""
         with self._lock:
             now = time.monotonic()

@@ -3,6 +3,12 @@
 mine/STAGE/FILE.cc has only the learner's functions. This module adds functions to such a file, and
 commits it. Only Mine.change() rewrites a file, and it commits the old version first. Each write is
 atomic: a full disk or Ctrl-C leaves the file as it was.
+
+A function's `name` is its whole signature. Its `key` (functions.key_of()) is that signature without
+layout and parameter names, so that all spellings of it are equal. written.find_in() returns the
+exercise's functions in a text, by name, with their offsets. course.shipped() returns the course's
+own functions of a file, and course.start() the bodies with which the learner starts. In a
+whole-file exercise, the learner writes all functions of a file.
 """
 import codecs
 import contextlib
@@ -132,6 +138,7 @@ class Mine:
         text = self.text(exercise)
         keys = {functions.key_of(name) for name
                 in self.course.shipped(exercise.stage, exercise.file)}
+        # earlier.today() maps the key of an earlier release's function to its present key.
         return [one.signature for one in written.courses_functions(
             self.course, exercise, text) if earlier.today(one.key) not in keys]
 
@@ -140,10 +147,11 @@ class Mine:
         return written.written_for(self.course, exercise, self.text(exercise))
 
     def texts_of(self, exercise: Exercise) -> list[str]:
-        """Returns each text whose digest may mark the exercise as done (see progress.py).
+        """Returns each text whose hash may be on record (progress.py) as having passed.
 
         The first is text_of(). For a whole file, the second has all course functions that the
-        learner has written: the course's file may have had other functions at that time.
+        learner has written: the course's file may have had other functions when the hash was
+        recorded.
         """
         texts = [self.text_of(exercise)]
         if exercise.is_whole_file:
@@ -168,6 +176,7 @@ class Mine:
 
         def add(source: Source) -> str:
             present = written.find_in(source.text, exercise)
+            # An unfinished function is there, but unbalanced brackets hide it from find_in().
             missing = [name for name in exercise.functions if name not in present
                        and not functions.is_unfinished(source.text, name)]
             text = source.text
@@ -319,7 +328,8 @@ def comment_above(course: Course, exercise: Exercise, name: str) -> str:
     """Returns the // comment that goes above the function `name` in the learner's file.
 
     It has the exercise's title, and, above the first function, the task and the declarations
-    that it needs. In a whole-file exercise, each function gets its contract instead.
+    that it needs. In a whole-file exercise, each function gets its contract instead: the
+    course's own comments on what it must do.
     """
     is_first = name == exercise.functions[0]
     task = "\n  - ".join([exercise.task, *exercise.rules]) if is_first else ""
@@ -334,7 +344,8 @@ def comment_above(course: Course, exercise: Exercise, name: str) -> str:
 
 
 def _declarations_for(course: Course, exercise: Exercise) -> str:
-    """Returns the task's paragraph "You have:", or "" if it would be empty."""
+    """Returns the task's paragraph "You have:", which lists the types and members that the
+    solution uses; or "" if it would be empty."""
     lines = []
     for owner, members in given.types_of(course, exercise):
         lines.append(f"  {owner}")

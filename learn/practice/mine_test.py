@@ -1,5 +1,11 @@
 #!/usr/bin/env python3
-"""Tests that mine.py never loses a learner's code, despite editors, signals and full disks."""
+"""Tests that mine.py never loses a learner's code, despite editors, signals and full disks.
+
+The fake course has three exercises, for Node::first(), second() and third() in one file.
+Mine.open() adds an exercise's starting code to the learner's file, and returns whether that was
+missing. start_over() replaces the learner's function with it. WRITTEN is a learner's solution of
+the second exercise.
+"""
 import codecs
 import os
 import pathlib
@@ -146,6 +152,7 @@ class MineTest(unittest.TestCase):
         git_before = mine._GIT
         self.addCleanup(setattr, mine, "_GIT", git_before)
         begun, finished = self.root / "begun", self.root / "finished"
+        # This stand-in for git sends Ctrl-C once mine.py waits for it, and finishes a second later.
         mine._GIT = ["sh", "-c", f"until [ -e {begun} ]; do sleep 0.01; done; "
                                  f"kill -INT {os.getpid()}; sleep 1; touch {finished}"]
         communicate = subprocess.Popen.communicate
@@ -165,6 +172,7 @@ class MineTest(unittest.TestCase):
         other = mine.Mine(self.root / "other", self.course)
         git_before = mine._GIT
         self.addCleanup(setattr, mine, "_GIT", git_before)
+        # This stand-in for git creates an empty .git in the folder that it gets, and then fails.
         mine._GIT = ["sh", "-c", "mkdir -p ${3:-.}/.git; exit 1"]
         with self.assertRaises(Failure):
             other.prepare()

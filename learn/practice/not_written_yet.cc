@@ -6,7 +6,8 @@
 
 namespace practice {
 
-// The learner's file gets this declaration from Course.head() in course.py.
+// The learner's file gets this declaration from a generated header: see
+// Course.head() in course.py.
 [[noreturn]] void not_written_yet();
 
 [[noreturn]] void not_written_yet() {

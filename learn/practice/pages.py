@@ -1,6 +1,11 @@
 """Renders the screens of an exercise in ./practice. Each method returns lines for the terminal.
 
 session.py chooses the screen. A Verdict (verdicts.py) is the result of checking a saved file.
+
+`mine` is the learner's folder. A "whole file" is an exercise with all functions of one file, and
+its parts are the smaller exercises in it. A test's "claim" is a sentence on what it checks, and the
+module claims reads tests' sources and failures. A "trial" tests socket code against a simulated
+kernel. A Difference compares a failed test's trace with that of the course's functions.
 """
 import itertools
 import pathlib
@@ -54,7 +59,7 @@ class Pages:
         # Only for a whole file: elsewhere, the declaration's comment may give the answer away.
         rows += [("see", place) for place in contracts.places(self.course, exercise)[:1]
                  if exercise.is_whole_file]
-        if exercise.detour:
+        if exercise.detour:  # the page on networking that teaches it
             rows.append(("read", exercise.detour))
         lines: list[str] = []
         for label, text in rows:
@@ -82,7 +87,7 @@ class Pages:
         text = self.mine.text(exercise)
         for name, one in find_in(text, exercise).items():
             body = text[one.body_start:one.body_end]
-            if is_unwritten(body) and not functions.is_same_code(body, BLANK):
+            if is_unwritten(body) and not functions.is_same_code(body, BLANK):  # the starting body
                 return [*self.terminal.wrap(
                     f"{functions.name_of(name)}() still calls "
                     "practice::not_written_yet(). Delete that line when you have "
@@ -234,10 +239,10 @@ class Pages:
                 lines.append(f"    {line_of_report}")
             else:
                 lines += terminal.wrap(line_of_report, 4)
-        if failed.test != "sim" and not report:
+        if failed.test != "sim" and not report:  # "sim" is the simulator.
             finding = self._with_short_path(exercise, claims.finding(failed.message))
             lines += ["", *terminal.wrap(finding, 4)]
-        if failed.fault:
+        if failed.fault:  # the learner's line at which it crashed
             lines += terminal.wrap("Probably here: " + self._with_short_path(
                 exercise, failed.fault), 4)
         if source:
@@ -292,7 +297,7 @@ class Pages:
         lines = wrapped(self.exercise_for_hint(exercise, verdict).hint, self.terminal, "  ")
         solution = self.course.solution(exercise)
         if level >= 2:
-            for shipped in solution.values():
+            for shipped in solution.values():  # the course's own functions
                 names = ", ".join(contracts.names_used(shipped)) or "nothing else"
                 lines += ["", *self.terminal.wrap(
                     f"The course's {shipped.signature.split('(')[0].split()[-1]}"

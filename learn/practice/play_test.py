@@ -3,7 +3,9 @@
 
 play_test.py stage0_kv/practice_server.json
 
-The argument names the server's kit, its precompiled objects: see kit.bzl.
+The argument names the server's kit, its precompiled objects: see kit.bzl. Mine is the learner's
+directory. mistakes.file_with() returns the text of a learner's file with the given function bodies,
+right or wrong.
 """
 import pathlib
 import subprocess
@@ -27,6 +29,8 @@ class PlayTest(unittest.TestCase):
         self.kits = kits.load_kits(KITS.resolve(), "stage0_kv")
 
     def build(self, done):
+        """Links the server with the learner's functions of the exercises `done`, and checks that
+        it starts. Returns the exercises that it contains."""
         used = play.build(COURSE, self.mine, self.kits, done, self.program)
         version = subprocess.run([self.program, "--version"], capture_output=True,
                               text=True, check=True).stdout
@@ -56,9 +60,11 @@ class PlayTest(unittest.TestCase):
         (tree / "common").mkdir(parents=True)
         for one in [COURSE.root / exercise.stage, *(COURSE.root / "common").iterdir()]:
             (tree / one.relative_to(COURSE.root)).symlink_to(one)
-        bench = kits.Workbench(Course(tree), self.mine.build)
+        bench = kits.Workbench(Course(tree), self.mine.build)  # runs the compiler and the linker
 
         def is_compiled(marker, header):
+            """Saves a function with the text `marker`, adds `header` to the course if it is new,
+            and returns whether a build then calls the compiler."""
             body = f'  return {{.value = "{marker}"}};\n'
             file.write_text(mistakes.file_with(exercise, {name: body}))
             if not (tree / "common" / header).exists():
@@ -80,11 +86,12 @@ class PlayTest(unittest.TestCase):
         file.parent.mkdir(parents=True)
         file.write_text(mistakes.file_with(
             exercise, {name: '  return std::puts("my own words");\n'}))
-        self.assertTrue(exercise.is_for("stage0_kv"))
+        self.assertTrue(exercise.is_for("stage0_kv"))  # It can be linked into that server.
         self.assertEqual([exercise], self.build([exercise]))
         self.assertIn(b"my own words", self.program.read_bytes())
 
 
 if __name__ == "__main__":
+    # take() consumes the argument. In a sanitizer build, it skips the test for this reason.
     KITS = given_kits.take("a kit is linked without a sanitizer's library")
     unittest.main()

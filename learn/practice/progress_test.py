@@ -1,5 +1,9 @@
 #!/usr/bin/env python3
-"""Tests which exercises count as done after edits, and which exercise comes next."""
+"""Tests which exercises count as done after edits, and which exercise comes next.
+
+The fake course has three exercises: Node::first(), second() and third(). Mine is the learner's
+folder, and its text_of() returns an exercise's functions with the helpers that they call. An
+exercise is open unless that text has passed."""
 import pathlib
 import tempfile
 import unittest
@@ -51,6 +55,7 @@ class ProgressTest(unittest.TestCase):
 
     def test_what_was_done_in_an_earlier_release_is_done(self):
         self.save(WRITTEN.replace("a + mine()", 'a || mine() == *"||"'))
+        # An earlier release stored this digest for that code. It must not change.
         (self.mine.path / "progress.txt").write_text("0.1 done 43a58433efdc\n")
         self.assertEqual([True, False, False], self.done_flags())
 
@@ -81,9 +86,11 @@ class ProgressTest(unittest.TestCase):
         self.assertIsNone(self.progress.next_open(chosen, self.third))
 
     def test_a_file_that_can_not_be_read_stops_no_page(self):
+        # A page is a screen of ./practice, which needs these two results.
         self.mark_done(self.first)
         self.file.write_bytes(WRITTEN.encode("utf-16"))
         self.assertEqual([False, False, False], self.done_flags())
+        # An editor opens at line 1 if the function can't be found.
         self.assertEqual(1, self.mine.line_of(self.first))
 
 

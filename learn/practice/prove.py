@@ -34,13 +34,15 @@ Bodies = dict[str, str]  # of an exercise's functions, by signature
 
 
 class Prover:
-    """Validates one exercise. `directory` has the stage's kits."""
+    """Validates one exercise. `directory` has the stage's kits, and `bench` runs the compiler and
+    the linker."""
 
     def __init__(self, course: Course, exercise: Exercise, directory: pathlib.Path,
                  bench: Workbench, earlier: dict[str, released.Solutions]) -> None:
         self.course = course
         self.exercise = exercise
         self.earlier = earlier  # the solutions of each earlier release
+        # The kits of the exercise's own tests, and of the Raft core's tests and the simulator.
         kits, self.core = (
             load_kits((directory / f"practice_{name}.json").resolve(), exercise.stage)
             for name in (exercise.id, "core"))
@@ -94,6 +96,8 @@ class Prover:
             "the course's functions": course.bodies(exercise), **self.released_answers(),
             **{one.name: one.bodies for one
                in mistakes.answers(course, exercise, exercise.right)}})
+        # The closing question asks what a known mistake does to a cluster. That mistake must fail
+        # `question_test`, and pass the tests for the wrong options, the `impossible_symptoms`.
         if exercise.impossible_symptoms:
             asked = mistakes.asked_about(course, exercise)
             failed = self.failing(asked.bodies,

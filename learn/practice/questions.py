@@ -3,6 +3,9 @@
 The learner sees a change that removes one rule from the course's function, and three symptoms, of
 which one is now possible. A passing test would not prove a symptom impossible, so the exercise's
 tests.md lists the impossible ones.
+
+A "whole file" is an exercise with all functions of one file. Its parts are the smaller exercises in
+it; any other exercise is its own only part.
 """
 import dataclasses
 import difflib
@@ -18,11 +21,11 @@ from learn.practice.verdicts import Checker, Failed
 @dataclasses.dataclass(frozen=True)
 class Question:
     change: list[str]  # a diff: each line begins with "-", "+" or a space
-    rule: str
+    rule: str  # the rule that the change removes
     symptoms: list[str]
     right: int  # the number of the possible symptom, from 1
     failed: Failed  # the test that the change fails
-    difference: traces.Difference | None
+    difference: traces.Difference | None  # between that test's traces with and without the change
 
 
 def options(exercise: Exercise) -> tuple[list[str], int]:
@@ -36,7 +39,8 @@ def change_of(course: Course, exercise: Exercise, mistake: mistakes.Mistake) -> 
     """Returns the diff from the course's functions to the mistake, with full context. Comments
     are removed, because they would give the answer away."""
     def code(name: str, body: str) -> list[str]:
-        lines = re.sub("//.*", "", Shipped("", name, body).text).split("\n")
+        function = Shipped(comment="", signature=name, body=body).text  # as C++ source
+        lines = re.sub("//.*", "", function).split("\n")
         return [line.rstrip() for line in lines if line.strip()]
 
     change = []
@@ -62,6 +66,7 @@ def ask(checker: Checker, turn: int) -> Question | None:
     failed = checker.run_test(programs, exercise.question_test, checker.trace)
     if failed is None:
         return None
+    # is_drawn says whether the exercise shows its failures as diagrams.
     difference = traces.compare(checker, failed) if exercise.is_drawn else None
     return Question(change_of(checker.course, exercise, mistake), mistake.rule,
                     *options(exercise), failed, difference)

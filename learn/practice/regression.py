@@ -3,6 +3,9 @@
 These are the other tests of the exercise's suites, the tests of the Raft core, and the
 deterministic simulator. The simulator runs in parallel with the tests. The verdict is the first
 failure in the order of this list.
+
+limits.run() runs a program with resource limits. Its result has a `reason` only if the program had
+to be stopped. An exercise's `not_required` lists the tests that a right solution may fail.
 """
 import concurrent.futures
 import dataclasses
@@ -17,6 +20,8 @@ from learn.practice.verdicts import (TRACE_VARIABLE, Checker, Failed, Verdict, f
 
 # The simulator runs this many seeds with all kinds of faults. It runs as many again with only the
 # faults that _FAULTS lists for the exercise's file, or else with all faults and further seeds.
+# tests/sim/sim_options.h describes the faults. "straying", for example, is a very late copy of a
+# message, and "hand-overs" are leadership transfers.
 _RUNS = 100
 _FAULTS = {
     "raft_replication.cc": "loss,duplication,delay,straying,cuts,crashes,old-logs,"
@@ -58,8 +63,8 @@ class RegressionSuites:
 
     def check(self, core: Kits,
               on_progress: Callable[[str], None] = lambda text: None) -> Verdict:
-        """Runs all regression suites. `core` has the kits of practice_core (see kit.bzl). Calls
-        `on_progress` with the name of each phase."""
+        """Runs all regression suites. `core` has the kits of the Raft core's test programs and of
+        the simulator, "sim". Calls `on_progress` with the name of each phase."""
         kits = [kit for kit in core.kits if kit.has_source(self.exercise.file)]
         simulators = [kit for kit in kits if kit.program == "sim"]
         with concurrent.futures.ThreadPoolExecutor(2) as pool:
@@ -101,6 +106,7 @@ class RegressionSuites:
         return failed
 
     def _link(self, core: Kits, kit: Kit) -> pathlib.Path:
+        """Links the kit's program with mine.o, the learner's compiled functions."""
         program = self.work / "rest" / kit.program
         program.parent.mkdir(parents=True, exist_ok=True)
         self.checker.bench.link(
@@ -111,7 +117,8 @@ class RegressionSuites:
         """Runs all tests of the exercise's suites, and returns the first failure, or None. Skips
         the programs in `left_out`."""
         for kit in self.checker.kits.kits:
-            # The simulated kernel's tests have all run already, as the exercise's own.
+            # A "trial" tests socket code on the simulated kernel. All of those have run already,
+            # as the exercise's own tests.
             if kit.program in left_out or all(map(claims.is_trial, kit.suites)):
                 continue
             program = self.work / "mine" / kit.program
@@ -161,6 +168,7 @@ class RegressionSuites:
     def _simulate(self, program: pathlib.Path, kit: Kit, *options: str
                   ) -> Failed | None:
         """Runs the simulator. Returns the failure of the first seed that has one, or None."""
+        # --no-shrink saves the time for minimizing a failing run.
         done = limits.run([str(program), *options, "--seeds", str(_RUNS),
                            "--no-shrink"], _LIMITS,
                           is_wanted=lambda: not self._is_decided)

@@ -1,5 +1,8 @@
 #!/usr/bin/env python3
-"""Tests regression.py, with shell scripts in place of the test programs and the simulator."""
+"""Tests regression.py, with shell scripts in place of the test programs and the simulator.
+
+The regression suites are the further tests, and the runs of the simulator, that a learner's
+function must pass after its exercise's own tests."""
 import pathlib
 import tempfile
 import time
@@ -9,13 +12,16 @@ import unittest.mock as mock
 
 from learn.practice.regression import RegressionSuites
 
-# A fake simulator. Both runs find a violation: seed 5 with all faults, and seed 77 with --only.
+# A fake simulator. It is run twice, and both runs find a violation: seed 5 with all kinds of
+# faults, and seed 77 with --only some. The reported seed is then replayed, to write a trace to the
+# file $PRACTICE_TRACE.
 SIMULATOR = """
 case "$*" in *--only*) seed=77 ;; *) seed=5 ;; esac
 if [ "$PRACTICE_TRACE" ]; then echo "$*" >"$PRACTICE_TRACE"; fi
 echo "seed $seed violates Election Safety; replay with" >&2
 exit 1
 """
+# The output of a test program in which only a_test.b fails, which a right answer may do.
 NOT_REQUIRED_FAILS = "echo 'a_test::b : FAILED'; echo 'failed: a_test::b'; "
 
 
@@ -24,6 +30,7 @@ class RegressionTest(unittest.TestCase):
         scratch = tempfile.TemporaryDirectory()
         self.addCleanup(scratch.cleanup)
         self.work = pathlib.Path(scratch.name)
+        # A fake of the Checker that has built the learner's code. Its `bench` runs the linker.
         self.checker = types.SimpleNamespace(
             work=self.work, trace=self.work / "trace",
             exercise=types.SimpleNamespace(file="raft_replication.cc",

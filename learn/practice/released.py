@@ -14,6 +14,9 @@ RELEASES = ("57fbc27", "4283934", "a0948d2", "80f3ba4", "8dbc316", "1538448", "d
             "811b09e", "0b7c5ef")
 
 # These scripts run in a release's tree. _START sets up, and each of the others prints JSON.
+# `whole_files` are further exercises, in each of which a learner writes all functions of one file.
+# A `shipped` function is the course's own. Mine is the learner's folder, and its open() writes an
+# exercise's starting code there.
 _START = """
 import json, pathlib, sys, tempfile
 if pathlib.Path("learn/__init__.py").exists():

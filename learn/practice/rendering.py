@@ -18,11 +18,12 @@ _BLOCK = re.compile("|".join([
     r"(?P<table>^\|.*\n\|---.*(?:\n\|.*)*)",
     r"^(?P<indented>    .*(?:\n    .*)*)",
     rf"(?P<prose>(?:^{_ITEM}|\S).*(?:\n(?! *(?:```|$)).*)*)"]), re.MULTILINE)
+# Matches inline markup. The group "term" is text in italics, which the pages use for a new term.
 _INLINE = re.compile("|".join([
     r"`(?P<code>[^`]+)`", r"<code>(?P<tagged>.*?)</code>",
     r"\[(?P<link>(?:[^][`]|`[^`]*`)+)\]\([^)]+\)",
     r"\*\*(?P<bold>.+?)\*\*", r"(?<!\w)\*(?P<term>[^\s*][^*]*)\*", r"</?(?:a|i)\b[^>]*>"]))
-# A log entry in a table of the playground, such as "[1 no-op]".
+# A log entry in a table of the playground, such as "[1 no-op]", which has the Raft term 1.
 _ENTRY = re.compile(r"[\[(<](?P<term>\d+) [a-z][^\])>]*[\])>]")
 # While a paragraph is wrapped, one placeholder character stands for each change of style.
 # Afterwards it becomes an escape sequence (_COLOURED) or plain text (_PLAIN).
@@ -88,6 +89,7 @@ def _code(info: str, lines: list[str], terminal: Terminal) -> list[str]:
     lines = [diff_line(line, terminal) if info == "diff" else line for line in lines]
     if info.startswith("playground"):
         lines = [_playground_line(line, terminal) for line in lines]
+    # A page marks a block so if its output appears only after the cluster has had some time.
     if info.endswith("eventually"):
         lines.append(terminal.paint("dim", "(If you see something else, repeat the command.)"))
     return [f"  {line}".rstrip() for line in lines]
@@ -96,6 +98,7 @@ def _code(info: str, lines: list[str], terminal: Terminal) -> list[str]:
 def _playground_line(line: str, terminal: Terminal) -> str:
     """Colours the line's command, and each log entry by its term."""
     line = re.sub(r"^> \S+(?: \S+)*", lambda typed: terminal.paint("blue", typed[0]), line)
+    # The style "inkN" is dark text in the Nth of the terms' colours.
     return _ENTRY.sub(lambda entry: terminal.paint(
         f"ink{int(entry['term']) % len(TERM_COLOURS)}", entry[0]), line)
 

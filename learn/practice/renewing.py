@@ -21,11 +21,12 @@ _COMMENT = re.compile(r"(?:^//.*\n)+\Z", re.MULTILINE)
 
 
 def renew(mine: Mine) -> None:
-    """Updates each untouched task and each untouched function in the learner's files."""
+    """Updates each untouched task and each untouched function in the learner's files, `mine`."""
     rows = (line.split() for line in _DIGESTS.read_text(encoding="ascii").splitlines())
     digests = {number: set(rest) for number, *rest in rows}
     for exercise in mine.course.exercises:
         if exercise.id in digests and mine.text(exercise):
+            # change() first commits the file to git, with a message like "Before 6.4 is renewed".
             mine.change(exercise, "is renewed",
                         functools.partial(_renewed, mine.course, exercise, digests[exercise.id]))
 
@@ -36,7 +37,8 @@ def _renewed(course: Course, exercise: Exercise, digests: set[str], source: Sour
     found = written.find_in(text, exercise)
     for name, function in sorted(found.items(), key=lambda one: -one[1].start):
         comment, code = _parts_of(text, function)
-        # Without this title, the function came from a whole-file exercise, and stays blank.
+        # A task begins with the exercise's id. Without it, the function came from an exercise for
+        # a whole file, such as 3.all, which gives no starting code. So it stays blank.
         if not comment.startswith(f"// {exercise.id} "):
             continue
         before = text[:function.start - len(comment)]
@@ -62,6 +64,7 @@ def _digest(text: str) -> str:
 def main() -> None:
     """Regenerates released_starts.txt."""
     course = Course(pathlib.Path(__file__).resolve().parents[2])
+    # For each release, by exercise: the learner's file just after that exercise was first opened.
     opened = [released.opened_files(course.root, release) for release in released.RELEASES]
     lines = []
     for exercise in course.exercises:

@@ -1,6 +1,9 @@
 #!/usr/bin/env python3
 """A file of an earlier release gets today's task and starting code, and keeps what the
-learner wrote."""
+learner wrote.
+
+Mine is the learner's folder mine/. To *open* an exercise is to add its starting code to a file
+there, with its task as a comment above each function."""
 import pathlib
 import tempfile
 import unittest
@@ -56,6 +59,7 @@ class RenewingTest(unittest.TestCase):
         self.assertTrue(written.is_at_start(COURSE, EXERCISE, text))
 
     def test_a_function_that_was_opened_with_its_whole_file_stays_blank(self):
+        # `./practice 6.all` opens all functions of a file, blank and without the exercises' tasks.
         without_tasks = "".join(line for line in OLD.splitlines(True) if not line.startswith("//"))
 
         self.assertEqual(without_tasks, self.renewed(without_tasks))

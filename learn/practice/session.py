@@ -2,6 +2,9 @@
 
 learn/path/walk.py chooses the exercises, pages.py renders the screens, and checking.py runs the
 checks. The file is polled, because inotify does not see a Windows editor under WSL2.
+
+`mine` is the learner's folder, and paths are shown relative to `home`. A file's stamp is a value
+that changes with each save. pages.KEYS says what each letter means in strings such as "hsenlq".
 """
 import pathlib
 from collections.abc import Callable
@@ -57,6 +60,7 @@ class Session:
         self.check: Check | None = None  # the latest check, which may still be running
         self.exercise = chosen[0]
         self.verdict: Verdict | None = None
+        # between the failed test's traces with the learner's functions and with the course's
         self.difference: traces.Difference | None = None
         self.question: questions.Question | None = None
         self.answer = 0  # to the closing question, from 1; 0: not answered
@@ -72,8 +76,8 @@ class Session:
         self.has_unseen_update = False  # A result has arrived while is_reading was set.
 
     def run(self, exercise: Exercise) -> str:
-        """Runs the exercise until the learner presses a key of LEAVING, and returns that key. A
-        running check continues in the background until close()."""
+        """Runs the exercise until the learner presses a key of LEAVING (n, b or q), and returns
+        that key. A running check continues in the background until close()."""
         self.open(exercise)
         while self.step():
             pass
@@ -161,6 +165,7 @@ class Session:
             # The previous exercise's check may continue until the learner saves this one.
             if saved != self.opened_stamp or self.check.exercise is self.exercise:
                 self.check.stop()
+        # The check reports a failed build. If a build is outdated, the next call starts it again.
         elif built.exception() or self.builds.is_current(built.result()):
             self.checked_stamp, self.answer, self.is_reading = saved, 0, False
             self.check = self.new_check()
@@ -290,7 +295,7 @@ class Session:
             self.show()
 
     def edit(self) -> None:
-        self.terminal.restore()
+        self.terminal.restore()  # The editor gets the terminal's original settings.
         found = editor.edit(self.mine.file(self.exercise),
                             self.mine.line_of(self.exercise))
         self.terminal.resume()

@@ -1,5 +1,10 @@
 #!/usr/bin/env python3
-"""Tests how a Session reacts to keys and to saves. The builds and the checks are fakes."""
+"""Tests how a Session reacts to keys and to saves. The builds and the checks are fakes.
+
+A Session is the screen of an exercise in ./practice. Its step() is one iteration of its loop: it
+polls the keyboard, the running check and the learner's file, and returns False to leave. The keys
+are h (hint), l (list), r (restore the file), w (watch in the playground) and q (quit). A "page" is
+a screenful, and `mine` the learner's folder. The verdict "compiler" means a compiler error."""
 import concurrent.futures
 import os
 import pathlib
@@ -57,6 +62,7 @@ class SessionTest(unittest.TestCase):
         patch.start()
         self.addCleanup(patch.stop)
         self.session.open(course.exercises[0])
+        # The first hint of this made-up exercise is the question "What comes first?".
         self.file = self.mine.file(course.exercises[0])
 
     def results(self, with_question):
@@ -98,7 +104,7 @@ class SessionTest(unittest.TestCase):
         def results(_, with_question):
             try:
                 while with_question:
-                    limits.watch()
+                    limits.watch()  # Raises an exception once the check is stopped.
                     time.sleep(0.01)
             finally:
                 time.sleep(0.2)
@@ -117,10 +123,11 @@ class SessionTest(unittest.TestCase):
     def test_stray_files_get_no_compile_command(self):
         for name in "node copy.cc", ".#node.cc":
             (self.file.parent / name).symlink_to("nowhere")
-        bench = mock.Mock()
+        bench = mock.Mock()  # for the Workbench, which runs the compiler
         bench.course, bench.flags.return_value = self.session.course, []
         editor.write_compile_commands(
             self.mine, bench, types.SimpleNamespace(stage=self.file.parent.name))
+        # Each file with a compile command gets a "head", a generated header.
         bench.write_head.assert_called_once_with("stage0_small", "node.cc")
 
     def test_keys_are_answered_while_a_check_goes_on(self):
@@ -170,7 +177,7 @@ class SessionTest(unittest.TestCase):
         self.steps()
         self.session.question = mock.Mock()  # It must not hide that the file is gone.
         self.file.unlink()
-        self.steps(25)
+        self.steps(25)  # The session waits a while, because an editor may be replacing the file.
         self.assertIn("does not have", self.terminal.page)
         self.terminal.typed = "r"
         self.steps()
@@ -200,7 +207,7 @@ class SessionTest(unittest.TestCase):
                 "failed", failed=types.SimpleNamespace(test=test))
             self.session.hint()
             self.assertIn("What comes first?", self.terminal.page)
-            self.assertNotIn("uses:", self.terminal.page)
+            self.assertNotIn("uses:", self.terminal.page)  # from the second hint
 
     def test_w_opens_the_playground_only_after_a_failed_check_of_a_function_that_it_runs(self):
         self.terminal.is_interactive = True
@@ -231,7 +238,7 @@ class SessionTest(unittest.TestCase):
         with mock.patch.dict(os.environ, BROWSER="true"), \
                 mock.patch.object(timeline_page, "make", return_value=page):
             self.assertIn(str(page), timeline_page.show(
-                None, None, None, traces.Difference([], [], 0)))
+                root=None, work=None, exercise=None, difference=traces.Difference([], [], at=0)))
 
 
 if __name__ == "__main__":

@@ -3,6 +3,10 @@
 It runs the exercise's known mistakes, and the mutants that mutants.py generates. A mutant
 *survives* if it passes all that a learner's answer must pass. Then either a test is missing, or the
 mutant is equivalent to the solution, and the exercise's equal.md must say why.
+
+A Checker builds and tests answers to one exercise. Its verdict is "done" if all tests pass. The
+known mistakes, `exercise.wrong`, are wrong answers written by hand. The regression suites are the
+tests that an answer must pass after the exercise's own.
 """
 import os
 import pathlib
@@ -26,9 +30,11 @@ def find(checker: Checker, core: Kits | None = None, only_known: bool = False) -
     """Returns a line for each surviving mutant that equal.md does not excuse, and for each item of
     equal.md that excuses no survivor. `core` has the kits of the regression suites; without it,
     only the exercise's suites run. `only_known` skips the generated mutants."""
+    # The solution's bodies, each on one line and without comments, as the mutants' are.
     bodies = [mutants.code_of(one.body) for one
               in checker.course.solution(checker.exercise).values()]
-    # For each item of equal.md, the bodies that it excuses: one for each occurrence of `old`.
+    # An item of equal.md says why replacing the code `old` by `new` changes nothing. For each item,
+    # the bodies that it excuses: one for each occurrence of `old`.
     reasons = {(why, old, new): {body[:at.start()] + new + body[at.end():]
                                  for body in bodies
                                  for at in re.finditer(re.escape(old), body)}
@@ -80,6 +86,7 @@ def _source_with(checker: Checker, candidates: Mutants) -> str:
     """Returns a learner's file in which each function switches on the number of the mutant."""
     text = (f'#include "{head_name(checker.exercise.file)}"\nnamespace raft {{\n'
             f'static const int chosen = std::atoi(std::getenv("{_CHOSEN}"));\n')
+    # `name` is a function's signature, and `shipped` the course's version of it.
     for name, shipped in checker.course.solution(checker.exercise).items():
         text += f"{name} {{\nswitch (chosen) {{\n"
         for number, (bodies, _) in candidates.items():

@@ -39,7 +39,7 @@ class Terminal:
     def __init__(self) -> None:
         self.is_interactive = sys.stdin.isatty() and sys.stdout.isatty()
         is_smart = os.environ.get("TERM", "dumb") != "dumb"
-        self.clears = self.is_interactive and is_smart
+        self.clears = self.is_interactive and is_smart  # Whether show() clears the screen.
         self.has_colours = (sys.stdout.isatty() and is_smart
                             and not os.environ.get("NO_COLOR"))
         self.is_ascii = "utf" not in (sys.stdout.encoding or "").lower()
@@ -89,6 +89,7 @@ class Terminal:
 
     @property
     def height(self) -> int:
+        # Without a terminal there is no limit. One line is left for the status line.
         return shutil.get_terminal_size((80, 10_000)).lines - 1
 
     def key(self, seconds: float) -> str:

@@ -32,11 +32,13 @@ std::uint64_t clock_now = 0;  // counts the events written
 std::uint64_t ticks = 0;  // since the last event
 NodeId current_node = kNoNode;  // the node that was called last
 
-// Counts the calls to the nodes, and holds the trace's file.
+// Counts the calls of any node's tick(), receive() and take_output(), and holds
+// the trace's file.
 //
 // A failed assertion ends a test early, and with it the trace. That early end
-// is not a difference between two nodes. So the trace's last line has the
-// number of calls, and the course's trace of the test stops at that number.
+// is no difference between the learner's code and the course's. So the trace's
+// last line has the number of calls, and the course's trace of the test stops
+// at that number.
 struct Calls {
   ~Calls() {
     if (file != nullptr) std::fprintf(file, "{\"calls\":%llu}\n", count);
@@ -84,7 +86,7 @@ const bool is_abort_traced = [] {
 
 // The recorder's memory of one node, with which it detects changes.
 struct TracedNode {
-  NodeEvents events = {};
+  NodeEvents events = {};  // remembers the role, commit index and so on
   // The last entry that the node had handed to the disk before it received a
   // message. A later write may replace that entry.
   std::optional<std::uint64_t> taken_index = {};
@@ -128,6 +130,7 @@ void write_log(const NodeTrace& trace, const auto& log, const auto& write) {
 }
 
 void write_output(const NodeTrace& trace, const auto& log, const auto& output) {
+  // A message in `write` is sent only after that write is durable.
   if constexpr (requires { output.messages; })
     write_sent(trace, output.messages);
   write_log(trace, log, output.write);
@@ -199,6 +202,7 @@ struct Recorder : NodeWatcher {
             .add_fields(trace_fields_of(envelope.message))
             .add_fields(log_end_of(node, envelope.message)));
     TracedNode& state = traced_nodes[current_node];
+    // The node's taken_index_ is the last entry that it has handed to the disk.
     if (!state.taken_index) state.taken_index = node.taken_index_;
   }
 

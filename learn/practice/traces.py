@@ -30,7 +30,8 @@ class Difference:
 
 
 def read(path: pathlib.Path) -> list[Event]:
-    """Returns the trace's events. The last item is {"calls": N}, unless the process was killed."""
+    """Returns the trace's events. The last item is {"calls": N}, unless the process was killed.
+    N counts the calls of a RaftNode's tick(), receive() and take_output()."""
     events: list[Event] = []
     # The file may be missing, and its last line may be incomplete.
     with contextlib.suppress(FileNotFoundError, ValueError):
@@ -60,7 +61,8 @@ def compare(checker: Checker, failed: Failed) -> Difference | None:
     trace.unlink(missing_ok=True)
     try:
         # Always link again, because the course may have changed since the last check.
-        checker.bench.link(checker.kits, failed.kit, {}, program)
+        # `bench` runs the linker, and `objects` would be the learner's.
+        checker.bench.link(checker.kits, failed.kit, objects={}, result=program)
     except BuildError:
         return None
     # An assertion has ended the learner's run early, so end the course's trace at the same call.

@@ -3,7 +3,9 @@
 The tests run one after the other, each with resource limits (limits.py). The first failure is the
 verdict. If all pass, the caller goes on with the regression suites (regression.py).
 
-The test programs are linked from kits, their precompiled objects: see kits.py.
+The test programs are linked from kits, their precompiled objects: see kits.py. `bench`, a
+Workbench, runs the compiler and the linker. A *trial* is a test of socket code against a simulated
+kernel. The module `written` finds and selects the functions in a learner's file.
 """
 import dataclasses
 import pathlib
@@ -85,6 +87,7 @@ def run_test(kit: Kit, program: pathlib.Path, test: str,
     printed, report = claims.report(_WAITS.sub("", errors))
     on_stdout = re.search(f"{filter_for} : (.*?)(?:FAILED\n|\\Z)", done.output,
                           re.DOTALL)
+    # done.reason names the limit that has ended the program, if any.
     reason = done.reason and "\n".join([done.reason, *waits[-1:]])
     return Failed(test, reason or report or printed or "it has no result",
                   program, (filter_for,), kit,
@@ -108,12 +111,15 @@ def compile_text(bench: Workbench, kits: Kits, exercise: Exercise, text: str,
     # namespace.
     included = "".join(f"#if __has_include({one})\n#include {one}\n#endif\n"
                        for one in _INCLUDED.findall(text))
+    # The "head" is a generated header: the course's file without the functions to write.
     head = f'#include "{written.head_name(exercise.file)}"\n{included}'
     copy.write_bytes(f'{head}#line 1 "{name}"\n'.encode()
                      + earlier.with_todays_names(text).encode(
                          "utf-8", "surrogateescape"))
     bench.write_head(exercise.stage, exercise.file)
     warnings = bench.compile(kits, copy, result)
+    # Only the course's ("shipped") functions stay visible to the linker, so that a learner's helper
+    # replaces nothing.
     bench.hide_helpers(result, [*map(_symbol_prefix, bench.course.shipped(
         exercise.stage, exercise.file))])
     return warnings
@@ -140,6 +146,7 @@ class Checker:
     def check(self, source: pathlib.Path) -> Verdict:
         """Builds the learner's file, and runs the exercise's own tests up to the first failure."""
         saved = Source.read(source)
+        # Blank out the functions of other exercises, which may be unfinished.
         text = written.with_functions(self.course, self.exercise, saved.text,
                                       self.exercise.functions)
         self.written = written.written_for(self.course, self.exercise, text)
@@ -161,7 +168,8 @@ class Checker:
                      if written.is_unwritten(text[one.body_start:one.body_end])]
         if written.is_at_start(self.course, self.exercise, text):
             unwritten = list(present)  # The starting code need not call not_written_yet().
-        # In a whole file, an unwritten function counts only if the failed test has called it.
+        # In an exercise for all functions of a file, an unwritten one counts only if the failed
+        # test has called it.
         is_needed = verdict.failed and (not self.exercise.is_whole_file
                                         or "not written yet" in verdict.failed.message)
         if unwritten and is_needed:

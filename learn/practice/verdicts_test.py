@@ -3,6 +3,10 @@
 
 Builds exercise 6.4 with right, wrong and dangerous functions, in the kit (see kit.bzl)
 that the argument names: verdicts_test.py stage6_election/practice_6.4.json
+
+Exercise 6.4 is the handler of RequestVote. In the learner's file, its body begins on line 6. A
+verdict's state is "done", "failed" (a test fails), "compiler" (an error), "missing" (the file lacks
+the function) or "unwritten" (its body is still the starting one, such as BLANK).
 """
 import codecs
 import dataclasses
@@ -35,7 +39,7 @@ class VerdictsTest(unittest.TestCase):
         cls.addClassCleanup(scratch.cleanup)
         cls.work = pathlib.Path(scratch.name)
         cls.kits = kits.load_kits(KITS.resolve(), EXERCISE.stage)
-        bench = kits.Workbench(COURSE, cls.work)
+        bench = kits.Workbench(COURSE, cls.work)  # runs the compiler and the linker
         bench.precompile(cls.kits, EXERCISE.file)
         cls.checker = verdicts.Checker(COURSE, EXERCISE, cls.kits, bench)
 
@@ -53,7 +57,8 @@ class VerdictsTest(unittest.TestCase):
         difference = verdict.failed and traces.compare(self.checker, verdict.failed)
         mine = Mine(self.work / "mine", COURSE)
         pages = Pages(COURSE, mine, Progress(mine), Terminal(), self.work, [EXERCISE])
-        return " ".join(" ".join(pages.verdict(EXERCISE, verdict, difference, False)).split())
+        lines = pages.verdict(EXERCISE, verdict, difference, is_short=False)
+        return " ".join(" ".join(lines).split())
 
     def test_a_failure_tells_its_story_and_then_what_the_test_has_found(self):
         self.assertRegex(self.page(VOTES_TWICE), "^\u2717 Nodes 3 and 2 are candidates .* "
@@ -70,6 +75,7 @@ class VerdictsTest(unittest.TestCase):
         self.assertNotIn("needs a return", self.page("  int x = ;\n" + lacks_return))
 
     def test_a_deletion_is_drawn(self):
+        # The body deletes log entry 2, and resets the node's indexes to match.
         self.assertRegex(self.page(
             "  if (log_.last_index() == 2) log_.truncate_from(2);\n"
             "  taken_index_ = durable_index_ = 1;\n" + VOTES_TWICE), "\u2717 . deletes its old 2")
@@ -84,6 +90,7 @@ class VerdictsTest(unittest.TestCase):
         self.assertEqual("", RegressionSuites(self.checker).check(nothing).message)
 
     def test_what_verify_calls_done_is_done_in_the_learners_progress(self):
+        """`./practice verify` checks exercises without interaction."""
         mine = Mine(self.work / "mine", COURSE)
         mine.prepare()
         bazel = types.SimpleNamespace(build=lambda _, name: (
@@ -106,6 +113,7 @@ class VerdictsTest(unittest.TestCase):
         self.assertEqual(("missing", SIGNATURE), (verdict.state, verdict.message))
 
     def test_each_part_of_the_function_has_a_test(self):
+        """A surviving mutant is a small wrong change of the solution that passes all tests."""
         self.assertEqual([], surviving_mutants.find(self.checker))
 
     def test_what_is_not_written_is_not_wrong(self):
@@ -147,6 +155,7 @@ class VerdictsTest(unittest.TestCase):
         verdict = self.check("  log_.term_at(99);\n" + RIGHT)
         self.assertIn("CHECK failed", claims.message(verdict.failed.message))
         self.assertFalse(claims.is_wrong_answer(verdict.failed.message))
+        # `fault` is the learner's line that has crashed. The event "end" is the process's death.
         self.assertTrue(verdict.failed.fault.endswith("his name.cc:6"), verdict.failed.fault)
         self.assertEqual("end", traces.read(self.checker.trace)[-1]["event"])
 
@@ -180,13 +189,13 @@ class VerdictsTest(unittest.TestCase):
         old.parent.mkdir(exist_ok=True)
         old.write_text("#!/bin/true\n")
         difference = traces.compare(self.checker, verdict.failed)
-        lines = drawing.draw(difference, 100)
+        lines = drawing.draw(difference, width=100)
         mine = next(line for line in lines if line.startswith("\u2717"))
         self.assertIn("vote for S2", mine)
         self.assertIn("vote refused", lines[-1])
         self.assertTrue(timeline_page.make(
             COURSE.root, self.work, EXERCISE, difference).exists())
-        narrow = drawing.draw(difference, 40)
+        narrow = drawing.draw(difference, width=40)
         self.assertIn("    S1 \u25b6 S2  vote refused, term 4", narrow)
 
     def test_a_helper_replaces_no_function_of_the_same_name(self):
@@ -222,7 +231,8 @@ class VerdictsTest(unittest.TestCase):
                 self.assertRegex(verdict.failed.message, pattern)
 
     def test_the_question_has_one_right_answer(self):
-        question = questions.ask(self.checker, 0)
+        # After a solution, the learner sees a wrong `change` of it, and picks its symptom.
+        question = questions.ask(self.checker, turn=0)
         self.assertEqual(3, len(question.symptoms))
         self.assertEqual(EXERCISE.symptom, question.symptoms[question.right - 1])
         self.assertNotIn("//", "".join(question.change))
@@ -230,5 +240,6 @@ class VerdictsTest(unittest.TestCase):
 
 
 if __name__ == "__main__":
+    # Takes the kit's path from the arguments. A build with a sanitizer is skipped, for this reason.
     KITS = given_kits.take("the limits leave no room for a sanitizer's memory")
     unittest.main()

@@ -1,4 +1,9 @@
-"""./practice verify: checks many exercises and prints a table, for teachers and for CI."""
+"""./practice verify: checks many exercises and prints a table, for teachers and for CI.
+
+`mine` is the learner's directory. Bazel builds the kits, and a Workbench (`bench`) compiles the
+learner's code and links it with them. An exercise is done if it passes its own tests (Checker), and
+then the other tests of the Raft core and the simulator (RegressionSuites).
+"""
 import argparse
 import dataclasses
 import pathlib
@@ -52,13 +57,15 @@ def verify(course: Course, mine: Mine, arguments: list[str],
         print(f"{exercise.id:5} {_STATE_LABELS[verdict.state]:17} {exercise.title}"
               + (f": {reason}" if reason else ""), flush=True)
         if table and verdict.state == "done":
-            table.add(exercise.stage, f"{exercise.id} {exercise.title}", "")
+            table.add(exercise.stage, f"{exercise.id} {exercise.title}", report="")
         elif table:
             details = verdict.failed.message if verdict.failed else verdict.message
+            # plain() removes control characters, which XML forbids.
             table.add(exercise.stage, f"{exercise.id} {exercise.title}", limits.plain(details),
                       f"{_STATE_LABELS[verdict.state]}{': ' if reason else ''}{reason}")
     if table:
         table.write()
+    # blame() returns a warning if the course's own files have been edited, which may be the cause.
     if done < len(chosen) and (blame := course.blame(*{one.stage for one in chosen})):
         print(blame, file=sys.stderr)
     print(f"{done} of {len(chosen)} done")
@@ -73,18 +80,20 @@ def _verdict(course: Course, mine: Mine, exercise: Exercise, bazel: Bazel,
     try:
         text = Source.read(file).text if file.exists() else ""
         present = find_in(text, exercise)
+        # An unfinished function is there, but unbalanced brackets hide it from find_in().
         if not all(name in present or functions.is_unfinished(text, name)
                    for name in exercise.functions):
             return Verdict("missing")
         checker = Checker(course, exercise,
                           bazel.build(exercise.stage, exercise.id), bench)
-        with bench.alone():
+        with bench.alone():  # a lock against a second ./practice
             verdict = checker.check(file)
         if verdict.state == "done":
             core = bazel.build(exercise.stage, "core")
             with bench.alone():
                 verdict = dataclasses.replace(RegressionSuites(checker).check(core),
                                               unjudged=verdict.unjudged)
+        # `written` is the learner's code that was checked.
         if verdict.state == "done":
             Progress(mine).mark_done(exercise, checker.written)
         elif verdict.state == "failed":
@@ -97,10 +106,12 @@ def _verdict(course: Course, mine: Mine, exercise: Exercise, bazel: Bazel,
 def _reason(exercise: Exercise, verdict: Verdict) -> str:
     """Returns a one-line explanation of the verdict for the table, or ""."""
     if verdict.state == "failed" and verdict.failed:
+        # Only a test of socket code has such a report. Its last line explains the failure.
         report = claims.broken_rule(verdict.failed.message)
         claim = exercise.claim(verdict.failed.test)
         return report[-1] if report else f"a test fails, which expects this: {claim}"
     if verdict.state in ("compiler", "broken"):
         return re.sub(".*error: ", "", claims.errors(verdict.message)[0],
                       flags=re.IGNORECASE)
+    # `unjudged` has the tests that the simulated kernel could not judge, each with the reason.
     return next((f"on real sockets only. {why}" for why in verdict.unjudged.values()), "")

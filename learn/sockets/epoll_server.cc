@@ -32,6 +32,7 @@ int main(int argc, char** argv) {
   watch(epoll, listening);
   while (true) {
     epoll_event ready = {};
+    // Waits for 1 event, without a timeout (-1).
     if (epoll_wait(epoll, &ready, 1, -1) != 1) continue;  // a signal
     if (ready.data.fd == listening) {
       watch(epoll, accept(listening, nullptr, nullptr));

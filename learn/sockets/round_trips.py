@@ -5,7 +5,7 @@ import statistics
 import time
 
 ROUND_TRIPS = 21
-SLOW_SECONDS = 0.03
+SLOW_SECONDS = 0.03  # A round trip on one machine normally takes less than a millisecond.
 
 
 def typical_seconds(port: int, size: int) -> float:

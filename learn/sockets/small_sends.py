@@ -20,6 +20,7 @@ def main() -> None:
             sender.send(b"!")
         receiver.recv(SENDS, socket.MSG_WAITALL)  # Now all packets have arrived.
         packets = packets_with_data(sender)
+    # The names are the options of the detour's question.
     names_by_limit = {1: "just one", 99: "under 100", SENDS - 1: "hundreds", SENDS: "a thousand"}
     name = next(name for limit, name in names_by_limit.items() if packets <= limit)
     print(f"{name} ({packets} packets)")

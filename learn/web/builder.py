@@ -18,6 +18,8 @@ from concurrent.futures import Future, ThreadPoolExecutor
 from typing import NamedTuple
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
+# The globals of stages.bzl. what_has(stage) says which features a stage has, defines_of(stage)
+# lists its C++ macros, and LOG_STAGES are the stages with a replicated log.
 COURSE = runpy.run_path(str(ROOT / "tools/stages.bzl"))
 STAGES: list[str] = COURSE["STAGES"]
 _MUTANTS = runpy.run_path(str(ROOT / "tests/sim/mutants.py"))
@@ -80,7 +82,7 @@ def digest(root: pathlib.Path, paths: Iterable[pathlib.Path]) -> str:
 
 def _sources_in(root: pathlib.Path) -> dict[str, str]:
     """Returns the hash of each C++ file below `root`, by the path that it has or replaces in the
-    course."""
+    course. It skips mine/, the learner's folder."""
     return {str(ROOT / path.relative_to(root)): digest(root, [path]) for pattern in ("*.cc", "*.h")
             for path in root.rglob(pattern) if not path.is_relative_to(root / "mine")}
 
@@ -113,7 +115,8 @@ class Builder:
     def cached(self, name: str, recipe: list[str], make: Callable[[pathlib.Path], object],
                overlay: pathlib.Path | None = None) -> pathlib.Path:
         """Returns the path of the result `name` in the cache. If it is missing or out of date,
-        first calls `make` to write it. `recipe` lists all its inputs other than the C++ files."""
+        first calls `make` to write it. `recipe` lists all its inputs other than the C++ files.
+        The C++ files in the directory `overlay` take the place of the course's."""
         sources = self._sources | (_sources_in(overlay) if overlay else {})
         path = self._cache / name
         path.parent.mkdir(parents=True, exist_ok=True)

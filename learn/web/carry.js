@@ -3,10 +3,11 @@
 //
 // The part after the link's "#" is a JSON object, compressed by packed.js, with these fields:
 //   next     the step of the course at which to continue
-//   levels   the state of each level
-//   wins     the saved win of each level
+//   levels   each level's last game, and as `best` the fewest moves of a win
+//   wins     the moves of each level's last win
 //   steps    "passed" or "skipped" for each step: see path.js
-//   written  the code that the visitor has written for each exercise or hunt
+//   written  the code that the visitor has written for each exercise or hunt: the present `text`,
+//            whether it `isDone`, and the text that has `passed`; but not its `former` versions
 import {pack, unpack} from "./packed.js";
 import {pass, store, stored} from "./path.js";
 
@@ -71,6 +72,7 @@ export function bring({levels, wins, steps, written}) {
   for (const [id, win] of Object.entries(wins)) {
     if (stored(`win ${id}`) === null) store(`win ${id}`, JSON.stringify(win));
   }
+  // pass() records a step, and never turns a passed one into a skipped one.
   for (const [step, how] of Object.entries(steps)) pass(step, how === "passed" ? how : "skipped");
   const areStored = Object.entries(written).map(([id, work]) => {
     const local = parsed(`write ${id}`), text = asText(work?.text) ?? local.text;

@@ -9,9 +9,10 @@
 
 namespace raft {
 
-// Runs the server until it is idle. Calls `on_iteration` with the
-// SimServer::Done of each iteration, which includes the messages that had to
-// wait for the disk. If `is_disk_held`, the disk finishes no write of the log.
+// Runs the server's event loop until it is idle. Calls `on_iteration` with the
+// output of each iteration, a SimServer::Done: its answers to clients and its
+// messages (Letters), including those that had to wait for the disk. If
+// `is_disk_held`, the disk finishes no write of the log.
 inline void run_until_idle(SimServer& server,
                            bool is_disk_held,
                            const auto& on_iteration) {
@@ -20,6 +21,8 @@ inline void run_until_idle(SimServer& server,
     SimServer::Done done = server.iterate();
     is_idle = done.is_idle;
     if (server.is_writing() && !is_disk_held) {
+      // A write has three parts: it reaches the disk, the messages that have
+      // waited for it leave, and the server learns that it has ended.
       server.store_write();
       for (Letter& letter : server.send_write()) {
         done.messages.push_back(std::move(letter));

@@ -14,6 +14,7 @@ def dress(file: pathlib.Path, is_on_site: bool = True) -> None:
 
     If the page is served without the site (not `is_on_site`), it gets no links to the site, and its
     own folder must have the style sheet."""
+    # The relative URL of the folder with the style sheet and the icon. On the site, that is live/.
     shared = "" if file.with_name("look.css").exists() else "../live/"
     home = ' href="../"' if is_on_site else ""
     to_map = f'<a class="button" href="../{MAP}">Map</a>' if is_on_site else ""

@@ -28,6 +28,8 @@
 
 namespace std {
 
+// With one thread, nobody could release a mutex that is held. So a second
+// lock() would wait forever, and fails a CHECK instead.
 struct mutex {
   bool is_held = false;
   void lock() {

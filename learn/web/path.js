@@ -39,20 +39,19 @@ export function pass(step, how = "passed") {
 }
 
 /**
- * After the short introductory path ("one evening"), a visitor chooses a way: "whole" for the whole
- * course, or "more" for only its further steps about Raft.
+ * After the short path ("An evening"), a visitor chooses a way: "whole" for the whole course, or
+ * "more" for only its further steps about Raft.
  */
 export const chooseWay = (way) => store("way", way);
 export const wantsMoreRaft = () => stored("way") === "more";
 
 /**
- * Returns the link data for the visitor's way. `next` comes from next_of() in learn/path/site.py.
+ * Returns the link for the visitor's way. `next`, of next_of() in learn/path/site.py, leads `from`
+ * a step's id to the following step.
  */
 export const onWay = (next) => wantsMoreRaft() && next.more || next;
 
-/**
- * Returns a step's counter, such as "More Raft: 3 of 12". The way "more" counts only its own steps.
- */
+/** Returns a step's counter on the visitor's way, such as "More Raft: 3 of 12". */
 export const placeOf = ({place, next}) => onWay(next).place ?? place;
 
 /** Returns a "Next" link for a result of next_of(). A click calls pass() with `how`. */

@@ -20,7 +20,7 @@ export function copyOnClick(button, textOf) {
 
 /**
  * Returns a message that challenges a friend to win a level in `moves` moves. `feat` is the level's
- * phrase for a win, and `levels` is the URL of the levels' page.
+ * phrase for a win, such as "elected two leaders", and `levels` is the URL of the levels' page.
  */
 export const challengeOf = ({id, feat}, moves, levels) =>
   `I ${feat} in ${moves} moves. Can you? ${new URL(`?beat=${id}:${moves}#${id}`, levels)}`;

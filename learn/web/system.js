@@ -1,5 +1,5 @@
-// The WASI imports (system calls) for C++ that runs as WebAssembly in a page. Only fd_write is
-// implemented, so the code can print. All other calls fail.
+// The WASI imports (system calls) for C++ that runs as WebAssembly. Only fd_write works, so that
+// it can print. Each `true` below means little-endian.
 const BAD_FILE = 8;  // WASI's errno EBADF
 const IOVEC_BYTES = 8;  // a 32-bit address, followed by a 32-bit size
 

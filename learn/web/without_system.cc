@@ -25,6 +25,7 @@ std::uint32_t crc32(std::string_view data) {
   }
   return ~crc;
 }
+// Reads a file that may be damaged. A page has no files.
 std::string readable_part_of(const std::string&) {
   return "";
 }

@@ -52,6 +52,7 @@ Downloads::Downloads(const Server& server)
   worker_.start();
 }
 
+// when_there_is_room() makes a task wait for the memory that all clients share.
 void Downloads::send(const SnapshotPart& part, const Respond& respond) {
   worker_.post(
       when_there_is_room(respond, [=, this] { respond(snapshot_part(part)); }));
@@ -84,11 +85,11 @@ HttpResponse Downloads::snapshot_part(SnapshotPart part) {
                   {"Raft-Snapshot-Index", std::to_string(part.index)},
                   {"Raft-Snapshot-Bytes", std::to_string(size)}},
       .body = part_at(*file, part.offset)};
-  if (part.has_rest) {
+  if (part.has_rest) {  // the whole file, streamed part by part in one response
     response.rest_bytes = size - response.body.size();
-    response.read_rest = [this, file, size](std::uint64_t bytes,
+    response.read_rest = [this, file, size](std::uint64_t bytes_left,
                                             const HttpResponse::Take& take) {
-      const std::uint64_t offset = size - bytes;
+      const std::uint64_t offset = size - bytes_left;
       part_worker_.post(
           when_there_is_room([=] { take(part_at(*file, offset)); }));
     };
@@ -122,9 +123,8 @@ std::shared_ptr<std::ifstream> Downloads::open_snapshot(
   const std::shared_ptr<std::ifstream> file = download.file;
   // Close the oldest snapshot's file, but never the one just requested.
   if (downloads_.size() > kDownloadsMax) {
-    const bool is_oldest = downloads_.begin()->first == index;
-    downloads_.erase(is_oldest ? std::next(downloads_.begin())
-                               : downloads_.begin());
+    const auto oldest = downloads_.begin();
+    downloads_.erase(oldest->first == index ? std::next(oldest) : oldest);
   }
   return file;
 }

@@ -1,4 +1,4 @@
-#include "cli_snapshot.h"
+#include "cli_snapshot.h"  // the client program's command `snapshot`
 
 #include <string>
 
@@ -9,10 +9,10 @@ namespace raft {
 
 Reply run_snapshot_command(Client& client, const ClientOptions& options) {
   const auto save = [&](const std::string& file) {
-    return client.snapshot(file, options.stale);
+    return client.snapshot(file, options.stale);  // stale: needs no quorum
   };
   const auto read = [](const std::string& file) -> Result<BackupOrigin> {
-    const auto backup = read_backup(file, /*is_whole=*/false);
+    const auto backup = read_backup(file, /*is_whole=*/false);  // its start
     if (!backup) return tl::make_unexpected(backup.error());
     return BackupOrigin{
         backup->cluster_id, backup->last.term, backup->last.index};

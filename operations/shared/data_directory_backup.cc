@@ -13,11 +13,11 @@ Result<StoredSnapshot> read_backup(const std::string& file, bool is_whole) {
     return data;
   };
   RecordReader reader(read);
+  // Reads up to the file's last record, or the one that names the last entry.
   auto backup =
       decode(reader, file, is_whole ? RecordType::kEnd : RecordType::kBase);
-  while (backup && is_whole && !read(64 * 1024).empty()) {
-    // Read to the end of the file, to get its size and checksum.
-  }
+  // Read to the end of the file, to get its size and checksum.
+  while (backup && is_whole && !read(64 * 1024).empty()) continue;
   if (!in.error().empty()) return failure("cannot read " + in.error());
   // A shell's ">>" may have appended a newer backup to an older one.
   if (backup && is_whole && bytes > reader.offset()) {

@@ -9,8 +9,8 @@
 namespace raft {
 
 // Reads a backup. Fails, naming file and offset, when it is damaged or can't be
-// read. Without `is_whole`, it reads only the beginning, which names the last
-// entry. Any thread may call.
+// read. Without `is_whole`, it reads only the beginning, which has the index
+// and term of the last log entry that the backup covers. Any thread may call.
 Result<StoredSnapshot> read_backup(const std::string& file,
                                    bool is_whole = true);
 

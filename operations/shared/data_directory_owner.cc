@@ -10,15 +10,15 @@
 namespace raft {
 
 bool is_built_in(const std::string& cluster_id) {
-  return cluster_id == kBuiltInClusterId;
+  return cluster_id == kBuiltInClusterId;  // the id without --cluster FILE
 }
 
-bool is_restored_built_in(const std::string& cluster_id) {
+bool is_restored_built_in(const std::string& cluster_id) {  // from a backup
   return cluster_id.starts_with(std::string(kBuiltInClusterId) + "-");
 }
 
 std::string cluster_id_in(std::string_view identity) {
-  constexpr std::string_view kOfCluster = " of cluster ";
+  constexpr std::string_view kOfCluster = " of cluster ";  // after "node N"
   return std::string(
       identity.substr(identity.find(kOfCluster) + kOfCluster.size()));
 }
@@ -37,10 +37,10 @@ std::string stored_cluster_id(Directory& directory) {
 LogOwner owner_in(Directory& directory,
                   const ServerOptions& options,
                   NodeId id) {
-  LogOwner owner = owner_of(options, id);
+  LogOwner owner = owner_of(options, id);  // as the options name it
   std::string stored_id = stored_cluster_id(directory);
   if (is_built_in(owner.cluster_id) && is_restored_built_in(stored_id)) {
-    owner.cluster_id = std::move(stored_id);
+    owner.cluster_id = std::move(stored_id);  // no option names this id
   }
   return owner;
 }

@@ -18,7 +18,7 @@ namespace raft {
 bool is_built_in(const std::string& cluster_id);
 bool is_restored_built_in(const std::string& cluster_id);
 
-// Extracts the cluster id from a log file's identity text (see identity_of()).
+// Extracts ID from "node 1 of cluster ID", the text in a log file's header.
 std::string cluster_id_in(std::string_view identity);
 
 // The id of the cluster whose log is in `directory`; empty without a log.

@@ -34,7 +34,7 @@ class Salvage {
   explicit Salvage(std::string directory) : directory_(std::move(directory)) {
     std::error_code error;  // on an error, no files are found
     for (const std::string& name : files_in(directory_, error)) {
-      if (number_of(name) != 0) read_log(name);
+      if (number_of(name) != 0) read_log(name);  // only a log file has a number
     }
     read_snapshot();
   }
@@ -115,7 +115,7 @@ void Salvage::read_snapshot() {
   });
 }
 
-// Reads the snapshot file `name`. Its keys are laid over those of `older`.
+// Reads the snapshot `name`, whose file number is 0, over the keys of `older`.
 SnapshotFound Salvage::read_over(const std::string& name,
                                  KvSnapshot older) const {
   SnapshotFound found;
@@ -130,7 +130,7 @@ SnapshotFound Salvage::read_over(const std::string& name,
 }
 
 // Returns the best substitute for the damaged snapshot `name`. A crash may have
-// program an intact snapshot that the log continues. Failing that, an older
+// left an intact snapshot that the log continues. Failing that, an older
 // snapshot supplies earlier values of the missing keys.
 SnapshotFound Salvage::instead_of(const std::string& name,
                                   const std::vector<std::string>& names) const {
@@ -142,7 +142,7 @@ SnapshotFound Salvage::instead_of(const std::string& name,
     if (has_log_after(found.stored.last)) return found;
     if (!older && *other < name) older = std::move(found.stored.snapshot);
   }
-  if (has_log_after({})) return {.is_whole = true};
+  if (has_log_after({})) return {.is_whole = true};  // the log has everything
   if (older) {
     log_warning("an older snapshot fills the gaps of " + name +
                 ", so keys that were deleted in between are back");
@@ -150,9 +150,9 @@ SnapshotFound Salvage::instead_of(const std::string& name,
   return read_over(name, older ? std::move(*older) : KvSnapshot());
 }
 
-// Whether a later leader has replaced entries of the snapshot ending at `last`,
-// which --stale takes of uncommitted entries. Terms never decrease in a log, so
-// a later term at or before that index proves it.
+// Whether a later leader has replaced entries of the snapshot ending at `last`:
+// the command `snapshot --stale` also includes uncommitted entries. Terms never
+// decrease in a log, so a later term at or before that index proves it.
 bool Salvage::is_overruled(EntryId last) const {
   const auto overrules = [&](Index index, Term term) {
     return index <= last.index && term > last.term;
@@ -203,7 +203,7 @@ Result<StoredSnapshot> Salvage::result() {
     if (!command) store.skip(index);
     if (is_command && !command) note_missing("a write by a newer program");
 #if RAFT_HAS_MEMBERS
-    if (program && program->index == index) {
+    if (program && program->index == index) {  // an old release's state file
       store.restore(program->put_into(store));
     }
 #endif
@@ -239,7 +239,7 @@ Result<StoredSnapshot> salvage(const std::string& directory) {
   if (is_in_use(directory)) {
     return failure("a node uses " + directory + ". Stop it first");
   }
-  warn_of_lost_end(directory);
+  warn_of_lost_end(directory);  // if the last log file is missing or too short
   return Salvage(directory).result();
 }
 

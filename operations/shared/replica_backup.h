@@ -1,4 +1,4 @@
-// Takes a backup with --stale: of a node that can't reach a majority.
+// For the client's `snapshot --stale`: backs up a node that has no majority.
 #pragma once
 
 #include "raft/raft_node.h"
@@ -6,7 +6,7 @@
 
 namespace raft {
 
-// Returns the state that `applied` would have after the node's whole log.
+// Returns the store's state after the node's whole log, committed or not.
 // REQUIRES: `applied` has the effect of the entries that the node has applied.
 KvSnapshot snapshot_of_log(KvStore& applied, const RaftNode& node);
 

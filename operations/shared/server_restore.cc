@@ -28,7 +28,6 @@ namespace raft {
 namespace {
 
 #if RAFT_HAS_MEMBERS
-
 // A restored cluster skips this many indexes after its backup's last entry.
 // Clients use indexes as fencing tokens, so new indexes must be greater than
 // any that the old cluster has handed out.
@@ -48,13 +47,15 @@ void check_program_state(const ServerOptions& options,
 void skip_indexes(StoredSnapshot& backup) {
   backup.last.index += kIndexGap;
   backup.snapshot.last_applied = backup.last.index;
-  // Older versions skip no indexes, so their logs must get a different Origin.
+  // The checksum becomes the log's Origin, and logs of different Origins can't
+  // mix. Older versions skip no indexes, so theirs must be a different one.
   backup.checksum = ~backup.checksum;
 }
 
 // Makes the final changes to a backup, after all checks have passed.
 void revise(const ServerOptions& options, StoredSnapshot& backup) {
-  // Nodes whose programs' states differ get different Origins: they can't mix.
+  // revise_backup() may change the state of a user's program, others_commands.
+  // Nodes on which it has rejected different commands get different Origins.
   backup.checksum ^= revise_backup(options, backup.snapshot.others_commands);
   // If the old cluster still runs, somebody is only testing the backup. Then
   // the new cluster must not claim to be the old one's successor.
@@ -66,14 +67,11 @@ void revise(const ServerOptions& options, StoredSnapshot& backup) {
     former.clear();
   }
 }
-
 #else
-
 // A stage without leases and without a user's program needs none of these.
 void check_program_state(const ServerOptions&, const StoredSnapshot&) {}
 void skip_indexes(StoredSnapshot&) {}
 void revise(const ServerOptions&, StoredSnapshot&) {}
-
 #endif
 
 // Reads the backup that `options` name: a file, or a node's data directory.
@@ -86,7 +84,7 @@ Result<StoredSnapshot> read_restored(const ServerOptions& options) {
 
 // Reads the backup, and gives its cluster the new id.
 StoredSnapshot backup_for(const ServerOptions& options) {
-  refuse_beyond_memory(options.restore_file);
+  refuse_beyond_memory(options.restore_file);  // exits if it would not fit
   auto backup = read_restored(options);
   if (!backup) {
     std::error_code error;
@@ -101,7 +99,7 @@ StoredSnapshot backup_for(const ServerOptions& options) {
     cluster_id += "-" + std::to_string(backup->checksum);
   }
   std::vector<std::string>& former = backup->snapshot.former_clusters;
-  former.push_back(backup->cluster_id);
+  former.push_back(backup->cluster_id);  // the predecessors, oldest first
   if (std::ranges::count(former, cluster_id) > 0) {
     refuse("cannot restore: the backup is that of cluster " + cluster_id +
            ", and a restored cluster needs another id, or nodes of the old one "
@@ -116,7 +114,7 @@ StoredSnapshot backup_for(const ServerOptions& options) {
 // Whether `directory` has a log file with a complete header.
 bool has_log(Directory& directory) {
   return std::ranges::any_of(directory.list(), [&](const std::string& name) {
-    const std::uint64_t number = number_of(name);
+    const std::uint64_t number = number_of(name);  // 0 unless it is a log file
     return number != 0 && !read_header(directory, number).is_unfinished;
   });
 }
@@ -147,6 +145,7 @@ void check_empty(Directory& directory, EntryId last) {
 void restore(const ServerOptions& options) {
   const NodeId id = *options.id;
   const std::string path = path_of(options, id);
+  // restore_stays: the option is in the config file, so every start has it.
   if (options.restore_stays && has_log_in(path)) {
     return log_information("restoring nothing: " + path +
                            " has data, and the cluster continues with it");
@@ -162,7 +161,7 @@ void restore(const ServerOptions& options) {
   check_empty(*directory, backup.last);
   revise(options, backup);
   for (const std::string& name : directory->list()) directory->remove(name);
-  LogOwner owner = owner_of(options, id);
+  LogOwner owner = owner_of(options, id);  // the ids, and the first members
   owner.cluster_id = backup.cluster_id;
 #if RAFT_HAS_MEMBERS
   const auto bytes = write_snapshot(
@@ -172,6 +171,7 @@ void restore(const ServerOptions& options) {
       write_snapshot(*directory, owner, backup.last, backup.snapshot);
 #endif
   if (!bytes) fatal("cannot restore: " + bytes.error().message);
+  // Founds the log: creates an empty one that continues after the snapshot.
   Storage::found(std::move(directory), owner, backup.last, backup.checksum);
   log_information("restored " + std::to_string(backup.snapshot.values.size()) +
                   " keys, up to entry " + std::to_string(backup.last.index) +

@@ -9,12 +9,12 @@
 
 namespace raft {
 
-// As open_storage(), but first restores the backup if `options` name one. Also
-// ends the process if the disk is the wrong one, or if the directory is not
-// empty and a backup is to be restored.
+// Opens the node's log, after restoring the backup if `options` name one. Ends
+// the process if the disk is another machine's or has lost data, or if the
+// directory is not empty and a backup is to be restored.
 std::unique_ptr<Storage> open_for_operators(const ServerOptions& options);
 
-// As check_data_directories(), but also checks the backup.
+// Checks the backup, and each local node's directory, before any node starts.
 void check_for_operators(const ServerOptions& options);
 
 }  // namespace raft

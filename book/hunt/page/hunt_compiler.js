@@ -1,11 +1,17 @@
 // Compiles a learner's tests once, links them with each core of a hunt, and has them judged. A core
 // is a variant of the code under test: the course's, another correct one, or one with a bug.
 // `tools` is the module @yowasp/clang, and part(name) loads a file of the site's folder write/.
+//
+// A hunt has the name of the tests' `file`, the folder `kit` with its prebuilt objects, the names
+// of the other correct cores as `right`, and `bugs`, each with the name of its faulty core.
 import {BuildError, COUNTED, compileOn, headersOf, linkWith} from "./compiler.js";
 import {Judge} from "./hunt_judge.js";
 import {Program} from "./hunt_program.js";
 import {withLongOfLinux} from "./linux.js";
 
+// Returns the object file of the tests in `text`. The COUNTED flags count branches, to end an
+// endless loop. withLongOfLinux() makes `long` 64 bits wide. The folder stand_ins/ replaces
+// CppUnit's headers.
 async function compile(tools, part, {kit, file}, text) {
   const files = {...await headersOf(part), ...await headersOf(part, kit, "hunt.pch"),
     [file]: withLongOfLinux(text)};
@@ -14,7 +20,8 @@ async function compile(tools, part, {kit, file}, text) {
 }
 
 async function link(tools, part, {kit}, tests, core) {
-  // runner.o must come first: see checked.cc.
+  // runner.o must come first, so that the linker prefers its bounds-checked instances of
+  // std::vector and std::optional to those of the tests: see checked.cc.
   const objects = {"runner.o": await part(`${kit}/runner.o`), "tests.o": tests};
   for (const name of [...core === "course" ? [] : [`${core}.o`], "course.a"]) {
     objects[name] = await part(`${kit}/${name}`);
@@ -46,7 +53,10 @@ async function linesOf({runLLVM}, program, file, calls) {
   return [...new Set(Array.from(said.matchAll(new RegExp(`${file}:([1-9]\\d*)`, "g")), ([, line]) => Number(line)))];
 }
 
-/** Returns the verdict of hunt_judge.js on the tests in `text`, with any compiler `errors`. */
+/**
+ * Returns the verdict of hunt_judge.js on the tests in `text`, with any compiler `errors`. `words`
+ * has the templates of the verdict's sentences.
+ */
 export async function judgeTests(tools, part, hunt, words, text) {
   const judge = new Judge(hunt, words), programs = {};
   try {

@@ -1,11 +1,15 @@
 // Judges the tests that a learner has written for a hunt: they must pass on each correct core (a
 // variant of the code under test), and find the bug of each faulty core. A trial is the result of
-// one test on one core: see hunt_program.js.
+// one test on one core: see hunt_program.js. It has the `test`, its `title`, its output as `said`,
+// and `hasPassed`. After a failure, `lines` has the learner's line numbers on the call stack, and
+// `isAssertion` says whether an assertion in the learner's file has failed.
 //
 // This file follows learn/hunts/judge.py step by step, and uses its sentences. agreement_test.py
 // checks that both give the same verdicts.
 
-// Limits on the output that a verdict quotes. LINE_MAX is in characters.
+// Limits on the output that a verdict quotes. The first objection may quote STEP_LINES_MAX lines,
+// to show the steps that led to a failure; later ones are cut to LINES_MIN. CALLS_MAX is in stack
+// frames, and LINE_MAX in characters.
 const LINES_MAX = 24, LINES_MIN = 3, STEP_LINES_MAX = 100, CALLS_MAX = 3, LINE_MAX = 300;
 const LONG_NUMBER = /\b(?:\d[\d']{8,}|0[xX][\da-fA-F']{7,})/g;
 
@@ -47,6 +51,7 @@ export class Judge {
 
   /** Runs the tests, and returns the verdict. `programs` has a Program for each core's name. */
   async onTests(programs) {
+    // `course` is the course's own core. tests() only lists the tests.
     const {bugs} = this.hunt, {tests, failure} = await programs.course.tests();
     if (failure) return this.refusal("ends_early", fieldsOf(failure));
     const {valid, objections} = await this.validate(programs, tests);
@@ -56,6 +61,7 @@ export class Judge {
     const trialsByBug = all.map((trials) => trials.filter(counts));
     const bugParts = bugs.map((bug, i) => this.bugResult(bug, i + 1, trialsByBug[i]));
     const failing = testsOf(trialsByBug.flat().filter(({hasPassed}) => !hasPassed));
+    // An idle test is valid, but finds no bug.
     const idle = valid.filter(counts).filter(({test}) => !failing.includes(test));
     const count = bugParts.filter(({kind}) => kind === "found").length;
     const isDone = count === bugs.length && !objections.length;
@@ -89,6 +95,9 @@ export class Judge {
     const first = await programs.course.run(tests), {right, settles} = this.hunt;
     let valid = first.filter(({hasPassed}) => hasPassed);
     const objections = first.filter(({hasPassed}) => !hasPassed).map((one) => this.whyInvalid(one));
+    // `right` maps each other correct core to a phrase on how it differs from the course's.
+    // `settles` says that the tests call Cluster::settle(). They must then also pass in the mode
+    // "announce", in which a leader announces a commit at once.
     const others = Object.entries(right).map(([core, difference]) => [core, difference, "run"]);
     if (settles) others.push(["course", this.say("announcing"), "announce"]);
     for (const [core, difference, mode] of others) {

@@ -3,6 +3,7 @@
 import {instanceOf} from "./instance.js";
 
 // The same limits as in ./practice. PRINTED_MAX is in characters, and CALLS_MAX in stack frames.
+// LYING_RUNS is how often a test runs in the mode "lie": see Program.run().
 const TIME_MAX_MS = 3000, PRINTED_MAX = 4 << 20, LYING_RUNS = 50, CALLS_MAX = 64;
 // After a longer pause, the test was probably not running: its tab was frozen.
 const PAUSE_MAX_MS = 250;
@@ -12,7 +13,7 @@ Error.stackTraceLimit = CALLS_MAX;
 /** Ends a test. Its message is the last line of the test's output. */
 class TestEnd extends Error {}
 
-/** Returns an End without a stack, for the failures for which ./practice names no line. */
+/** Returns a TestEnd without a stack, for the failures for which ./practice names no line. */
 const endWithoutStack = (message) => Object.assign(new TestEnd(message), {stack: ""});
 
 // Returns Linux's name for the signal that corresponds to a WebAssembly trap. The trap
@@ -37,6 +38,7 @@ function attempt(module, act) {
       if (spent > TIME_MAX_MS) throw new TestEnd("CPU time limit exceeded");
     },
   };
+  // `host` has the exports of runner.cc. The last argument gets what the program prints.
   const host = instanceOf(module, page, (text) => {
     said += text;
     if (said.length <= PRINTED_MAX) return;
@@ -69,12 +71,17 @@ export class Program {
   async tests() {
     const outcome = attempt(this.module, (host) => host.print_names());
     if (!outcome.hasPassed) return {failure: await this.trial({}, {...outcome, calls: []})};
+    // Each line ends with a test's C++ type, as in "[T = raft::hunt::my_test]".
     const tests = Array.from(outcome.said.matchAll(/^hunt: .*T = (.*::)?(.*)]$/gm),
       ([, scope = "", title], number) => ({number, title, name: scope + title}));
     return {tests: tests.sort((a, b) => a.name < b.name ? -1 : 1)};  // as CppUnit does
   }
 
-  /** Returns a trial, the result of a run, for each test. learn/hunts/runner.cc lists the modes. */
+  /**
+   * Runs each test, and returns their results ("trials"). In the mode "announce", leaders announce
+   * each commit at once. In the mode "lie", the code under test returns random results, drawn from
+   * a seed other than 0; a test that passes with every seed checks nothing.
+   */
   async run(tests, mode = "run") {
     const trials = [];
     for (const test of tests) {
@@ -85,6 +92,7 @@ export class Program {
     return trials;
   }
 
+  /** Converts a result of attempt() to a trial, which has the learner's failing `lines`. */
   async trial(test, {hasPassed, said, calls}) {
     const [, line] = !hasPassed && said.match(this.failedAssertion) || [];
     return {test, title: test.title, hasPassed, isAssertion: Boolean(line),

@@ -1,5 +1,6 @@
 // Draws the texts of a hunt's page: the task, and a verdict of hunt_judge.js.
 import {tag} from "./dom.js";
+// tag(name, text, className, parent) creates an element. prose() also formats `code` and links.
 import {list, offerHints, prose} from "./prose.js";
 
 // Recognizes code in a comment: text in backticks, a call, a name with an underscore, or kConstant.
@@ -27,7 +28,11 @@ function drawPart(box, {kind, text}) {
   return part;
 }
 
-/** Draws a verdict, with the total as its heading, and with hints for each bug not yet found. */
+/**
+ * Draws a verdict's `parts`, its paragraphs, with the total as the heading. Each of the hunt's
+ * `bugs` has one part, in the same order. Its kind is "found" if a test has caught the bug, and
+ * else "hidden"; then it offers hints.
+ */
 export function drawVerdict(box, {bugs}, {parts}) {
   const bugParts = parts.filter(({kind}) => kind === "found" || kind === "hidden");
   for (const one of parts) {

@@ -1,37 +1,36 @@
-// Loads the playground's engine, the C++ that runs commands on a simulated cluster. wasm.py
-// compiles it to WebAssembly, and playground_page.cc is the C++ side of this file.
+// Loads the playground's engine: C++ that runs commands on a simulated cluster. See also
+// playground_page.cc.
 import {systemOf} from "./system.js";
 
 /**
- * Returns a function that runs a line of commands, and returns the JSON that
- * learn/playground/conversation.h describes.
+ * Returns a function that runs a line of commands, and returns its reports as JSON.
  * @type {(program: BufferSource | WebAssembly.Module) => Promise<(line: string) => string>}
  */
 export async function loadEngine(program) {
   let printed = "", reply = "";
-  const bytes = () => new Uint8Array(core.memory.buffer);
+  const bytes = () => new Uint8Array(wasm.memory.buffer);
 
   // Copies the text for the next call into the engine's memory.
   function passText(text) {
     const encoded = new TextEncoder().encode(text);
-    const at = core.room(encoded.length);  // The memory may grow, so this comes first.
+    const at = wasm.room(encoded.length);  // Allocates, so memory may grow: call it first.
     bytes().set(encoded, at);
   }
 
-  // A dry run: calls `work`, and then restores all memory. Returns the step at which it has
-  // crashed, or -1.
+  // A dry run: calls the C++ function `work`, then restores all memory. If it traps, returns the
+  // step (one turn of a node's code) at fault, and passes C++ the last line printed; else -1.
   function rehearse(work) {
-    const memory = bytes().slice(), stack = core.__stack_pointer.value;
+    const memory = bytes().slice(), stack = wasm.__stack_pointer.value;
     let step = -1;
     printed = "";
     try {
-      core.perform(work);
+      wasm.perform(work);
     } catch {
-      core.__stack_pointer.value = stack;  // It may have overflowed.
-      step = core.last_step();
+      wasm.__stack_pointer.value = stack;  // It may have overflowed.
+      step = wasm.last_step();
     }
     bytes().set(memory);
-    core.__stack_pointer.value = stack;
+    wasm.__stack_pointer.value = stack;
     if (step >= 0) passText(printed.trimEnd().split("\n").at(-1));
     return step;
   }
@@ -39,17 +38,17 @@ export async function loadEngine(program) {
   const module = program instanceof WebAssembly.Module ? program
     : await WebAssembly.compile(program);
   const instance = await WebAssembly.instantiate(module, {
-    wasi_snapshot_preview1: systemOf(() => core.memory, (text) => printed += text),
+    wasi_snapshot_preview1: systemOf(() => wasm.memory, (text) => printed += text),
     page: {
       rehearse,
       tell: (at, size) => reply = new TextDecoder().decode(bytes().subarray(at, at + size)),
     },
   });
-  const core = /** @type {any} */ (instance.exports);
-  core._initialize();
+  const wasm = /** @type {any} */ (instance.exports);
+  wasm._initialize();
   return (line) => {
     passText(line);
-    core.answer();
+    wasm.answer();
     return reply;
   };
 }

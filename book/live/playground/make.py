@@ -23,6 +23,10 @@ def make_page(out: pathlib.Path) -> None:
     run("cp", *files(_FILES), out)
     known = missions.load(site.COURSE.root)
     steps = {step.name: step for step in site.path() if step.kind == "mission"}
+    # Each table becomes a JSON file. "places" lists the stages and missions to choose from. "watch"
+    # has, for each exercise, scripts of commands that expose typical mistakes, and as "judge" the
+    # command that turns on the check of Raft's guarantees. A mission's "opening" is the commands
+    # that start it, and its "place" a counter, such as "Step 5 of 20".
     tables = {
         "places": {"stages": list(map(_stage, wasm.PLAYABLE)), "missions": [
             {"name": name, "title": known[name].title, "stage": known[name].stage}
@@ -37,7 +41,7 @@ def make_page(out: pathlib.Path) -> None:
            for name, step in steps.items()}}
     for name, table in tables.items():
         (out / f"{name}.json").write_text(json.dumps(table), encoding="utf-8")
-    look.dress(out / "index.html")
+    look.dress(out / "index.html")  # Adds the site's header and style sheet.
 
 
 def make_playground(builder: Builder, out: pathlib.Path) -> None:
@@ -64,6 +68,8 @@ def _stage(stage: str) -> dict[str, Any]:
     own = [site.COURSE.get(step.name) for step in site.path()
            if step.kind == "exercise" and step.in_browser]
     title = (site.COURSE.root / stage / "README.md").read_text(encoding="utf-8").partition("\n")[0]
+    # COURSE holds the definitions of tools/stages.bzl. in_one_program() keeps the exercises that
+    # can be linked together. An exercise with a `detour` is about sockets.
     return {"number": STAGES.index(stage), "title": title.removeprefix("# "),
             "hasElections": COURSE["what_has"](stage)["elections"],
             "exercises": {one.id: one.title for one in in_one_program(own) if one.stage == stage

@@ -1,5 +1,10 @@
 #!/usr/bin/python3
-"""Tests the playground in a real browser: page_test.py DIRECTORY, which make.sh has built."""
+"""Tests the playground in a real browser: page_test.py DIRECTORY, which make.sh has built.
+
+A "run" is a script of playground commands in a page of text, and its "recording" is the output that
+the page's Markdown shows for it. A visitor can "take over" a run, and type further commands.
+SEEN % selector is JavaScript for the visible elements that match. check_page() fails if the page is
+wider than the window, or has logged an error."""
 import gzip
 import html
 import json
@@ -13,11 +18,13 @@ from learn.path import site
 from learn.playground import missions, recording
 
 GZIP_BYTES_MAX = 150_000
-TIMES = 100
+TIMES = 100  # how often each run is repeated, to show that it is deterministic
 SECONDS = 300  # The browser first compiles clang's WebAssembly, which is slow on a busy machine.
 PHONE = 390, 844
 MISSIONS = missions.load(site.COURSE.root)
 EXERCISES = {one["id"]: one for one in json.loads((SITE / "write/exercises.json").read_bytes())}
+# The questions that ask a reader to predict a run's output, each with its step of the path. One may
+# have `changes` to the course's code, and either a playground `run` or `blocks` of shell commands.
 QUESTIONS = [(step, question) for step in site.path() if step.stretch
              for question in step.stretch.predictions]
 
@@ -66,7 +73,8 @@ class PlaygroundTest(SiteTest):
         """Gives a command by buttons alone."""
         for word in re.findall(r"hang disk|\S+", command):
             self.browser.wait_for(
-                f"{SEEN % '.keys button'}.find((one) => one.textContent === '{word}')", 5).click()
+                f"{SEEN % '.keys button'}.find((one) => one.textContent === '{word}')",
+                seconds=5).click()
         self.await_report(self.find(".prompt .go").click)
 
     def loaded(self):
@@ -88,6 +96,8 @@ class PlaygroundTest(SiteTest):
                     output, = self.browser.driver.execute_script(
                         "return repeat(...arguments)",
                         run["program"], run["before"] + run["script"], TIMES)
+                    # "before" is the commands that set the cluster up. A take is the result of a
+                    # script.
                     engine = Replies(output)
                     before = recording.play(engine, run["before"]) if run["before"] else None
                     take = recording.play(engine, run["script"], before)
@@ -100,7 +110,7 @@ class PlaygroundTest(SiteTest):
                              *((f"mission={one.name}", one.stage) for one in MISSIONS.values())]:
             self.open(f"playground/?{query}")
             self.assertIn("→", self.type("show leaders"))
-            # The page's list lacks these.
+            # The page's own list of loaded resources lacks itself, and what its worker loads.
             names = self.loaded() | {f"playground/{one}" for one in (
                 "index.html", "worker.js", "engine.js", "system.js", f"stage{stage}.wasm")}
             self.assertEqual([], [one for one in names if one.startswith("write/")])
@@ -176,6 +186,7 @@ class PlaygroundTest(SiteTest):
                 self.find(".judged.won")
                 self.find(".lesson a.next")
         self.open(site.MAP, ".committed")
+        # done() lists the steps that the map marks as done, by drawing them as committed entries.
         self.assertCountEqual([f"mission-{name}" for name in MISSIONS], self.done())
 
     def test_each_mission_is_won_by_buttons_on_a_phone(self):

@@ -1,7 +1,10 @@
 """Prepares the recorded runs in a page's Markdown for the site.
 
-A run of the playground is marked, so that in_text.js can play it. In a question's run on real
-processes, the commands that set up and clean up move into a folded note.
+A *run* is a block of commands with their output. A *question* (a Prediction) asks the reader what
+its run will print. Its *set-up* is an earlier run that prepares the cluster.
+
+A run of the playground (a Recording) is marked, so that in_text.js can play it. In a question's run
+on real processes, the commands that set up and clean up move into a folded note.
 """
 import html
 import json
@@ -13,7 +16,8 @@ from learn.path.predictions import SHELL, Prediction
 from learn.playground import recording
 from learn.playground.recording import Recording
 
-# The commands that begin and end a run on real processes, each with its output.
+# The commands that begin and end a run on real processes, each with its output. SHELL is the path
+# of the script that defines a run's shell functions, such as `finish`.
 _SET_UP = re.compile(rf"^\$ (source {SHELL} .*|finish)\n(?:(?!\$ |```).*\n)*", re.MULTILINE)
 _HEAD = ('\n<link rel="stylesheet" href="{top}playground/playground.css">\n'
          '<script type="module" src="{top}playground/in_text.js"></script>\n')
@@ -24,7 +28,9 @@ def with_runs(page: str, top: str, has_engines: bool) -> str:
     the site has no WebAssembly engines, a run of the playground stays plain text."""
     questions, lines = list(predictions.find(page)), page.split("\n")
     recordings = list(recording.find(page))
-    for one in recordings:  # Each line keeps its number.
+    # This loop adds no element to `lines`, so the blocks' line numbers stay valid. `one.line` is
+    # that of the opening fence, from 1.
+    for one in recordings:
         lines[one.line - 1] = "```text"
         if has_engines:
             run = html.escape(_run_of(one, questions))
@@ -53,6 +59,7 @@ def _without_set_up(question: str, top: str) -> str:
     typed = " and ".join(f"`{line}`" for line in dict.fromkeys(_SET_UP.findall(question)))
     if not typed:
         return question
+    # After the run's last fence come the reasons why each option is right or wrong.
     run, fence, reasons = _SET_UP.sub("", question).rpartition("```\n")
     return (f'{run}{fence}\n<details class="aside"><summary>Show the set-up</summary>\n\n'
             f"The run has also typed {typed}. Its shell functions are in [{SHELL}]({top}{SHELL})."

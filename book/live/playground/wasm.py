@@ -1,6 +1,11 @@
 """Compiles a stage's playground to WebAssembly, for engine.js. Some questions in the chapters run
 on changed code, and each such change gets a program of its own. Files that no question changes are
-compiled only once."""
+compiled only once.
+
+A Change is an edit of a source file. An Object is a future for a file that the Builder makes in the
+background. files() expands a shell pattern. SERVER is the pattern for the simulator's server, and
+core_of() lists a stage's sources that need no thread, socket or file.
+"""
 import functools
 import hashlib
 import pathlib
@@ -20,6 +25,8 @@ _WITH_LOG = ("/clients.cc", "/cluster.cc", "/election.cc", "_story.cc", "/view.c
 # floating-point numbers, so the smaller printf() is enough.
 _LINKED_WITH = ("-Wl,--export=__stack_pointer", "-lc-printscan-no-floating-point")
 
+# The stages that have a playground: those whose nodes talk to peers. COURSE has the definitions of
+# tools/stages.bzl; site.COURSE, below, is the course's source tree.
 PLAYABLE: list[str] = COURSE["stages_with"]("peers")
 
 
@@ -62,6 +69,7 @@ def build(builder: Builder, stage: str, out: pathlib.Path) -> list[Object]:
 
 
 def _changes_of_questions(stage: int) -> list[list[Change]]:
+    """Returns the code changes of each question whose playground script, `run`, uses this stage."""
     return [question.changes for page in files("{docs,stage*}/*.md")
             for question in predictions.find((ROOT / page).read_text(encoding="utf-8"))
             if question.run and question.run.stage == stage and question.changes]

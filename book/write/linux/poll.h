@@ -1,5 +1,6 @@
-// Linux's <poll.h>, for a web page. WASI's header lacks ppoll(), and its
-// constants differ from those of epoll.
+// Linux's <poll.h>, for the socket exercises in a web page. The header of WASI,
+// WebAssembly's system interface, lacks ppoll(). Also, its POLL constants
+// differ from the EPOLL ones, whereas on Linux both have the same values.
 #pragma once
 
 #include <time.h>

@@ -1,6 +1,10 @@
 // Replays an attack below the editor. A level is a puzzle in which the learner breaks a buggy
 // cluster, and the attack is the winning moves of the level before this exercise. Here they run
 // against the learner's own function. Only the tests decide whether the exercise is done.
+//
+// A "run" is one replay. Its `states` are the game's states, and a "step" is an index into them.
+// `first` is the first step at which the function acts differently from the bug, or -1. A state is
+// `won` if the attack has succeeded, and a node is `stopped` if its code has crashed.
 import {lastWinOf, progressOf} from "../levels/address.js";
 import {Board} from "../levels/board.js";
 import {reportOf, stepOf, winText} from "../levels/effects.js";
@@ -41,7 +45,8 @@ export class Attack {
     this.level = level;
     this.heading = tag("h2", "", "", box);
     this.about = tag("p", "", "about", box);
-    this.stage = tag("div", "", "", box);
+    this.stage = tag("div", "", "", box);  // It holds the board, the buttons and the move's text.
+    // The "stamp" is the box that names the broken guarantee after a win.
     this.board = new Board(tag("div", "", "board", this.stage), {hasStamp: true});
     this.steps = tag("div", "", "more steps", this.stage);
     this.said = tag("p", "", "said", this.stage);
@@ -63,12 +68,12 @@ export class Attack {
   async #run(program) {
     const {level} = this, request = ++this.#latestRequest;
     // The candidates are the last win, the last game (all that an earlier release stored), and the
-    // level's solution.
+    // level's solution. Each is a list of moves. `run.game` is the index of the first that wins.
     const games = [lastWinOf(level), progressOf(level).moves, listed(level.solution)];
     const run = await inThread("attacker.js", {level, games, program}, TIME_LIMIT_MS);
     if (request !== this.#latestRequest) return null;
     // The nodes cache each step that they have taken, so drawing a move needs no WebAssembly.
-    for (const state of run?.states ?? []) state.servers = serversOf(level, null);
+    for (const state of run?.states ?? []) state.servers = serversOf(level, /*core=*/null);
     const isOwn = run?.game < games.length - 1;
     const whose = isOwn ? `your ${run.count} moves from` : `the ${run?.count} moves that win`;
     return {...run, isEndless: !run, isOwn, whose: `${whose} “${level.title}”`};
@@ -76,19 +81,21 @@ export class Attack {
 
   /** Shows the attack on the level's own bug, before any tests have run. */
   async showIdle() {
-    const run = await this.#run(null);
+    const run = await this.#run(/*program=*/null);
     if (!run) return;
-    if (!run.states) return this.#say("", "The level's board could not be loaded", "", false);
+    if (!run.states) {
+      return this.#say("", "The level's board could not be loaded", "", /*hasBoard=*/false);
+    }
     this.#say("", run.isOwn ? "Your attack" : "The attack",
       `This is what ${run.whose} did. Run the tests, and they are played against your function.`,
-      true);
+      /*hasBoard=*/true);
     this.#showSteps(run, run.count, run.count);
   }
 
   /** Hides the board while the tests run. */
   wait() {
     ++this.#latestRequest;
-    this.#say("", "The attack waits for your function", "", false);
+    this.#say("", "The attack waits for your function", "", /*hasBoard=*/false);
   }
 
   /** Plays the attack on `program`. `passes` says whether its function has passed the tests. */
@@ -97,14 +104,14 @@ export class Attack {
     if (!run) return;
     if (run.isEndless) {
       return this.#say("bad", "The attack was stopped after ten seconds",
-        "An endless loop?", false);
+        "An endless loop?", /*hasBoard=*/false);
     }
     if (run.error !== undefined) {
       return this.#say("bad", "✗ The attack can't be played", "With your function, the cluster " +
-        "crashes, or does not reach the position in which the level begins.", false);
+        "crashes, or does not reach the position in which the level begins.", /*hasBoard=*/false);
     }
     const {className, heading, sentence, decisive} = outcomeOf(run, passes);
-    this.#say(className, heading, `These are ${run.whose}. ${sentence}`, true);
+    this.#say(className, heading, `These are ${run.whose}. ${sentence}`, /*hasBoard=*/true);
     this.#showSteps(run, decisive, reducedMotion.matches ? decisive : 0);
   }
 
@@ -117,17 +124,17 @@ export class Attack {
       this.#draw(run, step, step === shown + 1 && step !== from);
       shown = step;
       place.textContent = step ? `Move ${step} of ${run.count}` : "The start";
-      this.box.dataset.phase = step === decisive ? "decisive" : "";
+      this.box.dataset.phase = step === decisive ? "decisive" : "";  // A test waits for this.
       if (autoplay && step < decisive) this.#timer = setTimeout(show, MOVE_MS, step + 1, true);
     };
     const arrow = (text, ariaLabel, by) => Object.assign(
       button(text, () => show(Math.max(0, Math.min(last, shown + by)))), {ariaLabel});
     this.steps.replaceChildren(arrow("‹", "Previous move", -1), arrow("›", "Next move", 1),
-      button("Replay", () => show(0, true)), place);
+      button("Replay", () => show(0, /*autoplay=*/true)), place);
     // A screen reader gets only the moves that its user asks for.
     this.steps.onclick = () => this.said.setAttribute("role", "status");
     this.said.removeAttribute("role");
-    show(from, true);
+    show(from, /*autoplay=*/true);
   }
 
   #draw({states, first}, step, isAnimated) {
@@ -140,7 +147,7 @@ export class Attack {
     if (step !== first || !step || isSkipped || states.at(-1).won) return;
     // Highlights the node that first acts differently from the bug, and its responses to
     // candidates.
-    const {now, sent} = stepOf(state);
+    const {now, sent} = stepOf(state);  // the move's node after it, and the messages that it sent
     this.board.ring.querySelector(`.node.at-${now?.id}`)?.classList.add("stops");
     for (const [{message}, element] of this.board.traffic.messages) {
       element.classList.toggle("stops", message.kind === "vote" && sent.includes(message));

@@ -1,6 +1,11 @@
 // Replays the moves that have won a level (a puzzle on a buggy cluster) against a learner's
 // function. It runs in a Web Worker, because the function may never return. attack.js shows the
 // resulting states.
+//
+// From game.js: begin() returns a level's first state, play() the state after a move, and pathTo()
+// all states up to a given one. A state has the `move` that led to it from the state `before`. A
+// move has a `verb` such as "deliver", and a node's `id` or the `packet` of a waiting message.
+// pictureOf() returns all that the board shows of a state, as JSON.
 import {begin, coreOf, moveIn, movesFrom, pathTo, play, playAll, textOf} from "../levels/game.js";
 import {pictureOf} from "../levels/replay.js";
 import {fetchCore, load, serversOf} from "../levels/servers.js";
@@ -30,9 +35,10 @@ function statesOn(core, won) {
 }
 
 /**
- * Replays the first of `games` that wins; without a `program`, on the level's bug. Returns that
- * game's index, its `count` of moves, the `states`, and the `first` step at which the program
- * behaves differently from the bug.
+ * Replays the first of `games`, which are lists of moves, that wins. `program` is a core with the
+ * learner's function, as WebAssembly; without it, the level's own buggy core plays. Returns that
+ * game's index, its `count` of moves, the `states`, and the index of the `first` state in which the
+ * program behaves differently from the bug, or -1.
  */
 async function attack({level, games, program}) {
   const start = begin(level, serversOf(level, await fetchCore(`../levels/${coreOf(level)}`)));
@@ -40,10 +46,10 @@ async function attack({level, games, program}) {
   const game = ends.findIndex((state) => state?.won);
   const originals = pathTo(ends[game]);
   const core = program && await load(program);
-  postMessage({isLoaded: true});
+  postMessage({isLoaded: true});  // The page starts its timer for an endless loop now.
   const states = core ? statesOn(core, ends[game]) : originals;
   const first = states.findIndex((state, i) => pictureOf(state) !== pictureOf(originals[i]));
-  for (const state of states) delete state.servers;  // A message can't carry functions.
+  for (const state of states) delete state.servers;  // postMessage() can't copy functions.
   return {game, count: originals.length - 1, states, first};
 }
 

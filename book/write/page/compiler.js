@@ -30,7 +30,7 @@ async function runTool(tool, command, files) {
   }
 }
 
-/** Precompiles given.h. pack.mjs calls this when the site is built. */
+/** Precompiles given.h, the headers that all learners' code gets. pack.mjs calls this. */
 export const compileGiven = ({runClang}, files) =>
   runTool(runClang, ["clang++", ...FLAGS, "-x", "c++-header", "given.h"], files);
 
@@ -54,7 +54,8 @@ export async function linkWith({runLLVM}, part, objects, ...options) {
     "stack-size=1000000", ...options, ...Object.keys(all)], all);
 }
 
-// These flags insert a call of __sanitizer_cov_trace_pc() at each branch: see suite.h.
+// These flags insert a call of __sanitizer_cov_trace_pc() at each branch. It counts the branches,
+// to end an endless loop: see suite.h.
 export const COUNTED = ["-fsanitize-coverage-type=3", "-fsanitize-coverage-trace-pc",
   "-fsanitize-coverage-no-prune"].flatMap(
   (one) => ["-Xclang", one]);
@@ -69,7 +70,8 @@ const FOR_SOCKETS = ["-fsanitize=array-bounds", "-fsanitize-trap=array-bounds", 
 let head = {around: "", made: null};
 
 // Compiles a learner's text to an object file. Errors have the editor's line numbers, in the file
-// "yours".
+// "yours". `around` is the code that precedes the exercise's function: its #includes, and the
+// opening of its namespace. withLongOfLinux() makes `long` 64 bits wide.
 async function compile(tools, {stage, around, detour}, files, text, isCounted) {
   const begin = "namespace raft {\n";
   // The text's #includes are repeated before the namespace; inside it, their guards make them
@@ -93,8 +95,9 @@ async function compile(tools, {stage, around, detour}, files, text, isCounted) {
 
 // Returns the names of the course's objects for a kind of program: see _kit() in book/programs.py.
 function kitOf({detour, runs}, program) {
-  if (detour) return ["trials.o"];
-  // Only a stage with a log has the simulator, and its servers.
+  if (detour) return ["trials.o"];  // The simulated kernel, and the tests on it.
+  // Only a stage with a log has the simulator, and its servers. `runs`, the number of the
+  // simulator's seeds to try, is 0 in the other stages.
   const more = {tests: "sim.o", level: "server.o", playground: "server.o"}[program];
   return ["core.o", `${program}.o`, ...runs > 0 && more ? [more] : []];
 }
@@ -112,10 +115,11 @@ export async function link(tools, part, works, program) {
   }
   const kit = kitOf(first, program);
   for (const name of kit) objects[name] = await part(`${stage}/${name}`);
-  // A call that the simulated kernel lacks does not link, even if WASI's library has it.
+  // A system call that the simulated kernel lacks does not link, even if WASI's library has it.
+  // `tape` has the --wrap options by which the simulator observes the calls into each Raft node.
   const wraps = detour ? [...calls.simulated, ...calls.missing].map((call) => `--wrap=${call}`)
     : kit.includes("sim.o") ? first.tape : [];
-  // A level and a playground go on after a crash, for which they reset the stack.
+  // A level and a playground go on after the learner's code has trapped, so they reset the stack.
   const stack = program === "level" || program === "playground" ? ["--export=__stack_pointer"] : [];
   return linkWith(tools, part, objects, "--strip-all", "--export-table",
     `--max-memory=${1 << 30}`, ...wraps, ...stack);

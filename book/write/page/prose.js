@@ -2,6 +2,7 @@
 import {$, button, tag} from "./dom.js";
 
 const PAPER = "https://raft.github.io/raft.pdf";
+// Matches a URL, or the citation in a sentence such as "Read §5.2."
 const LINK = /(https:\/\/\S*\w|(?<=Read )(?:§|Fig).*(?=\.$))/;
 
 export const link = (words, href) => Object.assign(tag("a", words), {href, target: "_blank"});
@@ -10,7 +11,7 @@ export const link = (words, href) => Object.assign(tag("a", words), {href, targe
 const linked = (text) => text.split(LINK).map((words, i) =>
   i % 2 ? link(words, words.startsWith("https:") ? words : PAPER) : words);
 
-/** As tag(), for a text in which code stands in backticks. */
+/** Returns a new element `name` with a text in which code stands in backticks. */
 export function prose(name, text, className = "", parent = undefined) {
   const element = tag(name, "", className, parent);
   element.append(...text.split(/`([^`]+)`/).flatMap((words, i) =>
@@ -42,6 +43,7 @@ export function offerHints(box, hints, label) {
   const count = () => seen.get(hints) || 0;
   const next = button(label, () => {
     seen.set(hints, count() + 1);
+    // Screen readers announce the text of #heard.
     $("heard").textContent = show(hints[count() - 1]).textContent;
   });
   const show = (hint) => {

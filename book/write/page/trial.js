@@ -1,5 +1,7 @@
 // Runs one test of a linked WebAssembly program. A failed assertion throws a JavaScript exception,
 // which ends the test at any depth. suite.h, sandbox.cc and trial.cc are the C++ side.
+//
+// Socket exercises are tested against a simulated kernel. A "trial" is one randomized run on it.
 import {instanceOf} from "./instance.js";
 
 /** The test has failed. */
@@ -28,9 +30,9 @@ const TRACE_FD = 9;  // The file descriptor to which trial.cc writes the trace.
 /**
  * Runs a test. Returns its failure message as `said` ("" if it passes), and its output as
  * `printed`. The test "sim.5 loss" is the simulator with seed 5 and only that fault. If `callsMax`
- * is not negative, `tape` is a trace of that many calls of the Raft nodes, or of all calls for 0.
- * There is no verdict if something is `missing` in the simulated kernel. That kernel calls
- * `onTrial` before each of its runs.
+ * is not negative, `tape` is a trace of that many calls of a RaftNode's tick(), receive() or
+ * take_output(), or of all such calls for 0. A failure also has their number, as `calls`. There is
+ * no verdict if something is `missing` in the simulated kernel. `onTrial` runs before each trial.
  * @param {WebAssembly.Module} program
  * @param {string} test
  */
@@ -38,6 +40,8 @@ export function runTest(program, test, callsMax = -1, onTrial = () => {}) {
   let printed = "", lastOutput = "", tape = "", host = /** @type {any} */ (null);
   const bytes = (at, size) => new Uint8Array(host.memory.buffer, at, size);
   const text = (at, size) => new TextDecoder().decode(bytes(at, size));
+  // The functions that the C++ side imports. `host` has its exports. `at` is an address in its
+  // memory, `act` a function pointer, and `what` that function's argument.
   const page = {
     tape: () => callsMax,
     fail(at, size) { throw new Failed(text(at, size)); },
@@ -56,6 +60,7 @@ export function runTest(program, test, callsMax = -1, onTrial = () => {}) {
       printed = soFar;
       return lastOutput.length;
     },
+    // Copies the output of the call that has died in ends().
     last_words(at) { bytes(at, lastOutput.length).set(new TextEncoder().encode(lastOutput)); },
     attempt(act, what) {
       try {
@@ -79,6 +84,7 @@ export function runTest(program, test, callsMax = -1, onTrial = () => {}) {
     host._initialize();
     const [suite, name] = test.split(".");
     if (suite === "sim") {
+      // room() allocates the string from which sim() reads the faults.
       const [seed, faults = ""] = name.split(" "), at = host.room(faults.length);
       bytes(at, faults.length).set(new TextEncoder().encode(faults));
       host.sim(Number(seed));
@@ -102,13 +108,14 @@ export function runTest(program, test, callsMax = -1, onTrial = () => {}) {
 /**
  * Returns whether the checks that run in a page can decide an exercise. For a socket exercise
  * (`detour`), the simulated kernel decides; tests on real sockets only confirm its verdict.
+ * `claims` has a key for each test of the exercise, and `tests` lists those that can run in a page.
  */
 export const isDecidable = ({tests, claims, detour}) =>
   Boolean(detour) || Object.keys(claims).every((test) => tests.includes(test));
 
 /**
  * Returns the tests to run: the exercise's own, then the program's others, except those that accept
- * only one way to solve it, and last the simulator's seeds.
+ * only one way to solve it, and last the simulator, twice with `runs` seeds.
  */
 export const testsOf = (program, {tests, one_way: oneWay, runs, faults, detour}) => detour ? tests : [...new Set([
   ...tests, ...WebAssembly.Module.exports(program)

@@ -1,5 +1,8 @@
 // The base class of the pages for an exercise and for a hunt: the editor with the learner's text,
 // which kept.js stores; one run at a time; the verdict; and the link to the next step.
+//
+// `kept` is that storage, by the id of the task; kept.isSafe() is false if the browser has refused
+// to store something. tag(name, text, className, parent) creates an element.
 import {CompilerUnavailable, Stopped, build, stop} from "./checker.js";
 import {carryLink} from "../live/carry.js";
 import {$, tag} from "./dom.js";
@@ -12,6 +15,8 @@ import {sayNoCompiler} from "./verdict.js";
 
 export const loadJson = async (name) => (await fetch(`${name}.json`)).json();
 
+// A step has its topic as `idea`, the terminal `command` that starts it, and the data of two links:
+// to the `next` step, and to the next `level`.
 const steps = await loadJson("steps"), next = $("next");
 const isPhone = matchMedia("(pointer: coarse)").matches;
 
@@ -27,7 +32,7 @@ function update(id, text) {
 
 /** As build() of checker.js, with its progress on the page. */
 export const compile = (request) => build(request, (bytes) => {
-  if (!bytes) kept.noteCompiler();
+  if (!bytes) kept.noteCompiler();  // 0 ends the download: the browser has now cached the compiler.
   $("size").hidden = kept.hasCompiler();
   say(bytes ? `Loading the compiler: ${Math.round(bytes / 1e6)} of about 35 MB`
     : $("run").disabled ? "Compiling. The first time takes longest…" : "");
@@ -43,15 +48,19 @@ export const compile = (request) => build(request, (bytes) => {
  */
 export class Workbench {
   /**
-   * The text to which the verdict, the cluster and a link refer; the editor may have a newer text.
-   * `fails` names a failed test, and `rule` the rule that a demonstrated mistake lacks.
+   * The code to which the verdict, the live cluster below it and a shared link refer; the editor
+   * may have newer code. `fails` names a failed test. If the page demonstrates a typical mistake
+   * instead of the learner's code, `rule` is the Raft rule that this mistake lacks.
    * @type {{text?: string, fails?: string, rule?: string} | null}
    */
   shown = null;
   #currentJob = Promise.resolve();
   #isPrepared = false;
 
-  /** `task` is the exercise or hunt. `sent` is a text that has come with the address. */
+  /**
+   * `task` is the exercise or hunt, whose `start` is the editor's initial code. `sent` is code that
+   * has come in the URL of a shared link.
+   */
   constructor(task, sent = "") {
     this.task = task;
     this.step = steps.find(({id}) => id === task.id);
@@ -65,7 +74,7 @@ export class Workbench {
     }, () => $("run").click(), (text) => this.takePaste(text));
     document.title = document.title.replace(/^[^–]*/, () => `${this.step.name} `);
     $("title").textContent = this.step.name;
-    $("place").textContent = placeOf(this.step);
+    $("place").textContent = placeOf(this.step);  // the step's position on the path
     $("size").hidden = kept.hasCompiler();
     offerHints($("hints"), task.hints, "Hint");
     this.offer("The solution", task.solution);
@@ -79,6 +88,7 @@ export class Workbench {
     const playOn = Object.assign(nextLink(this.step.level), {textContent: "Play on"});
     playOn.classList.replace("next", "go");
     $("laptop").before(playOn);
+    // The link carries this browser's progress and code to another one, and opens this step.
     copyOnClick($("laptop"), () => carryLink("../", this.step.id));
     $("narrow").hidden = false;
   }
@@ -94,8 +104,8 @@ export class Workbench {
       this.takeFile(decode(new Uint8Array(await $("file").files[0].arrayBuffer())));
       $("file").value = "";  // The same file can be opened again.
     };
-    $("anew").onclick = () => this.replace(task.start);
-    $("former").onchange = () => this.replace($("former").value);
+    $("anew").onclick = () => this.replace(task.start);  // "Start over"
+    $("former").onchange = () => this.replace($("former").value);  // "Earlier versions"
     $("steps").onchange = () => { location.href = $("steps").value; };
     for (const type of ["storage", "focus", "pageshow"]) {
       addEventListener(type, () => this.#syncWithStorage());
@@ -127,6 +137,10 @@ export class Workbench {
     this.#write(this.editor.text(), origin);
   }
 
+  /**
+   * Stores `text`, which is an edit of `origin`. If the stored code is not `origin`, it is kept as
+   * an earlier version.
+   */
   #write(text, origin) {
     kept.write(this.task.id, this.latest = text, origin);
     // A text from a link is now the learner's own, so the URL drops it.
@@ -150,11 +164,13 @@ export class Workbench {
       choice.lastChild.append(new Option(`${kept.of(id).isDone ? "✓ " : ""}${name}`, href));
     }
     choice.value = this.step.href;
-    if (!next.firstChild) this.#drawNextLink(false);
+    if (!next.firstChild) this.#drawNextLink(/*isDone=*/false);
   }
 
   /** Draws the link to the next step: prominently in a good verdict, or else below the help. */
   #drawNextLink(isDone) {
+    // onWay() picks the link for the visitor's choice: the whole course, or only more Raft. Its
+    // `note` is a sentence to show with it.
     const {note} = onWay(this.step.next), onward = nextLink(this.step.next);
     onward.classList.toggle("go", isDone);
     next.replaceChildren(...note ? [tag("b", note)] : [], onward);
@@ -204,14 +220,14 @@ export class Workbench {
   /** Like draw(), but also announces the verdict, and scrolls it and the code into view. */
   show(kind, write, shown = null) {
     this.draw(kind, write, shown);
-    $("heard").textContent = $("verdict").firstChild.textContent;
-    $("yours").scrollIntoView();
+    $("heard").textContent = $("verdict").firstChild.textContent;  // for screen readers
+    $("yours").scrollIntoView();  // the card with the editor
   }
 
   /** Clears the previous run's results, and checks the editor's text. */
   async #run() {
     this.draw("", () => {});
-    this.editor.mark([]);
+    this.editor.mark([]);  // removes the underlined compiler errors
     $("question").hidden = $("cluster").hidden = true;
     $("cluster").replaceChildren();
     $("yours").scrollIntoView();

@@ -1,4 +1,8 @@
 // The learner's actions: on the selected node and its links, as a client, and on the playback.
+//
+// The picture may show the past: view.at is its time in ms, as is each `d`. look(d) pauses it at d,
+// and view.holds means paused. view.isSaved: it plays a file, without a cluster. recording.last is
+// the newest state, and a flight is a message in transit. run() shows an action's shell command.
 import {call} from "./api.js";
 import {followLive, look, view} from "./clock.js";
 import {$} from "./dom.js";
@@ -69,7 +73,7 @@ async function heal(ids) {
 /** Heals all links, also those that the page does not know to be cut yet. */
 export const healAll = () => heal(idsOf(recording.last));
 
-let pending = null;  // The client command that is running: {began, isLoad}.
+let pending = null;  // The client command that is running: {began, isLoad}. "bench" is a load.
 let status = 0;  // The exit status of the last client command.
 
 /** Whether a client command is still waiting for its response. */
@@ -147,12 +151,12 @@ function jumpToMessage(by) {
   const from = selected < 0 ? lastFlight() + Number(by < 0) : selected;
   const flight = flights[Math.max(0, from + by)], isExplained = !$("rule").hidden;
   if (!flight) return;
-  look(flight.start.d + 0.5);
+  look(flight.start.d + 0.5);  // Just after it was sent.
   choose(flight);
   if (isExplained) explainMessage(flight);
 }
 
-// Jumps to the previous (-1) or next (1) turning point: a note with a flag, see notes.js.
+// Jumps to the previous (-1) or next (1) turning point: a major event, see notes.js.
 function jumpToTurningPoint(by) {
   const turns = recording.notes.filter((note) => note.flag);
   const note = by > 0 ? turns.find((one) => one.at.d > view.at + 1)

@@ -1,4 +1,6 @@
 // Draws the panel of the selected node: its role, and the controls that act on it.
+// picked() is that node's id. `recording.last` is the cluster's present state, and `view.state` the
+// one in the picture (the animation). run() performs an action, and shows its command or error.
 import {picked, pick, setFaults} from "./actions.js";
 import {KIND, call} from "./api.js";
 import {view} from "./clock.js";
@@ -28,6 +30,7 @@ export function drawCard() {
   $("present").textContent = present;
   $("who").textContent = `Node ${node.id}, ${role}`;
   $("acts").dataset.node = `Node ${node.id}${view.isLive ? "" : " now"}`;
+  // KIND is the page's word for the nodes.
   $("pid").textContent = KIND === "processes" ? `pid ${node.pid}` : "";
   $("stage-name").textContent = `${info.stage} · `;
   $("size").textContent = `${ids.length} ${KIND}`;
@@ -40,7 +43,8 @@ const nameOf = (node) => `Node ${node.id}, ${roleOf(node)}, term ${node.term}`;
 
 const buttons = new Map();
 
-// Returns a node's button in the row "choice" or "cables". Each is created only once.
+// Returns a node's button in the row "choice" (selects it) or "cables" (cuts its link).
+// Each is created only once.
 function buttonOf(id, row, onClick) {
   const key = `${row} ${id}`;
   if (!buttons.has(key)) buttons.set(key, button(id, onClick));
@@ -82,7 +86,7 @@ function changeLink(other) {
 }
 
 function drawFaults(node, ids, cut) {
-  const {can} = cluster.info;
+  const {can} = cluster.info;  // Whether nodes can `join`, and `faults` can be injected.
   $("members").hidden = !can.join;
   $("faults").hidden = !can.faults;
   $("no-faults").hidden = can.faults;
@@ -93,7 +97,7 @@ function drawFaults(node, ids, cut) {
       `Cut the link between ${node.id} and ${id}`);
     return element;
   }).filter((_, i) => ids[i] !== node.id)]);
-  const {loss = 0, delay_ms: delay = 0} = node.faults;
+  const {loss = 0, delay_ms: delay = 0} = node.faults;  // of its messages
   if (document.activeElement !== $("loss")) $("loss").value = loss * 100;
   if (document.activeElement !== $("delay")) $("delay").value = delay;
   showFaults();

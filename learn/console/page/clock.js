@@ -1,6 +1,7 @@
 // The playback clock: the moment that the picture (the animation) shows, and the cluster's
 // state at that moment. The cluster keeps running while the picture is paused or rewound.
-// recording.js explains the two kinds of time: real time `t`, and display time `d`.
+// A moment of the recording is an event with two times in ms: the real time `t`, and the display
+// time `d`, which is stretched so that messages can be seen. `lost` is when the leader was lost.
 import {isBusy} from "./questions.js";
 import {CHECKPOINT_STEP, add, countPast, checkpointBefore, realTimeAfter, recording,
   setPace, shownMs} from "./recording.js";
@@ -39,6 +40,7 @@ export function end() {
   const {moments} = recording;
   const last = moments[moments.length - 1];
   if (!last) return 0;
+  // shownMs() converts a span of real time to display time.
   return view.isSaved ? last.d
     : last.d + shownMs(last.t, Math.max(last.t, realNow()), last.lost);
 }
@@ -47,6 +49,7 @@ export function end() {
 export function learn(event) {
   const {moments} = recording;
   const last = moments[moments.length - 1];
+  // The second argument is the picture's lag.
   add(event, view.isLive && !view.catchesUp ? (last?.d || 0) - view.at : 0);
 }
 
@@ -57,7 +60,7 @@ export function go(to) {
   const target = countPast(moments, (moment) => moment.d <= to);
   const isForgotten = first !== null && first !== moments[0];
   if (isForgotten || target < shown || target > shown + 3 * CHECKPOINT_STEP) {
-    const kept = checkpointBefore(target);
+    const kept = checkpointBefore(target);  // The saved state after `number` moments.
     view.state = kept.state;
     shown = kept.number;
   }
@@ -89,6 +92,7 @@ export function advance(passedMs) {
   let to = view.at;
   if (view.isLive) {
     // A picture that lags by over 2.5 s speeds up. Beyond `longest`, it skips ahead.
+    // isBusy() means under heavy load.
     const longest = isBusy(recording.last, realNow()) ? 1000 : 15000;
     to = behind > longest ? latest - 300
       : Math.min(latest,

@@ -3,6 +3,7 @@ import {acts, client, pick} from "./actions.js";
 import {view} from "./clock.js";
 import {$, button, tag} from "./dom.js";
 
+// Each key's action, by its name in `acts`. HELP says what they do.
 const KEYS = {
   x: "kill", z: "pause", i: "cut", r: "restart", w: "put", g: "get", b: "load",
   e: "why",
@@ -12,7 +13,7 @@ const KEYS = {
   Home: "first", End: "live",
 };
 
-// These actions need a running cluster, so a saved recording ignores their keys.
+// These actions need a running cluster, so a saved recording (view.isSaved) ignores their keys.
 const FOR_A_CLUSTER = /^(kill|pause|cut|restart|put|get|load|live)$/;
 
 const HELP = {
@@ -90,7 +91,7 @@ export function listenToLearner() {
   });
   $("client").addEventListener("submit", (event) => {
     event.preventDefault();
-    client($("line").value);
+    client($("line").value);  // Runs the typed line as a command of the stage's client.
   });
   $("keys-button").addEventListener("click", showKeys);
 }

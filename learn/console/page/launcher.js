@@ -1,4 +1,7 @@
 // The page's link to the launcher, which runs the nodes: polls for events, and runs actions.
+//
+// From clock.js: learn() records an event, go() shows a display time in ms, and end() is the latest
+// such time. `view.catchesUp` is true while a newly opened page loads earlier events.
 import {ADVICE, call} from "./api.js";
 import {followLive, go, end, learn, realNow, view} from "./clock.js";
 import {$} from "./dom.js";
@@ -42,6 +45,7 @@ export async function watch() {
     try {
       const news = await call("GET", `events?after=${after}`);
       after = news.next;
+      // The cluster's clock at this poll. Only a cluster inside the page has a `speed` factor.
       view.heard = {now: news.now_us / 1000, at: performance.now(),
         speed: news.speed ?? 1};
       for (const event of news.events) learn(event);
@@ -50,7 +54,7 @@ export async function watch() {
         go(Math.max(0, end() - 100));
       }
       trouble = null;
-      // Under load, polling less often leaves more CPU time to the nodes.
+      // If the nodes are under load, polling less often leaves more CPU time to the nodes.
       if (isBusy(recording.last, realNow())) await sleep(200);
     } catch (error) {
       trouble = troubleOf(error);

@@ -1,5 +1,6 @@
 // Computes the positions in the picture of the cluster. Nodes stand on an ellipse. A node
-// that joins later takes the widest gap, so the others keep their places.
+// that joins later takes the widest gap, so the others keep their places. A node's "words" are
+// its labels. Sizes are in pixels.
 
 // `isHigh` marks a node in the upper part of the ellipse, except at its very top.
 /** @typedef {{x: number, y: number, isHigh?: boolean}} Point */
@@ -17,7 +18,7 @@ let angles = /** @type {Map<number, number>} */ (new Map());
 let laidFor = "";  // The arguments of the last layout.
 let laidFounders = "";  // The ids of the initial members in the last layout.
 
-const TURN = 2 * Math.PI;
+const TURN = 2 * Math.PI;  // A full circle.
 // Returns the size of a typical message's label.
 const pill = () => ({width: layout.isTight ? 56 : 100, height: 24});
 
@@ -49,7 +50,7 @@ export function lay(ids, size, box) {
 }
 
 function findAngles(ids, size, wide, high) {
-  // The built-in ids are 1 to 9. A --cluster file may have others.
+  // The founders are the initial members. Without a --cluster file, all ids are 1 to 9.
   const isBuiltIn = ids.every((id) => id <= 9);
   const founders = isBuiltIn
     ? Array.from({length: size}, (_, i) => i + 1) : ids;
@@ -114,6 +115,7 @@ export function wayOf(from, to) {
   const p = layout.spots[from], q = layout.spots[to];
   const dx = q.x - p.x, dy = q.y - p.y, length = Math.hypot(dx, dy) || 1;
   const side = layout.isSmall ? 7 : 10, near = layout.radius + 16;
+  // `far` is the distance from the sender, along the link.
   const point = (far) => ({x: p.x + dx / length * far - dy / length * side,
     y: p.y + dy / length * far + dx / length * side});
   const isFree = (far) => {

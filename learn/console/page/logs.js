@@ -16,6 +16,7 @@ const COLUMNS_MIN = 4;
 
 let drawn = "";  // Identifies the last drawing, so that an equal one is skipped.
 
+// `t` is the real time in ms, and `picked` the selected node's id.
 /** @type {(state: State, t: number, picked: number) => void} */
 export function drawLogs(state, t, picked) {
   const nodes = idsOf(state).map((id) => state.nodes[id]);
@@ -48,7 +49,8 @@ export function drawLogs(state, t, picked) {
     bodyRow(row, columns, shown[0], picked === row.id)));
 }
 
-// Returns how many entries fit beside this many columns of numbers.
+// Returns how many entries fit beside this many columns of numbers. The widths are in pixels, and
+// `isSmall` means a phone.
 function roomFor(numbers) {
   const {isSmall} = layout;
   const others = isSmall ? 40 : 60 + 66 * numbers;
@@ -62,8 +64,8 @@ const numbersOf = (node, names) => names.map((name) =>
   ({committed: node.commit, applied: node.applied,
     snapshot: node.snapshot || "–"})[name]);
 
-// Returns up to `room` indexes, ending at `high`. It skips the ANSWERS entries (see words.js),
-// which would fill the table, and which the picture already shows.
+// Returns up to `room` indexes, ending at `high`. It skips the entries that only store the results
+// of a user's state machine (ANSWERS): they would fill the table, and the picture shows them.
 function lastEntries(nodes, high, room) {
   const shown = [];
   const isAnswers = (index) => nodes.some(({log}) =>
@@ -86,6 +88,7 @@ function cellsOf(node, leader, shown) {
       const isUnsent = entry.command === undefined && index > node.commit &&
         node.role === "leader";
       cells.push({term: entry.term,
+        // `members` describes a membership change.
         text: entry.members ||
           (isUnsent ? "not sent yet" : readable(entry.command) || "…"),
         isCommitted: index <= node.commit,
@@ -154,6 +157,7 @@ function entryCell(cell, id, isLeader) {
   element.addEventListener("click", () => {
     $("answer").className = "";
     $("answer").textContent = whole;
+    // Shows the paper's rule behind this entry.
     explain(`Node ${id}: ${whole}`, placesOfEntry(isLeader, cell));
   });
   return element;

@@ -1,5 +1,7 @@
 // The entry point of the live console's page. The cluster's events are polled (launcher.js),
 // recorded (recording.js), and played back (clock.js) in the picture, an SVG animation.
+// `t` is the cluster's time in ms. `d` and view.at are playback time, which slows messages down.
+// view.holds: paused. view.isSaved: a downloaded page, without a cluster. picked(): selected node.
 import {drawAnswer, pick, picked} from "./actions.js";
 import {call} from "./api.js";
 import {drawCard, listenToFaults} from "./card.js";
@@ -23,7 +25,7 @@ import {cluster, idsOf} from "./state.js";
 import {drawStory, drawStrip, listenToStrip} from "./strip.js";
 import {clockText} from "./words.js";
 
-// When each part was drawn last, by performance.now().
+// When each part was last drawn, by performance.now().
 const drawn = {frame: 0, words: 0, strip: 0, speech: 0};
 
 function frame(now) {
@@ -31,7 +33,7 @@ function frame(now) {
   // fly, while election timers fill after a leader is lost, and while it loads.
   const isLeaderLost = realAt() - recording.last.leaderLost < 1500;
   if (flying || isLeaderLost || view.catchesUp) requestAnimationFrame(frame);
-  else rest(frame);
+  else rest(frame);  // 5 frames a second
   if (view.catchesUp) return;
   advance(now - drawn.frame);
   drawn.frame = now;
@@ -46,15 +48,15 @@ function frame(now) {
   drawMessages(t);
 }
 
-// Draws everything but the picture. These parts need only a few updates a second.
+// Draws all but the picture. That needs only a few updates a second.
 function drawWords(now, t) {
-  drawWhy();
+  drawWhy();  // the "Why?" button
   drawLogs(view.state, t, picked());
   drawStory(t);
-  if (!view.isSaved) drawCard();
+  if (!view.isSaved) drawCard();  // the selected node
   if (now - drawn.strip > (view.isLive ? 1000 : 100)) {
     drawn.strip = now;
-    drawStrip(t);
+    drawStrip(t);  // timeline
   }
   const [first, second] = trouble || headline(view.state, t);
   write("headline", first);
@@ -117,7 +119,7 @@ function showSaved(saved) {
   for (const id of ["client", "node", "scenes-button", "save", "live"]) {
     $(id).hidden = true;
   }
-  for (const event of saved.events) learn(event);
+  for (const event of saved.events) learn(event);  // records it
   view.catchesUp = false;
   if (saved.scene) {
     document.title = saved.scene.title;
@@ -136,7 +138,7 @@ async function begin() {
     explainMessage(flight);
     choose(flight);
   });
-  listenToEvents(beat);
+  listenToEvents(beat);  // animates heartbeats
   $("pace").addEventListener("change", (event) =>
     changePace(Number(event.target.value)));
   if ($("recording")) {
@@ -148,7 +150,7 @@ async function begin() {
       [$("headline").textContent, $("detail").textContent] = troubleOf(error);
       return;
     }
-    watch();
+    watch();  // polls for events
   }
   $("legend").hidden = !cluster.info.can.elect;
   if (cluster.info.can.run) $("line").placeholder = "run COMMAND";

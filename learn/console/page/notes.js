@@ -8,7 +8,7 @@ import {answerOf, list} from "./words.js";
  * @typedef {{text: string, flag?: string, kind?: string, also?: string,
  *   places?: string}} Note
  *   `also` is a second flag, which only scenes look for. `places` is the key of the
- *   paper's rule behind the event: see rules.js.
+ *   paper's rule behind the event, a row of docs/paper.md. `kind` is "bad", "lead" or none.
  * @typedef {import("./state.js").State} State
  */
 
@@ -58,6 +58,7 @@ const notes = {
 
   faults({event, was, after}) {
     const id = event.node, old = was?.faults || {}, now = event.faults;
+    // `drop_to` lists the peers to which the node's messages are dropped.
     const cut = (now.drop_to || []).filter((one) =>
       !old.drop_to?.includes(one));
     const healed = (old.drop_to || []).filter((one) =>
@@ -111,6 +112,7 @@ const notes = {
         places: isOld ? "All servers 2" : "§8, reads"};
   },
 
+  // `isBehind`: the node is back after a fault, and lacks committed entries.
   commit: ({event, was, node}) => was?.isBehind && !node.isBehind &&
     {text: `${event.node} has all entries, up to ${event.index}`, places: "Leaders 3"},
 
@@ -136,9 +138,10 @@ const notes = {
   },
 
   client({event}) {
+    // The client's exit status, once it has ended: 3 is "unavailable", 4 "outcome unknown".
     if (event.status === undefined) return null;
     const [what] = event.arguments;
-    const words = event.arguments.filter((word) => !/:\d/.test(word));
+    const words = event.arguments.filter((word) => !/:\d/.test(word));  // Omits addresses.
     return {text: `${words.join(" ")}: ${answerOf(event).text}`,
       flag: what === "bench" ? "load" : event.status > 2 ? `${what} fails` : "",
       kind: event.status > 2 ? "bad" : ""};

@@ -1,5 +1,7 @@
 // Draws the picture of the cluster in SVG: the nodes, their links, and around each node
-// a ring that shows its election timer.
+// a ring that shows its election timer. `t` is the time shown, in ms. lay() computes the `layout`,
+// which isSmall on a phone, isTight if labels must be short, and isPlain if they show only roles.
+// "Words" are labels, and "beats" heartbeats. A busy node is so loaded that it skips trace events.
 import {$, draw} from "./dom.js";
 import {statusLineOf} from "./headline.js";
 import {lay, layout, wordsSide, wordsTop} from "./layout.js";
@@ -73,11 +75,11 @@ function disc(id) {
   const ring = radius + (isSmall ? 6 : 8), k = radius * 0.6;
   const circle = (name, r) => draw("circle", {class: name, cx: x, cy: y, r}, g);
   circle("pick", ring + (isSmall ? 5 : 7));
-  const window = draw("path", {class: "window"}, g);
+  const window = draw("path", {class: "window"}, g);  // The range in which the timer may expire.
   const timer = draw("path", {class: "timer"}, g);
   const face = circle("disc", radius);
   circle("inner", radius);
-  draw("path", {class: "bars",
+  draw("path", {class: "bars",  // The pause sign.
     d: `M${x - k / 2} ${y - k}v${2 * k}M${x + k / 2} ${y - k}v${2 * k}`}, g);
   draw("path", {class: "cross", d: `M${x - k} ${y - k}l${2 * k} ${2 * k}` +
     `m0 ${-2 * k}l${-2 * k} ${2 * k}`}, g);
@@ -148,7 +150,7 @@ function drawNode(state, node, t, isPicked) {
       if (said) fit(line, one);
     });
   }
-  if (hasTimer) drawTimer(one, t - node.heard, low, high);
+  if (hasTimer) drawTimer(one, /*silence=*/t - node.heard, low, high);
 }
 
 // Fills the ring by `silence`, the ms since the election timer was reset. `low` and `high`

@@ -1,10 +1,11 @@
 // Queries on a State of state.js: its leaders, its members, and its cut links.
+// Times are in ms since the first event. `state.size` is the number of initial nodes.
 import {cluster, idsOf} from "./state.js";
 
 /** @typedef {import("./state.js").State} State */
 /** @typedef {import("./state.js").Node} Node */
 
-/** Returns a running node's role, or else "paused", "killed" or "ended". */
+/** Returns a running node's role, or else "paused", "killed" or "ended" (by itself). */
 export const roleOf = (node) =>
   node.process === "running" ? node.role : node.process;
 
@@ -25,7 +26,8 @@ export function leadershipOf(state) {
   return {term: Math.max(0, ...known)};
 }
 
-// Whether a node was so loaded shortly before `t` that it skipped events of its trace.
+// Whether a node was so loaded in the 700 ms before `t` that it skipped events of its trace.
+// `busy.t` is when it last reported that.
 /** @type {(node: Node | undefined, t: number) => boolean} */
 export const isNodeBusy = (node, t) =>
   Boolean(node?.busy && t - node.busy.t < 700);

@@ -8,6 +8,8 @@
 //   it has arrived.
 // - Shortly after a leader is lost, the picture runs slower, so that the timers
 //   can be seen filling.
+//
+// state.js and common/trace/trace.h list the kinds of events. change() applies one to a state.
 import {notesOn} from "./notes.js";
 import {isBusy, leadershipOf} from "./questions.js";
 import {change, cluster, copyOf, emptyState} from "./state.js";
@@ -36,6 +38,7 @@ const LONG_AGO = -1e9;
 export const recording = {
   moments: /** @type {Moment[]} */ ([]),
   flights: /** @type {Flight[]} */ ([]),
+  // Sentences on notable events. One with a `flag` is also marked on the timeline.
   notes: /** @type {(import("./notes.js").Note & {at: Moment})[]} */ ([]),
   terms: /** @type {{at: Moment, term: number, leader?: number}[]} */ ([]),
   last: emptyState(),  // The state after all events.
@@ -70,6 +73,7 @@ export function add(event, behindMs) {
 // Updates and returns the time at which the leader was lost: see Moment.
 function leaderLostAt({event, t}, before) {
   const was = before.nodes[event.node], state = recording.last;
+  // These two events say that its process has changed state, or has got network faults.
   const isLost = was?.role === "leader" && was.process === "running" &&
     (event.event === "process" || event.event === "faults");
   if (isLost) state.leaderLost = t;
@@ -87,9 +91,10 @@ function findFlight(moment, before) {
   const [from, to] = event.from ? [event.from, event.node]
     : [event.node, event.to];
   const isSend = event.event === "send", isDrop = event.event === "drop";
+  // A receive repeats its send's Lamport clock as `sent`.
   const clock = isSend && cluster.info.has.rpcs ? event.clock : event.sent;
   const key = `${from}>${to}:${clock ?? contentsOf(event)}`;
-  const isHidden = isBusy(before, moment.t);
+  const isHidden = isBusy(before, moment.t);  // Under load, messages are not animated.
   if (isSend) {
     const flight = {from, to, start: moment, isHidden,
       ...label(event, before, moment.t)};

@@ -8,7 +8,9 @@ import {cluster} from "./state.js";
 
 /** @typedef {import("./recording.js").Flight} Flight */
 
-// For each type of message, a function of its event and its label that returns its places.
+// For each type of message, a function of its event and its label that returns its places. The
+// label gives the reason for a refusal, and is empty for a plain heartbeat. A place that is a
+// whole sentence is a row on how this code departs from the paper.
 const PLACES = {
   append_entries: ({entries}, text) => entries?.length ? "Leaders 3"
     : text ? "AppendEntries 5" : ["§5.2, heartbeats", "§5.3, retries"],
@@ -45,7 +47,7 @@ export const listenToExplanations = (listener, instead = codeThatRuns) => {
 };
 
 let isExplaining = false, explained = 0;  // `explained` is the display time of the explanation.
-let before = {isLive: true, holds: false};  // The view to restore when it closes.
+let before = {isLive: true, holds: false};  // The view to restore. `holds` means paused.
 
 /** Loads all rules, by place, and caches them. A saved page already contains them. */
 export async function rules() {
@@ -100,7 +102,8 @@ function codeOf(rule, number) {
 }
 
 // Returns references to the paper, the exercise and the code. On the web site they are links.
-// In a checkout, where the code has `find`, they are text and a grep command.
+// In a checkout, where the code has a line to `find`, they are text and a grep command. `marked`
+// is the rule's range of lines, and `whose` a caption if the code is not the course's.
 function sourcesOf(place, exercise, {file, find, marked, whose}) {
   const box = tag("small");
   const link = (text, href) => box.append(find || view.isSaved ? text
@@ -135,6 +138,7 @@ export function stopExplaining() {
   onExplain(isExplaining = false);
 }
 
+// A note is a sentence about an event. Its `at.d`, like `view.at`, is a display time.
 const latest = () => recording.notes.filter((note) =>
   note.places && note.at.d <= view.at).pop();
 

@@ -36,8 +36,9 @@ async function importMap() {
 const script = (type, text, id = "") =>
   `<script type="${type}"${id && ` id="${id}"`}>${text}</` + "script>";
 
-// Returns the scene's finished steps, each with its events. `unseen` counts the events from
-// before the step began. Events of an earlier cluster, or of a failed attempt, are left out.
+// Returns the scene's finished steps, each with its events. A moment is an event with its time `t`.
+// A step `isNew` if it starts a new cluster. `unseen` counts the events from before the step began,
+// which a replay skips. Events of an earlier cluster, or of a failed attempt, are left out.
 function withEvents(scene) {
   let from = 0;
   return {...scene, steps: scene.steps.filter((step) => step.ended).map((step) => {
@@ -55,7 +56,7 @@ async function save() {
   const css = await textOf("look.css") + await textOf("console.css");
   const imports = await importMap();
   const scene = playedScene();
-  await rules();
+  await rules();  // Loads the paper's rules into cluster.info, so that the saved page has them.
   // "<" is escaped, because a client's data could otherwise end the script element.
   const data = JSON.stringify({info: cluster.info,
     scene: scene && withEvents(scene),

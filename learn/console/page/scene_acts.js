@@ -1,4 +1,6 @@
 // Performs the actions in the "do" list of a scene's step. ../README.md describes them.
+// `isLearners`: the nodes run a learner's function. A note is a sentence about an event; its `at.d`
+// and `view.at` (now) are times of the animation.
 import {client, cutOff, healAll, runClient, setFaults} from "./actions.js";
 import {call, isLearners} from "./api.js";
 import {learn, look, realNow, view} from "./clock.js";
@@ -52,6 +54,7 @@ export const waitFor = (words, scene) => waitUntil(() => holds(words,
   {state: recording.last, notes: recording.notes}, scene.began, scene.old),
 scene);
 
+// Starts a new cluster, and waits for its first event.
 async function renew([nodes, timeout, bytes], scene) {
   const {began} = recording.last;
   const {cluster: info, command} = await call("POST", "cluster",
@@ -82,6 +85,7 @@ async function actOnNode(what, [node, timeout], scene) {
 const ACTS = {
   cluster: renew,
   wait: (words, scene) => waitFor(words.join(" "), scene),
+  // Waits for a fixed time.
   moment([ms], scene) {
     const end = realNow() + Number(ms);
     return waitUntil(() => realNow() >= end, scene);
@@ -90,8 +94,8 @@ const ACTS = {
   // happened while the learner was reading the question.
   play(_, {data, step}) {
     const {events = [], unseen} = data.steps[step], {length} = recording.moments;
-    events.forEach(learn);
-    if (events.length) look(recording.moments[length + unseen].d, false);
+    events.forEach(learn);  // Records them; look() then jumps there.
+    if (events.length) look(recording.moments[length + unseen].d, /*pause*/ false);
   },
   heal: healAll,
   async delay([ms]) {

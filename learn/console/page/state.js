@@ -3,7 +3,7 @@
 //
 //   cluster   size: a new, empty cluster begins
 //   process   node, state (running, paused, killed, ended), pid; is_new at a
-//             start; by, if the learner did it
+//             start; by, if the learner did it; how it ended
 //   faults    node, faults: the document of /v1/faults
 //   client    id, arguments; then again with output, status, ms
 //   again     node, from: a heartbeat like the one before
@@ -37,14 +37,19 @@
 //
 //   changed      when `process` last changed
 //   ledTerm      the last term in which it led
+//   vote, votes  whom it voted for in this term, and who voted for it
+//   timeout      the range of its election timeout, in ms
 //   first, last  the range of indexes in its log
 //   incoming     the entries of its last valid AppendEntries
 //   leader       the last valid request from a leader, which arrived at `ledAt`
 //   heard        when its election timer was last reset
 //   asked        the last request of each type from each peer
 //   isBehind     it is back after a fault, and still lacks committed entries
+//
+// A State's cluster `began` with `size` nodes, and lost its leader at the time `leaderLost`.
 
-// `info` is the response of /api/cluster: the stage, its features, and the nodes.
+// `info` is the response of /api/cluster: the nodes, the features that the stage `has`, and what
+// the cluster `can` do. Unless it can elect, `info.leader` is its fixed leader.
 export const cluster = {
   info: /** @type {any} */ ({can: {}, has: {}, nodes: []}),
 };

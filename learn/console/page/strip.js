@@ -1,5 +1,9 @@
 // Draws the timeline (the "strip") with its terms and turning points, and the list "What
 // happened" (the "story"). A click on either one jumps to that moment.
+//
+// A moment (`at`) has a real time `t`, and a time `d` in the slower animation, both in ms.
+// look(d) jumps to `d` and pauses; end() is the latest `d`. A note's `flag` is the label of a
+// turning point. `view.isSaved` means a recording from a file, without a cluster.
 import {end, followLive, look, realNow, view} from "./clock.js";
 import {$, arrange, button, draw, tag} from "./dom.js";
 import {countPast, recording} from "./recording.js";
@@ -58,11 +62,11 @@ function drawTerms(box, {top, high}, x, now, isHigh) {
 function drawFlags(box, {top, high, width}, x) {
   const flags = recording.notes.filter((note) => note.flag && x(note.at.t) >= 0)
     .reverse();
-  const isLead = (note) => note.kind === "lead";
+  const isElection = (note) => note.kind === "lead";
   const taken = [];
-  for (const {flag, kind, at} of [...flags.filter(isLead),
-    ...flags.filter((note) => !isLead(note))]) {
-    const left = x(at.t), right = left + flag.length * 7.3 + 10;
+  for (const {flag, kind, at} of [...flags.filter(isElection),
+    ...flags.filter((note) => !isElection(note))]) {
+    const left = x(at.t), right = left + flag.length * 7.3 + 10;  // 7.3 px for each letter
     const fits = right < width + 10 &&
       taken.every((one) => right < one.left || left > one.right);
     const name = kind === "bad" ? "bad" : "";
@@ -107,7 +111,7 @@ function scrollTo(item) {
 
 function itemOf(note) {
   const item = tag("li");
-  const again = button("", () => look(note.at.d - 600, false));
+  const again = button("", () => look(note.at.d - 600, /*pauses=*/false));
   tag("time", clockText(note.at.t), "", again);
   tag("span", note.text, "", again);
   again.title = "Replay";

@@ -24,11 +24,11 @@ TEST(one_vote_besides_its_own_elects_one_of_three) {
 
 TEST(the_leader_learns_what_a_follower_has) {
   Cluster cluster(3);
-  cluster.elect(1, {2});  // its no-op is entry 2
-  cluster.settle();
+  cluster.elect(1, {2});  // all logs begin with one entry, so its no-op is 2
+  cluster.settle();  // delivers all messages
 
   cluster.propose(1);
-  cluster.call(1, 2);
+  cluster.call(1, 2);  // delivers 1's requests to 2, and the responses
 
   CPPUNIT_ASSERT(cluster.state(1).match_index[2] == 3);
 }

@@ -4,6 +4,7 @@
 // "Persistent state"). Four buggy implementations do not, and only a crash
 // shows it. Get a promise, restart the node, and see whether it keeps the
 // promise. With hold_disk(), the crash comes before a write has finished.
+// `log` and `entries` list the term of each entry.
 #include "learn/hunts/hunt.h"
 
 namespace raft::hunt {

@@ -13,6 +13,9 @@
 
 namespace raft::hunt {
 
+// A new Cluster is in term 1, and each node has entry 1. elect(node, voters)
+// uses a term that no voter has seen; replicate(leader, follower, last) sends
+// the entries up to index `last`.
 void play_up_to_c(Cluster& cluster) {
   // (a) S1 leads term 2, and its entry 2 reaches S2.
   cluster.elect(1, {2, 3});

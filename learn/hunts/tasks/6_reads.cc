@@ -3,7 +3,8 @@
 // A linearizable read sees every entry that was committed before the read began
 // (§8). A node that cannot be sure of that must not answer. Four buggy
 // implementations return stale reads: at leaders and at followers, with a
-// network partition and without one.
+// network partition and without one. answer() returns the entries that a read
+// has seen, if the node has answered. settle() delivers all messages.
 #include "learn/hunts/hunt.h"
 
 namespace raft::hunt {
@@ -50,7 +51,7 @@ TEST(a_new_leader_waits_until_it_knows_what_is_committed) {
   const Index committed = cluster.state(1).commit_index;
   cluster.crash(1);
   cluster.elect(2, {3});
-  cluster.drop_all();  // with its no-op
+  cluster.drop_all();  // This also loses the new leader's no-op.
 
   const std::size_t read = cluster.read(2);
   cluster.settle();
@@ -63,7 +64,7 @@ TEST(a_follower_waits_until_it_has_caught_up) {
   cluster.elect(1, {2});
   cluster.settle();
   cluster.propose(1);
-  cluster.call(1, 2);
+  cluster.call(1, 2);  // Delivers node 1's messages to node 2, and the replies.
   cluster.drop_all();
   const Index committed = cluster.state(1).commit_index;
 

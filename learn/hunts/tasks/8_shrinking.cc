@@ -4,7 +4,8 @@
 // a run, and its seed means something else as soon as the generator changes.
 //
 // 1. Write shrink(): leave out steps while the rest still fails, until no
-//    single step can go. learn/hunts/steps.h describes fails().
+//    single step can go. A step is one call on a Cluster, such as restart(2).
+//    learn/hunts/steps.h describes fails().
 // 2. The verdict then prints a short scenario for each bug. Make regression
 //    tests of them: add the assertion that holds on a correct core.
 #include <algorithm>
@@ -29,6 +30,8 @@ Steps shrink(Steps steps) {
 }
 
 // solution
+// call(a, b) delivers a's messages to b, and b's responses. replicate(a, b, i)
+// sends b the entries up to i. Unlike elect(), campaign() need not win.
 TEST(a_voter_that_hears_from_the_winner_keeps_its_vote) {
   Cluster cluster(3);
   cluster.time_out(1);

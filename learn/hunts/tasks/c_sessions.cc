@@ -18,7 +18,7 @@
 // client evicts one of them. You can call:
 //
 //   - call(node, put) sends a write, and returns the Response: kDone, kRefused,
-//     kStale or kExpired.
+//     kStale (the session has a higher number) or kExpired (no session).
 //   - send(node, put) does not wait. The next call finds the write under way.
 //   - get(node, key) returns that node's value.
 //   - crash(node) and restart(node) do what they say.

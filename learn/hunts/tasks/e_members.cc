@@ -21,6 +21,7 @@ namespace raft::hunt {
 
 TEST(node_4_replaces_the_leader) {
   TextCluster cluster;
+  // The 1 in change() and commit() is the leader's id.
   // Node 4 catches up. Then C_old,new is in the leader's log, and in no other.
   cluster.change(1, {2, 3, 4});
   CPPUNIT_ASSERT(cluster.members(1) == "1 2 3 -> 2 3 4");

@@ -3,7 +3,11 @@
 //
 // A link ends with "#amnesia", or with a game: "#amnesia/t1.t3.d12-3k9f". Each move is the
 // letter of its verb and the rest of its text. The last four characters are a checksum. If a
-// level's rules have changed, "v2" before the moves names their edition.
+// level's rules have changed, "v2" before the moves names their edition (version).
+//
+// A move's text is a verb, and then node ids or a client's letter: "timeout 1", or "deliver 1 2"
+// for the oldest message from node 1 to node 2. A further number picks a later message. "amnesia"
+// is a level's id.
 const LETTERS = {deliver: "d", drop: "x", copy: "c", write: "w", retry: "y", read: "r", timeout: "t",
   heartbeat: "h", snapshot: "s", store: "f", restart: "p", crash: "k", run: "g"};
 const VERBS = Object.fromEntries(Object.entries(LETTERS).map(([verb, letter]) => [letter, verb]));
@@ -36,6 +40,7 @@ export function gameIn(address) {
     .toLowerCase().replace(/^#/, "").replace(/[\s.,;:!?)>"']{1,9}$/, "");
   const [id, ...rest] = text.split("/");
   if (!rest.join("")) return {id, moves: []};
+  // The last five characters are "-" and the checksum.
   const game = text.slice(0, -5), [, edition = 1, words] = game.slice(id.length + 1).match(/^(?:v(\d)\.)?(.*)/s);
   const moves = words.split(".").map(moveOf);
   return {id, edition: Number(edition), moves: text === `${game}-${checksumOf(game)}` && moves.every(Boolean) ? moves : null};

@@ -1,12 +1,14 @@
 // Shows the damage that a win causes, by playing on until a client is harmed. It tries a few
 // scenarios that a real cluster could go through, and picks the one with the worst outcome.
+// `s` is a state of game.js. `s.won` has the goal that it meets, `s.past.calls` the clients'
+// requests, and `s.past.applied[1]` the first node that applied x = 1.
 import {outcomesOf, winText} from "./effects.js";
 import {leaderOf, listed, playText} from "./game.js";
 import {GOALS, holds} from "./goals.js";
 import {nodesText} from "./words.js";
 
 // A scenario is a list of steps. A step is [a sentence, its moves as text]. `side` lists the
-// nodes that the leader can reach.
+// nodes that the leader can reach. "beat" delivers its heartbeats to them; "clear" loses messages.
 
 const twoHeartbeats = (leader, side) =>
   Array(2).fill(`beat ${leader} ${side.join(" ")}`).join(", ");
@@ -64,7 +66,7 @@ const HARMS = [
     `Node ${applied[1].id} had committed and applied x = 1. Now the write is lost: client C reads no value.`,
   ({nodes}) => 2 * nodes.filter(({role}) => role !== "down").length < nodes.length &&
     "No majority of the nodes is left, so no client can be served.",
-  (s) => GOALS.stopped(s) && "The cluster has lost a node.",
+  (s) => GOALS.stopped(s) && "The cluster has lost a node.",  // A node has aborted.
 ];
 
 /**
@@ -73,6 +75,7 @@ const HARMS = [
  */
 export function damageAfter(s) {
   const {goal} = s.won;
+  // Two leaders; a leader without an acknowledged or an applied write; conflicting commits.
   if (!["leaders", "lost", "undone", "differ"].includes(goal) || !leaderOf(s)) return null;
   const scenarios = goal === "leaders" ? twoLeaderScenarios(s) : newLeaderScenarios(s);
   const tried = [...scenarios].map((steps) => playScenario(s, steps));

@@ -1,14 +1,19 @@
 // Draws a space-time diagram of a game: a line for each node, and time goes down. An arrow
 // leads from the move that sent a message to the move that delivered it.
+//
+// A step is a row. A state's `count` is the number of moves so far, and a packet is `born` at the
+// count of its sending. `past.calls` are the clients' requests, and `x` is a node's stored value.
 import {draw} from "./dom.js";
 import {termClass} from "./logs.js";
 import {callText, messageText} from "./words.js";
 
-const WIDTH = 360, STEP = 32;
+const WIDTH = 360, STEP = 32;  // STEP is a row's height.
 const NOTES = {timeout: "timeout", heartbeat: "heartbeats", restart: "restart", crash: "crash", snapshot: "snapshot",
   store: "disk done", write: "write", retry: "retry", read: "read"};
 
-/** `run` has a state for each step; `now` is the step that the board shows. */
+/**
+ * `run` has a state for each step, repeated if its move was not possible. The board shows `now`.
+ */
 export function drawDiagram(box, run, now) {
   const {nodes, level} = run[0], hasClients = run.at(-1).past.calls.length > 0;
   const columns = nodes.length + Number(hasClients), height = STEP * (run.length + 0.7);
@@ -19,6 +24,7 @@ export function drawDiagram(box, run, now) {
     "aria-label": "The moves as a space-time diagram. The text above tells each of them."}, box);
   draw("rect", {class: "now", x: 0, y: yOf(now) - STEP / 2, width: WIDTH, height: STEP}, svg);
   const lines = draw("g", {}, svg), arrows = draw("g", {}, svg), notes = draw("g", {}, svg);
+  // `below` is in lines of text.
   const note = (id, step, text, below = 0) => draw("text",
     {x: Math.max(45, Math.min(WIDTH - 45, xOf(id))), y: yOf(step) - 8 + 13 * below}, notes, text);
 

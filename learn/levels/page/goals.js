@@ -1,5 +1,10 @@
-// Decides when a level is won. A goal is a function of a state of game.js. It returns the facts
-// that meet the goal, or a falsy value. WINS in effects.js has a sentence for each goal.
+// Decides when a level is won. A goal takes a game's state `s`, and returns the facts that meet it,
+// or a falsy value.
+//
+// `x` is a value of the store's only key. s.left counts the moves left, by verb; "run" lets the
+// cluster run freely. s.past has the clients' requests (`calls`, each with its node `at`, and the
+// values then known to be `outdated`), the term in which each value was first `applied`, and each
+// term's `leaders`. savedIn() lists the acknowledged values. A move's `packet` is its message.
 import {savedIn} from "./past.js";
 
 export const isSameEntry = (a, b) => a?.term === b?.term && a?.x === b?.x;

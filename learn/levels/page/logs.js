@@ -1,4 +1,6 @@
 // Draws the nodes' logs as a table: a row for each node, and a column for each index.
+// `s` is the game's state, and `before` the previous one. An entry's `x` is the value it writes.
+// `durable` is a node's last index on disk. The class "unseen" is for screen readers only.
 import {tag} from "./dom.js";
 import {isSameEntry} from "./goals.js";
 import {entryText} from "./words.js";
@@ -20,7 +22,7 @@ function drawEntry({level, before}, {id, commit, durable, is_writing}, entry, ce
   tag("span", state && `, ${state}`, "unseen", cell);
 }
 
-/** The last argument is what evidenceOf() of verdict.js returns. */
+/** A win highlights the entries of the nodes `ids` at `index`, or the value that they `lost`. */
 export function drawLogs(box, s, {ids, index = 0, lost = ""}) {
   const lacks = ({id}) => Boolean(lost) && ids.includes(id);  // It gets a "lost" cell at its end.
   const columns = Math.max(COLUMNS_MIN, ...s.nodes.map((node) => node.log.length + +lacks(node)));

@@ -3,6 +3,11 @@
 //
 // Only inert copies, the "ghosts", fly. Each real button is in its place at once, so the player
 // never waits for an animation.
+//
+// `s` is a state of game.js. Its `flight` has the waiting messages, each in a "packet", and
+// `past.calls` the requests of the clients A, B and C. `ring` is the element with the nodes, and
+// `traffic.earlier` has the packets' places before the move. A "mood" is a CSS class for a color.
+// The "stamp" announces a win, and "proof" arrows point from it to nodes.
 import {tag} from "./dom.js";
 import {play, receiverOf} from "./game.js";
 import {isSameEntry} from "./goals.js";

@@ -1,5 +1,10 @@
 // Explains why a tap does nothing, and why a game can't be won any more (a dead end). The
 // functions get `s`, a state of game.js.
+//
+// s.left counts the moves left, by verb; each verb has a button ("card"), and "run" delivers all
+// messages. s.flight has the waiting messages, and s.past.calls the requests: client A writes
+// x = 1, B x = 2, and C reads. A node's `x` is its applied value; holds() searches its log.
+// pathTo() lists the states so far. isHopeless(): a precondition of the goal fails.
 import {stepOf, whyNoVote} from "./effects.js";
 import {leaderOf, pathTo, play, unanswered} from "./game.js";
 import {holds, isHopeless, mayLead} from "./goals.js";
@@ -44,7 +49,7 @@ export function refusalOf(s, {verb, id = ["timeout", "snapshot"].includes(verb) 
 // Each reason below returns a sentence if the state rules out every win, and otherwise a falsy
 // value. ../tests/sentences_test.mjs compares the reasons with the exhaustive search.
 
-// Returns the step (see effects.js) that each of a candidate's waiting requests would cause.
+// For each waiting RequestVote ("ask") of a candidate: the voter, `old`, and the response, `sent`.
 const responsesTo = (s, {id}) => s.flight
   .filter(({message: {kind, from}}) => kind === "ask" && from === id)
   .map((packet) => stepOf(play(s, {verb: "deliver", packet})));

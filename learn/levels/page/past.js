@@ -1,7 +1,7 @@
 // The history of a game, which the goals need and no node remembers. It is immutable: each
 // function returns a new one.
 //
-//   calls     the clients' writes and reads, numbered from 1
+//   calls     the clients' writes and reads, numbered from 1. `x` is the value written or read
 //   seen      the values that a client has saved or read; null is the empty store
 //   outdated  the values that clients know to be overwritten
 //   applied   for each value, the node that applied it first, and its term then

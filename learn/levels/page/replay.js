@@ -2,20 +2,24 @@
 import {begin, listed, moveIn, pathTo, play, playText, textsTo} from "./game.js";
 import {serversOf} from "./servers.js";
 
-/** Returns a node's visible state as JSON. Across two stages (`fixed_in`), only x counts. */
+/**
+ * Returns a node's visible state as JSON. x is the value of the only key, and an entry's `next`
+ * lists new members. If the correct code is a later stage (`fixed_in`), only x is comparable.
+ */
 export function factsOf({fixed_in}, {role, term, vote, votes, log, commit, x}) {
   const entries = log?.map((entry) => [entry.term, entry.x, entry.next?.length]);
   return JSON.stringify(fixed_in ? [x] : [role, term, vote, votes, entries, commit, x]);
 }
 
-/** Returns everything that the board shows of a state, as JSON. */
+/** Returns what the board shows, as JSON: nodes, clients' requests and waiting messages. */
 export const pictureOf = (s) => JSON.stringify([
   s.nodes.map((node) => factsOf(s.level, node)), s.past.calls.map(({status, x}) => [status, x]),
   s.level.fixed_in ? [] : s.flight.map(({message: {kind, to, vote_granted, success}}) => [kind, to, vote_granted, success])]);
 
 /**
  * Returns the states of the `wrong` and the `right` run, and the `first` step at which they differ.
- * A move that is not possible on the correct code leaves the state unchanged.
+ * A move that is not possible on the correct code leaves the state unchanged. Both runs end with
+ * the moves in `level.then`, which show the consequences. `won` is the winning state.
  */
 export function replay(won, correctCore) {
   const {level} = won, wrong = pathTo(won), right = [begin({...level, isFixed: true}, serversOf(level, correctCore))];

@@ -1,5 +1,9 @@
 // Draws the page after a win: the damage, the lesson, the replay on the correct code, and the
 // "leads": links to the paper, the chapter and the exercises.
+//
+// `won` is the final state, after `count` moves; won.won is the goal met. A level has a bug
+// (`mutant`, described by `flaw`), or a later stage that fixes it (`fixed_in`). If it sets `holds`,
+// the player can't move messages between nodes. The damage is what clients suffer if play goes on.
 import {asTest} from "./as_test.js";
 import {Board} from "./board.js";
 import {damageAfter} from "./damage.js";
@@ -16,13 +20,13 @@ function drawDamage(won) {
   if (!damage) return;
   $("told").replaceChildren(...damage.told.map(({sentences}) => tag("li", sentences.join(" "))));
   $("harm").textContent = damage.harm;
-  new Board($("damaged")).draw({...damage.end, flight: [], before: null});
+  new Board($("damaged")).draw({...damage.end, flight: [], before: null});  // no messages
 }
 
 function drawReplay({level, count}, runs) {
   const {wrong, right, first} = runs, hasLogs = !level.fixed_in;
   const boards = {wrong: new Board($("wrong"), {hasLogs}), right: new Board($("right"), {hasLogs})};
-  $("offset").hidden = level.fixed_in !== 6;
+  $("offset").hidden = level.fixed_in !== 6;  // a note on stage 6's no-op entry
   $("both").classList.toggle("has-messages", hasLogs && !level.holds);
   const show = (step) => {
     const remark = step !== first ? "" : step ? ": here the two runs first differ" : ": the two runs already differ";

@@ -1,5 +1,7 @@
 // An exhaustive search over the moves of game.js. The page uses it for hints, and to detect dead
 // ends, from which no moves win. The tests use it to prove each level's claims.
+// A state `s` has the waiting messages in `flight`, the clients' and leaders' history in `past`,
+// and the remaining moves of each verb in `left`. Equal nodes, or messages, have the same `key`.
 import {begin, movesFrom, play, playAll, textsTo} from "./game.js";
 import {isHopeless} from "./goals.js";
 import {serversOf} from "./servers.js";
@@ -20,6 +22,7 @@ const pastKeys = new Map(), keyOfPast = new WeakMap();
 // Returns a key that identifies a position. It includes the messages only if isLossUseful().
 function keyOf({level, nodes, left, past, flight}) {
   if (!keyOfPast.has(past)) {
+    // Ignores which node took a call (`at`), or applied a value first (`id`).
     const text = JSON.stringify(past, (name, value) => (name === "at" || name === "id" ? 0 : value));
     if (!pastKeys.has(text)) pastKeys.set(text, pastKeys.size);
     keyOfPast.set(past, pastKeys.get(text));
@@ -55,7 +58,7 @@ export function shortestWin(start) {
       for (const move of usefulMoves(before)) {
         const s = play(before, move);
         if (s.won) return s;
-        if (isHopeless(s)) continue;
+        if (isHopeless(s)) continue;  // No goal can be met from here.
         const key = keyOf(s);
         const flight = s.flight.filter(({message}) => !isIrrelevant(s, message))
           .map(({message}) => message.key).sort((a, b) => a - b);

@@ -52,7 +52,9 @@ function kindOf(message) {
 }
 
 export function serversOf(level, core) {
+  // The first `founders` nodes are members at the start. `slow_disk` is a node's id.
   const {size = 3, founders = size, message_bytes = 1 << 20, slow_disk} = level;
+  // `alike` has the nodes by their state. `key` numbers the nodes' states, and the messages.
   const messages = new Map(), alike = new Map();
   let count = 0, merges = false;
 
@@ -74,7 +76,8 @@ export function serversOf(level, core) {
 
   // Some inputs change state that describe() does not show: timers, waiting clients, a snapshot's
   // contents. `own` lists those inputs, each with the term and log at that time, so that states
-  // which differ in this way are not merged.
+  // which differ in this way are not merged. A delivery needs no entry if describe() reports its
+  // invisible effects, in the field `hidden`.
   function nodeAfter(node, input, description) {
     const isPlain = input[0] === "deliver" && node.hidden && !node.is_writing;
     const own = isPlain ? node.own : `${node.own};${input} ${node.term} ${node.log?.length} ${node.commit}`;
@@ -111,7 +114,7 @@ export function serversOf(level, core) {
     /** `input` is the name of a function in servers.cc, and its arguments after the id. */
     step(node, ...input) {
       if (node.stopped) return {node, sent: []};
-      const name = input[0] === "deliver" ? input[1] : input.join();
+      const name = input[0] === "deliver" ? input[1] : input.join();  // The memo's key.
       if (!node.steps.has(name)) node.steps.set(name, compute(node, input));
       return node.steps.get(name);
     },

@@ -2,6 +2,8 @@
 //
 // A message takes the free place nearest to the middle of its path, and keeps it. If the ring is
 // full, the message is placed below, and the ring scrolls.
+//
+// `s` is a state of game.js. A "packet" wraps a waiting message, and a "mood" is a color's class.
 import {draw, tag} from "./dom.js";
 import {receiverOf} from "./game.js";
 
@@ -65,7 +67,7 @@ export class Traffic {
 
   /**
    * `ends` maps nodes and clients to their elements, and `messages` maps packets to theirs.
-   * `stamp` is what drawStamp() of verdict.js returns, if the ring has one.
+   * After a win, `stamp` has the `element` that announces it, and the `ids` of nodes to point at.
    */
   show(s, ends, messages, stamp) {
     if (s !== this.s) this.earlier = this.places;
@@ -73,8 +75,8 @@ export class Traffic {
     this.ends = ends;
     this.messages = messages;
     this.stamp = stamp;
-    this.ways = draw("svg", {class: "ways", "aria-hidden": "true"}, this.ring);
-    this.more = tag("b", "", "beyond", this.ring);
+    this.ways = draw("svg", {class: "ways", "aria-hidden": "true"}, this.ring);  // the lines
+    this.more = tag("b", "", "beyond", this.ring);  // counts the messages below the visible part
     this.lay();
   }
 
@@ -89,6 +91,7 @@ export class Traffic {
     return middleOf(this.boxOf(this.ends.get(end)));
   }
 
+  /** Places the messages clear of the `seats`, the boxes of the nodes and clients. */
   lay() {
     const room = {width: this.ring.clientWidth, height: this.ring.clientHeight};
     if (!room.width) return;  // The board is hidden.

@@ -1,7 +1,9 @@
 // Shows a win on the board: a "stamp", a box that names the broken guarantee, and its evidence.
+// `won` has the `goal` that is met, and its facts: the nodes `ids`, `id` or `at` (a read's node),
+// and the value `x` of the only key. `past.calls` are the clients' requests.
 import {tag} from "./dom.js";
 import {winText} from "./effects.js";
-import {unbroken} from "./words.js";
+import {unbroken} from "./words.js";  // It keeps "x = 1" on one line.
 
 // The guarantee that each goal breaks. Goals that are reached on correct code have none.
 const GUARANTEES = {
@@ -29,7 +31,7 @@ export function evidenceOf({won, nodes, past}) {
   return {ids, index: entry?.index, lost: won.x};
 }
 
-/** Draws the stamp. Returns its element, and the ids of the nodes that it points at. */
+/** Draws the stamp into `ring`, the nodes' box. Returns it, and the `ids` that it points at. */
 export function drawStamp(ring, {won}, {ids}) {
   const guarantee = GUARANTEES[won.goal];
   const element = tag("div", "", guarantee ? "stamp broken" : "stamp", ring);

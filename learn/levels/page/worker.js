@@ -1,10 +1,11 @@
 // A Web Worker that runs search.js, so that the page never blocks. It answers only the latest
-// question, {level, moves}.
+// question, {level, moves}: with the `next` move of a shortest win, or in a dead end with `back`,
+// the number of moves before the fatal one.
 import {coreOf} from "./game.js";
 import {adviserOf} from "./search.js";
 import {fetchCore} from "./servers.js";
 
-const advisers = {};
+const advisers = {};  // By level: a promise of the function that searches it.
 let latest;
 
 async function answer(question) {

@@ -1,5 +1,9 @@
 // Tests page/address.js: links and saved progress survive a round trip, damage is detected, and
 // the links of earlier releases still work.
+//
+// addressOf() encodes a game as a link's fragment, and gameIn() decodes it. keep(level, moves,
+// isWon) saves a game; `best` is the fewest moves of a win. A level gets a new "edition" when its
+// rules change. LEVELS has those of ALL_LEVELS that were built for this test run.
 import assert from "node:assert/strict";
 import {it} from "node:test";
 import {readFileSync} from "node:fs";
@@ -24,6 +28,7 @@ it("a link gives its game back, also after a chat has changed its form", () => {
 it("a link that is cut, or lacks a character, or has another one, is damaged", () => {
   for (const {id, edition, moves} of games) {
     const link = addressOf({id, edition}, moves);
+    // Damages only the part after the level's id.
     for (let at = id.length + 3; at < link.length; ++at) {
       const other = pick([..."0123456789dtx.-"].filter((letter) => letter !== link[at]));
       for (const damaged of [link.slice(0, at), link.slice(0, at) + link.slice(at + 1),

@@ -1,5 +1,8 @@
 // Helpers that play games for the levels' tests, which run in the directory of a built page:
 // see levels_test.sh. A "core" is the WebAssembly of a stage or of a mutant.
+//
+// `s` is a state of game.js, after `count` moves; `won` is set if it meets the level's goal. A win
+// is such a state. pathTo(s) returns the states up to `s`, and textsTo(s) the moves as text.
 import {existsSync, readFileSync} from "node:fs";
 import {begin, coreOf, correctCoreOf, movesFrom, pathTo, play, playAll, textsTo} from "./game.js";
 import {beginSearch, shortestWin} from "./search.js";
@@ -14,7 +17,9 @@ export const ALL_LEVELS = JSON.parse(readFileSync("levels.json"));
 export const LEVELS = ALL_LEVELS.filter((level) =>
   [coreOf(level), correctCoreOf(level)].every((name) => existsSync(`${name}.wasm`)));
 
+/** Loads a core. */
 export const open = (name) => load(readFileSync(`${name}.wasm`));
+/** Returns the state in which the player begins, by default on the level's own core. */
 export const startOn = async (level, name = coreOf(level)) => begin(level, serversOf(level, await open(name)));
 
 // A seeded Lehmer generator, so that $SEED replays a failure.
@@ -31,6 +36,7 @@ export function playRandomly(start, moves, choice = movesFrom) {
 
 /** Returns `count` varied wins, each of which alternates random moves with moves that win. */
 export async function generateWins(level, count) {
+  // `searched` is the same state as `start`, in the form that shortestWin() needs.
   const start = await startOn(level), searched = beginSearch(level, await open(coreOf(level)));
   return Array.from({length: count}, () => {
     let s = searched, win = shortestWin(s);

@@ -2,11 +2,13 @@
 // and returns the layout's `faults`, and the `places` of the controls as [name, x, y, w, h].
 for (const animation of document.getAnimations()) animation.finish();
 const all = (selector) => [...document.querySelectorAll(selector)];
+// A ghost is a copy of an element, which exists only for an animation.
 for (const ghost of all(".ghost")) ghost.remove();
 const boxOf = (element) => element.getBoundingClientRect();
 const nameOf = (element) => element.ariaLabel ?? element.textContent;
 const faults = [];
 
+// The "stamp" announces a win, the "hand" has the buttons for moves, and the "ring" has the nodes.
 const parts = all("#task, #status, #tools, .node, .client, .message, .stamp, .logs tr, .hand");
 for (const [i, part] of parts.entries()) {
   const a = boxOf(part), frame = boxOf(part.closest(".ring, main, body"));
@@ -21,12 +23,14 @@ for (const [i, part] of parts.entries()) {
   }
 }
 
+// No text may be cut off. ".words" is the label of a message.
 for (const box of all("html, main, #status, .logs, .words, .client, td")) {
   const isCut = box.scrollWidth > box.clientWidth + 2 || box.scrollHeight > box.clientHeight + 2;
   if (isCut) faults.push(`cut or scrolled: ${nameOf(box).slice(0, 90)}`);
 }
 
 for (const element of all("body *:not(svg *)")) {
+  // Type 3 is a text node.
   const hasText = [...element.childNodes].some(({nodeType, data}) => nodeType === 3 && data.trim());
   const isSmall = parseFloat(getComputedStyle(element).fontSize) < 11;  // pixels
   if (hasText && isSmall && element.checkVisibility()) faults.push(`small: ${nameOf(element)}`);
@@ -35,6 +39,7 @@ for (const element of all("body *:not(svg *)")) {
 // A message is identified by its label, so two equal messages may swap places.
 const places = all("#board .message button, .hand button, #tools button").map((one) => {
   const {x, y, width, height} = boxOf(one);
+  // A finger needs 40 pixels; the rest allows for rounding.
   if (Math.min(width, height) < 39.5) faults.push(`hard to tap: ${nameOf(one)}`);
   return [one.closest(".message") ? one.ariaLabel : one.id || one.className, x, y, width, height];
 });

@@ -1,6 +1,14 @@
 #!/usr/bin/python3
 """Tests the levels in a real browser: page_test.py DIRECTORY, with a page that make.py has built.
-It plays only the levels whose WebAssembly was built."""
+It plays only the levels whose WebAssembly was built.
+
+A link such as "#amnesia" names a level, and may hold a game's moves. A move is a text: "timeout 1",
+or "deliver 1 2" for a message from node 1 to node 2. The player's "hand" has a "card" for each verb
+that may be used only a few times. A background search finds hints, and "dead ends": positions from
+which no win is possible. An "edition" is a version of a level's rules, and a level's "flaw" is a
+sentence about its bug. The button #again is "Start over", and #onward leads on from a win or back
+from a dead end.
+"""
 import gzip
 import json
 import os
@@ -21,6 +29,7 @@ PAGE = pathlib.Path(sys.argv.pop(1))
 
 
 def is_built(level):
+    """Whether both programs exist: the one that is played, and the correct one for the replay."""
     played = level.get("mutant", f"stage{level['stage']}")
     correct = f"stage{level.get('fixed_in', level['stage'])}"
     return all((PAGE / f"{core}.wasm").exists() for core in (played, correct))
@@ -74,9 +83,11 @@ class LevelsPageTest(headless.PageTest):
                 self.browser.click(selector)
 
     def left(self, verb):
+        """Returns how many moves with this verb the player has left."""
         return int(self.find(f".hand .{verb}").get_attribute("aria-label").split()[-2])
 
     def wait_for_search(self):
+        """Waits until the search has finished for the present position, which the URL holds."""
         self.browser.wait_for("board.dataset.searched === location.hash")
 
     def press_on(self, selector):
@@ -126,7 +137,7 @@ class LevelsPageTest(headless.PageTest):
                     self.browser.driver.execute_script("location.hash = arguments[0]", name)
                     self.says(f"^{LEVELS[name]['title'][:-1]}", "title")
                     if self.find("#fold").is_displayed():
-                        self.find("#fold").click()
+                        self.find("#fold").click()  # "Play" folds the level's introduction away.
                     self.click_through(solution)
                     self.says("★ Solved")
 
@@ -143,6 +154,7 @@ class LevelsPageTest(headless.PageTest):
             before = after
 
     def test_messages_travel_unless_motion_is_reduced(self):
+        # A ghost is the animated copy of a message.
         flying = """(document.querySelector('.hand .write').click(), document.getAnimations().length &&
             [...document.querySelectorAll('.ghost')].map((one) => one.textContent))"""
         self.visit("")
@@ -269,10 +281,11 @@ class LevelsPageTest(headless.PageTest):
         self.says("It says no: its log ends", "right-said")
         self.assertEqual(2, self.browser.value("document.querySelectorAll('.diagram svg').length"))
         self.says("practice 6.5.*practice hunt 1", "leads")
+        # leads.json has each level's links to further reading, and its rule of the paper.
         rule = json.loads((PAGE / "leads.json").read_bytes())["empty-leader"]["rule"]
         for answer in "is_up_to_date", rule:
             self.assertNotIn(answer, self.browser.value("document.body.innerText"))
-        self.find("#saving summary").click()
+        self.find("#saving summary").click()  # unfolds the rule that prevents the bug
         for answer in "is_up_to_date", rule:
             self.assertIn(answer, self.browser.value("document.body.innerText"))
         self.says("TEST.level_empty_leader", "test")
@@ -323,8 +336,8 @@ class LevelsPageTest(headless.PageTest):
         server = self.enterContext(subprocess.Popen(
             [ROOT / "play", "levels", *words, "--port", "0", "--no-open"], stdout=subprocess.PIPE, text=True,
             env=os.environ | environment | {"HOME": home}, start_new_session=True))
-        self.addCleanup(os.killpg, server.pid, 15)
-        return server.stdout.readline().split()[4]
+        self.addCleanup(os.killpg, server.pid, 15)  # SIGTERM
+        return server.stdout.readline().split()[4]  # "The levels are at ADDRESS ..."
 
     def test_the_command_of_practice_opens_only_its_levels(self):
         self.assertRegex(self.play_levels("7", "9"), r"/\?only=7,9#amnesia$")

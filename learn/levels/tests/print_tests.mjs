@@ -1,11 +1,16 @@
 // Prints as JSON the C++ tests that page/as_test.js generates from each level's solution and from
 // random wins. printed_test.py compiles and runs them.
+//
+// startOn() returns a level's first state, and listed() splits a text into moves. Only a level with
+// a `hunt` can be printed as a test.
 import {asTest} from "./as_test.js";
 import {listed, playAll} from "./game.js";
 import {LEVELS, generateWins, startOn} from "./games.mjs";
 
+const RANDOM_WINS = 12;  // for each level
 const tests = {};
 for (const level of LEVELS.filter(({hunt}) => hunt)) {
-  tests[level.id] = [playAll(await startOn(level), listed(level.solution)), ...await generateWins(level, 12)].map(asTest);
+  const solved = playAll(await startOn(level), listed(level.solution));
+  tests[level.id] = [solved, ...await generateWins(level, RANDOM_WINS)].map(asTest);
 }
 console.log(JSON.stringify(tests));

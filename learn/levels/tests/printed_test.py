@@ -29,15 +29,21 @@ class PrintedTest(unittest.TestCase):
         for name, tests in printed.items():
             with self.subTest(name), tempfile.TemporaryDirectory() as scratch:
                 work, hunt = pathlib.Path(scratch).resolve(), get(str(LEVELS[name]["hunt"]))
-                source, bench = work / "tests.cc", kits.Workbench(Course(ROOT), work)
+                source, compiler = work / "tests.cc", kits.Workbench(Course(ROOT), work)
                 numbered = "".join(text.replace("TEST(level_", f"TEST(level_{i}_") for i, text in enumerate(tests))
+                # `hunt.start` is the file that a learner begins the hunt with.
                 source.write_text(hunt.start.replace("}  // namespace", numbered + "}  // namespace"))
-                bench.compile(cores, source, work / "tests.o")
+                compiler.compile(cores, source, work / "tests.o")
+                # In the mode "announce", leaders announce each commit at once, which is also
+                # correct. A kit's suites[0] is the name of its core.
                 for core, mode in ("course", "run"), ("course", "announce"), (LEVELS[name]["mutant"], "run"):
                     [kit] = [one for one in cores.kits if one.suites[0] == core]
-                    program = Program(bench, cores, kit, source, work / "tests.o", {})
+                    program = Program(compiler, cores, kit, source, work / "tests.o",
+                                      environment={})
                     trials = program.run([test for test in program.tests() if "::level_" in test], mode)
                     self.assertEqual(len(tests), len(trials))
+                    # A trial is one test's result: `said` is its output, and `is_assertion` means
+                    # that it failed its own assertion, and did not just crash.
                     for trial in trials:
                         self.assertTrue(trial.has_passed if core == "course" else trial.is_assertion,
                                         f"{core}: {trial.said}\n{tests[int(trial.title.split('_')[1])]}")

@@ -1,6 +1,18 @@
 // Checks that every sentence that the game derives from a board is true of that board. CLAIMS has
 // a predicate for each sentence. A sentence without a predicate fails the test, and in the nightly
 // run, so does a predicate that no game has used.
+//
+// A state `s` (game.js) has the `nodes`, the waiting messages in `flight`, and the state `before`
+// its `move`. pathTo(s) lists the states so far, and textsTo(s) their moves, such as "deliver 1 2":
+// the oldest message from node 1 to node 2. The move "run" delivers all messages, and a "card" is
+// the button for a kind of move.
+//
+// s.past.calls are the clients' requests: A writes x = 1, B writes x = 2, and C reads, each `at` a
+// node. A node's `x` is its applied value, `snapshot` the last index in its snapshot, and `next`
+// the new members during joint consensus. A message of the kind "ask" is a RequestVote.
+//
+// open() loads a core, the WebAssembly of a level's Raft code. The damage of a win is a scripted
+// continuation that shows its harm to clients. Its replay repeats the moves on the correct code.
 import assert from "node:assert/strict";
 import {it} from "node:test";
 import {damageAfter} from "./damage.js";
@@ -33,14 +45,16 @@ const ledTerm = (s, id, term) => Boolean(s) && (s.nodes[id - 1].role === "leader
 const no = (claim) => (step, ...rest) => said(step.sent, "vote_granted", false) && claim(step, ...rest);
 const rejects = (claim) => (step, ...rest) => said(step.sent, "success", false) && claim(step, ...rest);
 const isMove = ({s: {move}}, verb, id) => move.verb === verb && move.id === id;
-const isWay = ({s, m}, text, from, kind, to) => text === messageText(m) && m.from === from &&
+// Whether the message has this text, sender and receiver. `kind` is "node" or "client".
+const isMessage = ({s, m}, text, from, kind, to) => text === messageText(m) && m.from === from &&
   (kind === "node" ? m.to === to : s.past.calls[m.call - 1].client === to);
 const CLAIMS = {
   // The move itself.
-  "Node # gets “@” from node #.": (step, to, text, from) => step.s.move.verb === "deliver" && isWay(step, text, from, "node", to),
+  "Node # gets “@” from node #.": (step, to, text, from) =>
+    step.s.move.verb === "deliver" && isMessage(step, text, from, "node", to),
   "Client @ gets “@” from node #.": (step, to, text, from) =>
-    step.s.move.verb === "deliver" && isWay(step, text, from, "client", to),
-  "You @ “@” from node # to @ @.": (step, verb, ...way) => isWay(step, ...way) &&
+    step.s.move.verb === "deliver" && isMessage(step, text, from, "client", to),
+  "You @ “@” from node # to @ @.": (step, verb, ...rest) => isMessage(step, ...rest) &&
     step.s.flight.length - step.before.flight.length === {lose: -1, copy: 1}[verb],
   "Client @ writes x = # at node #.": (step, client, x, id) => isMove(step, "write", id) && callOf(step.s, client).x === String(x),
   "Client @ retries at node #.": (step, client, id) => isMove(step, "retry", id) && callOf(step.s, client).retried,
@@ -197,6 +211,7 @@ const CLAIMS = {
     [a, b].every((id) => s.nodes[id - 1].commit >= index) && !same(s.nodes[a - 1].log[index - 1], s.nodes[b - 1].log[index - 1]),
   "No majority of the nodes is left, so no client can be served.": ({s}) => s.nodes.filter(isUp).length < majority(s, {}),
   "The cluster has lost a node.": ({s}) => s.nodes.filter(isUp).length === s.nodes.length - 1,
+  // The sentences on why a tap does nothing, and on why a game can't be won any more.
   ...REFUSALS,
   ...reasonsWith((s, why) => check([`It says no: ${why}.`], s) ?? true),
 };
@@ -241,7 +256,8 @@ function checkRefusals(s) {
 }
 
 // Checks that a reason for a dead end is true, and appears only if the search, `advise`, finds
-// no win.
+// no win. It then returns `back`, the number of moves before the fatal one. A final loss is a dead
+// end whose consequence already shows on the board.
 function checkDeadEnd(s, advise) {
   const {back} = advise(textsTo(s)), reason = reasonOf(s);
   if (isFinalLoss(s)) assert.ok(reason, `${textsTo(s).join(", ")} is lost without a reason`);
@@ -265,6 +281,7 @@ async function checkWin(won) {
   const {level} = won, damage = damageAfter(won);
   checkGame(won);
   check([winText(won.won)], won);
+  // NEEDS checks the level's sentence `needs`, which says what every win requires.
   assert.ok(NEEDS[level.id](won), `${textsTo(won).join(", ")} wins without: ${level.needs}`);
   for (const {before, after, sentences} of damage?.told ?? []) check(sentences.slice(1), after, before);
   if (damage) check([damage.harm], damage.end);
@@ -346,6 +363,7 @@ for (const level of LEVELS.filter(({id}) => id === "figure-8")) {
   });
 }
 
+// A level whose rules have changed keeps its `earlier` editions, for old links.
 for (const level of LEVELS.filter(({earlier}) => earlier)) {
   it(`${level.id}: in a win of its first edition`, async () => {
     const first = editionOf(level, 1), won = shortestWin(beginSearch(first, await open(coreOf(first))));

@@ -11,6 +11,7 @@ import runpy
 import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
+# Only the sandbox, which is free play, has no "solution".
 LEVELS = [one for one in json.loads((ROOT / "learn/levels/page/levels.json").read_bytes()) if "solution" in one]
 BUGS = {level["mutant"] for level in LEVELS if "mutant" in level}
 
@@ -36,6 +37,8 @@ class TableTest(unittest.TestCase):
             self.assertTrue(not hunt["bugs"] or set(hunt["bugs"]) - BUGS, hunt["name"])
 
     def test_each_bug_of_stage_6_leads_to_a_hunt_and_has_a_core_for_its_printed_test(self):
+        # The page can print a win as a C++ test for a hunt. That test needs the level's bug as a
+        # compiled core, and LEVEL_BUGS lists those.
         levels = [one for one in LEVELS if one["stage"] == 6 and "mutant" in one]
         self.assertEqual(levels, [one for one in LEVELS if "hunt" in one])
         self.assertCountEqual([one["mutant"] for one in levels], table("learn/hunts/hunts.bzl")["LEVEL_BUGS"])

@@ -8,6 +8,10 @@
 // as its responses reveal them. So the rest of the server works as usual: the
 // store applies committed entries, clients read, and the live console shows the
 // node.
+//
+// A name such as "(RequestVote 2)" in a message is a rule of the paper's Figure
+// 2: see docs/paper.md. own_server_main.cc sets $RAFT_OWN_DIRECTORY, for the
+// program's files, and $RAFT_OWN_RESTART if the node has run there before.
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
@@ -28,7 +32,8 @@ namespace {
 // The limit on the file of events. A node takes hours to reach it.
 constexpr std::streamoff kEventsBytesMax = 100'000'000;
 
-// The file that records every event since the program's first start.
+// The file that records every event that the program has been told since its
+// first start.
 std::filesystem::path events_file() {
   return std::filesystem::path(std::getenv("RAFT_OWN_DIRECTORY")) / "told";
 }
@@ -120,6 +125,7 @@ void learn_leadership(RaftNode& node) {
       "leads without the votes of a majority (Candidates 2)");
   node.role_ = Role::kLeader;
   node.set_leader(node.options_.id);
+  // The index of the first entry of its term.
   node.first_own_index_ = node.log_.last_index() + 1;
   for (const NodeId member : node.options_.members) {
     if (member != node.options_.id) node.progress_[member] = {};
@@ -254,6 +260,7 @@ void pass_on(RaftNode& node, NodeId from, const AppendEntries& args) {
       node.log_.matches(args.prev_log_index, args.prev_log_term);
   if (success) store(node, args.entries);
   apply_response(node, answer);
+  // reject() and answer() send the result to the leader.
   if (!success) return node.reject(from, args);
   const Index last_new = args.prev_log_index + args.entries.size();
   node.answer(from,
@@ -302,7 +309,8 @@ void pass_on(RaftNode& node, NodeId from, const auto& message) {
 }  // namespace
 
 // `state` is the server's mirror of the program's persistent state. The program
-// must recover the same.
+// must recover the same. The taken_ fields say what has been handed to the
+// disk, and the durable_ fields what the disk has stored.
 RaftNode::RaftNode(RaftOptions options, PersistentState state)
     : options_(std::move(options)),
       quorum_(options_.members),
@@ -313,6 +321,7 @@ RaftNode::RaftNode(RaftOptions options, PersistentState state)
       taken_index_(log_.last_index()),
       durable_index_(log_.last_index()) {
   const auto number = [](int ticks) { return std::uint64_t(ticks); };
+  // The term and the log that the program has recovered.
   const JsonObject memory = ask_program(
       JsonWriter()
           .add("type", "start")
@@ -342,6 +351,8 @@ RaftNode::RaftNode(RaftOptions options, PersistentState state)
 }
 
 void RaftNode::tick() {
+  // As in the stage: reads that have waited too long fail, and a follower
+  // repeats its request for a read index.
   reads_.tick();
   fail(reads_.take_late());
   if (pending_read_index_ != 0 && --read_index_ticks_left_ <= 0) {
@@ -379,9 +390,11 @@ void RaftNode::receive(const Envelope& envelope) {
       envelope.message);
 }
 
+// Asks the program to confirm that it still leads, once for all waiting reads.
+// Their read index is not known yet: confirm_reads() sets it.
 void RaftNode::start_read_round() {
   if (!reads_.has_waiting()) return;
-  reads_.start(++read_round_, 0);
+  reads_.start(++read_round_, /*read_index=*/0);
   apply_response(
       *this,
       ask_program(JsonWriter().add("type", "read").add("id", read_round_)));

@@ -46,7 +46,8 @@ std::string start_relay(const raft::NodeAddress& self) {
   const std::string behind = std::to_string(std::stoi(port) + 100);
   const std::string command = std::getenv("RAFT_OWN_PROGRAM");
   setenv("RAFT_OWN_PROGRAM", (command + " " + port + " " + behind).c_str(), 1);
-  setenv("RAFT_OWN_GUARD", kWatchdog, 1);
+  // Passes the script in a variable, so that it needs no quoting for the shell.
+  setenv("RAFT_OWN_GUARD", kWatchdog, /*overwrite=*/1);
   // The pipe stays open across exec. When it closes, because the node has
   // ended, processes.py kills the relay.
   if (popen(R"(exec python3 -Ic "$RAFT_OWN_GUARD" >&2)", "w") == nullptr) {
@@ -71,6 +72,8 @@ int main(int argc, char** argv) {
         !options.cluster.find(std::strtoull(own, nullptr, 10))) {
       raft::fatal("there is no node " + std::string(own) + " in the cluster");
     }
+    // Without --id, this process becomes the launcher of a local cluster, which
+    // runs this program again for each node. launch() does not return.
     raft::set_up_any_stage(options);
     raft::launch(options, argc, argv);
   }
@@ -82,14 +85,15 @@ int main(int argc, char** argv) {
     become_stage_server(arguments);
   }
   if (own != id && !is_all) become_stage_server(arguments);
-  raft::set_up_any_stage(options);
-  raft::check_addresses(options);
+  raft::set_up_any_stage(options);  // logging and so on, as a stage's main()
+  raft::check_addresses(options);  // exits if one of its ports is taken
   // The program keeps its files in this directory, and the server keeps its
   // mirror of the program's state in a subdirectory.
   const auto directory =
       std::filesystem::absolute(options.data_dir) / ("node-" + id);
   options.data_dir = directory / "copy";
   if (!std::filesystem::create_directories(options.data_dir)) {
+    // The directory exists, so own_raft_node.cc tells the program of a restart.
     setenv("RAFT_OWN_RESTART", "", 1);
   }
   setenv("RAFT_OWN_DIRECTORY", directory.c_str(), 1);
@@ -100,6 +104,6 @@ int main(int argc, char** argv) {
   }).detach();
   raft::Server server(options);
   raft::Api api(server, options.client_address);
-  raft::announce(options);
+  raft::announce(options);  // reports that the node has started
   while (true) pause();
 }

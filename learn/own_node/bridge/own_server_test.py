@@ -32,6 +32,8 @@ class OwnServerTest(unittest.TestCase):
         self.log = self.directory / "log"
 
     def start(self, node: str, program: pathlib.Path) -> subprocess.Popen:
+        """Starts three nodes. `program` replaces the Raft code of `node`, an id or "all". With
+        "relay", it is a TCP relay in front of each node's peer port instead."""
         with open(self.log, "w", encoding="utf-8") as log:
             server = subprocess.Popen(
                 [os.path.abspath("stage6_election/own_server"), "--nodes=3",
@@ -64,6 +66,7 @@ class OwnServerTest(unittest.TestCase):
         program = self.directory / "no_relay.py"
         program.write_text("import sys; print('ports', *sys.argv[1:])", encoding="utf-8")
         self.start("relay", program)
+        # Node 1's relay gets two ports: the node's peer port, and the one behind it.
         base = self.ports.base
         while f"1 | ports {base + 101} {base + 201}" not in self.log.read_text():
             time.sleep(0.1)
@@ -76,7 +79,9 @@ class OwnServerTest(unittest.TestCase):
         self.start("1", program)
         while "your program" not in self.log.read_text():
             time.sleep(0.1)
+        # "Candidates 2" is the second rule for candidates in Figure 2.
         self.assertIn("without the votes of a majority (Candidates 2)", self.log.read_text())
+        # The events that the program has got, saved for the learner.
         told = (self.directory / "failures/node-1.jsonl").read_text(encoding="utf-8")
         self.assertTrue(told.startswith('{"type":"start"'), told)
         self.ask("put", "greeting", "hello")
@@ -117,6 +122,8 @@ class PlayTest(unittest.TestCase):
                          self.play("--nodes", "3", "--node", "3", "cat", "--console"))
 
     def test_relays_get_the_election_timeout_of_the_page_without_a_terminal(self) -> None:
+        # The delays in docs/own_network.md assume the timeouts of the console's page, which does
+        # not open here.
         self.assertEqual("relay, cat, --election-timeout-ms 300:600", self.play("--relay", "cat"))
         self.assertEqual("relay, cat, --election-timeout-ms=60:90",
                          self.play("--relay", "cat", "--election-timeout-ms=60:90"))

@@ -1,7 +1,12 @@
 """Drives the node under test, and simulates the other nodes of its cluster.
 
 A conversation is a sequence of events that the node gets, with its responses. The judge (judge.py)
-checks every response. rules.py and fuzz.py build their test cases on this class."""
+checks every response, and keeps a model of the node's state: its id (`number`), term, role and log.
+rules.py and fuzz.py build their test cases on this class.
+
+Events and responses are JSON objects (Fields), and an Entry is a pair of a term and a command. A
+Mistake or a Diagnosis has a `rule`, a name in the table of docs/own_node.md such as "repair", and a
+`hint`, which completes the sentence "Perhaps your node ..."."""
 from __future__ import annotations
 
 import contextlib
@@ -53,6 +58,7 @@ class Peer:
         if request["type"] == "append_entries":
             answer["success"] = is_current and self.log.matches(request["prev_log_index"],
                                                                 request["prev_log_term"])
+        # Stores an accepted request's entries or snapshot, and builds the result event.
         result = self.log.store({**request, "to": self.number}, answer)
         if request["type"] != "request_vote" and is_current and answer.get("success", True):
             self.commit_index = max(self.commit_index, min(
@@ -120,6 +126,7 @@ class Conversation:
     """Sends events to one node. Each method raises Mistake if the node breaks a rule."""
     def __init__(self, node: Node) -> None:
         self.node = node
+        # The event "start", which has the node's options.
         start = node.first_event
         self.judge = Judge(start["id"], start["nodes"], start["election_ticks"])
         self.peers: Dict[int, Peer] = {peer: Peer(peer) for peer in self.judge.peers}
@@ -129,8 +136,10 @@ class Conversation:
         self.reads: Dict[int, int] = {}
 
     def start(self, file_blocks_max: int = 0) -> None:
-        """Starts the node, or kills and restarts it. See node.Program for the limit."""
+        """Starts the node, or kills and restarts it. `file_blocks_max`, unless 0, limits the size
+        of its files."""
         memory = self.node.start(file_blocks_max)
+        # The last event of the transcript is "start", and `memory` is the state that was recovered.
         self.judge.check(self.node.transcript[-1][0], memory)
 
     def tell(self, event: Fields) -> Fields:
@@ -166,6 +175,7 @@ class Conversation:
             judge.enter_term(max(judge.term, event["term"]))
         else:
             judge.check(event, parse_answer(json.dumps({"term": judge.term, "success": True})))
+        # `durable_index` is how many entries must survive a crash. The event's entries need not.
         judge.log.durable_index = min(durable, judge.log.durable_index)
         try:
             self.start()
@@ -204,9 +214,11 @@ class Conversation:
 
         REQUIRES: `reachable` and the node together are a majority."""
         judge = self.judge
+        # A leader that no majority has responded to for an election timeout may step down.
         if judge.role != "leader" or judge.may_step_down:
             return
         term, missing = judge.term, None
+        # Allows two heartbeats for each entry, for a leader that repairs logs one entry at a time.
         for _ in range(20 + 2 * self.node.first_event["heartbeat_ticks"] * len(judge.log.entries)):
             self.tick()
             self.exchange(*reachable)

@@ -1,6 +1,10 @@
 """Tests a Raft node against each rule in the table of docs/own_node.md, and reports verdicts.
 
-The caller decides how the node runs: exam.py starts processes, and the tests run it in-process."""
+The caller decides how the node runs: exam.py starts processes, and the tests run it in-process.
+
+An event is a JSON object (Fields) that the node reads. STEPS has the script of each rule's test.
+The node is also fuzzed after each rule in MOVES_AFTER_RULE. A Verdict is (claim, name, report,
+events): the report is empty if the rule holds, and otherwise the events reproduce the failure."""
 from __future__ import annotations
 
 import itertools
@@ -84,14 +88,14 @@ def try_rule(names: List[str], program: Program, seed: int) -> Optional[Failure]
     A violation of the other `names` is ignored: the learner may not have implemented them yet."""
     if not names or names[0] not in STEPS:
         return None
-    rules = ScriptedTest(Node(program, seed=seed))
+    test = ScriptedTest(Node(program, seed=seed))
     try:
-        rules.run(STEPS[names[0]])
+        test.run(STEPS[names[0]])
     except Mistake as mistake:
         if mistake.rule not in names[1:]:
-            return Failure(rules.node, mistake)
+            return Failure(test.node, mistake)
     finally:
-        rules.node.program.kill()
+        test.node.program.kill()
     return None
 
 
@@ -100,7 +104,7 @@ def explain(node: Node, mistake: Mistake, rule: Optional[Rule]) -> str:
     lines = [format_transcript(node), "", f"    {shorten(str(mistake))}.", ""]
     if mistake.hint:
         lines.append(f"Perhaps your node {mistake.hint}.")
-    if isinstance(mistake, NoAnswer):
+    if isinstance(mistake, NoAnswer):  # The program has exited, hangs, or breaks the protocol.
         lines.append("docs/own_node.md says what a node reads and prints.")
     elif rule:
         lines += [f"Without this rule: {rule.cause}", f"The course does it here: {rule.code}"]
@@ -120,6 +124,6 @@ def format_transcript(node: Node) -> str:
 
 
 def shorten(line: str) -> str:
-    line = plain(line)
+    line = plain(line)  # Escapes unprintable characters.
     return line if len(line) <= CHARACTERS_MAX else (
         f"{line[:CHARACTERS_MAX]}… ({len(line)} characters)")

@@ -2,7 +2,17 @@
 
 A test case is a list of moves, such as "a peer campaigns" or "the node crashes". Each move has its
 own seed, and the simulated peers always follow Figure 2. So any sublist of a test case is also a
-valid test case, which lets shrink() minimize a failure."""
+valid test case, which lets shrink() minimize a failure.
+
+A rule is a row of the table in docs/own_node.md; they are tested in that order. Fields is a JSON
+object. From the base class Conversation:
+
+    judge        checks each response, raises Mistake, and tracks the node's term, role and log
+    start()      starts the node, or kills and restarts it
+    tell()       sends the node an event
+    exchange()   delivers requests and results between the node and these peers, until none is left
+    converge()   as exchange(), with ticks, and requires that a leader commits its log
+"""
 from __future__ import annotations
 
 import concurrent.futures
@@ -18,7 +28,7 @@ from learn.own_node.verdict import Fields, Mistake
 
 # Small numbers make ties and other coincidences frequent.
 CLUSTER_SIZES = 2, 3, 4, 5, 5, 5, 5, 6
-ELECTION_TICKS = 6, 10
+ELECTION_TICKS = 6, 10  # the range of the election timeout
 HEARTBEAT_TICKS = 1
 # Each command that clients send, and its relative frequency.
 COMMANDS = {"x": 6, "y": 6, 'say "é\n\\" ': 1, "🙂 " * 9: 1, "long " * 2000: 0.2}
@@ -40,7 +50,7 @@ class FuzzCase(Conversation):
         self.seed, self.moves, self.rng = seed, moves, random.Random(seed)
         size = self.rng.choice(CLUSTER_SIZES)
         super().__init__(Node(program, self.rng.randint(1, size), size, ELECTION_TICKS,
-                              HEARTBEAT_TICKS, self.rng.getrandbits(20)))
+                              HEARTBEAT_TICKS, seed=self.rng.getrandbits(20)))
         self.delay_probability = self.rng.choice([0.1, 0.3, 0.6])
         # All messages to the node. Delivered messages stay here, because they may arrive again.
         self.messages: List[Fields] = []
@@ -192,7 +202,7 @@ class FuzzCase(Conversation):
         for _ in range(5):
             self.rng = random.Random(seed)
             play()
-            self.tick(ELECTION_TICKS[0] - 2)
+            self.tick(ELECTION_TICKS[0] - 2)  # too few for an election timeout
 
     def deliver_some(self) -> None:
         """Delivers most of the node's requests to its peers, and loses the others."""
@@ -276,7 +286,7 @@ def generate_moves(seed: int, length: int, last_rule: str = "") -> List[Move]:
 
 
 def breaks_one_of(rules: List[str], failure: Failure) -> bool:
-    """Returns whether the failure counts. A mistake that names no rule always does."""
+    """Returns whether the failure breaks one of `rules`, or names no rule."""
     return failure.mistake.rule in ["", *rules]
 
 

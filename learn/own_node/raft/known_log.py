@@ -2,7 +2,10 @@
 
 Raft leaves some choices to a node, such as when to delete entries that conflict with its leader's
 log. So the model has a lower and an upper bound on the log's length. Names such as "conflict" are
-rules in the table of docs/own_node.md."""
+rules in the table of docs/own_node.md.
+
+An `event` is a JSON object that the examiner gives the node, such as a message. An entry is a pair
+of its term and its command, which is "" for a no-op."""
 from __future__ import annotations
 
 from typing import Dict, NamedTuple, Tuple
@@ -22,13 +25,17 @@ class Diagnosis(NamedTuple):
 
 
 def expect(is_right: object, rule: str, expected: str, hint: str = "") -> None:
-    """Raises a Mistake unless `is_right` is true. Mistake describes `rule` and `hint`."""
+    """Raises a Mistake unless `is_right` is true. `rule` names the rule that is broken, and `hint`
+    completes the sentence "Perhaps your node ..."."""
     if not is_right:
         raise Mistake(f"expected {expected}", rule, hint)
 
 
 class KnownLog(Log):
-    """`entries` is the longest log that the node may have, apart from unseen no-ops."""
+    """`entries` is the longest log that the node may have, apart from unseen no-ops.
+
+    From Log it inherits matches(index, term), the consistency check; store(), which applies an RPC
+    as a correct follower would; and remember(), which loads the log that a node has recovered."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -40,8 +47,8 @@ class KnownLog(Log):
         # The term of the last entry that the node lost in a crash. It may not lead that term again.
         self.lost_term = 0
         self.snapshot_index = 0
-        # The last index of the latest snapshot that the node has sent, and that value at the last
-        # tick. By then, the snapshot must be durable.
+        # `sent_snapshot` is the last index of the latest snapshot that the node has sent. It must
+        # be durable by the node's next clock tick, when the examiner copies it to `kept_snapshot`.
         self.sent_snapshot = self.kept_snapshot = 0
         self.accepted_index = 0  # the last index of the latest message or snapshot that it accepted
         self.keep_rule = ""  # the rule that forbids it to drop the entries after that index
@@ -130,7 +137,8 @@ class KnownLog(Log):
     def accept(self, event: Fields, answer: Fields, prev: int, end: int) -> Fields:
         """Applies an AppendEntries or InstallSnapshot that the node has accepted.
 
-        The message covers the entries in (prev, end]. Returns the result event."""
+        The message covers the entries in (prev, end], and `answer` is the node's response. Returns
+        that response as an event for the sender."""
         if "data" in event:  # an InstallSnapshot
             rule, self.keep_rule = "other_history", "same_history"
         else:

@@ -2,7 +2,18 @@
 
 Where the paper leaves no choice, the model checks the response. Where the node has a choice, such
 as when to write to disk, the model follows the response. Judge (judge.py) calls the method on_TYPE
-for each event. Names such as "one_vote" are rules in the table of docs/own_node.md."""
+for each event. Names such as "one_vote" are rules in the table of docs/own_node.md.
+
+An `event` is a JSON object (Fields) that the node is given, and `answer` is its response. A
+method for an RPC returns the RPC's result, as an event for its sender.
+
+expect(is_right, rule, expected, hint) reports a mistake unless `is_right`. A `rule` of "" means the
+rule that is being tested, and `hint` completes the sentence "Perhaps your node ...".
+
+A node need not delete conflicting entries at once, and may append no-ops that nobody has seen yet.
+So the model of its log (KnownLog) has bounds: it has at least `length_min` entries, and at most its
+`entries` and `noops` further no-ops. shortest_last() and longest_last() return the last term and
+index of these two logs."""
 from __future__ import annotations
 
 from typing import Dict, List, NamedTuple, Sequence, Set, Tuple
@@ -39,7 +50,8 @@ class Followers:
         # For each peer, the latest step such that it has responded to a request sent at or after
         # it.
         self.confirmed = dict.fromkeys(peers, 0)
-        # For each peer and read_round, the step at which the node first sent that round to it.
+        # A leader confirms reads with a counter in its AppendEntries, which the results repeat: the
+        # read_round. For each peer and round, the step at which the node first sent it there.
         self.rounds: Dict[Tuple[int, int], int] = {}
         # By index, the step at which the leader's new entry appeared.
         self.created: Dict[int, int] = {}
@@ -62,7 +74,7 @@ def peers_with(values: Dict[int, int], at_least: int) -> Set[int]:
 
 class KnownNode:
     def __init__(self, number: int, nodes: Sequence[int], election_ticks: Sequence[int]) -> None:
-        self.number = number
+        self.number = number  # its node id
         self.peers = [node for node in nodes if node != number]
         self.size = len(nodes)
         self.ticks_min, self.ticks_max = election_ticks
@@ -76,7 +88,7 @@ class KnownNode:
         self.may_have_campaigned = False  # It may have begun this term itself, as a candidate.
         self.log = KnownLog()
         # The node's knowledge of its peers now, and from the last time that it led.
-        self.others = self.earlier_others = Followers(self.peers, 0, 0)
+        self.others = self.earlier_others = Followers(self.peers, now=0, sent=0)
         self.matched_index = 0  # Up to this index, its log matches that of the current leader.
         self.leader_commit = 0  # the highest that any leader has sent
         self.commit_allowed = 0  # the highest commit index that the node may report
@@ -84,7 +96,7 @@ class KnownNode:
         self.reads: Dict[int, int] = {}  # for the id of each read, the step at which it arrived
         # The reads that a majority had confirmed when its term ended. It may serve them later.
         self.earned_reads: Set[int] = set()
-        self.confirmed_reads = {0}  # the reads that it has served
+        self.confirmed_reads = {0}  # the ids of the reads that it has served
         self.reset_volatile_state()
 
     def reset_volatile_state(self) -> None:
@@ -113,7 +125,7 @@ class KnownNode:
         expect(self.shown_term <= term <= self.term, "vote_after_a_crash", f'"term": {self.term}',
                "keeps its term in memory only, writes it only with a vote, or does not append it "
                "to its newest file")
-        self.log.restart(memory)
+        self.log.restart(memory)  # checks the recovered log, and adopts it
         if term < self.term:
             self.voted_for = self.votes.get(term, 0)
         self.term = term
@@ -144,7 +156,7 @@ class KnownNode:
         self.matched_index = self.commit_allowed
         if self.role == "leader":
             self.timer_reset_tick = NEVER  # A leader runs no election timer.
-            # The leader's own replica may not have been durable yet, so no further commit is due.
+            # The leader's own entries may not have been durable yet, so no further commit is due.
             self.commit_due = self.commit_awaited = self.commit_index
         self.follow(NEVER)
 
@@ -199,6 +211,7 @@ class KnownNode:
                 self.timer_reset_tick = self.now
             self.timer_maybe_reset_tick = self.now
             self.voted_for, self.second_vote_rule = candidate, "one_vote"
+        # store() applies an RPC to the log as a correct node would, and builds its result.
         return self.log.store({**event, "to": self.number}, answer)
 
     def on_append_entries(self, event: Fields, answer: Fields) -> Fields:
@@ -215,6 +228,7 @@ class KnownNode:
         self.follow(self.now)
         if not success:
             return self.log.store(event, answer)
+        # accept() is like store(), and records that the entries up to `end` must now be durable.
         result = self.log.accept(event, answer, prev, end)
         self.agree(end, min(event["leader_commit"], end))
         return result
@@ -234,10 +248,10 @@ class KnownNode:
         is_new = not self.log.matches(index, event["last_included_term"])
         if is_new:
             self.log.length_min = self.log.durable_index = 0
-        result = self.log.accept(event, answer, 0, index)
+        result = self.log.accept(event, answer, prev=0, end=index)
         self.log.snapshot_index = max(self.log.snapshot_index, index)
         self.leader_commit = max(self.leader_commit, index)
-        # A snapshot that matches the log need not commit anything (InstallSnapshot 6).
+        # A snapshot that matches the log need not commit anything (Fig. 13, step 6).
         self.agree(index, index if is_new else 0)
         return result
 
@@ -253,6 +267,7 @@ class KnownNode:
     def count_votes(self, role: str) -> None:
         """Makes the node the leader if it is in `role`, has campaigned, and has a majority."""
         is_candidate = self.role == role and self.voted_for == self.number and not self.has_leader
+        # A node that has lost its own entries of a term in a crash may not lead that term again.
         if is_candidate and self.is_majority(self.others.votes) and self.log.lost_term != self.term:
             self.role, self.may_step_down = "leader", False
             self.log.noops_term, self.log.noops = self.term, 1
@@ -269,8 +284,8 @@ class KnownNode:
     on_install_snapshot_result = on_append_entries_result
 
     def majority_index(self) -> int:
-        """Returns the last index of this term that a majority has (Leaders 4), or 0 if that is not
-        above commit_due."""
+        """Returns the last index of this term that a majority has (Fig. 2, the last rule for
+        leaders), or 0 if that is not above commit_due."""
         for index in range(len(self.log.entries), self.commit_due, -1):
             if self.log.term_at(index) == self.term and self.is_majority(
                     {self.number, *peers_with(self.others.match_index, index)}):
@@ -318,4 +333,5 @@ class KnownNode:
 
     def on_snapshot(self, event: Fields, _answer: Fields) -> None:
         self.log.snapshot_index = max(self.log.snapshot_index, event["last_included_index"])
+        # A node that drops the entries after this index breaks the rule `keep_rule`.
         self.log.accepted_index, self.log.keep_rule = event["last_included_index"], "same_history"

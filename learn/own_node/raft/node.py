@@ -1,7 +1,11 @@
 """The protocol of the node under test: it reads a JSON event, and prints a JSON response.
 
 docs/own_node.md defines the fields. All access to processes, files and clocks is behind the
-interface Program, so that tests can run a node in-process."""
+interface Program, so that tests can run a node in-process.
+
+Fields is a JSON object. Mistake(text, rule, hint) reports an error of the node: `rule` names the
+broken rule, or is "" for the one under test, and `hint` completes the sentence "Perhaps your node
+...". NoAnswer is the Mistake of giving no valid response."""
 from __future__ import annotations
 
 import json
@@ -16,7 +20,8 @@ ELECTION_TICKS = 15, 30
 HEARTBEAT_TICKS = 5
 LONG_BYTES = 60_000  # A longer line may exceed a line reader's default limit of 64 KiB.
 
-# The required fields of each RPC (Figures 2 and 13), and their types.
+# The required fields of each RPC (Figures 2 and 13), and their types. `read_round` is not in the
+# paper: a leader increases it for each read, to tell which results confirm that it still leads.
 REQUESTS: Dict[str, Dict[str, type]] = {
     "request_vote": {"to": int, "term": int, "last_log_index": int, "last_log_term": int},
     "append_entries": {"to": int, "term": int, "prev_log_index": int, "prev_log_term": int,

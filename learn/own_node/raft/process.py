@@ -15,12 +15,15 @@ from learn.own_node.program import Child, read_lines
 from learn.own_node.verdict import NoAnswer
 
 ANSWER_S = 60  # the time limit of a response: `go run` compiles first, and the machine may be busy
-HINT_S = 4  # After this long without a response, the examiner prints a hint.
+HINT_S = 4  # After this long without a response, read() prints a hint.
 POLL_S = 0.1
 
 
 class Process(Child):
-    """Implements node.Program with a child process."""
+    """Implements node.Program with a child process.
+
+    The base class provides spawn(), and check_resources(), which raises NoAnswer if the program
+    uses too much memory or too many processes. That check is due again at the time `next_check`."""
     # All instances share these. The time limit shrinks each time that it expires, but read()
     # always allows several times as long as the slowest response so far.
     time_limit_s = float(ANSWER_S)
@@ -32,11 +35,14 @@ class Process(Child):
         directory.mkdir()
 
     def start(self, file_blocks_max: int = 0) -> None:
+        """`file_blocks_max`, unless 0, limits the size of the program's files, in blocks of 512
+        bytes. That interrupts a longer write, as a crash would."""
         words, errors = self.command, None
         if file_blocks_max and os.name != "nt":
             words = ["sh", "-c", f'ulimit -f {file_blocks_max}; exec "$@"', "sh", *words]
             errors = subprocess.DEVNULL
         output = self.spawn(words, errors).stdout
+        # The lines of its output. The last element is b"".
         self.lines: queue.Queue[bytes] = queue.Queue()
         threading.Thread(target=read_lines, args=(output, self.lines), daemon=True).start()
         # Extra lines before the first response may explain a failure to start.
@@ -74,7 +80,8 @@ class Process(Child):
             raise NoAnswer(self.how_it_ended())
         answer = line.decode("utf-8-sig", "replace").strip()
         if not answer.startswith("{"):
-            # Java says on stdout why it does not start.
+            # Java says on stdout why it does not start. So if the program fails within two
+            # seconds, report all that it has printed.
             with contextlib.suppress(subprocess.TimeoutExpired):
                 if self.process.wait(2):  # type: ignore[union-attr]
                     time.sleep(POLL_S)

@@ -1,5 +1,8 @@
 """Replays the events of a saved failure, from the examiner or a real cluster, and checks the node's
-responses."""
+responses.
+
+An event is a JSON object (Fields) that the node reads. A Conversation sends events to the node. Its
+Judge keeps a model of the node's state, and raises Mistake if a response breaks a rule."""
 from __future__ import annotations
 
 from typing import Callable, List, NamedTuple, Optional
@@ -22,7 +25,7 @@ def replay(events: List[Fields], launch: Callable[[], Program], seed: int) -> Op
 
     The program may have changed since the events were saved, and some may be missing. So this skips
     events that have become impossible, such as the result of a request that the node has not
-    sent."""
+    sent. `seed` is added to the seed in each saved "start" event."""
     if not events or events[0]["type"] != "start" or events[0]["restart"]:
         return None  # The events depend on files from an earlier run, which are gone.
     node = Node(launch())
@@ -35,7 +38,7 @@ def replay(events: List[Fields], launch: Callable[[], Program], seed: int) -> Op
                 conversation.start()
             elif is_possible(event, conversation.judge):
                 conversation.tell(event)
-            conversation.take_requests()
+            conversation.take_requests()  # Discards the node's RPCs: `events` has their results.
     except Mistake as mistake:
         return Failure(node, mistake)
     finally:
@@ -46,12 +49,13 @@ def replay(events: List[Fields], launch: Callable[[], Program], seed: int) -> Op
 def is_possible(event: Fields, judge: Judge) -> bool:
     """Returns whether a correct cluster could send `event` to the node in its current state."""
     own_entries, committed = judge.log.entries, judge.commit_index
-    if event["type"] == "snapshot":
+    if event["type"] == "snapshot":  # It lets the node compact its own log.
         index = event["last_included_index"]
         return (judge.log.snapshot_index < index <= committed and
                 event["data"] == judge.log.snapshot(index)["data"])
     if event["type"] in ("append_entries", "install_snapshot"):
         prev = event.get("prev_log_index", 0)
+        # A snapshot's "data" lists the entries that it replaces. An entry is (term, command).
         sent_entries = entries_of(event) if "data" in event else [
             (entry["term"], entry["command"]) for entry in event["entries"]]
         if event["term"] == judge.term and judge.role == "leader":
@@ -63,6 +67,8 @@ def is_possible(event: Fields, judge: Judge) -> bool:
         return prev > committed or judge.log.matches(prev, event.get("prev_log_term", 0))
     if "_result" not in event["type"] or event["term"] != judge.term:
         return True
+    # A result needs its request. `sent` has the tick of the node's last request to each peer, and
+    # `rounds` each pair of a peer and a read_round that the node has sent to that peer.
     if event["type"] == "request_vote_result":
         return judge.others.sent[event["from"]] != NEVER
     return (event["match_index"] <= len(own_entries) and

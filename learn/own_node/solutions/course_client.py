@@ -1,5 +1,8 @@
 """Adapts the prompt of stage 1's client to docs/own_network.md:
-course_client.py CLIENT PORT TIMEOUT_MS"""
+course_client.py CLIENT PORT TIMEOUT_MS
+
+For each JSON request on stdin, it prints the response, or else "unknown" if the request may have
+reached the server, and "not_executed" if it has not."""
 import json
 import subprocess
 import sys

@@ -1,4 +1,6 @@
-"""A correct client for docs/own_network.md: kv_client.py PORT TIMEOUT_MS"""
+"""A correct client for docs/own_network.md: kv_client.py PORT TIMEOUT_MS
+
+It reads one JSON request from each line of stdin, and prints each result as a line."""
 import json
 import random
 import select

@@ -58,7 +58,7 @@ class Node:
 
     def handle(self, event: dict) -> dict:
         self.sent = []
-        if event.get("term", 0) > self.current_term:  # All servers 2
+        if event.get("term", 0) > self.current_term:  # Figure 2, All servers, rule 2
             self.store(term=event["term"])
             self.become_follower()
         result = getattr(self, "on_" + event["type"])(event) or {}
@@ -172,6 +172,7 @@ class Node:
         self.role = "leader"
         self.next_index = {peer: self.last() + 1 for peer in self.peers}
         self.match_index = {peer: 0 for peer in self.peers}
+        # Each read begins a new round. `read_rounds` has the latest that each peer has answered.
         self.read_round = 0
         self.read_rounds = {peer: 0 for peer in self.peers}
         self.reads: Dict[int, int] = {}  # the read_round of each waiting read, by its id

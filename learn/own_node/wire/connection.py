@@ -1,6 +1,11 @@
 """The examiner's end of a TCP connection, the protocol's lines, and a trace of the traffic.
 
-docs/own_network.md defines the protocol. "The program" is the learner's program under test."""
+docs/own_network.md defines the protocol. "The program" is the learner's program under test.
+
+A step is one test of that program. It raises Mistake to fail, and Skip if it can't be judged.
+Fields is a JSON object. program.wait(expected, attempt) repeats attempt() until it succeeds, and
+raises Mistake if the program exits or takes too long. program.settle() waits until the program has
+handled its input, and sleeps."""
 from __future__ import annotations
 
 import collections
@@ -69,6 +74,7 @@ def difference(expected: Fields, line: bytes) -> str:
 
 def show(data: bytes | bytearray, size: int = 0) -> str:
     """Returns `data` as one short line. `size` is the full size, if `data` is only a prefix."""
+    # plain() escapes unprintable characters.
     text = plain(data[:ROW_BYTES_MAX].decode("utf-8", "backslashreplace")).replace("\n", "\\n")
     return text if len(text) <= 84 else f"{text[:60]}... ({size or len(data):,} bytes)"
 
@@ -82,14 +88,15 @@ class Row:
 
 
 class Trace:
-    """The last events of a step, for its report. Hints call this "the picture"."""
+    """The last events of a step, for its report, whose hints call them "the picture"."""
 
     def __init__(self) -> None:
         self.rows: Deque[Row] = collections.deque(maxlen=14)
         self.began = 0.0
 
     def record(self, what: str | bytes, name: str = "", arrow: str = "") -> None:
-        """Records an event, or data, on the connection `name`.
+        """Records an event, or data, on the connection `name`. `arrow` is "->" towards the program,
+        and "<-" from it.
 
         The pieces of a large message share a row. A few lines that are too long for one row get a
         row each."""
@@ -229,6 +236,7 @@ class Connection:
         self.end_with("FIN (close)")
 
     def reset(self) -> None:
+        """Closes with an RST instead of a FIN, by turning lingering on, with a time of 0."""
         with contextlib.suppress(OSError):  # Winsock's struct linger has two u_short.
             self.sock.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER,
                                  struct.pack("HH" if os.name == "nt" else "ii", 1, 0))

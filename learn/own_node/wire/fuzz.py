@@ -2,7 +2,12 @@
 
 A test case is a list of moves, such as "send" or "reset". Each move has its own seed, which chooses
 its connection, its sizes, and where its data is split. So any sublist of a test case is also a
-valid test case."""
+valid test case.
+
+A Step is one test of the learner's program, `self.program`. Its start(hint) starts that program; if
+the test fails, `hint` completes the sentence "Perhaps your server ..." (or client, or relay). The
+"picture" in a hint is the report's trace of the traffic. program.settle() waits until the program
+has handled its input. ENDS has the two ways to end a connection: close and reset."""
 from __future__ import annotations
 
 import dataclasses
@@ -62,13 +67,14 @@ class Client:
     responses: List[Fields] = dataclasses.field(default_factory=list)  # expected, also for `unsent`
 
     def send(self, size: int) -> None:
+        # While the socket is full, drain() reads responses, so that neither side blocks forever.
         self.connection.send(self.unsent[:size], self.connection.drain)
         self.unsent = self.unsent[size:]
 
     def read(self) -> None:
         """Checks the responses to all requests that have been sent completely."""
         due = len(self.responses) - self.unsent.count(b"\n")
-        ask(self.connection, b"", *self.responses[:due])
+        ask(self.connection, b"", *self.responses[:due])  # Sends nothing, and expects these.
         del self.responses[:due]
 
 
@@ -126,6 +132,9 @@ class ServerFuzz(Fuzz, ServerStep):
 
 
 class ClientFuzz(Fuzz, ClientStep):
+    """Plays the server. call(*actions) has the client make a get, or with `put` a put. Each Action
+    is the server's reaction to one try. expect() checks what the client prints: the RESPONSE, or
+    that the outcome is UNKNOWN. `pending` has each connection's unsent response."""
     moves = "get get get put put put lose_get lose_put lose_put hang_up"
     length = 16
 
@@ -144,6 +153,7 @@ class ClientFuzz(Fuzz, ClientStep):
 
     def random_failure(self, rng: random.Random) -> Action:
         """Returns an action that ends the connection before the response is complete."""
+        # The second argument is how many bytes are sent first; -2 means all but the last two.
         return self.cut_short(rng.choice(ENDS), rng.choice([0, 1, 6, -2]))
 
     def move_get(self, rng: random.Random, *failures: Action) -> None:
@@ -165,6 +175,9 @@ class ClientFuzz(Fuzz, ClientStep):
 
 
 class RelayFuzz(Fuzz, RelayStep):
+    """Plays the clients and the server on both sides of a relay, which forwards their bytes. A Link
+    is one connection through it: a pair of streams, `up` to the server and `down`. check() verifies
+    that the bytes sent at a stream's `source` have arrived at its `sink`."""
     moves = "send " * 10 + "pause pause pause read read read half_close reset"
     length = 80
 

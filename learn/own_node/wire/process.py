@@ -2,7 +2,9 @@
 
 No verdict may depend on how busy the machine is. So the time limits count the time that the program
 sleeps and the CPU time that it uses, but not the time that it waits for a core. Only Linux shows
-the difference, in /proc. Other systems have only a wall-clock limit."""
+the difference, in /proc. Other systems have only a wall-clock limit.
+
+The examiner is the conformance test of docs/own_network.md, and a *step* is one of its cases."""
 from __future__ import annotations
 
 import collections
@@ -40,7 +42,10 @@ class Skip(Exception):
 
 
 class Program(Child):
-    """The program under test. `sleep_limit_s` is the time that it may sleep in one wait()."""
+    """The program under test. `sleep_limit_s` is the time that it may sleep in one wait().
+
+    The base class provides spawn(); group(), the directories in /proc of the program's processes;
+    and check_resources(), which limits their memory and number, and is due at `next_check`."""
     processes_max = 1000  # A relay may fork for each connection.
 
     def __init__(self, command: List[str], sleep_limit_s: float) -> None:
@@ -50,7 +55,7 @@ class Program(Child):
         self.printed: Deque[bytes] = collections.deque(maxlen=16)  # its last debug output
         self.lines: queue.Queue[bytes] = queue.Queue()  # a client's stdout
         self.unfinished = bytearray()  # the bytes of stdout after its last newline
-        self.processes: List[pathlib.Path] = []
+        self.processes: List[pathlib.Path] = []  # the result of group() at the time `listed_at`
         self.listed_at = 0.0
 
     def run(self, *arguments: int, is_client: bool = False) -> None:
@@ -126,7 +131,7 @@ class Program(Child):
         """Returns the numbers of threads, of descriptors, and of MiB of virtual memory.
 
         The memory reveals the stacks of unjoined threads. It is 0 for a JVM, which frees direct
-        buffers only when it must."""
+        buffers only when it must. A JVM is recognized by its open file lib/modules."""
         threads = len(self.stats(of_threads=True, age_s=0))
         descriptors = self.descriptors()
         is_java = any(target.endswith("/lib/modules") for target in descriptors)
@@ -166,7 +171,8 @@ class Program(Child):
         return result
 
     def settle(self) -> None:
-        """Waits until the program has handled its input and sleeps. Gives up if it spins."""
+        """Waits until the program has handled its input, and is asleep in two samples in a row.
+        Gives up if it spins."""
         if not IS_LINUX:
             return time.sleep(0.1)
         enough_s, deadline = self.cpu_s() + CPU_LIMIT_S / 20, time.monotonic() + 10

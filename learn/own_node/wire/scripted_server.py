@@ -1,7 +1,13 @@
 """A fake server for testing a learner's client (docs/own_network.md).
 
 A call is one request that the client gets on stdin, with all its tries. For each try, a script says
-whether the server responds, stalls, closes the connection or dies."""
+whether the server responds, stalls, closes the connection or dies.
+
+The base class Step is one test. Its `program` is the learner's client, and `trace` the record of
+the traffic for a report. A `hint` completes the sentence "Perhaps your client ...". A TimingMistake
+counts only if a second run also fails. program.settle() waits until the client has handled its
+input. program.wait(expected, attempt, sleep limit, CPU limit) repeats `attempt` until it is true.
+"""
 from __future__ import annotations
 
 import contextlib
@@ -20,7 +26,7 @@ from learn.own_node.wire.step import Step
 # The client's timeout for a call that must succeed, and for a call that must time out.
 LONG_MS, SHORT_MS = 60_000, 500
 EARLY_S, LATE_S = 0.25, 0.8  # A call that times out after SHORT_MS must end between these.
-PAUSE_MAX_S = 2.2  # The page allows pauses of 1 s, and a client may pause twice between two tries.
+PAUSE_MAX_S = 2.2  # The docs allow pauses of 1 s, and a client may pause twice between two tries.
 OUTAGE_S = 2.5  # the length of an outage, in which an uncapped backoff exceeds 1 s
 TRIES_MAX = 65  # the most tries of one call during such an outage
 # The outcomes of a call.
@@ -68,6 +74,7 @@ class Call:
 class ScriptedServer(Step):
     """Gives the client a request, serves it by a script, and checks what the client prints."""
     kind = "client"
+    # The TCP segment size and the receive buffer of the server's sockets.
     # A put of 1 MiB must overflow the client's send buffer, or no write is short. Linux sizes that
     # buffer by our segments, and up to 30 times larger once loopback has reordered some. With
     # these values, even the largest buffer holds only 0.8 MiB.
@@ -171,12 +178,12 @@ class ScriptedServer(Step):
         pause_s = 0.0002 if time.monotonic() < self.told_at + 0.002 else 0.002
         for sock in select.select([self.listener, *alive], [], [], pause_s)[0]:
             if sock is self.listener:
-                self.accept("A")
+                self.accept("A")  # The trace names the connections A, B, C and so on.
                 if len(alive) > 100:
                     raise Mistake("it opens one connection after the other, and closes none")
                 continue
             connection = alive[sock]
-            connection.drain()
+            connection.drain()  # Appends to `unread`, and sets `is_over` at the stream's end.
             while b"\n" in connection.unread and not connection.is_over:
                 self.receive(connection, current)
             if connection.is_over:
@@ -188,7 +195,7 @@ class ScriptedServer(Step):
         line, call = connection.line(), current
         with contextlib.suppress(ValueError, LookupError, TypeError):
             call = self.calls[json.loads(line)["key"]]
-        compare(line, call.request)
+        compare(line, call.request)  # Raises Mistake unless the line has these fields.
         call.tries.append(time.monotonic())
         call.check_at_most_once()
         if call.responses > 1:  # One response may have been too late for a timeout per try.

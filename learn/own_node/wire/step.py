@@ -1,6 +1,12 @@
 """The base classes of the steps for servers, clients and relays: sockets, checks and the report.
 
-A step is one test of the learner's program, and one row of a table in docs/own_network.md."""
+A step is one test of the learner's program, and one row of a table in docs/own_network.md. The
+"examiner" is this tester. A failed check raises Mistake, or TimingMistake if timing may be the
+cause; that counts only if a second run also fails.
+
+program.settle() waits until the program has handled its input and sleeps. program.wait(expected,
+attempt) repeats `attempt` until its result is true. Its limits count the time that the program
+sleeps (`slept_s` is the total) and its CPU time, so a busy machine fails no step."""
 from __future__ import annotations
 
 import collections
@@ -60,7 +66,8 @@ class Step:
         self.cycles = 0  # the cycles that check_leaks() has completed
 
     def adopt(self, sock: socket.socket, first_letter: str, arrow: str) -> Connection:
-        """Wraps a new socket in a Connection, and names it: A, B, ..., Z, A1, B1, and so on."""
+        """Wraps a new socket in a Connection, and names it: A, B, ..., Z, A1, B1, and so on.
+        `arrow` is for the trace: "->" if the examiner has connected, "<-" if the program has."""
         number = self.counts[first_letter]
         self.counts[first_letter] += 1
         name = chr(ord(first_letter) + number % 26) + str(number // 26 or "")
@@ -129,6 +136,8 @@ class Step:
         # Threads, descriptors and MiB are simply added up below.
         first = last = self.program.footprint()
         self.cycles = 0
+        # A batch of 100 cycles that adds less than 5 passes the check. It fails once the total
+        # growth is 200, and `growth_cycles` are over.
         while self.cycles < self.growth_cycles or sum(last) < sum(first) + 200:
             try:
                 if not self.repeat(cycle, 100 if self.cycles else CYCLES - 100):
@@ -150,6 +159,7 @@ class Step:
 
         A slow exchange counts only if the program slept: a busy machine does not cause that."""
         needs_linux("make the kernel delay its ACKs")
+        # Five quick exchanges pass the check, and stalls in over half of the 40 fail it.
         quick, stalls = 0, []
         for _ in range(40):
             # Linux would otherwise acknowledge at once on a new connection.
@@ -194,14 +204,16 @@ class ListenerStep(Step):
                 self.port = free.getsockname()[1]
         self.program.run(self.port, *more_arguments)
         try:
-            return self.connect(START_S, WALL_LIMIT_S)  # `go run` compiles first.
+            # The limits for sleep and CPU time are generous, because `go run` compiles first.
+            return self.connect(START_S, WALL_LIMIT_S)
         except Mistake as mistake:  # Another process may have taken the port.
             raise TimingMistake(str(mistake)) from None
 
     def dial(self) -> Optional[socket.socket]:
         """Tries once to connect to the program."""
         sock = socket.socket()
-        sock.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, MIB // 8)  # or the buffer would grow
+        # A fixed size keeps Linux from growing the buffer, so the program's writes can fill it.
+        sock.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, MIB // 8)
         sock.settimeout(0.2)
         with contextlib.suppress(OSError):
             sock.connect((HOST, self.port))

@@ -1,7 +1,11 @@
 """Runs the steps that docs/own_network.md lists, and reports a verdict for each.
 
 A step is one test of a learner's server, client or relay. Its name in the page's table is the name
-of its method."""
+of its method, in the class that KINDS has for the program.
+
+The step "fuzz" plays random test cases. Each is a list of moves: JSON objects (Fields) with an
+action such as "send", and a seed for its details. shrink() removes moves while the case still
+fails. A Verdict(claim, name, report, moves) with an empty report is a pass."""
 from __future__ import annotations
 
 import posixpath
@@ -14,7 +18,8 @@ from learn.own_node.wire.fuzz import ClientFuzz, Fuzz, RelayFuzz, ServerFuzz, sh
 from learn.own_node.wire.process import Program, Skip, TimingMistake
 
 KINDS: Dict[str, Type[Fuzz]] = {"server": ServerFuzz, "client": ClientFuzz, "relay": RelayFuzz}
-# The time that the program may sleep in one wait: in the first run of a step, and in its retry.
+# How long the program may be idle while the examiner waits for it: in the first run of a step, and
+# in its retry. Time in which it waits for a processor doesn't count.
 SLEEP_LIMIT_S, RETRY_SLEEP_LIMIT_S = 1.0, 4.0
 
 
@@ -23,8 +28,8 @@ class Row(NamedTuple):
     number: str
     concept: str
     detour: str  # the link to the page that explains the concept
-    claim: str
-    consequence: str
+    claim: str  # what a correct program does
+    consequence: str  # what goes wrong in a cluster otherwise
     name: str
 
 
@@ -75,6 +80,7 @@ class Examiner:
                 else:
                     getattr(step, name)()
             except Mistake as mistake:
+                # `played` counts the moves that have begun.
                 return Failure(step.explain(mistake), moves[:step.played],
                                not isinstance(mistake, TimingMistake))
         return None

@@ -9,6 +9,7 @@
 
 namespace raft {
 
+// A route has a method, a path, a handler, and the allowed query parameters.
 const ApiRoute<Front> Front::kRoutes[] = {
     {"GET", "/v1/snapshot", &Front::handle_download, "index offset"},
     {"POST", "/v1/snapshot", &Front::handle_snapshot, "consistency"},
@@ -16,10 +17,8 @@ const ApiRoute<Front> Front::kRoutes[] = {
 };
 
 bool Front::take(const HttpRequest& request, const Respond& respond) {
-  if (std::ranges::count(kRoutes, request.path(), &ApiRoute<Front>::path) ==
-      0) {
-    return false;
-  }
+  const auto by_path = &ApiRoute<Front>::path;
+  if (std::ranges::count(kRoutes, request.path(), by_path) == 0) return false;
   if (const auto handler = handler_for(request, kRoutes)) {
     (this->*handler.value())(request, respond);
   } else {
@@ -50,6 +49,7 @@ void Front::handle_snapshot(const HttpRequest& request,
       JsonWriter body;
       body.add("ok", true).add("snapshot_index", *index);
       const Index committed = server_.status().commit_index;
+      // A stale snapshot has the node's whole log, committed or not.
       if (committed < *index) body.add("commit_index", committed);
       respond(json(200, body));
     });
@@ -75,7 +75,7 @@ void Front::set_metrics(const ServerStatus& status) const {
 }
 
 std::string log_origin_in(const ServerStatus& status) {
-  const Origin& origin = status.log_origin;
+  const Origin& origin = status.log_origin;  // backup's checksum, random number
   const bool has_backup_only = origin.backup != 0 && origin.number == 0;
   if (status.last_log_index == 0 || has_backup_only) return "";
   return std::to_string(origin.backup) + "-" + std::to_string(origin.number);

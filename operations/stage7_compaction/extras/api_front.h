@@ -43,8 +43,8 @@ class Front {
   Downloads downloads_;
 };
 
-// Returns the field "log_origin" of /v1/status. Logs are comparable only if it
-// is equal. It is empty while a node has no data, or only a restored backup.
+// Returns "log_origin" of /v1/status: how the log began. Only logs of equal
+// origin are comparable. Empty if a node has no data, or only a backup's.
 std::string log_origin_in(const ServerStatus& status);
 
 }  // namespace raft

@@ -8,12 +8,13 @@
 namespace raft {
 
 void Operations::start() {
+  // Former clusters are those from whose backups this one was restored.
   other_clusters().set_former(replica_.store().former_clusters());
 }
 
 void Operations::after_run(const ReplicaOutput& output) {
   if (output.objection) report(*output.objection);
-  if (output.replaced_store) {
+  if (output.replaced_store) {  // by a leader's snapshot
     other_clusters().set_former(replica_.store().former_clusters());
   }
   if (replica_.is_ready()) other_clusters().note_service(Clock::now());

@@ -18,11 +18,11 @@ class Operations {
   Operations(Replica& replica, Transport& transport)
       : replica_(replica), transport_(transport) {}
 
-  // To be called when the store is restored, before the loop starts.
+  // To be called when the store is loaded from disk, before the loop starts.
   void start();
 
-  // To be called before anything of `output` is sent or stored, because the
-  // guard may demand that the process ends.
+  // To be called after each run of the replica, before any of `output` is sent
+  // or stored, because the guard may demand that the process ends.
   void after_run(const ReplicaOutput& output);
 
   // Any thread may call.

@@ -1,8 +1,8 @@
-// The node that a server runs: a RaftNode with a Guard (raft_guard.h) in front.
-//
+// The node that a server runs: a RaftNode with a Guard (raft_guard.h) in front,
+// which catches operators' mistakes, such as a node with another cluster's log.
 // The guard checks each incoming message before Raft sees it, and may reject
-// it. It also adds its own fields to outgoing messages and to disk writes.
-// RaftNode is unaware of the guard, and its other functions are unchanged.
+// it. It adds its own fields to disk writes, and to messages, which makes them
+// Letters. RaftNode is unaware of it, and its other functions are unchanged.
 #pragma once
 
 #include <optional>
@@ -45,7 +45,7 @@ class GuardedNode : public RaftNode {
 
   // True if take_output() has more to return, even without a new input.
   bool has_more() const { return has_news_ || last_applied() < commit_index(); }
-
+  // Identifies how the log began. It is final once an entry is committed.
   const Origin& origin() const { return guard_.origin(); }
 
  private:

@@ -1,4 +1,4 @@
-// A Letter is the wire message between servers: Raft's Envelope, plus fields
+// A Letter is the wire message between servers: Raft's message, plus fields
 // for the guard, which detects operators' mistakes (raft_guard.h).
 #pragma once
 
@@ -11,7 +11,7 @@ struct Letter {
   NodeId from = kNoNode;
   NodeId to = kNoNode;
   Message message = {};
-  Origin origin = {};  // identifies the sender's log; used in requests
+  Origin origin = {};  // in requests: which cluster the sender's log is from
   bool operator==(const Letter&) const = default;
 };
 

@@ -1,13 +1,13 @@
 // The Guard (raft_guard.h), and its check for another cluster with the same id.
+// A Letter is a Raft message, plus the fields of the sender's guard.
 //
 // Raft compares entries only by index and term, so it would mix up the logs of
 // two such clusters. For example, a backup is restored a second time, and node
-// 3 comes back with its data from the first restore.
-//
-// So a new cluster's first leader picks a random number, which each request
-// carries in its Origin. Until the first commit, a node has nothing to protect:
-// it votes as in the paper, and adopts its leader's number. After that, the
-// number is final, and the node rejects requests with a different number.
+// 3 comes back with its data from the first restore. So a new cluster's first
+// leader picks a random number, which each request carries in its Origin. Until
+// the first commit, a node has nothing to protect: it votes as in the paper,
+// and adopts its leader's number. After that, the number is final, and the node
+// rejects requests with a different number.
 #include "raft_guard.h"
 
 #include <utility>
@@ -17,7 +17,7 @@ namespace {
 
 // Completes "its log began ...", as in "with backup 3405691582, as cluster 17".
 std::string text_of(const Origin& origin) {
-  std::string text = "empty";
+  std::string text = "empty";  // `backup` is a backup's checksum, or 0
   if (origin.backup != 0) text = "with backup " + std::to_string(origin.backup);
   if (origin.number == 0) return text;
   return text + ", as cluster " + std::to_string(origin.number);
@@ -39,7 +39,7 @@ bool Guard::admits(const Letter& letter,
                    const RaftNode& node,
                    std::vector<Letter>& answers) {
   // Only requests have a rejection. A result may carry a later term (§5.1).
-  const auto rejection = rejection_of(letter.message, 0);
+  const auto rejection = rejection_of(letter.message, /*term=*/0);
   if (rejection && is_foreign(letter)) {
     // The sender waits for a result. A rejection with term 0 has no effect on
     // the sender, so it need not wait for a disk write.

@@ -26,7 +26,7 @@ struct GuardedOptions : RaftOptions {
 
   // The guard's state, as read from the disk at startup.
   GuardMemory memory = {};
-  std::uint32_t cluster_number = 0;  // random; a new cluster's Origin::number
+  std::uint32_t cluster_number = 0;  // random; identifies a new cluster
 };
 
 class Guard {
@@ -43,11 +43,11 @@ class Guard {
   std::optional<Message> stand_in(const Letter& letter,
                                   const RaftNode& node) const;
 
-  // Adds the guard's fields to an outgoing message.
+  // Adds the guard's fields to an outgoing message, which makes it a Letter.
   Letter mark(Envelope envelope) const;
 
-  // Updates the guard from a leader's commit index. Returns true if the origin
-  // has just become final, which the followers must learn at once.
+  // Reads a leader's commit index. Returns true if the first commit has just
+  // fixed the origin's number, which the followers must learn at once.
   bool note_commit(const RaftNode& leader);
 
   // save() returns the state to store, if it has changed since the last call.
@@ -55,7 +55,7 @@ class Guard {
   std::optional<GuardMemory> save();
   bool must_save() const { return memory() != saved_; }
 
-  const Origin& origin() const { return origin_; }
+  const Origin& origin() const { return origin_; }  // how the log began
 
   // Returns, once, why a message was rejected or why this node must stop.
   std::optional<Objection> take_objection();
@@ -66,7 +66,7 @@ class Guard {
   bool object(NodeId from, std::string reason, bool must_stop = false);
 
   const GuardedOptions options_;
-  Origin origin_;
+  Origin origin_;  // which backup the log began with, and the cluster's number
   GuardMemory saved_;  // the state that save() returned last
   std::optional<Objection> objection_;
 };

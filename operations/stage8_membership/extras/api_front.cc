@@ -10,6 +10,7 @@
 
 namespace raft {
 
+// A route has a method, a path, a handler, and the allowed query parameters.
 const ApiRoute<Front> Front::kRoutes[] = {
     {"GET", "/v1/snapshot", &Front::handle_download, "index offset"},
     {"POST", "/v1/snapshot", &Front::handle_snapshot, "consistency"},
@@ -25,10 +26,8 @@ bool Front::take(const HttpRequest& request, const Respond& respond) {
     respond(early_refusal(421, "other_cluster", other, &request.headers));
     return true;
   }
-  if (std::ranges::count(kRoutes, request.path(), &ApiRoute<Front>::path) ==
-      0) {
-    return false;
-  }
+  const auto by_path = &ApiRoute<Front>::path;
+  if (std::ranges::count(kRoutes, request.path(), by_path) == 0) return false;
   if (const auto handler = handler_for(request, kRoutes)) {
     (this->*handler.value())(request, respond);
   } else {
@@ -52,8 +51,9 @@ void Front::handle_download(const HttpRequest& request,
                             const Respond& respond) {
   const auto part = snapshot_part_in(request);
   if (!part) return respond(bad_request(part.error().message));
-  // A client that fetches parts has passed this check in handle_snapshot().
-  const bool is_whole_backup = part->index == 0 && part->has_rest;
+  // No backup is given while an "unheard" member, which has never responded,
+  // may have more keys. For a download in parts, handle_snapshot() has checked.
+  const bool is_whole_backup = part->index == 0 && part->has_rest;  // 0: newest
   if (is_whole_backup) {
     if (const auto error = missing_keys_error()) return respond(*error);
   }
@@ -77,6 +77,7 @@ void Front::handle_snapshot(const HttpRequest& request,
       body.add("ok", true).add("snapshot_index", *index);
       const ServerStatus status = server_.status();
       const Index committed = status.commit_index;
+      // A stale snapshot has the node's whole log, committed or not.
       if (committed < *index) body.add("commit_index", committed);
       if (status.operations.unheard_member != kNoNode) {
         body.add("doubt", unheard_member_warning(status.operations));
@@ -96,12 +97,12 @@ void Front::read_range(const HttpRequest& request,
                        const Respond& respond,
                        const KeyRange& range,
                        std::function<void()> on_ready) {
-  const auto time = watch_time_in(request);
+  const auto time = watch_time_in(request);  // given only in a long poll
   if (!time) return respond(bad_request(time.error().message));
   if (!time->is_given) return api_.read(request, respond, std::move(on_ready));
   // One change may wake thousands of clients: don't delay heartbeats for them.
-  const WatchDone done = [this, respond, on_ready](bool is_taken) {
-    if (is_taken) return watch_worker_.post(on_ready);
+  const WatchDone done = [this, respond, on_ready](bool is_accepted) {
+    if (is_accepted) return watch_worker_.post(on_ready);
     respond(unavailable("too many clients wait for changes"));
   };
   api_.read(request, respond, [this, range, time, done] {

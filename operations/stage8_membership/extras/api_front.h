@@ -1,6 +1,6 @@
 // The operators' part of the HTTP API: backups, long polling, a user's program
 // (docs/own_machine.md), and checks for operators' mistakes. The Api offers
-// each request to its Front first. api_missing_keys.cc defines *unheard*.
+// each request to its Front first. An *unheard* member has never responded.
 //
 // Its functions never wait. Any thread may call those that are const; the
 // others run on the thread of the HTTP server.
@@ -35,8 +35,8 @@ class Front {
   // Returns true if it handles the request, now or later; else the Api must.
   bool take(const HttpRequest& request, const Respond& respond);
 
-  // As Api::read(), for a key or for all keys with a prefix. But if the request
-  // is a long poll, it then waits for a change in `range`.
+  // Calls `on_ready` once the store is as fresh as the request asks. A long
+  // poll then also waits for a change in `range`: a key, or a prefix of keys.
   void read_range(const HttpRequest& request,
                   const Respond& respond,
                   const KeyRange& range,
@@ -58,8 +58,8 @@ class Front {
   HttpResponse status_response(const HttpRequest& request,
                                JsonWriter body) const;
 
-  // The response of /readyz or /leaderz if the node does not lead, is stalled,
-  // or has a failing program. Nothing otherwise.
+  // The response of /readyz or /leaderz if the node does not lead, can't
+  // commit, or has a failing program. Nothing otherwise.
   std::optional<HttpResponse> readiness_error(const HttpRequest& request,
                                               const ServerStatus& status) const;
 
@@ -68,10 +68,10 @@ class Front {
 
  private:
   static const ApiRoute<Front> kRoutes[];
-
   void handle_download(const HttpRequest& request, const Respond& respond);
   void handle_snapshot(const HttpRequest& request, const Respond& respond);
   void count_backup(const HttpRequest& request, const Respond& respond);
+  // These two pass a command, or a query, to the user's program: machine().
   void handle_run(const HttpRequest& request, const Respond& respond);
   void handle_ask(const HttpRequest& request, const Respond& respond);
   std::string other_cluster(const HttpRequest& request) const;
@@ -84,8 +84,8 @@ class Front {
   Worker watch_worker_;  // responds to long polls, and never waits
 };
 
-// Returns the field "log_origin" of /v1/status. Logs are comparable only if it
-// is equal. It is empty while a node has no data, or only a restored backup.
+// Returns "log_origin" of /v1/status: how the log began. Only logs of equal
+// origin are comparable. Empty if a node has no data, or only a backup's.
 std::string log_origin_in(const ServerStatus& status);
 
 // The free space on the disk with the node's data; 0 if that is not known.

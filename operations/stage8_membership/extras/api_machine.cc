@@ -1,7 +1,7 @@
-// The routes /v1/run and /v1/ask, for a user's program (docs/own_machine.md).
+// /v1/run (a command) and /v1/ask (a query), for a user's replicated program.
 #include <utility>
 
-#include "api_front.h"
+#include "api_front.h"  // Front has the HTTP routes that no lesson needs.
 #include "common/api/api_request.h"
 #include "common/api/api_response.h"
 #include "common/check.h"
@@ -39,7 +39,7 @@ HttpResponse response_of(const ProgramAnswer& answer, Index index = 0) {
     case ProgramAnswer::kUnavailable:
       if (index == 0) return unavailable(answer.text);
       return unknown_outcome(503, "unavailable", answer.text);
-    case ProgramAnswer::kLate:
+    case ProgramAnswer::kLate:  // no response within the request timeout
       if (index == 0) return unavailable("the program is busy");
       return unknown_outcome(504,
                              "timeout",
@@ -52,7 +52,7 @@ HttpResponse response_of(const ProgramAnswer& answer, Index index = 0) {
 
 }  // namespace
 
-OwnMachine& Front::machine() const {
+OwnMachine& Front::machine() const {  // runs the program: docs/own_machine.md
   return server_.operations().machine();
 }
 
@@ -62,7 +62,7 @@ void Front::handle_run(const HttpRequest& request, const Respond& respond) {
   Command command = {.value = MachineState::entry_of(write->value),
                      .client_id = std::move(write->client_id),
                      .serial = write->serial};
-  const auto objection =
+  const auto objection =  // why the program can't take the command, if so
       machine().objection_to(write->value, /*is_query=*/false);
   // A retry must not hear "not executed" if its command is in the log.
   if (objection && !server_.store().known_result(command)) {

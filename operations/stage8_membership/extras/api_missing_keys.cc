@@ -10,6 +10,7 @@
 
 namespace raft {
 
+// `is_stale`: the client has asked for a stale read, which may lack keys.
 std::optional<HttpResponse> Front::missing_keys_error(bool is_stale) const {
   const OperationsStatus status = server_.status().operations;
   if (is_stale || status.unheard_member == kNoNode) return std::nullopt;
@@ -18,6 +19,7 @@ std::optional<HttpResponse> Front::missing_keys_error(bool is_stale) const {
 
 WriteStatus Front::status_of(const WriteResult& result) const {
   const ApplyResult& applied = result.applied;
+  // A delete of an absent key, or a compare-and-swap that found no value.
   const bool finds_nothing =
       applied.status == ApplyStatus::kNotFound ||
       (applied.status == ApplyStatus::kConflict && !applied.value);
@@ -30,10 +32,8 @@ std::optional<HttpResponse> removal_error(const ServerStatus& status,
   OperationsStatus about = status.operations;
   if (std::ranges::count(about.all_unheard, removed) == 0) return std::nullopt;
   about.unheard_member = removed;  // so that the warning names this node
-  return error_response(
-      409,
-      "unheard_member",
-      "nothing was changed: " + unheard_member_warning(about));
+  const std::string why = unheard_member_warning(about);
+  return error_response(409, "unheard_member", "nothing was changed: " + why);
 }
 
 }  // namespace raft

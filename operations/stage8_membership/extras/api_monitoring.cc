@@ -10,6 +10,7 @@
 
 namespace raft {
 
+// Returns the identity of the cluster's log (guard/origin.h); "" if none yet.
 std::string log_origin_in(const ServerStatus& status) {
   const Origin& origin = status.log_origin;
   const bool has_backup_only = origin.backup != 0 && origin.number == 0;
@@ -27,13 +28,14 @@ void Front::add_problems(const ServerStatus& status, JsonWriter& body) const {
   if (status.operations.unheard_member != kNoNode) {
     body.add("doubt", unheard_member_warning(status.operations));
   }
+  // In a stall, entries have waited for ten seconds without a commit.
   if (status.operations.is_stalled) body.add("stall", stall_warning(status));
   const std::string problem = machine().health().problem;
   if (!problem.empty()) body.add("program_problem", problem);
 }
 
-// A client that looks for its own cluster sees 421, and tries another address.
-// An operator still gets the whole body, to find out what runs here.
+// A request that names another cluster gets 421, so its client tries another
+// address. An operator still gets the whole body, to find out what runs here.
 HttpResponse Front::status_response(const HttpRequest& request,
                                     JsonWriter body) const {
   const std::string other = other_cluster(request);
@@ -48,7 +50,7 @@ std::optional<HttpResponse> Front::readiness_error(
     return unavailable("this node does not lead");
   }
   if (status.operations.is_stalled) return unavailable(stall_warning(status));
-  // A leader serves keys, whatever its program does.
+  // A leader serves keys, even if the user's program, the machine(), fails.
   if (asks_for_leader || !status.is_ready) return std::nullopt;
   const std::string problem = machine().health().problem;
   if (problem.empty()) return std::nullopt;

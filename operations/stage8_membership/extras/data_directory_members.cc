@@ -20,8 +20,7 @@ namespace {
 
 struct StoredLogs {
   std::vector<NodeId> nodes = {};  // the nodes that have a log
-  // The configuration in the most up-to-date log, which has all committed
-  // entries (§5.4.1). Nothing if no log has an entry.
+  // The most up-to-date log's configuration (§5.4.1); none if all are empty.
   std::optional<Configuration> latest = {};
 };
 
@@ -31,12 +30,12 @@ StoredLogs stored_logs(const ServerOptions& options) {
   std::error_code error;  // on an error, no logs are found
   for (const auto& entry :
        std::filesystem::directory_iterator(options.data_dir, error)) {
-    const std::string name = entry.path().filename();
+    const std::string name = entry.path().filename();  // such as "node-3"
     const NodeId id =
         number_in(name.substr(name.rfind('-') + 1)).value_or(kNoNode);
     if (name != "node-" + std::to_string(id)) continue;
     PosixDirectory directory(entry.path());
-    if (stored_cluster_id(directory).empty()) continue;
+    if (stored_cluster_id(directory).empty()) continue;  // it has no log
     logs.nodes.push_back(id);
     const auto found = recover_log(directory, owner_in(directory, options, id));
     if (!found) continue;  // the node itself will say what is wrong
@@ -53,6 +52,7 @@ StoredLogs stored_logs(const ServerOptions& options) {
 
 void log_other_members(const ServerOptions& options,
                        const Configuration& latest) {
+  // The LogOwners only wrap the members for members_of(), which lists the ids.
   const LogOwner stored{.founding = {.members = latest.all()}};
   const LogOwner named{.founding = {.members = options.cluster.nodes}};
   if (stored.founding == named.founding) return;
@@ -84,12 +84,12 @@ void use_stored_members(ServerOptions& options) {
     fatal("none of the members has its data in " + options.data_dir +
           "; nothing was changed. Give another --data-dir");
   }
-  // An older version's directory does not record the founding members. Its
-  // nodes take them from the options, so they must start without --join.
+  // With --join, a node takes the members only from its log. But an older
+  // version's log lacks the founding members (index 0), and needs the options.
   options.join = latest->index > 0 || members != options.cluster.nodes;
   options.cluster.leader = members.front().id;
   options.cluster.nodes = std::move(members);
-  options.has_stored_addresses = true;
+  options.has_stored_addresses = true;  // `cluster` now comes from the logs
 }
 
 }  // namespace raft

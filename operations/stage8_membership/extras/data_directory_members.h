@@ -1,4 +1,4 @@
-// Finds a local cluster's members in its logs: the options may be outdated.
+// Finds the members of a cluster on one machine in its nodes' Raft logs.
 #pragma once
 
 #include "common/server/server_options.h"
@@ -6,8 +6,8 @@
 
 namespace raft {
 
-// Logs one line if the options name other members than `latest`. The options
-// matter only when a cluster is created; after that, its log names the members.
+// Prints a line if the options name other members than `latest`, the log's. The
+// options matter only when a cluster is created, so they may be outdated.
 void log_other_members(const ServerOptions& options,
                        const Configuration& latest);
 

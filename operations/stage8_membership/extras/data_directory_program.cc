@@ -12,7 +12,7 @@
 namespace raft {
 namespace {
 
-constexpr const char* kProgramFile = ".program";
+constexpr const char* kProgramFile = ".program";  // a user's program's state
 constexpr std::uint32_t kMachineFormat = 2;  // format_of() a program's command
 
 // Returns the indexes of the commands that `state` lists after an empty line.
@@ -60,7 +60,7 @@ void write_as_snapshot(const ProgramFile& file,
 
 KvSnapshot ProgramFile::put_into(KvStore& store) const {
   KvSnapshot snapshot = store.snapshot();
-  snapshot.others_commands = state;
+  snapshot.others_commands = state;  // the field for the program's state
   return snapshot;
 }
 
@@ -93,9 +93,9 @@ std::optional<ProgramFile> read_program_file(
     const auto command = decode(command_at(index));
     if (!command || format_of(*command) != kMachineFormat) return std::nullopt;
   }
-  // The file lists undecided commands, but not the notes that decide them. The
-  // snapshot will replace the notes' entries, so copy them into the state. A
-  // note begins with exactly one line feed.
+  // A note is an entry in which the leader records the outcomes of commands. It
+  // begins with exactly one line feed. The file lists undecided commands, but
+  // no notes, and the snapshot will replace those, so copy them into the state.
   for (Index index = base + 1; index <= file.index; ++index) {
     const auto command = decode(command_at(index));
     const bool is_note = command && format_of(*command) == kMachineFormat &&

@@ -1,5 +1,5 @@
-// The hooks that Replica::run() calls, and the code for leases, watches and
-// notes. replica_extras.h explains these terms.
+// The hooks that Replica::run() calls: leases, watches (long polls), and notes
+// (entries with the responses of a user's program). note_x() means "record x".
 #include <utility>
 
 #include "replica/replica.h"
@@ -15,14 +15,14 @@ Extras::Extras(Replica& replica, DataLimit data_limit)
       data_limit_(data_limit) {}
 
 void Extras::before_output() {
-  leave_to_others();
+  leave_to_others();  // transfers leadership if this leader's disk hangs
   // A node that may be outdated takes no writes, so nobody can renew a lease.
   if (may_be_outdated()) {
     next_second_ = now_ + kSecond;
   } else {
     count_seconds();
   }
-  note_progress();
+  note_progress();  // to detect a leader that commits nothing
 }
 
 void Extras::after_entry(const Entry& entry,
@@ -31,8 +31,8 @@ void Extras::after_entry(const Entry& entry,
   if (command) {
     note_changes(*command, entry.index);
   } else if (entry.term == node_.current_term()) {
-    // At the current leader's first entry, the store holds all the data that
-    // earlier leaders have accepted.
+    // At this term's first entry, the store has all that earlier leaders have
+    // accepted. If that exceeds a default limit, allow() raises the limit.
     data_limit_.allow(store_.bytes());
   }
   expect_requests(entry, has_client && awaits_note(command));
@@ -40,16 +40,16 @@ void Extras::after_entry(const Entry& entry,
 
 void Extras::after_output() {
   if (node_.role() != Role::kLeader) note_index_ = 0;
-  update_unheard_member();
+  update_unheard_member();  // one that may have data that the others lost
   if (replica_.is_removed()) end_watches();  // it will see no more changes
   for (WatchDone& done : watches_.take_due(now_)) {
-    replica_.answer(std::move(done), true);
+    replica_.answer(std::move(done), true);  // true: the watch was taken
   }
 }
 
 void Extras::handle(Watch watch) {
   const bool is_taken = watches_.add(watch, store_.last_applied(), now_);
-  if (!is_taken) replica_.answer(std::move(watch.done), false);
+  if (!is_taken) replica_.answer(std::move(watch.done), false);  // too many
 }
 
 void Extras::handle(Note note) {
@@ -60,9 +60,9 @@ void Extras::handle(Note note) {
   expects_note_ = false;
 }
 
-// Tells the next batch how many requests to expect after `entry`. Commands for
-// a user's program cause one note, and their clients send again only after that
-// note. So a note shares its round trip with the next commands.
+// Tells the next batch of writes how many requests to wait for after `entry`.
+// Commands for a user's program (its state "machine") cause one note, and their
+// clients send again only after it. So notes and commands share round trips.
 void Extras::expect_requests(const Entry& entry, bool is_for_machine) {
   std::size_t count = 0;
   if (entry.index == note_index_) {

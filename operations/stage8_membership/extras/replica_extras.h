@@ -26,8 +26,8 @@ namespace raft {
 // The unit of leases: the leader appends one Operation::kSecond per kSecond.
 inline constexpr std::chrono::seconds kSecond(1);
 
-// A log entry in which the leader records how a user's program responded to
-// commands. Only the leader of `term` appends it; limits on writes don't apply.
+// A log entry with the responses of a user's own state machine, or "program",
+// to commands. Only the leader of `term` appends it; write limits don't apply.
 struct Note {
   std::string text = {};
   Term term = 0;
@@ -60,8 +60,8 @@ class Extras {
   // Returns why this node must not append the command, or nothing if it may.
   std::optional<WriteStatus> refusal_of(const Command& command) const;
 
-  // Whether the command's client also waits for a note, after the command: a
-  // command without a key is for the user's program. Never for a put.
+  // Whether a client's command also waits for a note. Only commands for the
+  // user's program do, and among clients' commands only they have no key.
   static bool awaits_note(const std::optional<Command>& command) {
     return command && command->key.empty();
   }
@@ -99,8 +99,8 @@ class Extras {
   void expect_requests(const Entry& entry, bool is_for_machine);
 
   // replica_stall.cc: a leader that can't commit, or whose disk hangs.
-  void note_progress();
-  void leave_to_others();
+  void note_progress();  // records the time of the last commit
+  void leave_to_others();  // transfers leadership if the disk hangs
 
   // replica_refusals.cc: writes that a leader refuses.
   void update_unheard_member();

@@ -7,21 +7,23 @@
 namespace raft {
 
 GuardedOptions Extras::with_format(GuardedOptions options) {
-  options.format = kFormat;
+  options.format = kFormat;  // the newest command format that the store knows
   return options;
 }
 
+// True if the cluster was restored from a backup, and a member that has never
+// responded, an "unheard" member, may have later writes.
 bool Extras::may_be_outdated() const {
   return unheard_member_ != kNoNode && node_.origin().backup != 0;
 }
 
-std::uint64_t Extras::data_bytes_max() const {
+std::uint64_t Extras::data_bytes_max() const {  // the members' lowest limit
   return std::min(data_limit_.bytes_max, node_.common_data_bytes_max());
 }
 
 // Nodes that have lost their disks may restore the same backup again, so a
 // restored cluster waits for all members. A cluster that an older version
-// restored is exempt; its `former_clusters` is empty.
+// restored is exempt: it has not recorded its predecessors, `former_clusters`.
 void Extras::update_unheard_member() {
   unheard_member_ = node_.unheard_member();
   if (may_be_outdated() && store_.former_clusters().empty()) {
@@ -39,7 +41,7 @@ std::optional<WriteStatus> Extras::refusal_of(const Command& command) const {
   const bool needs_absence =
       command.operation == Operation::kCas && !command.expected;
   if (needs_absence && unheard_member_ != kNoNode && !store_.get(command.key)) {
-    return WriteStatus::kUnheardMember;
+    return WriteStatus::kUnheardMember;  // that member may have the key
   }
   // A write fits if it needs no more than the free room plus what it replaces.
   const std::uint64_t room = DataLimit{data_bytes_max()}.room(

@@ -4,7 +4,7 @@
 #include <set>
 #include <utility>
 
-#include "replica/replica.h"
+#include "replica/replica.h"  // Extras has a Replica's features beyond Raft.
 
 namespace raft {
 namespace {
@@ -13,18 +13,18 @@ constexpr std::chrono::seconds kStallTimeout(10);
 
 }  // namespace
 
-// Records when this leader last made progress, and tells the guard its state.
+// Records this leader's last progress, and the state to report to its peers.
 void Extras::note_progress() {
   const Index committed = node_.commit_index();
   const bool has_progress = std::exchange(committed_, committed) != committed;
   const bool is_waiting =
       node_.role() == Role::kLeader && committed < node_.log().last_index();
   if (has_progress || !is_waiting) progress_at_ = now_;
-  // The limit is settled once this term's first entry is applied (after_entry).
+  // The store's size limit is known once this term's first entry is applied.
   const bool knows_limit =
       node_.log().term_at(node_.last_applied()) == node_.current_term();
   node_.set_condition(
-      {.data_bytes_max = knows_limit ? data_limit_.bytes_max : 0,
+      {.data_bytes_max = knows_limit ? data_limit_.bytes_max : 0,  // 0: unknown
        .is_stalled = is_waiting && is_stalled()});
 }
 
@@ -35,12 +35,12 @@ bool Extras::is_stalled() const {
   return node_.leader() != kNoNode && node_.is_leader_stalled();
 }
 
-// Transfers leadership if this leader's disk hangs and the others are a live
-// majority. Otherwise unwritten entries would pile up in its memory.
+// Transfers leadership if a disk write hangs for kStallTimeout and the others
+// are a live majority. Otherwise unwritten entries would pile up in memory.
 void Extras::leave_to_others() {
   const bool is_stuck = replica_.write_began_ < now_ - kStallTimeout;
   if (!is_stuck || now_ < next_leave_ || node_.role() != Role::kLeader) return;
-  next_leave_ = now_ + kStallTimeout;
+  next_leave_ = now_ + kStallTimeout;  // the earliest next attempt
   const RaftOptions& options = replica_.options_;
   const Configuration& latest = node_.log().configuration();
   std::set<NodeId> others;

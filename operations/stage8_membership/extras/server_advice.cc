@@ -12,16 +12,16 @@ std::string unheard_member_warning(const OperationsStatus& status) {
            ", from whose backup this one began. Stop it, and also restore "
            "the backup there";
   }
-  const bool is_restored = status.may_be_outdated;
-  return (is_restored ? "the data here may be stale: "
-                      : "keys may be missing here: ") +
+  // may_be_outdated: these nodes began with a backup, and not without data.
+  return (status.may_be_outdated ? "the data here may be stale: "
+                                 : "keys may be missing here: ") +
          name + " has never responded since these nodes began " +
-         (is_restored ? "with a backup, and may have later writes"
-                      : "without data, and may have all keys") +
+         (status.may_be_outdated ? "with a backup, and may have later writes"
+                                 : "without data, and may have all keys") +
          ". Start " + name +
          ". If it then exits, its disk has the only copy of the data: see "
          "\"Lose a majority\" in operating.md" +
-         (is_restored
+         (status.may_be_outdated
               ? ". If the backup is restored for the first time, and " + name +
                     " comes later: delete the line `restore` of the "
                     "other servers, and restart them"

@@ -1,5 +1,6 @@
 // Connects a server to a user's program, the *machine* (docs/own_machine.md). A
-// *dump* is that program's serialized state.
+// *dump* is that program's serialized state. A *Note* is a log entry with its
+// responses to commands. A *stale* snapshot also holds uncommitted entries.
 #include <algorithm>
 #include <future>
 #include <set>
@@ -19,7 +20,7 @@ MachineHost Operations::machine_host() {
       .data_bytes_max = server_.options().data_bytes_max,
       .propose =
           [this](std::string note, Term term) {
-            // After its first line, a Note has one line per command.
+            // After the first, each line is about a command whose client waits.
             const auto lines =
                 static_cast<std::size_t>(std::ranges::count(note, '\n'));
             server_.post(Note{
@@ -40,16 +41,15 @@ MachineHost Operations::machine_host() {
           }};
 }
 
-// The next leader's program may fail, too. If each hands over to the next id,
-// the leadership reaches any member whose program works.
+// Transfers the leadership because this node's program fails. Each such leader
+// picks the next id, so the leadership reaches any member whose program works.
 void Operations::hand_over_to_next() {
   const ServerStatus now = server_.status();
   std::set<NodeId> alive;
   for (const PeerStatus& peer : now.peers) {
     if (now.configuration.contains(peer.id) &&
-        peer.last_contact_ms <= server_.options().election_timeout.max_ms) {
+        peer.last_contact_ms <= server_.options().election_timeout.max_ms)
       alive.insert(peer.id);
-    }
   }
   if (alive.empty()) return;
   const auto next = alive.upper_bound(now.id);
@@ -59,6 +59,7 @@ void Operations::hand_over_to_next() {
   server_.transfer_leadership(to, [](bool) {});
 }
 
+// Tells the program's thread whether this node serves, and whether it leads.
 void Operations::before_answers() {
   const GuardedNode& node = replica_.node();
   if (!node.is_writing()) stored_snapshot_ = node.snapshot_index();
@@ -72,7 +73,7 @@ void Operations::add_machine_state(std::shared_ptr<KvSnapshot> snapshot) {
   const auto state =
       std::make_shared<std::future<std::string>>(machine_.state());
   snapshot_worker_.post([state, snapshot = std::move(snapshot)] {
-    // Only a --stale snapshot has commands here already: the unapplied ones.
+    // The program's field. A stale snapshot has its unapplied commands in it.
     snapshot->others_commands = state->get() + snapshot->others_commands;
   });
 }
@@ -100,16 +101,15 @@ void Operations::save_machine() {
     return taken.get_future().get().value_or(0);
   };
   const Index index = take();
-  // The snapshot holds commands instead of a dump. Report it as damaged, so
-  // that the next one replaces its file.
+  // If the dump came too late, the snapshot holds commands instead. Report it
+  // as damaged, so that the next one replaces its file.
   if (machine_.has_skipped_dump()) {
     server_.post(SnapshotDamaged{.index = index});
     take();
   }
   // A restart uses the snapshot only if the log on disk begins after it.
-  while (stored_snapshot_ < index) {
+  while (stored_snapshot_ < index)
     std::this_thread::sleep_for(std::chrono::milliseconds(1));
-  }
 }
 
 }  // namespace raft

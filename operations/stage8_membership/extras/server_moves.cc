@@ -13,17 +13,17 @@ void Operations::check_members() const {
   const std::vector<NodeAddress> members =
       replica_.node().log().configuration().all();
   check_old_addresses(members, server_.cluster_id());
-  if (server_.options().join) return;
+  if (server_.options().join) return;  // --join needn't name all members
   log_other_members(server_.options(), {.members = after_moves(members)});
 }
 
-// After all members have moved, their old addresses are in the log until a
-// leader proposes the new ones, as an operator would.
+// The log has the old addresses until a leader proposes the new ones, through
+// the replica's input `events`. after_moves() maps old addresses to new ones.
 void Operations::propose_moves(std::vector<Event>& events) const {
-  if (!has_moves()) return;
+  if (!has_moves()) return;  // none left: end_moves() drops committed moves
   const RaftNode& node = replica_.node();
   const Configuration& latest = node.log().configuration();
-  if (latest.is_joint()) return;
+  if (latest.is_joint()) return;  // a change is under way
   if (node.commit_index() >= latest.index) end_moves(latest.members);
   std::vector<NodeAddress> members = after_moves(latest.members);
   if (node.role() != Role::kLeader || members == latest.members) return;

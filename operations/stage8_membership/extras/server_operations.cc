@@ -25,31 +25,32 @@ Operations::Operations(Server& server,
 }
 
 void Operations::start() {
+  // Former clusters are those from whose backups this one was restored.
   other_clusters().set_former(replica_.store().former_clusters());
-  check_members();
+  check_members();  // exits if a member still runs at an old address
 }
 
 void Operations::before_run(std::vector<Event>& events) {
-  propose_moves(events);
-  if (is_stopping_) replica_.end_watches();
+  propose_moves(events);  // the new addresses, after all members have moved
+  if (is_stopping_) replica_.end_watches();  // the long polls
 }
 
 void Operations::after_run(const ReplicaOutput& output) {
   if (output.objection) report(*output.objection);
-  if (output.replaced_store) {
+  if (output.replaced_store) {  // by a leader's snapshot
     other_clusters().set_former(replica_.store().former_clusters());
   }
   const GuardedNode& node = replica_.node();
   const TimePoint now = Clock::now();
-  if (replica_.is_ready() && !node.is_outside()) {
-    other_clusters().note_service(now);
+  if (replica_.is_ready() && !node.is_outside()) {  // it is a member
+    other_clusters().note_service(now);  // this cluster serves clients
   }
   const Index stored = std::min(node.commit_index(), node.durable_index());
-  known_data_.note(stored, now, snapshot_worker_);
+  known_data_.note(stored, now, snapshot_worker_);  // to detect a lost disk
   if (replica_.may_be_outdated() && !was_outdated_) {
     log_warning(unheard_member_warning(status()));
   }
-  was_outdated_ = replica_.may_be_outdated();
+  was_outdated_ = replica_.may_be_outdated();  // the backup may lack writes
 }
 
 // Exits on a fatal objection. Otherwise warns once per sender, not per message.
@@ -61,7 +62,7 @@ void Operations::report(const Objection& objection) {
 }
 
 void Operations::prepare_stop(std::int64_t stop_ms) {
-  settle_machine();
+  settle_machine();  // waits until the user's program has caught up
   machine_.prepare_stop(deadline_in_ms(stop_ms));
   is_stopping_ = true;
 }
@@ -74,7 +75,7 @@ OperationsStatus Operations::status() const {
       .unheard_member = replica_.unheard_member(),
       .its_cluster = other_clusters().cluster_of(replica_.unheard_member()),
       .may_be_outdated = replica_.may_be_outdated()};
-  if (status.unheard_member == kNoNode) return status;
+  if (status.unheard_member == kNoNode) return status;  // all have responded
   const GuardedNode& node = replica_.node();
   for (const NodeAddress& member : node.log().configuration().all()) {
     if (member.id != server_.options().id && !node.has_heard(member.id)) {

@@ -25,15 +25,15 @@ namespace raft {
 class Server;
 struct ServerStatus;
 
-// The operators' part of a ServerStatus. replica_extras.h explains the terms.
+// The operators' part of a ServerStatus. An unheard member has never responded.
 struct OperationsStatus {
   std::uint64_t data_bytes_max = 0;  // the limit that it enforces as leader
   std::size_t waiting_clients = 0;  // the number of open long polls
-  bool is_stalled = false;
+  bool is_stalled = false;  // entries have waited ten seconds for a commit
   NodeId unheard_member = kNoNode;  // it may have data that others have lost
   std::vector<NodeId> all_unheard = {};  // every unheard member
   std::string its_cluster = {};  // the old cluster that unheard_member runs in
-  bool may_be_outdated = false;
+  bool may_be_outdated = false;  // restored, but a member may have later writes
 };
 
 class Operations {
@@ -46,14 +46,14 @@ class Operations {
              Trace& trace,
              Worker& snapshot_worker);
 
-  // To be called when the store is restored, before the loop starts.
+  // To be called when the store is loaded from disk, before the loop starts.
   void start();
 
   // May append to `events`, which the replica handles next.
   void before_run(std::vector<Event>& events);
 
-  // To be called before anything of `output` is sent or stored, because the
-  // guard may demand that the process ends.
+  // To be called after each run of the replica, before any of `output` is sent
+  // or stored, because the guard may demand that the process ends.
   void after_run(const ReplicaOutput& output);
 
   // Tells the program this node's role. Call it when the status is published.
@@ -84,15 +84,15 @@ class Operations {
   void check_members() const;
   void propose_moves(std::vector<Event>& events) const;
   MachineHost machine_host();
-  void hand_over_to_next();
-  void settle_machine();
+  void hand_over_to_next();  // transfers the leadership to the next node id
+  void settle_machine();  // waits until the program has caught up
 
   Server& server_;
   Replica& replica_;
   Transport& transport_;
   Trace& trace_;
   Worker& snapshot_worker_;
-  KnownData known_data_;
+  KnownData known_data_;  // notes on another disk how far the log is stored
   OwnMachine machine_;
   std::set<NodeId> reported_;  // the nodes that report() has warned of
   bool was_outdated_ = false;  // may_be_outdated() after the previous run

@@ -13,22 +13,22 @@
 namespace raft {
 
 std::unique_ptr<Storage> open_for_operators(const ServerOptions& options) {
-  check_disk(options);
+  check_disk(options);  // exits if the disk is that of another machine
   const std::string path = path_of(options, *options.id);
   // KnownData exits if this machine once had more of the log than `path` has.
   const KnownData known(options);
   std::error_code error;  // on an error, the directory counts as empty
-  if (files_in(path, error).empty()) known.check(path, {});
+  if (files_in(path, error).empty()) known.check(path, {});  // {}: no log
   if (!options.restore_file.empty()) restore(options);
   std::unique_ptr<Storage> storage = open_storage(options);
   known.check(path, storage->last_index());
-  if (!has_program_file(path)) return storage;
-  migrate_program_file(std::move(storage));
+  if (!has_program_file(path)) return storage;  // only old releases wrote one
+  migrate_program_file(std::move(storage));  // user's state into a snapshot
   return open_storage(options);
 }
 
 void check_for_operators(const ServerOptions& options) {
-  check_restorable(options);
+  check_restorable(options);  // exits unless all nodes can restore the backup
   check_data_directories(options);
 }
 

@@ -12,7 +12,7 @@ namespace {
 PersistentState with_commit_index(const GuardedOptions& options,
                                   PersistentState state) {
   for (const auto& [id, index] : options.memory.stored) {
-    if (id == options.id) state.commit_index = index;
+    if (id == options.id) state.commit_index = index;  // saved by the guard
   }
   return state;
 }
@@ -23,7 +23,7 @@ GuardedNode::GuardedNode(const GuardedOptions& options, PersistentState state)
     : RaftNode(options, with_commit_index(options, std::move(state))),
       guard_(options),
       hard_state_{current_term(), voted_for()} {
-  RAFT_LIBRARY_ONLY(built_in_guard_.turn_off());
+  RAFT_LIBRARY_ONLY(built_in_guard_.turn_off());  // else two guards would run
 }
 
 void GuardedNode::tick() {
@@ -37,7 +37,7 @@ void GuardedNode::receive(Letter letter) {
   if (!is_damaged && !guard_.admits(letter, *this, answers_)) {
     const auto stand_in = guard_.stand_in(letter, *this);
     if (!stand_in) return;
-    letter.message = *stand_in;
+    letter.message = *stand_in;  // tells Raft only the rejected message's term
   }
   RaftNode::receive({letter.from, letter.to, std::move(letter.message)});
 }
@@ -51,7 +51,7 @@ GuardedOutput GuardedNode::take_output() {
   if (output.objection && output.objection->must_stop) return output;
   Output raft = RaftNode::take_output();
   has_news_ = role() == Role::kLeader && guard_.note_commit(*this);
-  if (has_news_) send_heartbeats();
+  if (has_news_) send_heartbeats();  // they announce that the origin is final
   output.messages = marked(std::move(raft.messages));
   std::ranges::move(std::exchange(answers_, {}),
                     std::back_inserter(output.messages));
@@ -74,8 +74,8 @@ std::optional<GuardedWrite> GuardedNode::take_write() {
   }
   Write write = std::exchange(write_, std::nullopt).value_or(Write());
   if (write.hard_state) hard_state_ = *write.hard_state;
-  auto memory = guard_.save();
-  if (memory) write.hard_state = hard_state_;
+  auto memory = guard_.save();  // the guard's state, if it has changed
+  if (memory) write.hard_state = hard_state_;  // they are stored together
   return GuardedWrite{.chunk = std::move(write.chunk),
                       .hard_state = write.hard_state,
                       .compaction = std::move(write.compaction),
@@ -84,6 +84,7 @@ std::optional<GuardedWrite> GuardedNode::take_write() {
                       .memory = std::move(memory)};
 }
 
+// A Letter is a message with the guard's fields, such as how the log began.
 std::vector<Letter> GuardedNode::marked(std::vector<Envelope> messages) const {
   std::vector<Letter> letters;
   letters.reserve(messages.size());

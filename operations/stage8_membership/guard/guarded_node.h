@@ -1,8 +1,8 @@
-// The node that a server runs: a RaftNode with a Guard (raft_guard.h) in front.
-//
+// The node that a server runs: a RaftNode with a Guard (raft_guard.h) in front,
+// which catches operators' mistakes, such as a node with another cluster's log.
 // The guard checks each incoming message before Raft sees it, and may reject
-// it. It also adds its own fields to outgoing messages and to disk writes.
-// RaftNode is unaware of the guard, and its other functions are unchanged.
+// it. It adds its own fields to disk writes, and to messages, which makes them
+// Letters. RaftNode is unaware of it, and its other functions are unchanged.
 #pragma once
 
 #include <cstdint>
@@ -48,7 +48,7 @@ class GuardedNode : public RaftNode {
 
   // True if take_output() has more to return, even without a new input.
   bool has_more() const { return has_news_ || last_applied() < commit_index(); }
-
+  // Identifies how the log began. It is final once an entry is committed.
   const Origin& origin() const { return guard_.origin(); }
 
   // Returns a member of a new cluster that has never responded, or kNoNode.
@@ -61,8 +61,8 @@ class GuardedNode : public RaftNode {
   // On a leader, returns the newest command format that all nodes support, or 0
   // until each node has responded to this leader or to an earlier one.
   std::uint32_t common_format() const { return guard_.common_format(*this); }
-
-  // Sets the Condition to report. The getters use the other nodes' reports.
+  // Sets what this node reports: its data limit, and whether it is stalled (it
+  // leads, but can't commit). The getters use the other nodes' reports.
   void set_condition(const Condition& own) { guard_.set_condition(own); }
   std::uint64_t common_data_bytes_max() const {  // their lowest data limit
     return guard_.common_data_bytes_max(*this);

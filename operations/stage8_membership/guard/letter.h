@@ -1,4 +1,4 @@
-// A Letter is the wire message between servers: Raft's Envelope, plus fields
+// A Letter is the wire message between servers: Raft's message, plus fields
 // for the guard, which detects operators' mistakes (raft_guard.h).
 #pragma once
 
@@ -12,8 +12,8 @@ struct Letter {
   NodeId from = kNoNode;
   NodeId to = kNoNode;
   Message message = {};
-  Origin origin = {};  // identifies the sender's log; used in requests
-  GuardFields guard = {};
+  Origin origin = {};  // in requests: which cluster the sender's log is from
+  GuardFields guard = {};  // what else the sender's guard tells the receiver's
   bool operator==(const Letter&) const = default;
 };
 

@@ -1,11 +1,11 @@
 // The Guard's check for two machines with the same node id, such as a cloned
-// virtual machine and its original (a *copy*, below). Together they could vote
-// twice in a term, so two leaders could win.
-//
-// Only one of the two is at the node's address. So a candidate gets a vote only
-// if its own process answers there. Each process picks a random *process
-// number* at startup, and puts it into its messages. The leader tells its
-// followers the numbers of all members.
+// virtual machine (a *copy*) and its original: they could vote twice in a term.
+// Only one is at the node's address, so a candidate gets a vote only if its own
+// process answers there. Each process puts a random *process number* into its
+// messages, and the leader passes on those of all members (processes_).
+// A Letter is a Raft message plus `guard` fields, which mark() fills in. In a
+// probe, `suspect` asks "Are you this process?". `answers` are letters to send.
+// object() records a complaint for the operator, and returns true.
 #include "raft_guard.h"
 
 namespace raft {
@@ -48,12 +48,13 @@ bool Guard::may_be_copy(const Letter& request,
 }
 
 // True if the letter is a vote for another process with this node's id: a
-// result goes to the oldest open call from an id, which may be a copy's. Also
+// voter responds to an id's oldest pending RPC, which may be a copy's. Also
 // records a candidate's process. REQUIRES: all other checks have passed.
 bool Guard::is_vote_for_other(const Letter& letter) {
   const GuardFields& fields = letter.guard;
-  if (std::holds_alternative<RequestVote>(letter.message))
+  if (std::holds_alternative<RequestVote>(letter.message)) {
     candidates_[letter.from] = fields.process;
+  }
   return fields.candidate != 0 && fields.candidate != options_.process;
 }
 
@@ -71,7 +72,7 @@ void Guard::note_result(const Letter& result) {
   const GuardFields& fields = result.guard;
   note_process(result.from, fields.process);
   if (std::holds_alternative<AppendEntriesResult>(result.message)) {
-    formats_[result.from] = fields.format;
+    formats_[result.from] = fields.format;  // newest command format it knows
     data_limits_[result.from] = fields.data_bytes_max;
   }
   if (fields.suspect == 0 || fields.suspect == fields.process) return;
@@ -81,7 +82,7 @@ void Guard::note_result(const Letter& result) {
            "another machine runs as node " + id +
                ", and the others reach that one at the address of node " + id +
                ". Give this machine its own --id and data",
-           true);
+           /*must_stop=*/true);
   } else if (fields.suspect == suspects_[result.from].process) {
     suspects_[result.from].is_copy = true;
   }

@@ -1,13 +1,13 @@
 // The Guard (raft_guard.h), and its check for another cluster with the same id.
+// A Letter is a Raft message, plus the fields of the sender's guard.
 //
 // Raft compares entries only by index and term, so it would mix up the logs of
 // two such clusters. For example, a backup is restored a second time, and node
-// 3 comes back with its data from the first restore.
-//
-// So a new cluster's first leader picks a random number, which each request
-// carries in its Origin. Until the first commit, a node has nothing to protect:
-// it votes as in the paper, and adopts its leader's number. After that, the
-// number is final, and the node rejects requests with a different number.
+// 3 comes back with its data from the first restore. So a new cluster's first
+// leader picks a random number, which each request carries in its Origin. Until
+// the first commit, a node has nothing to protect: it votes as in the paper,
+// and adopts its leader's number. After that, the number is final, and the node
+// rejects requests with a different number.
 #include "raft_guard.h"
 
 #include <algorithm>
@@ -18,7 +18,7 @@ namespace {
 
 // Completes "its log began ...", as in "with backup 3405691582, as cluster 17".
 std::string text_of(const Origin& origin) {
-  std::string text = "empty";
+  std::string text = "empty";  // `backup` is a backup's checksum, or 0
   if (origin.backup != 0) text = "with backup " + std::to_string(origin.backup);
   if (origin.number == 0) return text;
   return text + ", as cluster " + std::to_string(origin.number);
@@ -43,8 +43,8 @@ bool Guard::admits(const Letter& letter,
                    const RaftNode& node,
                    std::vector<Letter>& answers) {
   // Only requests have a rejection. A result may carry a later term (§5.1).
-  const auto rejection = rejection_of(letter.message, 0);
-  std::uint32_t suspect = 0;
+  const auto rejection = rejection_of(letter.message, /*term=*/0);
+  std::uint32_t suspect = 0;  // the process number of a possible clone (copy)
   const bool is_other_cluster = rejection && is_foreign(letter);
   // A clone of a failed first leader also has another number: set `suspect`.
   if (is_other_cluster && !letter.origin.is_final) {
@@ -73,7 +73,7 @@ bool Guard::admits(const Letter& letter,
     for (const auto& [id, format] : fields.formats) formats_[id] = format;
   }
   if (!rejection) note_result(letter);
-  return !is_vote_for_other(letter);
+  return !is_vote_for_other(letter);  // for another process with this id
 }
 
 // A failed first leader has another number, which is not final. It gets no
@@ -95,14 +95,14 @@ Letter Guard::mark(Envelope envelope, const RaftNode& node) const {
                 .message = std::move(envelope.message),
                 .origin = origin_};
   GuardFields& fields = letter.guard;
-  fields.process = options_.process;
-  fields.format = options_.format;
+  fields.process = options_.process;  // a random number, new at each start
+  fields.format = options_.format;  // the newest command format it supports
   fields.data_bytes_max = condition_.data_bytes_max;
   fields.is_stalled = condition_.is_stalled;
-  fields.candidate = candidate_of(letter);
+  fields.candidate = candidate_of(letter);  // the process that a vote is for
   const NodeId to = letter.to;
   if (const auto* args = std::get_if<AppendEntries>(&letter.message)) {
-    fields.stored = stored_;
+    fields.stored = stored_;  // the last committed index on each member's disk
     // A joining server is exempt, because it may start over with a new disk.
     if (stored_.contains(to)) {
       fields.acked_index = std::max(node.match_index(to), stored_by(to));
@@ -113,10 +113,10 @@ Letter Guard::mark(Envelope envelope, const RaftNode& node) const {
     }
   }
   if (std::holds_alternative<RequestVote>(letter.message)) {
-    fields.acked_index = stored_by(to);
+    fields.acked_index = stored_by(to);  // the receiver must still have it
     const Index common = std::min(fields.acked_index, committed_index(node));
     if (common >= node.log().base().index) {
-      fields.common_index = common;
+      fields.common_index = common;  // a committed entry that both have stored
       fields.common_term = node.log().term_at(common);
     }
   }

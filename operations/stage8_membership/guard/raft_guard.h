@@ -35,7 +35,7 @@ struct GuardedOptions : RaftOptions {
   GuardMemory memory = {};
   // True if `restore` is in the config file: a lost disk is restored again.
   bool restores_again = false;
-  std::uint32_t cluster_number = 0;  // random; a new cluster's Origin::number
+  std::uint32_t cluster_number = 0;  // random; identifies a new cluster
   std::uint32_t process = 0;  // random at each start; identifies this process
   std::uint32_t format = 0;  // the newest command format that it supports
 };
@@ -60,11 +60,11 @@ class Guard {
   std::optional<Message> stand_in(const Letter& letter,
                                   const RaftNode& node) const;
 
-  // Adds the guard's fields to an outgoing message.
+  // Adds the guard's fields to an outgoing message, which makes it a Letter.
   Letter mark(Envelope envelope, const RaftNode& node) const;
 
-  // Updates the guard from a leader's commit index. Returns true if the origin
-  // has just become final, which the followers must learn at once.
+  // Reads a leader's commit index. Returns true if the first commit has just
+  // fixed the origin's number, which the followers must learn at once.
   bool note_commit(const RaftNode& leader);
 
   // save() returns the state to store, if it has changed since the last call.
@@ -73,19 +73,19 @@ class Guard {
   bool must_save() const;
   void tick() { ++ticks_since_save_; }
 
-  const Origin& origin() const { return origin_; }
+  const Origin& origin() const { return origin_; }  // how the log began
 
   // Returns, once, why a message was rejected or why this node must stop.
   std::optional<Objection> take_objection();
 
-  // GuardedNode documents the remaining public functions.
+  // Returns a member of a new cluster that has never responded, or kNoNode.
   NodeId unheard_member(const Configuration& latest) const;
   bool has_heard(NodeId id) const { return stored_by(id) != 0; }
 
+  // These two return the lowest value among the nodes' reports.
   std::uint32_t common_format(const RaftNode& leader) const;
-
-  void set_condition(const Condition& condition) { condition_ = condition; }
   std::uint64_t common_data_bytes_max(const RaftNode& leader) const;
+  void set_condition(const Condition& condition) { condition_ = condition; }
   bool is_leader_stalled() const { return is_leader_stalled_; }
 
  private:
@@ -125,13 +125,13 @@ class Guard {
                    std::vector<Letter>& answers);
 
   const GuardedOptions options_;
-  Origin origin_;
-  std::map<NodeId, Index> stored_;  // see GuardMemory
+  Origin origin_;  // which backup the log began with, and the cluster's number
+  std::map<NodeId, Index> stored_;  // last committed index on each disk
   GuardMemory saved_;  // the state that save() returned last
   int ticks_since_save_ = 0;
   EntryId lacking_;  // the leader of `term` lacks the committed entry `index`
   std::map<NodeId, std::uint32_t> processes_;  // each member's process number
-  std::map<NodeId, std::uint32_t> candidates_;  // the process that last asked
+  std::map<NodeId, std::uint32_t> candidates_;  // process that last campaigned
   std::map<NodeId, Suspect> suspects_;
   std::map<NodeId, std::uint32_t> formats_;  // the format that each reported
   std::optional<Objection> objection_;

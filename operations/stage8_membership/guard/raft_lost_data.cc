@@ -1,8 +1,6 @@
 // The Guard's checks for a member with a lost disk, or an old copy of its disk.
-//
-// The leader tells all members how much of the log each has stored, so later
-// leaders also notice a member whose log has shrunk. If a majority has lost
-// data, it may elect a leader; a node that has the data refuses to follow.
+// The leader tells all members how much of the committed log each has stored
+// (stored_by()), so later leaders also notice a member whose log has shrunk.
 #include <algorithm>
 #include <utility>
 
@@ -17,6 +15,9 @@ void Guard::take_stored(std::map<NodeId, Index> stored) {
   stored_ = std::move(stored);
 }
 
+// Returns a member that has never responded, if the others may have lost their
+// disks and started over: the log began empty (`backup` is 0), or a lost disk
+// is restored again. The origin's `number` is 0 until there was a leader.
 NodeId Guard::unheard_member(const Configuration& latest) const {
   const bool may_be_new = origin_.backup == 0 || options_.restores_again;
   if (origin_.number == 0 || !may_be_new) return kNoNode;
@@ -26,7 +27,6 @@ NodeId Guard::unheard_member(const Configuration& latest) const {
   return kNoNode;
 }
 
-// Returns the last index of this node's log that is known to be committed.
 Index Guard::committed_index(const RaftNode& node) const {
   return std::max(node.commit_index(),
                   std::min(stored_by(options_.id), node.log().last_index()));
@@ -35,17 +35,17 @@ Index Guard::committed_index(const RaftNode& node) const {
 // True if this node lacks an entry that the sender knows it had stored.
 bool Guard::has_lost_data(const Letter& request, const RaftNode& node) {
   const RaftLog& log = node.log();
-  const GuardFields& fields = request.guard;
+  const GuardFields& fields = request.guard;  // added by the sender's guard
   // An entry acknowledged to a deposed leader may have been rightly deleted.
   const auto* args = std::get_if<AppendEntries>(&request.message);
   const bool is_old = args != nullptr && args->term < node.current_term();
   const Index acked_index = is_old ? 0 : fields.acked_index;
-  // The log may have regrown since the loss, so also compare an entry's term.
+  // The log may have regrown, so also compare an entry that both have stored.
   const bool has_other = fields.common_index >= log.base().index &&
                          !log.matches(fields.common_index, fields.common_term);
   if (acked_index <= log.last_index() && !has_other) return false;
   const Index lost = has_other ? fields.common_index : acked_index;
-  return object(
+  return object(  // records the objection, and returns true
       request.from,
       "node " + std::to_string(options_.id) +
           " has lost data: it had stored entry " + std::to_string(lost) +
@@ -55,8 +55,8 @@ bool Guard::has_lost_data(const Letter& request, const RaftNode& node) {
           "lost, remove it from the cluster, and add one with a new id. If "
           "most nodes have lost data, as after restoring disk images, see "
           "\"Lose a majority\" in operating.md",
-      // A server that waits to join may have been a member before, and the
-      // sender may not know yet that it has left.
+      // Whether this node must stop. Not if it waits to join: it may have been
+      // a member before, and the sender may not know yet that it has left.
       !log.configuration().members.empty());
 }
 
@@ -90,7 +90,7 @@ bool Guard::leader_has_lost_data(const Letter& request, const RaftNode& node) {
       }
     }
   }
-  // lacking_ persists, because later heartbeats may name an entry that matches.
+  // lacking_ keeps the conflict, as later heartbeats may name a matching entry.
   if (lacking_.term != leader_term) return false;
   return object(
       request.from,

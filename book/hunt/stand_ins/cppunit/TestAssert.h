@@ -31,7 +31,7 @@ struct assertion_traits {
     if constexpr (std::is_enum_v<T>) {
       return std::to_string(static_cast<std::underlying_type_t<T>>(value));
     } else if constexpr (std::is_integral_v<T> && !std::is_same_v<T, char>) {
-      return std::to_string(value);  // A stream takes long to link.
+      return std::to_string(value);  // Streams would slow the linker.
     } else {
       std::ostringstream text;
       text << value;

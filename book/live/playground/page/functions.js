@@ -1,8 +1,7 @@
-// Builds a playground engine that contains the visitor's own solutions of exercises. No other file
-// of the playground loads the compiler.
+// Builds a playground engine with the visitor's solutions of exercises.
 import {stored} from "./path.js";
 
-/** Returns a map from each solved exercise among `ids` to the code that has passed. */
+/** Maps each solved exercise among `ids` to the code that has passed. */
 export function finishedIn(ids) {
   const passedOf = (id) => {
     try {
@@ -18,8 +17,8 @@ export function finishedIn(ids) {
 export const hasCompiler = () => Boolean(stored("compiler"));
 
 /**
- * Compiles a result of finishedIn() into an engine. Rejects if the functions don't compile
- * together, or after stopCompiling(). `say` gets progress messages.
+ * Compiles a result of finishedIn(). Rejects on an error, or after stopCompiling(). `say` gets
+ * progress messages. withTodaysNames() updates code of earlier releases.
  */
 export async function programWith(texts, say) {
   const loadJson = async (name) => (await fetch(`../write/${name}.json`)).json();
@@ -28,12 +27,12 @@ export async function programWith(texts, say) {
     loadJson("exercises"), loadJson("earlier")]);
   const works = exercises.filter(({id}) => texts.has(id))
     .map((exercise) => ({exercise, text: withTodaysNames(texts.get(exercise.id), earlier)}));
-  const {program, said} = await build({works, program: "playground"}, (bytes) => {
-    if (!bytes) kept.noteCompiler();
+  const {program, said: errors} = await build({works, program: "playground"}, (bytes) => {
+    if (!bytes) kept.noteCompiler();  // It has loaded: sets hasCompiler().
     say(bytes ? `Loading the compiler: ${Math.round(bytes / 1e6)} of about 35 MB`
       : "Compiling your functions…");
   });
-  if (said) throw new Error(said.split("\n").find((line) => line.includes("error")) ?? said);
+  if (errors) throw new Error(errors.split("\n").find((line) => line.includes("error")) ?? errors);
   return program;
 }
 

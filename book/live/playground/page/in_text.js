@@ -1,6 +1,5 @@
-// Plays the playground scripts that text.py has marked in a page of text. Each plays when it comes
-// near the viewport. Until then, or if its engine fails to load, the page shows its recorded
-// output.
+// Plays each playground script that text.py has marked in a page, once it nears the viewport.
+// Until then, or if its WebAssembly fails to load, the page shows its recorded output.
 import {button, tag} from "./dom.js";
 import {Screen} from "./screen.js";
 import {Session} from "./session.js";
@@ -10,8 +9,8 @@ const isPhone = matchMedia("(pointer: coarse)").matches;
 async function play(box) {
   const {program, script, before, isSetUp} = JSON.parse(box.dataset.run);
   const session = new Session(program), screen = new Screen(box, session);
-  await screen.play(script, before);
-  session.close();  // Frees the worker: a page has many runs, and a visitor continues few of them.
+  await screen.play(script, before);  // `before` runs first, and is not shown.
+  session.close();  // Frees its Web Worker until the visitor takes over.
   if (isSetUp) return;  // Continuing from a question's set-up would reveal the answer.
   const offer = tag("p", "", "offer", box);
   offer.append(button("Take over this cluster", async () => {

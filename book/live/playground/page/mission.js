@@ -1,9 +1,9 @@
-// The part of the page for a mission, a puzzle in the playground: its task, hints and solution, and
-// the lesson after a win.
+// Shows a mission: its task, hints and solution, and the lesson after a win.
+// pass(id) saves a step as finished; `next.from` is this step. onWay() picks the "Next" link for
+// the visitor's route, and placeOf() is "Step 5 of 20".
 import {$, button, tag} from "./dom.js";
 import {isFinished, nextLink, onWay, pass, placeOf} from "./path.js";
 
-/** Adds a text's paragraphs to `box`, and returns them. Backticks mark commands. */
 function drawText(text, box, className = "") {
   return text.split("\n\n").map((words) => {
     const paragraph = tag("p", "", className, box);
@@ -15,7 +15,7 @@ function drawText(text, box, className = "") {
 export class Mission {
   #hintsGiven = 0;
 
-  /** The first two arguments are from make.py's tables. startOver() leads to a new begin(). */
+  /** make.py writes `mission`. startOver() leads to a new begin(). */
   constructor(mission, {hasElections}, startOver) {
     this.mission = mission;
     this.startOver = startOver;
@@ -35,7 +35,7 @@ export class Mission {
   }
 
   /**
-   * Sets the mission up. The last line of its `opening` tells the engine the goal.
+   * Runs the commands in `opening`; the last one sets the goal.
    * @param {import("./screen.js").Screen} screen  of a new engine
    */
   async begin(screen) {

@@ -1,5 +1,4 @@
-// The main module of the playground's page, in which a visitor commands a simulated cluster: freely
-// with ?stage=6, or towards a goal with ?mission=lost-write.
+// The playground's page: a simulated cluster, free (?stage=6) or with a goal (?mission=lost-write).
 import {$, button, tag} from "./dom.js";
 import {finishedIn, hasCompiler, programWith, stopCompiling} from "./functions.js";
 import {Screen} from "./screen.js";
@@ -11,11 +10,11 @@ const options = new URLSearchParams(location.search);
 const chosen = missions.find(({name}) => name === options.get("mission"));
 const stageOf = (wanted) => stages.find(({number}) => number === Number(wanted));
 const stage = stageOf(chosen?.stage ?? options.get("stage")) ?? stageOf(6);
+// By id, the code of each exercise that the visitor has solved.
 const finished = finishedIn(Object.keys(stage.exercises));
 let program = /** @type {string | WebAssembly.Module} */ (`stage${stage.number}.wasm`);
 let session = null;
 
-/** Fills the header's menu of missions and stages. */
 function drawMenu() {
   const group = (label, all) =>
     Object.assign(tag("optgroup", "", "", $("places")), {label}).append(...all);
@@ -25,7 +24,7 @@ function drawMenu() {
   $("places").onchange = () => { location.search = $("places").value; };
 }
 
-/** Describes the playground without a goal. Returns an object with begin(), like a Mission. */
+// Describes the playground without a goal. Like a Mission, the result has begin().
 function freePlay() {
   $("place").textContent = "Playground";
   $("title").textContent = stage.title;
@@ -50,7 +49,7 @@ async function start() {
   $("screen").replaceChildren(screen.box);
   try {
     await game.begin(screen);
-    const input = await screen.takeOver();
+    const input = await screen.takeOver();  // adds the prompt
     if (!matchMedia("(pointer: coarse)").matches) input.focus({preventScroll: true});
   } catch ({message}) {
     screen.box.textContent = `${message} Reload this page.`;
@@ -78,7 +77,7 @@ const game = chosen ? await missionOf(chosen) : freePlay();
 document.title = document.title.replace(/^[^–]*/, () => `${$("title").textContent} `);
 if (finished.size && hasCompiler()) {
   await startWithOwnFunctions();
-} else {  // The compiler has 35 MB, so it is downloaded only on request.
+} else {  // Download the compiler only on request.
   $("code").append("The nodes run the course's functions. ", ...finished.size
     ? [button("Start over with mine (loads a compiler of 35 MB)", startWithOwnFunctions)] : []);
   await start();

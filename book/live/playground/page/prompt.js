@@ -1,5 +1,5 @@
-// The playground's command line. It has a history, and a button for each word, because a phone's
-// keyboard would cover the table.
+// The playground's command line. It has a button for each word, because a phone's keyboard would
+// cover the logs.
 import {button, tag} from "./dom.js";
 import {argumentsOf, usagesOf, verbsOf} from "./words.js";
 
@@ -8,10 +8,12 @@ export class Prompt {
   #history = [];
   #back = 0;  // how far the arrow keys have gone into the history
   #draft = "";  // the unfinished line from before the first arrow key
-  // The words on the buttons, joined, to avoid needless redrawing.
-  #offered = "";
+  #offered = "";  // the buttons' words, as last drawn
 
-  /** `usages` are the rows of the engine's help. `run` gets each line. For `names`, see Screen. */
+  /**
+   * A usage has a command's `form`, such as "get KEY", and its `meaning`. `names` has a mission's
+   * keys and values to offer. `run` gets each line.
+   */
   constructor(box, usages, names, run) {
     this.names = names;
     this.usages = usages;
@@ -35,7 +37,7 @@ export class Prompt {
     this.input.onkeydown = (event) => this.#browse(event);
   }
 
-  /** Offers the commands, or the words that may follow in the one that has been begun. */
+  /** Offers the commands, or the arguments of the one being typed. */
   draw() {
     const begun = usagesOf(this.usages, this.input.value.split(";").at(-1).trim());
     const words = begun.length ? argumentsOf(begun, this.cluster, this.names)

@@ -1,6 +1,7 @@
-// Draws a playground into an element of any page: a transcript of the commands and their effects, a
-// table of the cluster below it, and a prompt once the visitor has taken over. The engine returns a
-// report for each command: see learn/playground/report.h. The page needs playground.css.
+// Draws a playground into `box`: a transcript, a table of the cluster, and after takeOver() a
+// prompt. `session` runs commands in the C++ engine, which returns a report for each: its effects
+// (`story`), clients' `answers`, any error (`mistake`) and a `verdict` on the goal.
+// Needs playground.css.
 import {tag} from "./dom.js";
 import {Prompt} from "./prompt.js";
 import {drawTable} from "./table.js";
@@ -30,9 +31,8 @@ export class Screen {
   }
 
   /**
-   * Runs the lines of a script, and replaces the box's content with the result. As in
-   * learn/playground/recording.py, a line of several commands is set-up, so its effects are not
-   * listed. The lines `before` run first, and are not shown.
+   * Runs the lines of a script, and replaces the box's content with the result. A line of several
+   * commands is set-up, so its effects are not listed. The lines `before` run first, unseen.
    */
   async play(script, before = []) {
     for (const line of before) this.#cluster = (await this.session.run(line)).at(-1).cluster;

@@ -1,8 +1,8 @@
 // Runs the playground's engine in a Web Worker, so that a learner's function can't freeze the page.
-// learn/playground/report.h describes the reports that it returns.
+// Its reports are those of learn/playground/report.h: `mistake` is why a command failed.
 
-// The engine itself stops a loop in a learner's function: see playground_page.cc. This limit is for
-// a loop in the course's code, which a wrong function can cause.
+// playground_page.cc stops a loop in a learner's function. This limit is for a loop in the course's
+// code, which a wrong function can cause.
 const TIME_LIMIT_MS = 30000;
 
 export class Session {

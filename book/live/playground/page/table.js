@@ -1,12 +1,13 @@
 // Draws the cluster of a playground report as a table: a row for each node, and a column for each
-// log index. It shows the same facts as learn/playground/table.py, styled by look.css.
+// log index. It shows the same facts as learn/playground/table.py.
 import {tag} from "./dom.js";
 
 const entriesOf = ({nodes}) => nodes.flatMap(({log}) => log);
 const valuesOf = (store) => Object.entries(store).map((pair) => pair.join("=")).join(" ");
+// One of six colours.
 const termClass = (cluster, term) => `t${cluster.has_elections ? term % 6 : 0}`;
 
-// Returns the label of a log entry. It omits the key if all logs have only one key.
+// A label omits the key if all logs have only one key.
 function labelOf({kind, key, value}, hasOneKey) {
   if (kind === "put") return hasOneKey ? value : `${key}=${value}`;
   if (kind === "cas") return `cas ${hasOneKey ? value : key}`;
@@ -52,7 +53,7 @@ function drawLog(cluster, {log, snapshot, snapshot_index: covered}, indexes, row
     cell.className = `entry ${termClass(cluster, entry.term)} ${state}`;
     if (cluster.has_elections) tag("b", `t${entry.term} `, "", cell);
     tag("span", labelOf(entry, hasOneKey), "", cell);
-    tag("span", `, ${state.replace("-", " ")}`, "unseen", cell);
+    tag("span", `, ${state.replace("-", " ")}`, "unseen", cell);  // For screen readers.
   }
 }
 

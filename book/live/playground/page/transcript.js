@@ -1,7 +1,7 @@
-// Draws a report of the playground's engine as a row of two columns: the command, and its effects.
+// Draws a Report of learn/playground/report.h as a row: the command, and its effects.
 import {tag} from "./dom.js";
 
-/** Appends the report's row to `box`, and returns the row. */
+/** Returns the new row. An answer `is_late` if it is to a past command. */
 export function drawReport(box, {command, mistake, story, answers, help, is_forced: isForced}) {
   const row = tag("div", "", "report", box), [typed, ...comment] = command.split("#");
   const left = tag("div", "", "typed", row), right = tag("div", "", "caused", row);

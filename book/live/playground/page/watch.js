@@ -1,12 +1,12 @@
-// Shows a learner's wrong function in the playground. It plays the first of the exercise's stored
-// scripts that breaks a guarantee of Raft with this function. Then the visitor takes over.
+// Shows a learner's wrong function in the playground: plays a stored script in which it breaks a
+// guarantee of Raft. Then the visitor takes over.
 import {tag} from "./dom.js";
 import {Screen} from "./screen.js";
 import {Session} from "./session.js";
 
 const WITHOUT_SCRIPT = {text: "Find commands that show what it does wrong.", lines: ["cluster 3"]};
 
-/** Runs lines until the engine rejects one, as it may after a crash. Returns the last report. */
+/** Runs lines until the engine rejects one as a `mistake`. Returns the last report. */
 async function play(runner, lines) {
   let last = null;
   for (const line of lines) {
@@ -16,7 +16,8 @@ async function play(runner, lines) {
   return last;
 }
 
-/** Returns the first script that breaks a guarantee, or else a default. `judge` sets the goal. */
+// Returns the first script that breaks a guarantee ("lost"), or else a default. The command `judge`
+// turns that check on.
 async function scriptFor(program, judge, scripts) {
   for (const script of scripts) {
     const session = new Session(program);
@@ -35,7 +36,7 @@ export async function watch(box, program, id) {
   const {text, lines} = await scriptFor(program, judge, scripts[id]);
   tag("p", `Each node runs your function. ${text.replaceAll("`", "")}`, "", box);
   const screen = new Screen(tag("div", "", "", box), new Session(program));
-  await screen.play([], [judge]);
+  await screen.play([], [judge]);  // Runs it unseen.
   await play(screen, lines);
   return screen.takeOver();
 }

@@ -1,5 +1,5 @@
 // Chooses the words for the prompt's buttons. They come from the engine's help, in which each row
-// (a usage) has a `form` such as "put KEY VALUE [at N]".
+// (a usage) has a `form` such as "put KEY VALUE [at N]". N and M are nodes; NAME is a client.
 
 const verbOf = ({form}) => form.match(/^[a-z ]*[a-z]/)[0];
 const COLORS = ["red", "blue", "green"];
@@ -19,7 +19,6 @@ function examplesOf({nodes}, verb, {keys = [], values: named = []}) {
   };
 }
 
-/** Returns the name of each command. */
 export const verbsOf = (usages) => [...new Set(usages.map(verbOf))];
 
 /** Returns the usages of the command with which the text `begun` starts. */

@@ -1,4 +1,5 @@
-// Linux's <sys/epoll.h>, for a web page.
+// Linux's <sys/epoll.h>, for a web page. The simulated kernel of tests/kernel/
+// implements the functions.
 #pragma once
 
 #include <stdint.h>

@@ -1,13 +1,15 @@
 // Linux's <sys/socket.h>, for a web page: WASI's header, plus the declarations
 // that it lacks. Each exercise with system calls includes this file, so it also
-// adds the missing error numbers and thread functions.
+// adds the missing error numbers and thread functions. two_threads.h has the
+// latter, for a second thread that the page only simulates.
 #pragma once
 
 #include <errno.h>
 #include_next <sys/socket.h>
 #include <two_threads.h>
 
-// WASI's MSG_PEEK and MSG_WAITALL are 1 and 2.
+// These have Linux's values, except MSG_OOB. Its 1 is taken: WASI's MSG_PEEK
+// and MSG_WAITALL are 1 and 2.
 #define MSG_OOB 0x10
 #define MSG_DONTWAIT 0x40
 #define MSG_NOSIGNAL 0x4000

@@ -11,6 +11,7 @@ struct Test {
   virtual void tearDown() {}
 };
 
+// The base class of each TEST.
 using Fixture = Test;
 
 // The constructor adds a test to the list in runner.cc.
