@@ -55,18 +55,18 @@ void Front::handle_download(const HttpRequest& request,
   // may have more keys. For a download in parts, handle_snapshot() has checked.
   const bool is_whole_backup = part->index == 0 && part->has_rest;  // 0: newest
   if (is_whole_backup) {
-    if (const auto error = missing_keys_error()) return respond(*error);
+    if (const auto error = missing_keys_error(server_)) return respond(*error);
   }
   downloads_.send(*part, respond);
 }
 
 void Front::handle_snapshot(const HttpRequest& request,
                             const Respond& respond) {
-  const bool is_stale = consistency_in(request, Consistency::kLinearizable) ==
-                        Consistency::kStale;
+  const bool is_stale = Api::is_stale(request);
   // Like a read, a backup must include all writes acknowledged before it.
   api_.read(request, respond, [this, is_stale, respond] {
-    if (const auto error = missing_keys_error(is_stale)) return respond(*error);
+    const auto error = missing_keys_error(server_, is_stale);
+    if (error) return respond(*error);
     server_.take_snapshot(is_stale, [this, respond](auto index) {
       if (!index) {
         return respond(unavailable(

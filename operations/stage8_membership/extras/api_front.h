@@ -20,7 +20,6 @@
 namespace raft {
 
 class Api;
-class OwnMachine;
 class Server;
 struct ServerStatus;
 
@@ -41,14 +40,6 @@ class Front {
                   const Respond& respond,
                   const KeyRange& range,
                   std::function<void()> on_ready);
-
-  // Returns the error that replaces "no such key" or a list of keys while an
-  // unheard member may have more keys. Nothing otherwise, or for a stale read.
-  std::optional<HttpResponse> missing_keys_error(bool is_stale = false) const;
-
-  // Returns the write's status, or kUnheardMember if the write found no value
-  // while an unheard member may have the key.
-  WriteStatus status_of(const WriteResult& result) const;
 
   // Adds a field to the body of /v1/status for each problem that the node has.
   void add_problems(const ServerStatus& status, JsonWriter& body) const;
@@ -71,11 +62,10 @@ class Front {
   void handle_download(const HttpRequest& request, const Respond& respond);
   void handle_snapshot(const HttpRequest& request, const Respond& respond);
   void count_backup(const HttpRequest& request, const Respond& respond);
-  // These two pass a command, or a query, to the user's program: machine().
+  // These two pass a command, or a query, to the user's program.
   void handle_run(const HttpRequest& request, const Respond& respond);
   void handle_ask(const HttpRequest& request, const Respond& respond);
   std::string other_cluster(const HttpRequest& request) const;
-  OwnMachine& machine() const;
 
   Api& api_;
   Server& server_;
@@ -90,6 +80,15 @@ std::string log_origin_in(const ServerStatus& status);
 
 // The free space on the disk with the node's data; 0 if that is not known.
 std::uint64_t disk_free_bytes(const Server& server);
+
+// Returns the error that replaces "no such key" or a list of keys while an
+// unheard member may have more keys. Nothing otherwise, or for a stale read.
+std::optional<HttpResponse> missing_keys_error(const Server& server,
+                                               bool is_stale = false);
+
+// Returns the write's status, or kUnheardMember if the write found no value
+// while an unheard member may have the key.
+WriteStatus status_of(const WriteResult& result, const Server& server);
 
 // The response that refuses to remove an unheard member, because it may have
 // the only copy of the data. Nothing if `removed` is no such member.

@@ -52,10 +52,6 @@ HttpResponse response_of(const ProgramAnswer& answer, Index index = 0) {
 
 }  // namespace
 
-OwnMachine& Front::machine() const {  // runs the program: docs/own_machine.md
-  return server_.operations().machine();
-}
-
 void Front::handle_run(const HttpRequest& request, const Respond& respond) {
   auto write = command_in(request);
   if (!write) return respond(bad_request(write.error().message));
@@ -63,7 +59,8 @@ void Front::handle_run(const HttpRequest& request, const Respond& respond) {
                      .client_id = std::move(write->client_id),
                      .serial = write->serial};
   const auto objection =  // why the program can't take the command, if so
-      machine().objection_to(write->value, /*is_query=*/false);
+      server_.operations().machine().objection_to(write->value,
+                                                  /*is_query=*/false);
   // A retry must not hear "not executed" if its command is in the log.
   if (objection && !server_.store().known_result(command)) {
     return respond(response_of(*objection));
@@ -77,22 +74,25 @@ void Front::handle_run(const HttpRequest& request, const Respond& respond) {
         }
         // For a retry, this is the index of the original command.
         const Index index = result.applied.index;
-        machine().await(index, [respond, index](const ProgramAnswer& answer) {
-          respond(response_of(answer, index));
-        });
+        server_.operations().machine().await(
+            index, [respond, index](const ProgramAnswer& answer) {
+              respond(response_of(answer, index));
+            });
       });
 }
 
 void Front::handle_ask(const HttpRequest& request, const Respond& respond) {
   const auto query = query_in(request);
   if (!query) return respond(bad_request(query.error().message));
-  const auto objection = machine().objection_to(*query, /*is_query=*/true);
+  const auto objection =
+      server_.operations().machine().objection_to(*query, /*is_query=*/true);
   if (objection) return respond(response_of(*objection));
   const bool is_stale = Api::is_stale(request);
   api_.read(request, respond, [this, query, is_stale, respond] {
-    machine().query(*query, is_stale, [respond](const ProgramAnswer& answer) {
-      respond(response_of(answer));
-    });
+    server_.operations().machine().query(
+        *query, is_stale, [respond](const ProgramAnswer& answer) {
+          respond(response_of(answer));
+        });
   });
 }
 

@@ -10,21 +10,21 @@
 
 namespace raft {
 
-// `is_stale`: the client has asked for a stale read, which may lack keys.
-std::optional<HttpResponse> Front::missing_keys_error(bool is_stale) const {
-  const OperationsStatus status = server_.status().operations;
+std::optional<HttpResponse> missing_keys_error(const Server& server,
+                                               bool is_stale) {
+  const OperationsStatus status = server.status().operations;
   if (is_stale || status.unheard_member == kNoNode) return std::nullopt;
   return unavailable("nothing was changed: " + unheard_member_warning(status));
 }
 
-WriteStatus Front::status_of(const WriteResult& result) const {
+WriteStatus status_of(const WriteResult& result, const Server& server) {
   const ApplyResult& applied = result.applied;
   // A delete of an absent key, or a compare-and-swap that found no value.
   const bool finds_nothing =
       applied.status == ApplyStatus::kNotFound ||
       (applied.status == ApplyStatus::kConflict && !applied.value);
-  if (finds_nothing && missing_keys_error()) return WriteStatus::kUnheardMember;
-  return result.status;
+  const bool may_be_wrong = finds_nothing && missing_keys_error(server);
+  return may_be_wrong ? WriteStatus::kUnheardMember : result.status;
 }
 
 std::optional<HttpResponse> removal_error(const ServerStatus& status,

@@ -30,7 +30,7 @@ void Front::add_problems(const ServerStatus& status, JsonWriter& body) const {
   }
   // In a stall, entries have waited for ten seconds without a commit.
   if (status.operations.is_stalled) body.add("stall", stall_warning(status));
-  const std::string problem = machine().health().problem;
+  const std::string problem = server_.operations().machine().health().problem;
   if (!problem.empty()) body.add("program_problem", problem);
 }
 
@@ -52,7 +52,7 @@ std::optional<HttpResponse> Front::readiness_error(
   if (status.operations.is_stalled) return unavailable(stall_warning(status));
   // A leader serves keys, even if the user's program, the machine(), fails.
   if (asks_for_leader || !status.is_ready) return std::nullopt;
-  const std::string problem = machine().health().problem;
+  const std::string problem = server_.operations().machine().health().problem;
   if (problem.empty()) return std::nullopt;
   return unavailable(problem);
 }
@@ -86,7 +86,7 @@ void Front::set_metrics(const ServerStatus& status) {
       "Clients that wait for changes.",
       status.operations.waiting_clients);
   if (!server_.options().state_machine.empty()) {
-    const MachineHealth health = machine().health();
+    const MachineHealth health = server_.operations().machine().health();
     set("program_healthy",
         "1 while the user's program has its state, and agrees with the log.",
         health.problem.empty());
