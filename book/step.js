@@ -94,7 +94,8 @@ for (const one of document.querySelectorAll("ol + details, a[data-from]")) {
   const isOpen = () => one.matches(".skip") || own.some((run) => run.hidden);
   const recordProgress = () => {
     pass(step, isOpen() ? "skipped" : "passed");
-    // From now on, "Next" links follow the whole course, and not only its steps about Raft.
+    // The short tour "More Raft" has no reading steps. So a visitor who leaves one is taking the
+    // whole course, and "Next" links follow that from now on.
     chooseWay("whole");
     markEntries();
   };

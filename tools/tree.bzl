@@ -100,11 +100,11 @@ def _packages_in(folders):
     ]
 
 def code_in(folders):
-    """All files in and below these packages, except for the Markdown files."""
+    """All files in and below these packages, except for the pages: see package_files()."""
     return ["//%s:all_code" % package for package in _packages_in(folders)]
 
 def pages_in(folders):
-    """The Markdown files in and below these packages."""
+    """The pages in and below these packages: Markdown files that are no program's data."""
     return ["//%s:all_pages" % package for package in _packages_in(folders)]
 
 # The whole tree, except for examples/, which is a workspace of its own: use //:all_examples.

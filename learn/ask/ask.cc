@@ -95,7 +95,7 @@ Answer about_entry(const Question& question,
   // The web page can run a core that lacks a rule of Raft. These logs, like
   // Fig. 8 (b) but longer, lose a committed entry with any such core.
   static const Question probe{.logs = {{1, 2, 2, 2}, {1, 2}, {1}, {1}, {1, 3}},
-                              .asks = Asks::kWrong};
+                              .asks = Asks::kWhatGoesWrong};
   static const bool is_core_safe = answer_to(probe).story.empty();
   const Asks asks = question.asks;
   // "Can it still be committed?" needs a future leader that has the entry. The
@@ -149,7 +149,7 @@ Answer disappears(const Question& question) {
 Answer about_entries(const Question& question,
                      const ProgressListener& listener) {
   const bool is_what_if = question.asks == Asks::kWhatIf;
-  const bool is_now = question.asks == Asks::kCommitsNow;
+  const bool is_now = question.asks == Asks::kLeaderCommitsEntry;
   std::vector<Story> leaders;
   if (!is_what_if && !is_now) leaders = future_leaders(question, listener);
   Answer answer;
@@ -240,8 +240,8 @@ Answer commit_index(Question question, const ProgressListener& listener) {
   return answer;
 }
 
-// Answers kWrong, "What can go wrong?": searches for a future leader that lacks
-// an applied entry.
+// Answers kWhatGoesWrong, "What can go wrong?": searches for a future leader
+// that lacks an applied entry.
 Answer what_goes_wrong(const Question& question,
                        const ProgressListener& listener) {
   for (const Story& story : future_leaders(question, listener, kAnyEntry)) {
@@ -285,7 +285,7 @@ Answer answer_of_core(const Question& question,
               .why = first.why};
   }
   if (asks == Asks::kArise) return history_of(question, listener);
-  if (asks == Asks::kWrong) return what_goes_wrong(question, listener);
+  if (asks == Asks::kWhatGoesWrong) return what_goes_wrong(question, listener);
   if (asks == Asks::kCommitIndex) return commit_index(question, listener);
   return is_about_entries(asks) ? about_entries(question, listener)
                                 : about_servers(question);
@@ -299,9 +299,10 @@ Answer answer_to(const Question& question, const ProgressListener& listener) {
   if (!is_about_servers(question.asks)) asked.down.clear();
   Answer answer = answer_of_core(asked, listener);
   answer.asked = question;
-  // The questions about entries before kCommitsNow concern the past or future.
-  if (question.asks < Asks::kCommitsNow && is_about_entries(question.asks) &&
-      !question.down.empty())
+  // The questions about entries before kLeaderCommitsEntry concern the past or
+  // future.
+  if (question.asks < Asks::kLeaderCommitsEntry &&
+      is_about_entries(question.asks) && !question.down.empty())
     answer.why += (answer.why.empty() ? "" : " ") +
                   std::string("A server that is down may come back.");
   return answer;

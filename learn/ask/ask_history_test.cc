@@ -18,7 +18,8 @@ namespace raft::ask_history_test {
 using Entries = std::set<std::pair<Index, Term>>;
 
 constexpr std::size_t kServers = 3;
-// Two more terms follow, whose leaders leave no entry.
+// The logs under test have entries of so many terms. Histories go on for two
+// more, whose entries may overwrite others, but must be gone again at the end.
 constexpr Term kTerms = 3;
 // The most entries that the leader of each term appends.
 constexpr std::array<std::size_t, kTerms + 2> kEntries = {1, 2, 1, 1, 1};
@@ -95,7 +96,7 @@ TEST(short_cuts_miss_no_history) {
   }
 }
 
-TEST(a_few_leaders_decide_what_becomes_of_an_entry) {
+TEST(fate_of_an_entry_agrees_with_four_more_terms_played_out) {
   for (const auto& [logs, applied] : all_histories()) {
     Search search(logs);
     for (const Term term : {kTerms + 1, kTerms + 2, kTerms + 3})

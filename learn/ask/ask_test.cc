@@ -353,20 +353,20 @@ TEST(logs_are_read_as_people_write_them) {
   }
 }
 
-// Tries each type of question (kWrong is the last), after each condition that
-// it allows: a membership change, a partition ("cut"), a current leader, or an
-// earlier one ("after"). An added word, here the meaningless "frobs", may
-// change the meaning, so it must cause an error.
+// Tries each type of question (kWhatGoesWrong is the last), after each
+// condition that it allows: a membership change, a partition ("cut"), a current
+// leader, or an earlier one ("after"). An added word, here the meaningless
+// "frobs", may change the meaning, so it must cause an error.
 TEST(every_standard_wording_is_parsed_and_an_extra_word_is_rejected) {
   const Logs logs = {{1, 1, 2, 2}, {1, 1, 2}, {1, 3}};
-  for (int asks = 0; asks <= static_cast<int>(Asks::kWrong); ++asks) {
+  for (int asks = 0; asks <= static_cast<int>(Asks::kWhatGoesWrong); ++asks) {
     for (const std::string said : {"", "members", "cut", "leads", "after"}) {
       Question asked{.logs = logs, .down = {2}, .asks = Asks(asks)};
       if (!allows_condition(asked.asks, said)) continue;
       if (said == "members") asked.members = {{1, 2}, {1, 2, 3}};
       if (said == "cut") asked.apart = {2, 3};
       if (said == "after") asked.after = 3;
-      if (said == "leads" || asked.asks == Asks::kCommitsNow)
+      if (said == "leads" || asked.asks == Asks::kLeaderCommitsEntry)
         asked.leads = {{1, 4}};
       // {index, term}, where 0 matches any.
       for (const EntryId entry : {EntryId{}, {2, 1}, {0, 2}}) {

@@ -98,7 +98,7 @@ Quiz earlier_quiz(unsigned level, unsigned seed) {
   };
   // If the choices are servers, each number of correct ones is equally likely.
   const bool is_counted =
-      !is_old && (kind.asks == Asks::kLead || kind.asks == Asks::kCommitsNew);
+      !is_old && (kind.asks == Asks::kLead || kind.asks == Asks::kWhoCommits);
   const std::size_t most = kind.asks == Asks::kLead ? kind.servers : 1;
   const std::size_t count = is_counted ? random() % (most + 1) : 0;
   for (int tries = 1;; ++tries) {

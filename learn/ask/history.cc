@@ -155,7 +155,7 @@ Answer find_history(const Question& question,
       // one. If the question is whether it can commit now, the commits of later
       // leaders don't count.
       spec.absent.push_back(logs[leader - 1]);
-      spec.commits = question.asks != Asks::kCommitsNow;
+      spec.commits = question.asks != Asks::kLeaderCommitsEntry;
     }
   }
   Term last = 0;  // the latest term of a leader that the question names

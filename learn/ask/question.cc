@@ -119,12 +119,13 @@ std::string verdict_on_entry(const Question& question, bool is_yes) {
 
 std::string what_can_be_asked() {
   std::string text = "Ask one of these:";
-  // kWrong, "What can go wrong?", is the last type of question.
-  for (std::size_t i = 0; i <= static_cast<std::size_t>(Asks::kWrong); ++i) {
+  // kWhatGoesWrong, "What can go wrong?", is the last type of question.
+  for (std::size_t i = 0; i <= static_cast<std::size_t>(Asks::kWhatGoesWrong);
+       ++i) {
     Question example{.asks = Asks(i), .entry = {.index = 2, .term = 1}};
     if (needs_server(example.asks)) example.server = 2;
     // For the question that needs a leader, S1 leads term 4.
-    if (example.asks == Asks::kCommitsNow) example.leads = {{1, 4}};
+    if (example.asks == Asks::kLeaderCommitsEntry) example.leads = {{1, 4}};
     text += "\n  " + text_of(example);
   }
   return text +

@@ -17,26 +17,26 @@ enum class Asks {
   kLead,  // Who can lead next?
   kVote,  // Who votes for S3?
   kWhatIf,  // What if S3 leads?
-  kCommitsNew,  // Who can commit a new entry?
+  kWhoCommits,  // Who can commit a new entry?
   kLost,  // Can an entry be lost?
   kSafe,  // Is an entry safe? This is the opposite of kLost.
   kApplied,  // Could a server already have applied an entry?
   kAcknowledged,  // Could an entry's client already have a response?
   kCommittable,  // Can an entry still be committed?
-  kCommitsNow,  // Can a leader commit an entry now?
+  kLeaderCommitsEntry,  // Can a leader commit an entry now?
   kCommitIndex,  // What is the highest possible commit index of S1?
   kArise,  // Can these logs arise?
-  kWrong,  // What can go wrong?
+  kWhatGoesWrong,  // What can go wrong?
 };
 
 // Only these questions depend on which servers are down. The others concern the
 // past or the future, when such a server may be up.
 inline bool is_about_servers(Asks asks) {
-  return asks <= Asks::kCommitsNew;
+  return asks <= Asks::kWhoCommits;
 }
 
 inline bool is_about_entries(Asks asks) {
-  return asks >= Asks::kLost && asks <= Asks::kCommitsNow;
+  return asks >= Asks::kLost && asks <= Asks::kLeaderCommitsEntry;
 }
 
 // The fields from `down` to `after` are the question's conditions.

@@ -23,10 +23,10 @@ constexpr std::pair<Asks, const char*> kHints[] = {
     {Asks::kApplied,
      "A server applies an entry to its state machine only after the entry is "
      "committed."},
-    {Asks::kCommitsNow,
+    {Asks::kLeaderCommitsEntry,
      "A leader commits an entry of its own term once a majority has it, and "
      "with it all earlier entries."},
-    {Asks::kCommitsNew,
+    {Asks::kWhoCommits,
      "In this network partition, servers reach only their own side. To commit, "
      "a leader needs a majority that accepts its term."},
     {Asks::kCommitIndex,
@@ -82,14 +82,14 @@ std::string choice_of(const EntryId& entry) {
 }
 
 // Makes the server with the best log the leader of the last term. For
-// kCommitsNew, it also adds a partition, and perhaps a stale leader behind it.
+// kWhoCommits, it also adds a partition, and perhaps a stale leader behind it.
 // `leads` maps each leader to its term, and `apart` is the partition's far
 // side.
 void add_leaders(Question& drawn, std::mt19937& random) {
   const Logs& logs = drawn.logs;
   const NodeId leader = most_up_to_date(logs);
   drawn.leads = {{leader, last_term(logs)}};
-  if (drawn.asks == Asks::kCommitsNow) return;
+  if (drawn.asks == Asks::kLeaderCommitsEntry) return;
   const NodeId old = leader % logs.size() + 1;
   const Term term = std::max<Term>(1, last_term(logs[old - 1]));
   if (term < last_term(logs)) drawn.leads[old] = term;
@@ -115,7 +115,7 @@ void add_conditions(Question& drawn,
     drawn.down.insert(1 + random() % kind.servers);
   if (kind.asks == Asks::kWhatIf || kind.asks == Asks::kCommitIndex)
     drawn.server = 1 + random() % kind.servers;
-  if (kind.asks == Asks::kCommitsNow || kind.asks == Asks::kCommitsNew)
+  if (kind.asks == Asks::kLeaderCommitsEntry || kind.asks == Asks::kWhoCommits)
     add_leaders(drawn, random);
   // Chapter 8 asks about a membership change: the old members, then the new.
   if (kind.chapter == 8) drawn.members = {{1, 2, 3}, {3, 4, 5}};

@@ -37,8 +37,8 @@ constexpr Kind kKinds[kLevels] = {
     {7, Asks::kApplied, 5, 4, 0},
     {6, Asks::kArise, 5, 5, 0},
     {8, Asks::kLead, 5, 4, 0},
-    {6, Asks::kCommitsNow, 5, 4, 0},
-    {6, Asks::kCommitsNew, 5, 4, 0},
+    {6, Asks::kLeaderCommitsEntry, 5, 4, 0},
+    {6, Asks::kWhoCommits, 5, 4, 0},
     {6, Asks::kCommitIndex, 5, 4, 0},
 };
 

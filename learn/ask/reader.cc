@@ -81,7 +81,7 @@ std::string Reader::read(const std::string& text) {
   // follows the error gets the other type.
   const bool is_future = asks == Asks::kCommittable;
   const bool is_past = asks == Asks::kApplied || asks == Asks::kAcknowledged ||
-                       asks == Asks::kCommitsNow;
+                       asks == Asks::kLeaderCommitsEntry;
   // The first word of the text that is in the list, or "".
   const std::string word = first_of(is_future ? "now yet already point"
                                     : is_past ? "still"
@@ -90,7 +90,7 @@ std::string Reader::read(const std::string& text) {
   if (word.empty()) return check();
   asks = !is_future          ? Asks::kCommittable
          : word == "already" ? Asks::kApplied
-                             : Asks::kCommitsNow;
+                             : Asks::kLeaderCommitsEntry;
   return unclear(word);
 }
 
@@ -114,8 +114,8 @@ std::string Reader::name_unknown_word(const std::vector<Wording>& all) const {
 // entry, and about all.
 std::vector<Wording> Reader::all_known() {
   std::vector<Wording> all;
-  // kWrong is the last type. An empty EntryId stands for all entries.
-  for (int asks = 0; asks <= static_cast<int>(Asks::kWrong); ++asks) {
+  // kWhatGoesWrong is the last type. An empty EntryId stands for all entries.
+  for (int asks = 0; asks <= static_cast<int>(Asks::kWhatGoesWrong); ++asks) {
     for (const EntryId entry : {EntryId{1, 1}, EntryId{}}) {
       Question known{.leads = {{1, 1}}, .asks = Asks(asks), .entry = entry};
       if (entry.index > 0 || needs_server(known.asks)) known.server = 1;
@@ -215,7 +215,7 @@ std::string Reader::check_conditions() {
     // The suggestion then asks what this leader can commit now.
     if (!leads.empty() &&
         (asks == Asks::kApplied || asks == Asks::kCommittable))
-      asks = Asks::kCommitsNow;
+      asks = Asks::kLeaderCommitsEntry;
     return "This question can't be combined with " + std::string(name) + ".";
   }
   if (after != kNoNode && !apart.empty())

@@ -195,7 +195,7 @@ std::vector<Choices> rules_on_logs(const Logs& logs) {
 
 std::vector<Choices> rules_of_thumb(const Question& drawn) {
   if (drawn.asks == Asks::kLead) return rules_on_candidates(drawn);
-  if (drawn.asks == Asks::kCommitsNew) return rules_on_leaders(drawn);
+  if (drawn.asks == Asks::kWhoCommits) return rules_on_leaders(drawn);
   if (drawn.asks == Asks::kArise) return rules_on_logs(drawn.logs);
   return rules_on_entries(drawn);
 }

@@ -35,14 +35,14 @@ constexpr Topic kTopics[] = {
     {Asks::kLost, "lose loses replace replaces happens", "E #"},
     {Asks::kWhatIf, "happens", "S"},
     {Asks::kApplied, "executed execute executes apply applies"},
-    {Asks::kCommitsNow, "commit commits", "E #"},
-    {Asks::kCommitsNow, "committed", "E #", "by"},
+    {Asks::kLeaderCommitsEntry, "commit commits", "E #"},
+    {Asks::kLeaderCommitsEntry, "committed", "E #", "by"},
     {Asks::kSafe, "safe survive survives durable"},
     {Asks::kCommittable, "committed", "be get will ever eventually"},
     {Asks::kApplied, "committed"},
-    {Asks::kCommitsNew, "commit commits write writes"},
+    {Asks::kWhoCommits, "commit commits write writes"},
     {Asks::kLead, "lead led leader leaders elect elected election candidate"},
-    {Asks::kWrong, "wrong"},
+    {Asks::kWhatGoesWrong, "wrong"},
     {Asks::kSafe, "E"},
     {Asks::kArise, "logs log arise occur possible valid consistent"}};
 
@@ -96,7 +96,7 @@ Question subject_of(const Words& words, const Question& read) {
   const NodeId some_server = server != kNoNode ? server : most_up_to_date(logs);
   const Terms& log = logs[some_server - 1];
   if (is_about_entries(question.asks)) question.entry = entry_in(words, log);
-  if (question.asks == Asks::kCommitsNow)
+  if (question.asks == Asks::kLeaderCommitsEntry)
     question.leads = {{some_server, std::max<Term>(1, last_term(log))}};
   else if (needs_server(question.asks))
     question.server = some_server;
@@ -130,8 +130,8 @@ bool is_topic(const Word& word) {
 
 std::vector<Question> suggestions(const Words& words, const Question& read) {
   // Each guess comes with all conditions, with only the servers that are down,
-  // and with none. `apart` is a partition, and `after` a server that leads
-  // first.
+  // and with none. `apart` is a partition, `leads` has the current leaders, and
+  // `after` is the server in "After S3 has led, ...".
   std::vector<Question> all;
   for (const Question& plain :
        {subject_of(words, read), subject_of({}, read)}) {

@@ -83,11 +83,11 @@ ClusterControl::ClusterControl(ConsoleOptions options,
 void ClusterControl::launch() {
   events_.add("cluster", wall_clock_us(), JsonWriter().add("size", size_));
   for (const NodeAddress& address : options_.cluster.nodes) {
-    // `has_joined` is the launcher's --join. `first_options`, such as
+    // `nodes_get_join` is the launcher's --join. `first_options`, such as
     // --restore, are not repeated at a restart.
     Node& node = known_[address.id];
     node = {.address = address,
-            .joins = options_.has_joined,
+            .joins = options_.nodes_get_join,
             .faults = no_faults()};
     start(node, options_.election_timeout_ms, options_.first_options);
   }

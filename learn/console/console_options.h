@@ -19,7 +19,7 @@ struct ConsoleOptions {
   std::vector<std::string> first_options = {};
   // Each node also gets its addresses and --join: it takes the members from its
   // log or from a leader, and not from `command`.
-  bool has_joined = false;
+  bool nodes_get_join = false;
   // Empty unless the nodes have the built-in addresses, which derive from this
   // port. Without it, the page can't start nodes that are not in `cluster`.
   std::optional<std::uint64_t> base_port = {};

@@ -27,15 +27,14 @@ ConsoleOptions console_options(const ServerOptions& options,
                                                      "nodes",
                                                      "restore",
                                                      "snapshot-log-bytes"}),
-                         .has_joined = options.join,
+                         .nodes_get_join = options.join,
                          .base_port = base_port_of(options.cluster)};
   // The nodes log only errors, so that the page's address stays in sight.
   if (!options.log_level) {
     console.command.insert(console.command.end(), {"--log-level", "error"});
   }
-  // A node gets `first_options` only at its first start. With
-  // --accept-responses, a restored user's program may respond otherwise than
-  // the backup records.
+  // A node gets `first_options` only at its first start, because they restore a
+  // backup. For --accept-responses, see docs/own_machine.md.
   if (!options.restore_file.empty()) {
     console.first_options = {"--restore", options.restore_file};
   }
@@ -90,7 +89,7 @@ LocalCluster local_cluster(const ServerOptions& options,
   LocalCluster local{.cluster = options.cluster,
                      .command = {argv, argv + argc}};
   const NodeAddress* leader = options.cluster.find(options.cluster.leader);
-  local.has_joined = options.join;  // then each node gets --join
+  local.nodes_get_join = options.join;
   local.has_stored_addresses = options.has_stored_addresses;
   local.has_fixed_leader = !stage_has(options.stage, "elections");
   local.data_dir = options.data_dir;

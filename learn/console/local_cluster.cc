@@ -102,7 +102,7 @@ class Launcher {
     }
     for (const NodeAddress& address : local_.cluster.nodes) {
       std::vector<std::string> command = local_.command;
-      if (local_.has_joined) {
+      if (local_.nodes_get_join) {
         command.insert(command.end(),
                        {"--join",
                         "--client-address",

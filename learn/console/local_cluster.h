@@ -21,7 +21,7 @@ struct LocalCluster {
   std::vector<std::string> command = {};
   // Then it goes on with --join and the node's addresses: `command` may name
   // other nodes.
-  bool has_joined = false;
+  bool nodes_get_join = false;
   // The nodes' addresses are those in data_dir: no option changes them.
   bool has_stored_addresses = false;
   bool has_fixed_leader = true;  // then the table shows the leader

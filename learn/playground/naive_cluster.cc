@@ -4,8 +4,9 @@
 //
 // A command runs as numbered "steps", in each of which one node's code runs. A
 // learner's faulty function may crash there. An earlier dry run has found such
-// steps (Crashes), so take_step() kills that node instead: see crashes.h. Work
-// of the engine between steps belongs to no node.
+// steps (Crashes), so take_step() kills that node instead. During the dry run,
+// a StepWatcher notes which step runs. begin_engine_work() tells it that none
+// does, so that a crash in the simulator's own code is blamed on no node.
 #include "learn/playground/naive_cluster.h"
 
 #include <utility>
@@ -70,7 +71,7 @@ void Cluster::wait(std::uint64_t ms) {
 Ending Cluster::write(const Action& action,
                       const std::string& command,
                       NodeId id) {
-  const std::string node = named({id});
+  const std::string node = named({id});  // "node 2"; subject() has "Node 2"
   const auto index = nodes_.at(id).core->propose(encode(command_of(action)));
   if (!index) return {Outcome::kFailed, node + " is not the leader"};
   progress_ = {.index = *index};

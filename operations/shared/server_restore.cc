@@ -27,7 +27,7 @@
 namespace raft {
 namespace {
 
-#if RAFT_HAS_MEMBERS
+#if RAFT_HAS_MEMBERS  // The stage with members also has leases and programs.
 // A restored cluster skips this many indexes after its backup's last entry.
 // Clients use indexes as fencing tokens, so new indexes must be greater than
 // any that the old cluster has handed out.
@@ -54,8 +54,8 @@ void skip_indexes(StoredSnapshot& backup) {
 
 // Makes the final changes to a backup, after all checks have passed.
 void revise(const ServerOptions& options, StoredSnapshot& backup) {
-  // revise_backup() may change the state of a user's program, others_commands.
-  // Nodes on which it has rejected different commands get different Origins.
+  // --accept-responses drops the commands on which a user's program now fails.
+  // Nodes that drop different ones must not mix, so their Origins differ.
   backup.checksum ^= revise_backup(options, backup.snapshot.others_commands);
   // If the old cluster still runs, somebody is only testing the backup. Then
   // the new cluster must not claim to be the old one's successor.
@@ -68,7 +68,6 @@ void revise(const ServerOptions& options, StoredSnapshot& backup) {
   }
 }
 #else
-// A stage without leases and without a user's program needs none of these.
 void check_program_state(const ServerOptions&, const StoredSnapshot&) {}
 void skip_indexes(StoredSnapshot&) {}
 void revise(const ServerOptions&, StoredSnapshot&) {}
@@ -95,7 +94,7 @@ StoredSnapshot backup_for(const ServerOptions& options) {
   }
   check_program_state(options, *backup);
   std::string cluster_id = options.cluster.cluster_id;
-  if (is_built_in(cluster_id)) {
+  if (is_built_in(cluster_id)) {  // the default id, without --cluster FILE
     cluster_id += "-" + std::to_string(backup->checksum);
   }
   std::vector<std::string>& former = backup->snapshot.former_clusters;

@@ -9,8 +9,9 @@
 #include "learn/web/one_thread.h"
 
 namespace raft::simulated {
-// Is called for a mutex that is held. One real thread can't wait, so this
-// abandons the second thread's job, or else ends the test without a verdict.
+// Is called for a mutex that is held, because the one real thread can't wait.
+// On the simulated second thread, this aborts the function that the thread
+// runs. On the first thread, it ends the test without a verdict.
 [[noreturn]] void wait_for_lock();
 }  // namespace raft::simulated
 

@@ -72,7 +72,8 @@ export class Attack {
     const games = [lastWinOf(level), progressOf(level).moves, listed(level.solution)];
     const run = await inThread("attacker.js", {level, games, program}, TIME_LIMIT_MS);
     if (request !== this.#latestRequest) return null;
-    // The nodes cache each step that they have taken, so drawing a move needs no WebAssembly.
+    // `servers` has the functions that step a node, and functions can't come from a worker. These
+    // need no WebAssembly core, because each node of `states` has cached its steps' results.
     for (const state of run?.states ?? []) state.servers = serversOf(level, /*core=*/null);
     const isOwn = run?.game < games.length - 1;
     const whose = isOwn ? `your ${run.count} moves from` : `the ${run?.count} moves that win`;

@@ -125,6 +125,7 @@ function newMessage() {
 
 function drawMessage(message, flight, part, taken) {
   const isLost = flight.isLost && (part >= 0.5 || flight.end === flight.start);
+  // isTight: there is little room for labels. isSmall: the picture is as narrow as a phone.
   const words = layout.isTight ? shortened(flight.text) : flight.text;
   const text = !isLost ? words : layout.isSmall ? "✕" : `✕ ${words}`;
   const width = Math.min(text.length, 30) * (layout.isSmall ? 6 : 6.7) + 18;

@@ -6,20 +6,20 @@
 //
 // `s` is a state of game.js. Its `flight` has the waiting messages, each in a "packet", and
 // `past.calls` the requests of the clients A, B and C. `ring` is the element with the nodes, and
-// `traffic.earlier` has the packets' places before the move. A "mood" is a CSS class for a color.
+// `traffic.earlier` has the packets' places before the move.
 // The "stamp" announces a win, and "proof" arrows point from it to nodes.
 import {tag} from "./dom.js";
 import {play, receiverOf} from "./game.js";
 import {isSameEntry} from "./goals.js";
 import {middleOf} from "./traffic.js";
-import {buttonText, entryText, messageText, moodOf} from "./words.js";
+import {buttonText, entryText, messageText, colorClassOf} from "./words.js";
 
 const HOP_MS = 340;  // The flight time of one message.
 const HOPS_MAX = 4;  // A longer chain of messages is played faster.
 const isStill = matchMedia("(prefers-reduced-motion: reduce)");
 
-function fly(ring, {text, mood = ""}, {x, y}, frames, timing) {
-  const ghost = tag("b", text, `ghost ${mood}`, ring);
+function fly(ring, {text, colorClass = ""}, {x, y}, frames, timing) {
+  const ghost = tag("b", text, `ghost ${colorClass}`, ring);
   ghost.setAttribute("aria-hidden", "true");
   ghost.style.cssText = `left: ${x}px; top: ${y}px`;
   ghost.animate(frames, {easing: "ease-in-out", ...timing}).onfinish = () => ghost.remove();
@@ -29,14 +29,14 @@ const travel = (ring, words, from, to, timing) => fly(ring, words, from,
   {opacity: [1, 1], transform: ["none", `translate(${to.x - from.x}px, ${to.y - from.y}px)`]},
   timing);
 
-const fall = (ring, text, from, delay) => fly(ring, {text, mood: "lost"}, from,
+const fall = (ring, text, from, delay) => fly(ring, {text, colorClass: "lost"}, from,
   {opacity: [1, 1, 0], transform: ["none", "translateY(60px) rotate(25deg)"]},
   {delay, duration: 2 * HOP_MS});
 
 const fadeIn = (element, delay) =>
   element.animate([{opacity: 0.15, offset: 0}], {delay, duration: 120, fill: "backwards"});
 
-const wordsOf = (message) => ({text: messageText(message), mood: moodOf(message)});
+const wordsOf = (message) => ({text: messageText(message), colorClass: colorClassOf(message)});
 
 // Returns the messages that the move has both sent and delivered, by playing it again.
 function passedIn({before, move, flight}) {
@@ -84,7 +84,7 @@ function showTrips({s, ring, traffic}) {
     fall(ring, messageText(packet.message), middleOf(traffic.earlier.get(packet)), 0);
   }
   if (id && !trips.length) {
-    fly(ring, {text: buttonText(s, verb), mood: "no"}, traffic.spotOf(id),
+    fly(ring, {text: buttonText(s, verb), colorClass: "no"}, traffic.spotOf(id),
       {opacity: [1, 1, 0], scale: [0.6, 1.5]}, {duration: 2 * HOP_MS});
   }
   return arrivals;

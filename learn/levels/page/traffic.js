@@ -3,7 +3,7 @@
 // A message takes the free place nearest to the middle of its path, and keeps it. If the ring is
 // full, the message is placed below, and the ring scrolls.
 //
-// `s` is a state of game.js. A "packet" wraps a waiting message, and a "mood" is a color's class.
+// `s` is a state of game.js. A "packet" wraps a waiting message.
 import {draw, tag} from "./dom.js";
 import {receiverOf} from "./game.js";
 
@@ -127,8 +127,8 @@ export class Traffic {
     }
     this.arrows = new Map();
     for (const [packet, place] of this.places) {
-      const {message} = packet, mood = this.messages.get(packet).classList[1] ?? "";
-      const arrow = draw("g", {class: `arrow ${mood}`}, ways);
+      const {message} = packet, colorClass = this.messages.get(packet).classList[1] ?? "";
+      const arrow = draw("g", {class: `arrow ${colorClass}`}, ways);
       drawLine("trail", this.spotOf(message.from), middleOf(place), arrow);
       drawArrow(middleOf(place), this.boxOf(this.ends.get(receiverOf(s, message))), arrow);
       this.arrows.set(packet, arrow);

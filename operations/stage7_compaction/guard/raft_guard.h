@@ -39,19 +39,19 @@ class Guard {
               const RaftNode& node,
               std::vector<Letter>& answers);
 
-  // Returns the message that `node` gets instead of a rejected letter, if any.
+  // For a rejected candidate: a vote result that tells `node` only its term.
   std::optional<Message> stand_in(const Letter& letter,
                                   const RaftNode& node) const;
 
   // Adds the guard's fields to an outgoing message, which makes it a Letter.
   Letter mark(Envelope envelope) const;
 
-  // Reads a leader's commit index. Returns true if the first commit has just
-  // fixed the origin's number, which the followers must learn at once.
+  // The origin's number is provisional until a leader commits an entry. Returns
+  // true if that has just happened: the followers must learn it at once.
   bool note_commit(const RaftNode& leader);
 
   // save() returns the state to store, if it has changed since the last call.
-  // must_save() says whether the change needs a disk write of its own.
+  // must_save() says whether that can't wait for Raft's next disk write.
   std::optional<GuardMemory> save();
   bool must_save() const { return memory() != saved_; }
 
@@ -63,6 +63,7 @@ class Guard {
  private:
   bool is_foreign(const Letter& request);
   GuardMemory memory() const { return {.origin = origin_}; }
+  // Records an Objection. Returns true, so that a check can return its result.
   bool object(NodeId from, std::string reason, bool must_stop = false);
 
   const GuardedOptions options_;

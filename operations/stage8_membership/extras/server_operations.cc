@@ -1,7 +1,6 @@
 #include "server_operations.h"
 
 #include <algorithm>
-#include <string>
 
 #include "common/logging.h"
 #include "common/program/service.h"
