@@ -14,6 +14,7 @@ macros. course_test.py checks that each name in a solution gets its declaration.
 """
 import functools
 import itertools
+import os
 import pathlib
 import re
 from collections.abc import Iterator
@@ -101,13 +102,15 @@ def _read(file: pathlib.Path) -> tuple[list[str], list[Declaration]]:
 def _visible(course: Course, exercise: Exercise) -> list[Declaration]:
     """Returns the declarations in the exercise's file, and in all files that it includes."""
     files = [course.path(exercise.stage, exercise.file)]
+    include_path = (course.root / "operations" / exercise.stage, course.root / exercise.stage,
+                    course.root)
     declarations = []
     for file in files:  # The loop appends to the list that it iterates over.
         includes, own_declarations = _read(file)
         declarations += own_declarations
         for name in includes:
-            paths = (folder / name
-                     for folder in (file.parent, course.root / exercise.stage, course.root))
+            paths = (pathlib.Path(os.path.normpath(folder / name))
+                     for folder in (file.parent, *include_path))
             files += [path for path in paths if path.exists() and path not in files]
     return declarations
 
