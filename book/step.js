@@ -51,6 +51,8 @@ function makeInteractive(run, onAnswer) {
         (run.querySelector("[data-run]") ? " The stage's code, in the playground, does this:"
           : " This is what a real run printed:");
       verdict.focus({preventScroll: true, focusVisible: false});
+      // Shows the verdict, and above it the right option. If only one fits, that is the option.
+      verdict.scrollIntoView({block: "nearest"});
       buttons[answer].parentElement.scrollIntoView({block: "nearest"});
       onAnswer();
     });
