@@ -149,6 +149,12 @@ class ReadTest(SiteTest):
         self.open(site.MAP)
         self.assertCountEqual([one.name for one in experiments], self.done())
 
+    def test_the_former_address_of_a_stages_extras_leads_to_the_same_heading(self):
+        place = "stage8_membership/EXTRAS.html#part-18-optional-leases-and-fencing-tokens"
+        self.browser.driver.get(self.site + place)
+        self.browser.wait_for(f"location.href === {json.dumps(f'{self.site}operations/{place}')}")
+        self.says(":target", "Leases and fencing tokens")
+
     def test_old_links_and_progress_lead_to_the_step_that_has_taken_their_place(self):
         # `formerly` has the ids of the earlier releases' steps that this step replaces.
         moved = [(name, step) for step in site.path() for name in step.formerly]
