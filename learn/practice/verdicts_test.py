@@ -85,7 +85,7 @@ class VerdictsTest(unittest.TestCase):
         self.assertEqual(("done", list(EXERCISE.tests)),
                          (verdict.state, verdict.passed))
 
-    def test_the_verdict_names_the_regression_suites_that_ran(self):
+    def test_the_verdict_mentions_no_regression_suite_if_none_has_run(self):
         nothing = dataclasses.replace(self.kits, kits=())
         self.assertEqual("", RegressionSuites(self.checker).check(nothing).message)
 

@@ -22,7 +22,7 @@ namespace {
 
 using Outcome = Story::Outcome;
 
-// The result of left_future a story on one stage.
+// The result of playing a story on one stage.
 struct StoryRun {
   std::vector<std::string> steps = {};
   Outcome outcome = Outcome::kDoesNotApply;
