@@ -49,6 +49,8 @@ class WalkTest(SiteTest):
             self.says("#onward", "This step is done")
         # An excerpt of a page, or a card on the map, which stands for a step without a page.
         elif step.stretch or site.has_card(step):  # The page must show no other step's link.
+            # Until step.js has run, the page also shows the text around the step.
+            self.browser.wait_for("document.body.classList.contains('step')")
             self.browser.wait_for(f"{SEEN % 'a.next'}.length === 1")
             return self.find(f'a.next[data-from="{step.id}"]')
         return self.find("a.next")
