@@ -76,9 +76,10 @@ def shortfalls(folders: dict[str, Sums], options: list[str]) -> list[str]:
 
 def main(options: list[str]) -> int:
     folders = by_folder(json.load(sys.stdin)["data"][0]["files"])
-    print(f"{'':30}{'lines':>24}{'branches':>24}")
+    width = max(len(folder) for folder in folders)
+    print(f"{'':{width}}{'lines':>24}{'branches':>24}")
     for folder, sums in folders.items():
-        print(f"{folder:30}" + "".join(
+        print(f"{folder:{width}}" + "".join(
             f"{sums[metric + '_hit']:>7} of {sums[metric]:<5} {percent(sums, metric):>5.1f} %"
             for metric in ("lines", "branches")))
     too_low = shortfalls(folders, options)
