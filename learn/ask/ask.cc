@@ -16,9 +16,11 @@
 namespace raft {
 namespace {
 
-constexpr std::size_t kStatesMax = 2000;  // new states in one term of a search
-// The number of future leaders that a search explores.
+// A search explores at most kLeadersMax future leaders. Each term adds at most
+// kStatesMax states, and once the search has that many in all, it takes only
+// one more leader.
 constexpr Term kLeadersMax = 3;
+constexpr std::size_t kStatesMax = 2000;
 
 // Answers whether one server can commit, if the question names leaders, or else
 // whether it can win an election.
@@ -255,10 +257,9 @@ Answer what_goes_wrong(const Question& question,
     return answer;
   }
   return {.answer = "Nothing.",
-          .why =
-              "No committed entry can be lost. The search covered everything "
-              "that the next "
-              "leaders can do."};
+          .why = "The search looks up to " + std::to_string(kLeadersMax) +
+                 " leaders ahead, and has found no way to lose a committed "
+                 "entry."};
 }
 
 // Checks that the question's situation can arise, and then answers it.

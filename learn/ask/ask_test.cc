@@ -110,6 +110,11 @@ TEST(the_third_leader_can_have_what_two_before_it_lack) {
          logs + "Can entry 3 of term 1 still be committed?");
 }
 
+TEST(a_search_that_finds_no_violation_names_its_limit) {
+  expect("Nothing. The search looks up to 3 leaders ahead, and has found no",
+         kFigure8c + "What can go wrong?");
+}
+
 TEST(what_forums_ask_about_figure_8) {
   const std::string now = "S1 leads term 4 now. May it commit entry 2?";
   expect("No. S1, S2 and S3 have it, a majority. But", kFigure8c + now);
