@@ -19,8 +19,8 @@
   ./practice --node COMMAND  tests a node in any language: see docs/own_node.md
   ./practice server COMMAND  tests a server (likewise: client, relay): see docs/own_network.md
 
-Your solutions are in mine/, your own git repository. No command of the
-course changes or deletes it.
+Your solutions are in mine/, your own git repository. A `git pull` of the
+course leaves it alone.
 """
 import contextlib
 import functools
@@ -193,7 +193,8 @@ class Practice:
             which, name = self.last.read_text().split()
             name = self.name_of(name) or name
             if which == "all":
-                # An update may have moved that step behind a chapter, which must not be missed.
+                # An update of the course may have put an unread chapter before that step. Then
+                # the learner continues at that chapter.
                 name = returning.place_for(self.mine, self.path, name)
             if name[0].isdigit() and which == "all" and not self.name_of(name):
                 which = name  # An exercise off the path, or a whole file.
@@ -260,4 +261,5 @@ if __name__ == "__main__":
     exit_status = main(sys.argv[1:])
     with contextlib.suppress(OSError):
         sys.stdout.flush()
-    os._exit(exit_status)  # Don't wait for the thread that is still building.
+    # A thread may still be building the next exercise. sys.exit() would wait for it.
+    os._exit(exit_status)

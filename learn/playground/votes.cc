@@ -7,8 +7,9 @@ namespace raft::playground {
 
 bool is_identity_check([[maybe_unused]] const Letter& letter) {
 #if RAFT_HAS_MEMBERS
-  // The guard's fields detect an operator's mistakes. `suspect` identifies the
-  // process that a voter asks about, and is 0 in all other messages.
+  // The guard detects two processes that run as one node. A voter that suspects
+  // this sends a pre-vote to the candidate's address, which only asks "Are you
+  // the process `suspect`?". In messages about real votes, `suspect` is 0.
   return letter.guard.suspect != 0;
 #else
   return false;

@@ -59,8 +59,8 @@ export async function carriedBy(hash) {
 const asText = (value) => typeof value === "string" ? value : undefined;
 
 /**
- * Merges imported progress into this browser's, of which nothing is lost. Returns false if the
- * browser can't store the result.
+ * Merges imported progress into this browser's. Of a level's two games, the one with the better
+ * win stays. Returns false if the browser can't store the result.
  */
 export function bring({levels, wins, steps, written}) {
   const localLevels = parsed(LEVELS_KEY), bestMoves = (game) => game?.best || Infinity;

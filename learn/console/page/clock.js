@@ -1,7 +1,8 @@
 // The playback clock: the moment that the picture (the animation) shows, and the cluster's
 // state at that moment. The cluster keeps running while the picture is paused or rewound.
 // A moment of the recording is an event with two times in ms: the real time `t`, and the display
-// time `d`, which is stretched so that messages can be seen. `lost` is when the leader was lost.
+// time `d`, which is stretched so that messages can be seen. It is stretched further just after
+// a leader is lost: `lost` is that time, or else long ago.
 import {isBusy} from "./questions.js";
 import {CHECKPOINT_STEP, add, countPast, checkpointBefore, realTimeAfter, recording,
   setPace, shownMs} from "./recording.js";
@@ -92,7 +93,7 @@ export function advance(passedMs) {
   let to = view.at;
   if (view.isLive) {
     // A picture that lags by over 2.5 s speeds up. Beyond `longest`, it skips ahead.
-    // isBusy() means under heavy load.
+    // isBusy() means under heavy load. `recording.last` is the state after all events.
     const longest = isBusy(recording.last, realNow()) ? 1000 : 15000;
     to = behind > longest ? latest - 300
       : Math.min(latest,

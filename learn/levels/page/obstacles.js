@@ -4,6 +4,7 @@
 // s.left counts the moves left, by verb; each verb has a button ("card"), and "run" delivers all
 // messages. s.flight has the waiting messages, and s.past.calls the requests: client A writes
 // x = 1, B x = 2, and C reads. A node's `x` is its applied value; holds() searches its log.
+// s.past.applied[x] is set once a node has applied the value x. Only stage 8 nodes have `members`.
 // pathTo() lists the states so far. isHopeless(): a precondition of the goal fails.
 import {stepOf, whyNoVote} from "./effects.js";
 import {leaderOf, pathTo, play, unanswered} from "./game.js";
@@ -142,7 +143,7 @@ const REASONS = {
     (s) => "timeout" in s.left && s.past.calls.some(({client, at}) => client === "B" && at === 1) &&
       "Client B has written at node 1. Only that node can say “saved”, and then it has x = 2.",
     (s) => "timeout" in s.left && noElection(s)],
-  replaced: [
+  replaced: [  // Node 1 follows a new leader.
     noElection,
     (s) => leaderOf(s)?.id > 1 && !s.flight.length &&
       `Node ${leaderOf(s).id} leads, but no message is left that could tell node 1.`],
@@ -154,7 +155,7 @@ const REASONS = {
       move?.verb === "restart" && before.nodes[move.id - 1].vote) &&
       "No restart is left, and no node has forgotten a vote. So each votes only once in a term.",
     noElection],
-  lost: [
+  lost: [  // A leader lacks a write that a client knows as saved.
     (s) => s.past.calls[0]?.status === "failed" &&
       "Client A has got an error, so it will never hear “saved”.",
     inEveryLog,
@@ -174,7 +175,7 @@ const REASONS = {
     },
     nobodyWithout,
     noElection],
-  undone: [
+  undone: [  // A leader lacks a write that a node has applied.
     (s) => !s.past.applied[1] && inNoLog(s),
     inEveryLog,
     (s) => {
@@ -186,13 +187,13 @@ const REASONS = {
     nobodyWith,
     nobodyWithout,
     noElection],
-  kept: [inNoLog, outvoted, nobodyWith, noElection],
-  differ: [
+  kept: [inNoLog, outvoted, nobodyWith, noElection],  // All logs are equal, and have x = 1.
+  differ: [  // Two nodes commit different entries at one index.
     inNoLog,
     (s) => pathTo(s).some(({move}) => move?.verb === "heartbeat" && move.id === 1) &&
       "Node 1 has sent the only heartbeats. So no later leader tells it that entry 2 is committed.",
     noElection],
-  installed: [
+  installed: [  // A node gets x = 2 from a snapshot.
     (s) => !s.left.snapshot && !s.nodes[0].snapshot &&
       "A follower has taken the only snapshot, but only a leader sends one.",
     (s) => !s.left.snapshot && s.nodes[0].snapshot < s.nodes[0].log.length &&

@@ -7,6 +7,7 @@ The base class Step is one test. Its `program` is the learner's client, and `tra
 the traffic for a report. A `hint` completes the sentence "Perhaps your client ...". A TimingMistake
 counts only if a second run also fails. program.settle() waits until the client has handled its
 input. program.wait(expected, attempt, sleep limit, CPU limit) repeats `attempt` until it is true.
+It fails if the client meanwhile sleeps, or computes, for more seconds than these limits.
 """
 from __future__ import annotations
 
@@ -26,7 +27,9 @@ from learn.own_node.wire.step import Step
 # The client's timeout for a call that must succeed, and for a call that must time out.
 LONG_MS, SHORT_MS = 60_000, 500
 EARLY_S, LATE_S = 0.25, 0.8  # A call that times out after SHORT_MS must end between these.
-PAUSE_MAX_S = 2.2  # The docs allow pauses of 1 s, and a client may pause twice between two tries.
+# The docs allow pauses of 1 s. This leaves room for two in a row, as around a try that fails before
+# it reaches the server.
+PAUSE_MAX_S = 2.2
 OUTAGE_S = 2.5  # the length of an outage, in which an uncapped backoff exceeds 1 s
 TRIES_MAX = 65  # the most tries of one call during such an outage
 # The outcomes of a call.
@@ -76,8 +79,9 @@ class ScriptedServer(Step):
     kind = "client"
     # The TCP segment size and the receive buffer of the server's sockets.
     # A put of 1 MiB must overflow the client's send buffer, or no write is short. Linux sizes that
-    # buffer by our segments, and up to 30 times larger once loopback has reordered some. With
-    # these values, even the largest buffer holds only 0.8 MiB.
+    # buffer in segments, so small segments keep it small. If segments arrive out of order, which
+    # happens even on loopback, Linux enlarges the buffer up to 30 times. With these values, even
+    # the largest buffer holds only 0.8 MiB.
     if IS_LINUX:
         segment_bytes, window_bytes = 256, 4096
 

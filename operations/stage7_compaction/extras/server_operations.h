@@ -18,7 +18,7 @@ class Operations {
   Operations(Replica& replica, Transport& transport)
       : replica_(replica), transport_(transport) {}
 
-  // To be called when the store is loaded from disk, before the loop starts.
+  // Takes the former clusters from the loaded store, before the loop starts.
   void start();
 
   // To be called after each run of the replica, before any of `output` is sent

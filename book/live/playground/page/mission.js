@@ -46,7 +46,7 @@ export class Mission {
     won.append(this.#onward("go"));
     won.hidden = true;
     screen.verdict.after(won);
-    screen.names = names;
+    screen.names = names;  // the keys and values that the prompt offers as buttons
     screen.pageCommands = new Map([["hint", () => this.#hint()], ["again", this.startOver],
       ["solution", () => this.#solve()]]);
     screen.listener = (reports) => {
