@@ -27,8 +27,9 @@ const answer = await loadEngine(readFileSync(process.argv[2]));
 for (const line of readFileSync(0, "utf-8").trimEnd().split("\\n")) console.log(answer(line));
 """
 
-# Before stage 8, these scripts crash nodes: by a failed CHECK, and by fatal(). "wipe" erases a
-# node's disk, and "nominate" makes it start an election.
+# In stages 3 to 7, these scripts crash nodes: by a failed CHECK, and by fatal(). Stage 2 has no log
+# that could contradict its leader, and stage 8 notices a lost disk. "wipe" erases a node's disk,
+# and "nominate" makes it start an election.
 CRASHES = ["cluster 3; put a 1; wipe 1; put a 2; undo; put a 3",
            "cluster 3; cut 3; nominate 1; cut 1; wipe 2; heal 2 3; nominate 3; heal"]
 
@@ -68,7 +69,8 @@ class WasmTest(unittest.TestCase):
 
                 for line, expected, found in zip(lines, native, in_page, strict=True):
                     self.assertEqual(expected, found, line)
-                self.assertEqual(stage < "stage8", any(" crashes: " in one for one in native))
+                has_crash = any(" crashes: " in one for one in native)
+                self.assertEqual("stage3" <= stage < "stage8", has_crash)
                 size = len(gzip.compress(module.read_bytes()))
                 print(f"{stage}: {size} bytes with gzip")
                 self.assertLessEqual(size, GZIP_BYTES_MAX)
