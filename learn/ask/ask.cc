@@ -16,7 +16,7 @@
 namespace raft {
 namespace {
 
-// A search explores at most kLeadersMax future leaders. Each term adds at most
+// next_leaders() explores at most kLeadersMax leaders. Each term adds at most
 // kStatesMax states, and once the search has that many in all, it takes only
 // one more leader.
 constexpr Term kLeadersMax = 3;
@@ -42,16 +42,26 @@ Answer about_server(const Question& question, NodeId id) {
   return answer;
 }
 
-// Returns a story for each log with which a server can come to lead: in the
-// next term, or after other leaders have replaced the entries that cost it
-// votes. The search also tracks whether the entry at the index `applied` has
-// been applied: 0 tracks no entry, and kAnyEntry all. Search::play() explores
-// one more term, and appends the states in which that term can end.
-std::vector<Story> future_leaders(const Question& question,
-                                  const ProgressListener& listener,
-                                  Index applied = 0) {
+// Adds to `leaders` a story for each log with which a server can win `term`,
+// which follows the terms that `search` has explored.
+void add_leaders(Search search, Term term, std::vector<Story>& leaders) {
+  const std::size_t first = search.size();
+  // With `is_last`, only the logs with which a server can win are explored.
+  search.play({.term = term, .is_last = true});
+  for (std::size_t state = first; state < search.size(); ++state)
+    leaders.push_back(search.story(state));
+}
+
+// Returns stories of the next few leaders. It tries whatever the core lets them
+// do, so it soon reaches its limits, and may miss a leader.
+//
+// The search also tracks whether the entry at the index `applied` has been
+// applied: 0 tracks no entry, and kAnyEntry all. Search::play() explores one
+// more term, and appends the states in which that term can end.
+std::vector<Story> next_leaders(const Question& question,
+                                const ProgressListener& listener,
+                                Index applied = 0) {
   std::vector<Story> leaders;
-  std::set<std::pair<Terms, Terms>> seen;
   Search search(question.logs, {.applied = applied, .listener = listener});
   Term first = last_term(question.logs) + 1;
   if (question.after != kNoNode) {
@@ -62,18 +72,40 @@ std::vector<Story> future_leaders(const Question& question,
   for (Term term = first; is_complete && term < first + kLeadersMax; ++term) {
     if (term > first) search.play({.term = term - 1}, kStatesMax);
     is_complete = search.size() < kStatesMax && !search.has_given_up();
-    Search last = search;
-    // With `is_last`, only the logs with which a server can win are explored.
-    last.play({.term = term, .is_last = true});
-    for (std::size_t state = search.size(); state < last.size(); ++state) {
-      const StoryStep step = last.step(state);
-      Terms log = step.logs[step.leader - 1];
-      log.pop_back();  // the new leader's no-op
-      if (seen.emplace(log, step.applied).second)
-        leaders.push_back(last.story(state));
-    }
+    add_leaders(search, term, leaders);
   }
   return leaders;
+}
+
+struct FutureLeaders {
+  std::vector<Story> stories = {};  // each ends with the term of such a leader
+  bool is_complete = false;  // false if the search has given up
+};
+
+// Finds the leaders of all later terms, as far as they differ in which of the
+// question's entries they have.
+//
+// A server that can't win now must wait until other leaders have overwritten
+// the entries that cost it votes. Any entry that a follower stores beyond the
+// first only makes its log more up-to-date. So it is enough to try terms that
+// only overwrite, and those soon lead to no new state. This argument needs the
+// rules of Raft. next_leaders() is for a core that lacks one.
+FutureLeaders future_leaders(const Question& question,
+                             const ProgressListener& listener) {
+  std::vector<Story> leaders = next_leaders(question, listener);
+  Search search(question.logs, {.listener = listener});
+  Term term = last_term(question.logs) + 1;
+  if (question.after != kNoNode) {
+    search.play({.term = term++,
+                 .only_overwrites = true,
+                 .log = question.logs[question.after - 1]});
+  }
+  for (std::size_t known = 0; known < search.size(); ++term) {
+    known = search.size();
+    add_leaders(search, term, leaders);
+    search.play({.term = term, .only_overwrites = true});
+  }
+  return {.stories = std::move(leaders), .is_complete = !search.has_given_up()};
 }
 
 // Explains why every future leader has the entry, or why each lacks it.
@@ -90,9 +122,9 @@ std::string why_always(const Question& question, bool is_there) {
          " it: other logs are more up-to-date (§5.4.1).";
 }
 
-// Answers a question about one entry. `leaders` comes from future_leaders().
+// Answers a question about one entry.
 Answer about_entry(const Question& question,
-                   const std::vector<Story>& leaders,
+                   const FutureLeaders& leaders,
                    const ProgressListener& listener) {
   // The web page can run a core that lacks a rule of Raft. These logs, like
   // Fig. 8 (b) but longer, lose a committed entry with any such core.
@@ -104,15 +136,21 @@ Answer about_entry(const Question& question,
   // other questions look for one that lacks it.
   const bool needs_it = asks == Asks::kCommittable;
   const bool is_past = asks == Asks::kApplied || asks == Asks::kAcknowledged;
-  const auto found = std::ranges::find_if(leaders, [&](const Story& story) {
+  const std::vector<Story>& stories = leaders.stories;
+  const auto found = std::ranges::find_if(stories, [&](const Story& story) {
     const StoryStep& last = story.back();
     return has_entry(last.logs[last.leader - 1], question.entry) == needs_it;
   });
-  const bool is_found = found != leaders.end();
+  const bool is_found = found != stories.end();
   // With a correct core, no server has applied an entry that a future leader
   // can lack. That spares a search of all histories.
   if (is_past && !(is_found && is_core_safe))
     return history_of(question, listener);
+  // "No leader can" needs a complete search, unless all servers have the entry.
+  const bool is_everywhere =
+      holders_of(question.entry, question.logs).size() == question.logs.size();
+  if (!is_found && !leaders.is_complete && !is_everywhere)
+    return {.error = kTakesTooLong};
   Answer answer{.answer = "No.", .why = why_always(question, !needs_it)};
   if (is_found) {
     const StoryStep& last = found->back();
@@ -152,7 +190,7 @@ Answer about_entries(const Question& question,
                      const ProgressListener& listener) {
   const bool is_what_if = question.asks == Asks::kWhatIf;
   const bool is_now = question.asks == Asks::kLeaderCommitsEntry;
-  std::vector<Story> leaders;
+  FutureLeaders leaders;
   if (!is_what_if && !is_now) leaders = future_leaders(question, listener);
   Answer answer;
   std::vector<std::string> found;
@@ -225,7 +263,7 @@ Answer commit_index(Question question, const ProgressListener& listener) {
   question.asks = Asks::kApplied;
   Answer answer{.answer = "0.",
                 .why = "None of its entries can be committed yet."};
-  const std::vector<Story> leaders = future_leaders(question, listener);
+  const FutureLeaders leaders = future_leaders(question, listener);
   for (Index index = log.size(); index > 0; --index) {
     question.entry = {index, log[index - 1]};
     Answer part = about_entry(question, leaders, listener);
@@ -246,7 +284,7 @@ Answer commit_index(Question question, const ProgressListener& listener) {
 // that lacks an applied entry.
 Answer what_goes_wrong(const Question& question,
                        const ProgressListener& listener) {
-  for (const Story& story : future_leaders(question, listener, kAnyEntry)) {
+  for (const Story& story : next_leaders(question, listener, kAnyEntry)) {
     const StoryStep& last = story.back();
     if (begins_with(last.logs[last.leader - 1], last.applied)) continue;
     Answer answer = narrate(question, story);

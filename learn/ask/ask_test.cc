@@ -110,6 +110,42 @@ TEST(the_third_leader_can_have_what_two_before_it_lack) {
          logs + "Can entry 3 of term 1 still be committed?");
 }
 
+// S5 leads first, and leaves S2, S4 and S7 with less than S1 has. With so many
+// servers, that is one of thousands of ways in which its term can end.
+TEST(an_entry_that_five_of_seven_servers_have_can_be_lost) {
+  const std::string logs =
+      "S1: 2 5 5  S2: 2 2 8 8 8  S3:  S4: 2 2 8 8 9  S5: 2 2 4 4 7  S6: 2 2 "
+      "S7: 2 2 8 ";
+  expect("Yes.", logs + "Can these logs arise?");
+  expect("No. S1 has no entry 2 of term 2, and can lead term 11.",
+         logs + "Is entry 2 of term 2 safe?");
+  expect("Yes. S1 has entry 3 of term 5, and can lead term 11.",
+         logs + "Can entry 3 of term 5 still be committed?");
+}
+
+// S4, S3 and S2 lead first. Each leaves S5 to S8 with an earlier last term.
+TEST(the_fourth_leader_can_have_what_three_before_it_lack) {
+  const std::string logs =
+      "S1: 2  S2: 1 4  S3: 3 6  S4: 5 8  S5: 7 9  S6: 7 9  S7: 7 9  S8: 7 9 "
+      "S9: ";
+  const std::string question = "can entry 1 of term 2 still be committed?";
+  expect("Yes.", logs + "Can these logs arise?");
+  expect("Yes. S1 has entry 1 of term 2, and can lead term 13.",
+         logs + question);
+  expect("Yes. S1 has entry 1 of term 2, and can lead term 14.",
+         logs + "After S5 has led, " + question);
+}
+
+// Eight logs that all conflict can overwrite each other in too many ways.
+TEST(a_search_that_gives_up_claims_only_what_needs_no_search) {
+  const std::string logs =
+      "S1: 2 3 4 5 6 30  S2: 2 3 4 5 7 31  S3: 2 3 4 8 32  S4: 2 3 9 33 "
+      "S5: 2 10 34  S6: 2 11 12 13 35  S7: 2 11 12 14 36  S8: 2 11 15 37 ";
+  expect(kTakesTooLong,
+         logs + "S9: 1  Can entry 1 of term 1 still be committed?");
+  expect("Yes. All servers have it", logs + "S9: 2 16 38  Is entry 1 safe?");
+}
+
 TEST(a_search_that_finds_no_violation_names_its_limit) {
   expect("Nothing. The search looks up to 3 leaders ahead, and has found no",
          kFigure8c + "What can go wrong?");

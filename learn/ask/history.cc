@@ -178,10 +178,7 @@ Answer find_history(const Question& question,
       const std::size_t before = search.size();
       // Explores one more term. size() is the number of states found so far.
       search.play(spec, states_max);
-      if (search.has_given_up())
-        return {.error =
-                    "The search takes too long. Draw fewer servers, or shorter "
-                    "logs."};
+      if (search.has_given_up()) return {.error = kTakesTooLong};
       if (search.size() == before && !spec.is_optional) break;
       // find() returns size() if no state has these logs.
       const std::size_t found = search.find(logs, applied_prefix);

@@ -14,6 +14,16 @@
 #include "common/check.h"
 
 namespace raft {
+namespace {
+
+// True if `after` has no entry that `before` lacks, or one in place of others.
+bool at_most_overwrites(const Terms& before, const Terms& after) {
+  const auto [deleted, added] = std::ranges::mismatch(before, after);
+  if (added == after.end()) return true;
+  return deleted != before.end() && added + 1 == after.end();
+}
+
+}  // namespace
 
 Search::Search(const Logs& logs, SearchOptions options)
     : options_(std::move(options)), core_(logs.size()) {
@@ -147,6 +157,9 @@ void Search::lead(State state, const TermSpec& spec) {
       const Terms& copy = logs_[option.log];
       const bool is_own = !copy.empty() && copy.back() == spec.term;
       if (is_own && copy.size() > stored && id != state.leader) continue;
+      if (spec.only_overwrites &&
+          (is_own || !at_most_overwrites(logs_[state.logs[id - 1]], copy)))
+        continue;
       State changed = state;
       changed.logs[id - 1] = option.log;
       changed.match[id - 1] = option.match_index;

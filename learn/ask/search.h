@@ -36,6 +36,9 @@ struct TermSpec {
   // outcome for each such log is enough.
   bool is_last = false;
   bool commits = true;  // If false, the search ignores its leader's commits.
+  // No server stores the leader's new entries. A follower keeps its log, or
+  // deletes conflicting entries and stores one entry in their place.
+  bool only_overwrites = false;
   std::optional<Terms> log = {};  // the leader's log when it wins, if known
   std::vector<Terms> needed = {};  // logs that must exist at the term's end
   std::vector<Terms> absent = {};  // the logs of servers that can't take part
@@ -57,6 +60,10 @@ using Story = std::vector<StoryStep>;
 using ProgressListener = std::function<void(const std::string& progress)>;
 
 constexpr Index kAnyEntry = UINT64_MAX;
+
+// The error for a question that is still open when its search has given up.
+constexpr const char* kTakesTooLong =
+    "The search takes too long. Draw fewer servers, or shorter logs.";
 
 struct SearchOptions {
   // The search tracks whether the entry at this index has been applied.
