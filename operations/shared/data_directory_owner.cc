@@ -5,7 +5,6 @@
 #include "common/cluster/cluster.h"
 #include "disk/data_directory.h"
 #include "disk/log_files.h"
-#include "disk/log_record.h"
 
 namespace raft {
 

@@ -12,7 +12,6 @@
 #include "common/journal/record_file.h"
 #include "common/logging.h"
 #include "data_directory_owner.h"
-#include "disk/log_files.h"
 #include "disk/log_record.h"
 
 #if RAFT_HAS_MEMBERS

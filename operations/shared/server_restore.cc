@@ -8,7 +8,6 @@
 #include <vector>
 
 #include "common/check.h"
-#include "common/cluster/cluster.h"
 #include "common/logging.h"
 #include "common/program/service.h"
 #include "common/program/usable_memory.h"
