@@ -3,6 +3,7 @@
 #include <cstdlib>
 #include <vector>
 
+#include <Poco/String.h>
 #include <Poco/StringTokenizer.h>
 
 #include "common/program/user_directory.h"
@@ -20,6 +21,41 @@ std::vector<std::string> names_in(const Options& options,
       Poco::StringTokenizer::TOK_TRIM |
           Poco::StringTokenizer::TOK_IGNORE_EMPTY);
   return {names.begin(), names.end()};
+}
+
+// OpenSSL writes a label before a name, and people copy both. No certificate
+// has the label in its name.
+Result<void> check_for_label(const std::string& option,
+                             const std::string& name) {
+  static const std::string kLabels[] = {
+      "cn=",           "/cn=",     "o=",         "/o=",  "ou=",
+      "/ou=",          "c=",       "/c=",        "dc=",  "/dc=",
+      "emailaddress=", "subject=", "dns:",       "ip:",  "ipaddress:",
+      "email:",        "uri:",     "othername:", "upn:", "rid:",
+      "registeredid:", "dirname:"};
+  const std::string compact = Poco::replace(Poco::toLower(name), " ", "");
+  for (const std::string& label : kLabels) {
+    if (!compact.starts_with(label)) continue;
+    return failure("--" + option + " has \"" + name +
+                   "\", which matches no certificate: list only the value of "
+                   "a common name or of a subjectAltName, without a label "
+                   "such as CN= or DNS:");
+  }
+  return {};
+}
+
+// A name that matches nothing would leave its client in no list.
+Result<void> check_names(const Options& options) {
+  for (const char* option : {"tls-client-names",
+                             "tls-user-names",
+                             "tls-reader-names",
+                             "tls-viewer-names"}) {
+    for (const std::string& name : names_in(options, option)) {
+      auto checked = check_for_label(option, name);
+      if (!checked) return checked;
+    }
+  }
+  return {};
 }
 
 std::string file_in(const Options& options, const std::string& name) {
@@ -59,6 +95,8 @@ Result<TlsOptions> server_tls_options(const Options& options) {
                    " needs --tls-client-names: otherwise a client without a "
                    "certificate may do everything");
   }
+  const auto checked = check_names(options);
+  if (!checked) return tl::make_unexpected(checked.error());
   return TlsOptions{.certificate_file = file_in(options, "tls-cert"),
                     .key_file = file_in(options, "tls-key"),
                     .authority_file = file_in(options, "tls-ca"),

@@ -3,6 +3,7 @@
 #include <cstdlib>
 #include <string>
 
+#include "tests/support/expect_part.h"
 #include "tests/support/temporary_directory.h"
 #include "tests/support/test.h"
 #include "tests/support/test_authority.h"
@@ -19,6 +20,8 @@ Options parsed(const std::vector<std::string>& arguments) {
       {"tls-client-names NAME", "", "stage0_kv"},
       {"tls-key FILE", "", "stage0_kv"},
       {"tls-reader-names NAME", "", "stage0_kv"},
+      {"tls-user-names NAME", "", "stage0_kv"},
+      {"tls-viewer-names NAME", "", "stage0_kv"},
   };
   return Options::parse(specs, "stage0_kv", arguments).value();
 }
@@ -65,6 +68,30 @@ TEST(roles_need_client_certificates) {
 
   CPPUNIT_ASSERT(std::vector{"reports"s} ==
                  server_tls_options(parsed(arguments)).value().reader_names);
+}
+
+// As copied from the output of `openssl x509`, or from a line of our log.
+TEST(a_name_with_its_label_is_refused_in_each_list) {
+  for (const std::string option : {"--tls-client-names",
+                                   "--tls-user-names",
+                                   "--tls-reader-names",
+                                   "--tls-viewer-names"}) {
+    const auto with = [&](const std::string& names) {
+      return server_tls_options(parsed(
+          {"--tls-ca=ca", "--tls-cert=n", "--tls-client-auth", option, names}));
+    };
+    for (const std::string name : {"CN=shop",
+                                   "/CN=shop/O=Corp",
+                                   "CN = shop",
+                                   "DNS:shop.test",
+                                   "IP Address:10.0.0.9",
+                                   "email:ann@corp.test",
+                                   "URI:spiffe://corp/shop"}) {
+      expect_part(option + " has \"" + name + "\", which matches no",
+                  complaint_of(with("backup," + name)));
+    }
+    CPPUNIT_ASSERT(with("dns.test, Ann Smith, fd00::9, spiffe://corp/?cn=a"));
+  }
 }
 
 TEST(key_of_a_client_needs_its_certificate) {

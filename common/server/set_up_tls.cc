@@ -1,9 +1,15 @@
 #include "common/server/set_up_tls.h"
 
+#include <map>
+#include <string>
+
+#include <Poco/String.h>
+
 #include "common/check.h"
 #include "common/logging.h"
 #include "common/net/socket/socket.h"
 #include "common/net/tls/tls.h"
+#include "common/program/service.h"
 
 namespace raft {
 namespace {
@@ -17,6 +23,41 @@ TlsOptions tls_options_of(const ServerOptions& options) {
   const bool has_others = options.cluster.nodes.size() > 1;
   if (has_others) tls.host_for_nodes = certified_host(self.peer);
   return tls;
+}
+
+// The names of the clients that may not do everything, each with its option.
+std::map<std::string, std::string> restricted_names(const TlsOptions& tls) {
+  std::map<std::string, std::string> names;
+  for (const auto& name : tls.user_names) names[name] = "--tls-user-names";
+  for (const auto& name : tls.reader_names) names[name] = "--tls-reader-names";
+  for (const auto& name : tls.viewer_names) names[name] = "--tls-viewer-names";
+  return names;
+}
+
+// A certificate for a node's host may send RPCs, so no list can restrict it.
+Result<void> check_that_no_node_is_restricted(const ServerOptions& options) {
+  for (const auto& [name, option] : restricted_names(options.tls)) {
+    for (const NodeAddress& node : options.cluster.nodes) {
+      if (Poco::icompare(name, certified_host(node.peer)) != 0) continue;
+      return failure(
+          option + " has " + name + ", the host of node " +
+          std::to_string(node.id) +
+          ", whose certificate may do everything; give that client a "
+          "certificate with a name of its own");
+    }
+  }
+  return {};
+}
+
+void say_if_unlisted_clients_are_operators(const ServerOptions& options) {
+  const auto restricted = restricted_names(options.tls);
+  if (!options.id || restricted.empty()) return;
+  if (!options.tls.client_names.empty()) return;
+  log_warning(
+      "a client whose certificate is in no list may do everything, so a typing "
+      "error in " +
+      restricted.begin()->second +
+      " grants all rights; list the operators in --tls-client-names");
 }
 
 // An operator may not know who can reach a server.
@@ -40,12 +81,14 @@ void say_if_open(const ServerOptions& options) {
 
 void set_up_tls(const ServerOptions& options) {
   if (options.tls.is_server) {
+    or_refuse(check_that_no_node_is_restricted(options));
     const auto tls = init_tls(tls_options_of(options));
     // Not by refuse(): while a machine boots, another service may still have to
     // write the files, and the next start finds them.
     if (!tls) fatal(tls.error().message + "; nothing was changed");
   }
   say_if_open(options);
+  say_if_unlisted_clients_are_operators(options);
 }
 
 }  // namespace raft

@@ -214,4 +214,19 @@ TEST(client_may_do_what_its_name_allows) {
                        run_as("admin.test", {"remove-member", "3"}));
 }
 
+// Here a client in no list is an operator, so the server warns.
+TEST(reader_with_an_email_name_may_not_write) {
+  start_with_tls(kTls + "tls-client-auth\ntls-reader-names = ann@corp.test\n");
+  const std::string ann = authority_.certify("email:ann@corp.test");
+
+  const ClientResult write = write_and_read_with({"--tls-ca",
+                                                  directory_.file("ca"),
+                                                  "--tls-cert",
+                                                  directory_.write("a", ann)});
+
+  CPPUNIT_ASSERT_EQUAL(failed(2), write);
+  expect_part("--tls-reader-names, which may only read keys", write.error);
+  expect_one_line("a typing error in --tls-reader-names grants all rights");
+}
+
 }  // namespace raft::story_tls_test

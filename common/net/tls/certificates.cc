@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "common/check.h"
+#include "common/net/tls/client_names.h"
 
 namespace raft {
 namespace {
@@ -92,25 +93,22 @@ bool has_key(const std::string& pem) {
   return !blocks_in(pem, "PRIVATE KEY").empty();
 }
 
-bool has_name(X509* certificate, const std::string& name, unsigned flags) {
+bool has_name(X509* certificate, const std::string& name) {
   return X509_check_ip_asc(certificate, name.c_str(), 0) == 1 ||
-         X509_check_host(
-             certificate, name.data(), name.size(), flags, nullptr) == 1;
+         X509_check_host(certificate, name.data(), name.size(), 0, nullptr) ==
+             1;
 }
 
 bool is_for_host(X509* certificate, const std::string& host) {
   constexpr int kNoAddress = -2;  // X509_check_ip(3)
   const int has_address = X509_check_ip_asc(certificate, host.c_str(), 0);
-  return has_address == kNoAddress ? has_name(certificate, host, 0)
+  return has_address == kNoAddress ? has_name(certificate, host)
                                    : has_address == 1;
 }
 
 std::string names_of(X509* certificate) {
-  char common_name[256] = "";
-  X509_NAME_get_text_by_NID(X509_get_subject_name(certificate),
-                            NID_commonName,
-                            common_name,
-                            sizeof common_name);
+  const std::vector<std::string> common_names = common_names_of(certificate);
+  std::string common_name = common_names.empty() ? "" : common_names[0];
   const int others = X509_get_ext_by_NID(certificate, NID_subject_alt_name, -1);
   if (others < 0) return common_name;
   BIO* const out = BIO_new(BIO_s_mem());
@@ -119,7 +117,7 @@ std::string names_of(X509* certificate) {
   const auto size = static_cast<std::size_t>(BIO_get_mem_data(out, &text));
   const std::string names(text, size);
   BIO_free(out);
-  const bool has_both = *common_name != '\0' && !names.empty();
+  const bool has_both = !common_name.empty() && !names.empty();
   return common_name + std::string(has_both ? ", " : "") + names;
 }
 

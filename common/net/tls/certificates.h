@@ -35,9 +35,8 @@ Result<PrivateKey> private_key_in(const std::string& pem,
 
 bool has_key(const std::string& pem);
 
-// True if `certificate` is for `name`, which may be an address. `flags` are
-// those of X509_check_host().
-bool has_name(X509* certificate, const std::string& name, unsigned flags);
+// True if `certificate` is for `name`, which may be an address.
+bool has_name(X509* certificate, const std::string& name);
 
 // True if a client that connects to `host` accepts the names of `certificate`:
 // an address in its common name is not enough.

@@ -5,13 +5,13 @@
 #include <ctime>
 #include <mutex>
 #include <openssl/ssl.h>
-#include <openssl/x509v3.h>
 #include <set>
 #include <utility>
 
 #include "common/deadline.h"
 #include "common/logging.h"
 #include "common/net/tls/certificates.h"
+#include "common/net/tls/client_names.h"
 #include "common/net/tls/tls_context.h"
 
 namespace raft {
@@ -104,7 +104,7 @@ class Tls {
   bool is_node(X509* certificate) {
     const std::lock_guard lock(mutex_);
     return std::ranges::any_of(nodes_, [&](const std::string& host) {
-      return has_name(certificate, host, 0);
+      return has_name(certificate, host);
     });
   }
 
@@ -242,20 +242,18 @@ bool is_node_certificate(X509* certificate) {
 std::optional<ClientRole> role_of(X509* certificate) {
   const auto has_one_of = [&](const std::vector<std::string>& names) {
     return std::ranges::any_of(names, [&](const std::string& name) {
-      // Operators read the common name, also beside a DNS name.
-      return has_name(
-          certificate,
-          name,
-          X509_CHECK_FLAG_NO_WILDCARDS | X509_CHECK_FLAG_ALWAYS_CHECK_SUBJECT);
+      return has_client_name(certificate, name);
     });
   };
   const TlsOptions& options = tls_options();
-  if (tls().is_own(certificate) || is_node_certificate(certificate)) {
-    return ClientRole::kOperator;
-  }
+  // The fewest rights come first, so that a name never gives more than its
+  // list, whatever else the certificate names.
   if (has_one_of(options.viewer_names)) return ClientRole::kViewer;
   if (has_one_of(options.reader_names)) return ClientRole::kReader;
   if (has_one_of(options.user_names)) return ClientRole::kUser;
+  if (tls().is_own(certificate) || is_node_certificate(certificate)) {
+    return ClientRole::kOperator;
+  }
   if (options.client_names.empty() || has_one_of(options.client_names)) {
     return ClientRole::kOperator;
   }

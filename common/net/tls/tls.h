@@ -54,8 +54,8 @@ void add_node_certificate(const std::string& address);
 void remove_node_certificate(const std::string& address);
 bool is_node_certificate(X509* certificate);
 
-// What a client with this certificate may do; nothing if it is refused. Nodes
-// may do everything, and so may who has this server's own certificate.
+// What a client with this certificate may do; nothing if it is refused. The
+// certificates of the nodes, and this server's own, need be in no list.
 std::optional<ClientRole> role_of(X509* certificate);
 
 // The host of HOST:PORT as a certificate names it: without the brackets and the

@@ -6,6 +6,7 @@
 #include <map>
 #include <openssl/opensslv.h>
 #include <openssl/ssl.h>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -101,7 +102,7 @@ struct Fixture : Test {
   }
 
   // Between a server with node_ and a client with this certificate.
-  std::string errors_with(const std::string& certificate, TlsOptions options) {
+  Pair connect_with(const std::string& certificate, TlsOptions options) {
     options.needs_client_certificates = true;
     use(node_, options);
     Pair pair;
@@ -109,7 +110,20 @@ struct Fixture : Test {
     use(certificate, options);
     start_client(pair, kHost);
     pair.talk();
-    return pair.errors();
+    return pair;
+  }
+
+  std::string errors_with(const std::string& certificate,
+                          const TlsOptions& options) {
+    return connect_with(certificate, options).errors();
+  }
+
+  // Nothing if the client is refused.
+  std::optional<ClientRole> role_with(const std::string& certificate,
+                                      const TlsOptions& options) {
+    const Pair pair = connect_with(certificate, options);
+    if (pair.errors() != kAccepted) return std::nullopt;
+    return pair.server.session->client_role();
   }
 
   const TestAuthority authority_;
@@ -272,28 +286,68 @@ TEST(only_clients_with_these_names_may_come) {
 
 // Prometheus needs no right to delete a key.
 TEST(a_client_has_the_role_of_its_name) {
-  const auto role_with = [&](const std::string& name,
-                             const TlsOptions& options) {
-    use(node_, options);
-    Pair pair;
-    pair.server.session = TlsSession::to_client(false);
-    use(authority_.certify("DNS:" + name), options);
-    start_client(pair, kHost);
-    pair.talk();
-    CPPUNIT_ASSERT_EQUAL(std::string(kAccepted), pair.errors());
-    return pair.server.session->client_role();
-  };
   const TlsOptions options{.needs_client_certificates = true,
                            .client_names = {"admin.test", "both.test"},
                            .user_names = {"shop.test", "both.test"},
                            .reader_names = {"reports.test"},
                            .viewer_names = {"prometheus.test"}};
 
-  CPPUNIT_ASSERT(ClientRole::kOperator == role_with("admin.test", options));
-  CPPUNIT_ASSERT(ClientRole::kUser == role_with("shop.test", options));
-  CPPUNIT_ASSERT(ClientRole::kUser == role_with("both.test", options));
-  CPPUNIT_ASSERT(ClientRole::kReader == role_with("reports.test", options));
-  CPPUNIT_ASSERT(ClientRole::kViewer == role_with("prometheus.test", options));
+  const auto role_of_name = [&](const std::string& name) {
+    return role_with(authority_.certify("DNS:" + name), options);
+  };
+
+  CPPUNIT_ASSERT(ClientRole::kOperator == role_of_name("admin.test"));
+  CPPUNIT_ASSERT(ClientRole::kUser == role_of_name("shop.test"));
+  CPPUNIT_ASSERT(ClientRole::kUser == role_of_name("both.test"));
+  CPPUNIT_ASSERT(ClientRole::kReader == role_of_name("reports.test"));
+  CPPUNIT_ASSERT(ClientRole::kViewer == role_of_name("prometheus.test"));
+}
+
+// A company's authority names people by e-mail address, and services by URI.
+TEST(each_kind_of_name_matches_in_each_list) {
+  struct Name {
+    std::string certified = {};
+    std::string listed = {};
+    std::string similar = {};
+  };
+  const std::vector<Name> names = {
+      {"", "Certified", "certifie"},
+      {"DNS:shop.test", "SHOP.test", "*.test"},
+      {"IP:10.0.0.9", "10.0.0.9", "10.0.0.90"},
+      {"IP:fd00::9", "FD00:0::9", "fd00::"},
+      {"email:Ann@corp.test", "ann@CORP.test", "corp.test"},
+      {"URI:spiffe://corp/shop", "SPIFFE://Corp/shop", "spiffe://corp/Shop"},
+      {"URI:urn:shop", "URN:shop", "urn:shop:2"},
+      {"otherName:msUPN;UTF8:ann@corp", "ann@corp", "ann"},
+      {"RID:1.2.3.4.5", "1.2.3.4.5", "1.2.3.4.50"},
+      {"email:bob@corp.test,email:ann@corp.test", "ann@corp.test", "ann@"}};
+  const std::map<ClientRole, std::vector<std::string> TlsOptions::*> lists = {
+      {ClientRole::kOperator, &TlsOptions::client_names},
+      {ClientRole::kUser, &TlsOptions::user_names},
+      {ClientRole::kReader, &TlsOptions::reader_names},
+      {ClientRole::kViewer, &TlsOptions::viewer_names}};
+
+  for (const auto& [certified, listed, similar] : names) {
+    const std::string certificate = authority_.certify(certified);
+    for (const auto& [role, list] : lists) {
+      TlsOptions options{.client_names = {"admin.test"}};
+      options.*list = {listed};
+      CPPUNIT_ASSERT_MESSAGE(listed, role_with(certificate, options) == role);
+      options.*list = {similar};
+      CPPUNIT_ASSERT_MESSAGE(similar, !role_with(certificate, options));
+    }
+  }
+}
+
+// Prometheus may run on a node's machine, with a certificate that names both.
+TEST(a_listed_name_restricts_a_certificate_that_also_names_a_node) {
+  add_node_certificate("10.0.0.1:7101");
+
+  const auto role =
+      role_with(authority_.certify("DNS:prometheus.test,IP:10.0.0.1"),
+                {.viewer_names = {"prometheus.test"}});
+
+  CPPUNIT_ASSERT(role == ClientRole::kViewer);
 }
 
 // On its machine, health checks and operators have no other one.
