@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Checks that the last stage's server builds without a warning, and runs, with the newest
-# GCC and libraries of conda-forge. Distributions get these versions later.
+# GCC and libraries of conda-forge, and that the tests of common/ pass with them.
+# Distributions get these versions later.
 set -euo pipefail
 # shellcheck source=tools/setup.sh
 source "$(dirname "$(realpath "${BASH_SOURCE[0]}")")/setup.sh"
@@ -9,12 +10,14 @@ trap 'chmod -R u+w "$HOME"; find "$HOME" -mindepth 1 -delete' EXIT
 command -v micromamba >/dev/null || { echo "SKIPPED: micromamba is not installed"; exit; }
 newest=$HOME/newest
 micromamba create -y -p "$newest" --override-channels -c conda-forge \
-  conda-gcc-specs cpp-expected gxx libedit libprotobuf openssl pkg-config poco prometheus-cpp zlib
+  conda-gcc-specs cpp-expected cppunit gxx libedit libprotobuf openssl pkg-config poco \
+  prometheus-cpp zlib
 # Both are from setup.sh: this goes to the repository's root, and prepares it for Bazel.
 enter_tree "$tree"
 # --symlink_prefix=/ creates no bazel-* links: those in the tree belong to the user's Bazel.
-bazel build --symlink_prefix=/ --config=werror --repo_env=CC="$newest/bin/gcc" \
-  --action_env=PATH="$newest/bin:/usr/bin:/bin" //stage8_membership:server
+options=(--symlink_prefix=/ --config=werror "--repo_env=CC=$newest/bin/gcc"
+  "--action_env=PATH=$newest/bin:/usr/bin:/bin")
+bazel test "${options[@]}" //common/... //stage8_membership:server
 cd "$(bazel info bazel-bin)"
 # Console starts a local cluster of the server just built, and gives access to its trace events.
 PYTHONPATH=$tree/tests/console python3 -B - <<'END'

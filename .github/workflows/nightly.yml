@@ -1,4 +1,5 @@
-# Runs everything: each group of tools/groups.sh. Also tests one stage on other systems.
+# Runs everything: each group of tools/groups.sh. Also tests one stage on other systems,
+# with common/, where the versions of their libraries matter.
 on:
   schedule: [{cron: "0 2 * * *"}]
   workflow_dispatch:
@@ -19,7 +20,7 @@ jobs:
       - run: .ci/container --privileged -v /tmp/micromamba:/usr/local/bin/micromamba debian:12 ./check --all ${{ matrix.group }}
   systems:
     runs-on: ${{ matrix.runner }}
-    timeout-minutes: 45
+    timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
@@ -29,4 +30,4 @@ jobs:
           - {runner: ubuntu-24.04, image: "ubuntu:26.04"}
     steps:
       - uses: actions/checkout@v5
-      - run: .ci/container --privileged ${{ matrix.image }} ./check stage6_election
+      - run: .ci/container --privileged ${{ matrix.image }} ./check stage6_election common

@@ -29,14 +29,17 @@ X509* new_certificate(EVP_PKEY* key, const std::string& subject, long valid_s) {
   X509_gmtime_adj(X509_getm_notBefore(certificate), -kAgeS);
   X509_gmtime_adj(X509_getm_notAfter(certificate), valid_s);
   CHECK(X509_set_pubkey(certificate, key) == 1);
+  X509_NAME* const name = X509_NAME_new();
   CHECK(X509_NAME_add_entry_by_txt(
-            X509_get_subject_name(certificate),
+            name,
             "CN",
             MBSTRING_UTF8,
             reinterpret_cast<const unsigned char*>(subject.c_str()),
             -1,
             -1,
             0) == 1);
+  CHECK(X509_set_subject_name(certificate, name) == 1);
+  X509_NAME_free(name);
   return certificate;
 }
 

@@ -36,6 +36,20 @@ const char* describe_alert(int reason) {
   }
 }
 
+// Takes the library's errors, and returns the last one that has a reason of its
+// own. From version 3.2 on, a general one follows each error in a record.
+unsigned long take_specific_error() {
+  unsigned long specific = 0;
+  while (const unsigned long error = ERR_get_error()) {
+#ifdef SSL_R_RECORD_LAYER_FAILURE
+    const bool is_general = ERR_GET_REASON(error) == SSL_R_RECORD_LAYER_FAILURE;
+    if (is_general && specific != 0) continue;
+#endif
+    specific = error;
+  }
+  return specific;
+}
+
 }  // namespace
 
 void TlsSession::Free::operator()(SSL* ssl) const {
@@ -78,7 +92,7 @@ std::unique_ptr<TlsSession> TlsSession::to_server(const std::string& host) {
   SSL_set_verify(ssl, SSL_VERIFY_PEER, verify);
   X509_VERIFY_PARAM* const expected = SSL_get0_param(ssl);
   if (X509_VERIFY_PARAM_set1_ip_asc(expected, host.c_str()) != 1) {
-    CHECK(SSL_set1_host(ssl, host.c_str()) == 1);
+    CHECK(X509_VERIFY_PARAM_set1_host(expected, host.c_str(), 0) == 1);
     SSL_set_tlsext_host_name(ssl, host.c_str());
   }
   // Called when the server demands a certificate.
@@ -212,7 +226,7 @@ void TlsSession::take_output(std::string& output) {
 }
 
 std::string TlsSession::describe_error() const {
-  const unsigned long error = ERR_peek_last_error();
+  const unsigned long error = take_specific_error();
   const int reason = ERR_GET_REASON(error);
   if (reason == SSL_R_CERTIFICATE_VERIFY_FAILED) {
     return "its certificate is refused: " + refusal_;
@@ -220,7 +234,13 @@ std::string TlsSession::describe_error() const {
   if (reason == SSL_R_PEER_DID_NOT_RETURN_A_CERTIFICATE) {
     return "it shows no certificate";
   }
-  if (reason == SSL_R_WRONG_VERSION_NUMBER) return "it does not use TLS";
+  // Read as a record's header, "HTTP/" has a wrong version and is too long.
+  // Which of the two the library notices depends on its version.
+  const bool is_too_long = reason == SSL_R_PACKET_LENGTH_TOO_LONG;
+  const bool is_at_start = SSL_get_current_cipher(ssl_.get()) == nullptr;
+  if (reason == SSL_R_WRONG_VERSION_NUMBER || (is_too_long && is_at_start)) {
+    return "it does not use TLS";
+  }
   if (const char* const alert = describe_alert(reason)) return alert;
   const char* const text = ERR_reason_error_string(error);
   return text == nullptr ? "the TLS connection broke" : text;

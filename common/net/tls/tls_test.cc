@@ -431,19 +431,23 @@ TEST(a_damaged_record_ends_the_session) {
 
   CPPUNIT_ASSERT_EQUAL(""s, pair.server.data);
   CPPUNIT_ASSERT_EQUAL(""s, pair.server.output);
-  CPPUNIT_ASSERT(!pair.server.error.empty());
+  CPPUNIT_ASSERT(pair.server.error.ends_with("bad record mac"));
   CPPUNIT_ASSERT(pair.client.error.ends_with("bad record mac"));
 }
 
 // A server without TLS answers like this.
 TEST(what_is_no_tls_is_an_error) {
   use(node_);
-  Pair pair;
-  start_client(pair, kHost);
+  for (const char* const answer : {"HTTP/1.1 400 Bad Request\r\n\r\n",
+                                   "{\"ok\":false}\n",
+                                   "SSH-2.0\r\n"}) {
+    Pair pair;
+    start_client(pair, kHost);
 
-  pair.client.receive("HTTP/1.1 400 Bad Request\r\n\r\n", 1000);
+    pair.client.receive(answer, 1000);
 
-  CPPUNIT_ASSERT_EQUAL("it does not use TLS"s, pair.client.error);
+    CPPUNIT_ASSERT_EQUAL("it does not use TLS"s, pair.client.error);
+  }
 }
 
 // But only when it can be used, and when others accept it, if they accept the
