@@ -81,7 +81,10 @@ Result<std::shared_ptr<SSL_CTX>> make_tls_context(const TlsOptions& options,
   SSL_CTX_set_mode(raw, SSL_MODE_RELEASE_BUFFERS);
   // Each connection shows its certificates: none continues an older session.
   SSL_CTX_set_options(raw, SSL_OP_NO_RENEGOTIATION | SSL_OP_NO_TICKET);
-  SSL_CTX_set_session_cache_mode(raw, SSL_SESS_CACHE_OFF);
+  // This cache stores nothing. With SSL_SESS_CACHE_OFF, newer libraries would
+  // not send the ticket by which TlsSession approves of a client.
+  SSL_CTX_set_session_cache_mode(
+      raw, SSL_SESS_CACHE_SERVER | SSL_SESS_CACHE_NO_INTERNAL);
   SSL_CTX_set_num_tickets(raw, 0);
   if (!options.certificate_file.empty()) {
     const auto used = use_certificate(raw, options, texts);

@@ -408,6 +408,20 @@ TEST(a_client_knows_that_it_is_accepted) {
   CPPUNIT_ASSERT(!connect().client.session->awaits_approval());
 }
 
+// The approval is a session ticket. Newer libraries send none if both stateless
+// tickets and the cache are off: https://github.com/openssl/openssl/pull/30639
+TEST(the_session_cache_is_on_but_stores_nothing) {
+  use(node_, {.needs_client_certificates = true});
+
+  const Pair pair = connect();
+
+  SSL_CTX* const context = tls_context().get();
+  CPPUNIT_ASSERT_EQUAL(std::string(kAccepted), pair.errors());
+  CPPUNIT_ASSERT(SSL_CTX_get_session_cache_mode(context) &
+                 SSL_SESS_CACHE_SERVER);
+  CPPUNIT_ASSERT_EQUAL(0L, SSL_CTX_sess_number(context));
+}
+
 // Its handshake ends with the server's approval.
 TEST(a_client_awaits_no_approval_with_tls_1_2) {
   use(node_, {.needs_client_certificates = true});
