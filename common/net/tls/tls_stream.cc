@@ -22,7 +22,7 @@ class TlsStream : public Stream {
     ::send(tcp_->descriptor(), output.data(), output.size(), MSG_NOSIGNAL);
   }
 
-  Result<void> shake_hands(Deadline deadline) {
+  Result<void> shake_hands(Deadline deadline, Deadline request_deadline) {
     constexpr std::int64_t kApprovalMs = 1000;
     std::string bytes;
     std::string data;  // none before the first request
@@ -39,7 +39,14 @@ class TlsStream : public Stream {
       bytes.clear();
       const auto size = tcp_->receive(bytes, deadline);
       // A foreign server may approve of a certificate without a word.
-      if (!size && is_open && Clock::now() >= deadline) return {};
+      if (!size && is_open && Clock::now() >= deadline) {
+        if (Clock::now() < request_deadline) return {};
+        return failure(
+            "the time ran out while this client waited for the server to "
+            "confirm its "
+            "certificate; a TLS proxy that sends no session ticket never "
+            "does, so allow it more than a second");
+      }
       if (!size || *size == 0) {
         return failure(
             (size ? "it ended the handshake" : size.error().message) +
@@ -95,7 +102,8 @@ Result<std::unique_ptr<Stream>> connect_by_tls_mode(
   auto stream =
       std::make_unique<TlsStream>(std::move(*tcp), certified_host(address));
   const auto done =
-      stream->shake_hands(std::max(deadline, deadline_in_ms(handshake.ms_min)));
+      stream->shake_hands(std::max(deadline, deadline_in_ms(handshake.ms_min)),
+                          handshake.request_deadline);
   if (done) return stream;
   return failure("cannot connect to " + address + ": " + done.error().message);
 }

@@ -14,6 +14,8 @@ namespace raft {
 struct TlsHandshake {
   bool is_needed = false;  // also where TLS is optional
   std::int64_t ms_min = 0;  // it may take so long, also past the deadline
+  // When the request that is to follow times out, if the caller has a limit.
+  Deadline request_deadline = Deadline::max();
 };
 
 // As connect_by_tcp(), and with TLS if tls_mode() and `handshake` ask for it.

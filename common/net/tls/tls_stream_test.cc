@@ -21,7 +21,7 @@ using namespace std::string_literals;
 
 struct Fixture : Test {
   // The client connects in another thread, and the server has its first bytes.
-  void setUp() override {
+  void start(const TlsHandshake& handshake = {}) {
     const TestAuthority authority;
     CPPUNIT_ASSERT(
         init_tls({.certificate_file = directory_.write(
@@ -29,8 +29,8 @@ struct Fixture : Test {
                   .authority_file = directory_.write("ca", authority.pem()),
                   .needs_client_certificates = true}));
     session_ = TlsSession::to_client(false);
-    client_ = std::async(std::launch::async, [this] {
-      return connect_by_tls_mode(address_, patience(), {});
+    client_ = std::async(std::launch::async, [this, handshake] {
+      return connect_by_tls_mode(address_, patience(), handshake);
     });
     socket_ = listening_.acceptConnection();
     while (output_.empty()) receive();
@@ -79,6 +79,7 @@ struct Fixture : Test {
 };
 
 TEST(a_server_that_resets_at_once_may_have_no_tls) {
+  start();
   reset();
 
   CPPUNIT_ASSERT_EQUAL(
@@ -88,6 +89,7 @@ TEST(a_server_that_resets_at_once_may_have_no_tls) {
 }
 
 TEST(a_server_that_ends_within_its_handshake_has_tls) {
+  start();
   output_.resize(10);
   flush();
 
@@ -100,6 +102,7 @@ TEST(a_server_that_ends_within_its_handshake_has_tls) {
 
 // A proxy may accept the client's certificate without a word.
 TEST(a_client_goes_on_without_an_approval) {
+  start();
   shake_hands();
 
   CPPUNIT_ASSERT(client_.get().value()->send("question", patience()));
@@ -108,7 +111,18 @@ TEST(a_client_goes_on_without_an_approval) {
   CPPUNIT_ASSERT_EQUAL("question"s, data_);
 }
 
+// Then no time is left for the request.
+TEST(a_client_that_times_out_says_that_it_has_waited_for_the_approval) {
+  start({.request_deadline = Clock::now()});
+
+  shake_hands();
+
+  expect_part("waited for the server to confirm its certificate",
+              complaint_of(client_.get()));
+}
+
 TEST(a_damaged_response_is_an_error_and_no_data) {
+  start();
   const auto client = approved_client();
   session_->send("response", output_);
   output_.back() ^= 1;
@@ -121,6 +135,7 @@ TEST(a_damaged_response_is_an_error_and_no_data) {
 }
 
 TEST(a_reset_is_not_the_end_of_a_response) {
+  start();
   const auto client = approved_client();
 
   reset();
