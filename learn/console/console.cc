@@ -37,6 +37,16 @@ std::string address_to_serve(const std::optional<std::uint64_t>& wanted) {
   return host + "0";
 }
 
+// Where the user's browser finds this port. In a codespace, GitHub forwards it
+// from an address of its own.
+std::string address_of(const std::string& port) {
+  const char* const codespace = std::getenv("CODESPACE_NAME");
+  if (codespace == nullptr) return "http://127.0.0.1:" + port + "/";
+  const char* domain = std::getenv("GITHUB_CODESPACES_PORT_FORWARDING_DOMAIN");
+  if (domain == nullptr || *domain == '\0') domain = "app.github.dev";
+  return "https://" + std::string(codespace) + "-" + port + "." + domain + "/";
+}
+
 }  // namespace
 
 Console::Console(ConsoleOptions options, LocalNodes& nodes)
@@ -71,12 +81,7 @@ std::string Console::serve() {
                         .body_bytes_max = kBodyBytesMax,
                         .connections_max = kConnectionsMax,
                         .stop_timeout_ms = 100});
-  const std::string port = std::to_string(server_->port());
-  // In a codespace, GitHub forwards the port from an address of its own.
-  const char* name = std::getenv("CODESPACE_NAME");
-  return (name ? "https://" + (name + ("-" + port)) + ".app.github.dev/#"
-               : "http://127.0.0.1:" + port + "/#") +
-         token_;
+  return address_of(std::to_string(server_->port())) + "#" + token_;
 }
 
 void Console::run_iteration() {

@@ -44,7 +44,8 @@ def address_of(port: int) -> str:
     """Returns the URL at which the learner's browser reaches this port. In a container,
     $RAFT_PORT_N is the host's port at which port N is published."""
     if codespace := os.environ.get("CODESPACE_NAME"):
-        return f"https://{codespace}-{port}.app.github.dev/"
+        domain = os.environ.get("GITHUB_CODESPACES_PORT_FORWARDING_DOMAIN") or "app.github.dev"
+        return f"https://{codespace}-{port}.{domain}/"
     return f"http://127.0.0.1:{os.environ.get(f'RAFT_PORT_{port}') or port}/"
 
 

@@ -349,9 +349,9 @@ class LauncherTest(unittest.TestCase):
             ["script", "-qec", f"exec {console_process.STAGES[-1]}/server --console "
              f"--log-level none --base-port {ports.base}", "/dev/null"],
             env={"HOME": home, "PATH": f"{home}:/usr/bin:/bin", "DISPLAY": ":",
-                 "CODESPACE_NAME": "x"},
+                 "CODESPACE_NAME": "x", "GITHUB_CODESPACES_PORT_FORWARDING_DOMAIN": "ports.test"},
             stdin=subprocess.PIPE, stdout=subprocess.PIPE, bufsize=0)
-        address = f"https://x-{ports.base}.app.github.dev/#"
+        address = f"https://x-{ports.base}.ports.test/#"
         while not process.stdout.readline().startswith(address.encode()):
             self.assertIsNone(process.poll())
         process.stdin.write(b"\n")

@@ -30,6 +30,8 @@ class ServeTest(unittest.TestCase):
     def test_in_a_codespace(self):
         self.assertEqual((6999, "https://my-space-6999.app.github.dev/"),
                          port_and_address(CODESPACE_NAME="my-space"))
+        self.assertEqual((6999, "https://my-space-6999.ports.test/"), port_and_address(
+            CODESPACE_NAME="my-space", GITHUB_CODESPACES_PORT_FORWARDING_DOMAIN="ports.test"))
 
     def test_in_a_container_the_address_has_the_published_port(self):
         for published in "6999", "49153":
