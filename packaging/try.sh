@@ -3,7 +3,7 @@
 # that the server in the .deb serves a put and a get. It installs only what the build needs.
 set -euo pipefail
 
-packaging=$(cd -P "$(dirname "${BASH_SOURCE[0]}")" && pwd)
+packaging=$(CDPATH='' cd -P "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 scratch=$(mktemp -d)
 server=
 trap '[[ ! $server ]] || { kill "$server"; wait "$server"; } || true; rm -rf "$scratch"' EXIT

@@ -5,7 +5,7 @@
 # changes.
 
 # The workspace may consist of symbolic links to the source tree: see setup.sh.
-cd -P tools || exit
+CDPATH='' cd -P tools || exit
 
 # `git archive` puts the commit here, by .gitattributes.
 # shellcheck disable=SC2016

@@ -3,7 +3,7 @@
 # linters, committed or not. lint.py names that commit, and lists the options.
 set -euo pipefail
 
-tools=$(cd -P "$(dirname "${BASH_SOURCE[0]}")" && pwd)
+tools=$(CDPATH='' cd -P "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 # shellcheck source=tools/setup.sh
 source "$tools/setup.sh"
 
