@@ -10,10 +10,15 @@ import subprocess
 from learn.practice.kits import Kits, Workbench
 from learn.practice.mine import Mine, write_atomically
 
-# The arguments that open a file at a line, for editors that don't take "+LINE FILE".
-_OPEN_AT_LINE = {"code": ["--goto", "{file}:{line}"], "codium": ["--goto", "{file}:{line}"],
-           "subl": ["{file}:{line}"], "zed": ["{file}:{line}"],
-           "hx": ["{file}:{line}"]}
+# The arguments that open a file at a line, by the editor's name in lower case.
+_PLUS_LINE = ["+{line}", "{file}"]
+_VS_CODE_AND_DERIVED = [
+    "code", "code-insiders", "code-oss", "code-server", "codium", "codium-insiders", "vscodium",
+    "antigravity", "cursor", "kiro", "positron", "trae", "windsurf"]
+_OPEN_AT_LINE = {
+    **dict.fromkeys(_VS_CODE_AND_DERIVED, ["--goto", "{file}:{line}"]),
+    **dict.fromkeys(["subl", "zed", "zeditor", "hx", "helix"], ["{file}:{line}"]),
+    **dict.fromkeys(["gedit", "pluma", "xed"], _PLUS_LINE)}
 
 
 def write_compile_commands(mine: Mine, bench: Workbench, kits: Kits) -> None:
@@ -52,7 +57,10 @@ def command(file: pathlib.Path, line: int) -> list[str]:
         words = [wanted]
     if not words:
         return []
-    place = _OPEN_AT_LINE.get(os.path.basename(words[0]), ["+{line}", "{file}"])
+    name = os.path.basename(words[0]).lower().removesuffix(".exe").removesuffix(".cmd")
+    # Editors in a terminal take +LINE. Those with a window of their own need --wait, and most
+    # of them would take +LINE for a file.
+    place = _OPEN_AT_LINE.get(name, ["{file}"] if "--wait" in words else _PLUS_LINE)
     return words + [part.format(file=file, line=line) for part in place]
 
 

@@ -222,6 +222,9 @@ class SessionTest(unittest.TestCase):
 
     def test_an_editor_may_have_any_name(self):
         for name, words in [("code --wait", ["code", "--wait", "--goto", "a.cc:3"]),
+                            ("cursor --wait", ["cursor", "--wait", "--goto", "a.cc:3"]),
+                            ("/c/Code.exe -w", ["/c/Code.exe", "-w", "--goto", "a.cc:3"]),
+                            ("unknown --wait", ["unknown", "--wait", "a.cc"]),
                             ("/my/editor's", ["/my/editor's", "+3", "a.cc"])]:
             with mock.patch.dict(os.environ, VISUAL=name):
                 self.assertEqual(words, editor.command("a.cc", 3))
