@@ -175,7 +175,7 @@ class Workbench:
                 "-isystem", f"{out}/{kits.stage}", f'-DRAFT_STAGE="{kits.stage}"']
 
     def flags(self, kits: Kits) -> list[str]:
-        return ["-std=c++20", *kits.copts, "-fPIC", "-O0", *WARNINGS,
+        return [*kits.copts, "-std=c++20", "-fPIC", "-O0", *WARNINGS,
                 # With DWARF 5, addr2line 2.40 misses the file's name in a #line.
                 "-gdwarf-4", "-g1",
                 # Undefined behaviour, such as back() of an empty vector, could pass by luck.
