@@ -12,15 +12,19 @@ namespace {
 
 using Row = std::vector<std::string>;
 
-const Row& titles() {
-  static const Row row = {"node",
-                          "role",
-                          "clients",
-                          "applied",
-                          "behind",
-                          "snapshot",
-                          "disk free",
-                          "version"};
+// Only the last stage reports its free disk space and its version.
+bool has_operators_columns(const std::vector<NodeStatus>& nodes) {
+  return std::ranges::any_of(nodes, [](const NodeStatus& node) {
+    return node.disk_free_bytes || !node.version.empty();
+  });
+}
+
+Row titles(const std::vector<NodeStatus>& nodes) {
+  Row row = {"node", "role", "clients", "applied", "behind", "snapshot"};
+  if (has_operators_columns(nodes)) {
+    row.insert(row.end(), {"disk free", "version"});
+  }
+  row.emplace_back("term");
   return row;
 }
 
@@ -155,14 +159,17 @@ Row row_of(const NodeStatus& node,
       std::to_string(node.last_applied),
       std::to_string(behind),
       std::to_string(node.snapshot_index)};
-  if (node.disk_free_bytes) row.push_back(in_gib(*node.disk_free_bytes));
-  if (!node.version.empty()) row.push_back(node.version);
+  if (has_operators_columns(nodes)) {
+    row.push_back(node.disk_free_bytes ? in_gib(*node.disk_free_bytes) : "-");
+    row.push_back(node.version.empty() ? "-" : node.version);
+  }
+  row.push_back(std::to_string(node.term));
   return row;
 }
 
 // In columns. The last cell of a row may be as long as it likes.
 std::string aligned(const std::vector<Row>& rows) {
-  std::vector<std::size_t> widths(titles().size());
+  std::vector<std::size_t> widths(rows.front().size());
   for (const Row& row : rows) {
     for (std::size_t i = 0; i + 1 < row.size(); ++i) {
       widths[i] = std::max(widths[i], row[i].size());
@@ -198,13 +205,10 @@ Result<std::string> node_table(const std::vector<std::string>& servers,
     before = nodes;
     ask_again(nodes, timeout_ms / 2);
   }
-  std::vector<Row> rows = {titles()};
-  std::size_t columns = 6;  // in stages 4 to 7
+  std::vector<Row> rows = {titles(nodes)};
   for (const NodeStatus& node : nodes) {
     rows.push_back(row_of(node, nodes, before));
-    columns = std::max(columns, rows.back().size());
   }
-  rows[0].resize(columns);
   std::string table = aligned(rows);
   if (!has_answer()) return failure("no node responds\n" + table);
   if (const auto two = two_clusters(nodes); !two.empty()) {

@@ -1,9 +1,11 @@
 // `client status` for people: all nodes of a cluster, one a line.
 //
-// node  role       clients        applied  behind  snapshot  disk free  version
-// 1     leader     10.0.0.1:7001  60012    0       50000     41.2 GiB   0.9.0
-// 2     follower   10.0.0.2:7001  60010    2       50000     40.9 GiB   0.9.0
-// 3     no answer  10.0.0.3:7001  connection refused (no server there?)
+// node  role         clients        applied  behind  snapshot  term
+// 1     leader       10.0.0.1:7001  60012    0       50000     7
+// 2     follower     10.0.0.2:7001  60010    2       50000     7
+// 3     no response  10.0.0.3:7001  connection refused (no server there?)
+//
+// The last stage also has the columns "disk free" and "version", before "term".
 #pragma once
 
 #include <cstdint>

@@ -87,12 +87,12 @@ TEST(each_member_has_a_row_with_what_it_lacks) {
   const std::string table = table_of({one.address().client});
 
   CPPUNIT_ASSERT_EQUAL(
-      "node role clients applied behind snapshot disk free version\n"
+      "node role clients applied behind snapshot disk free version term\n"
       "1 follower " +
           one.address().client +
-          " 100 30 7\n"
+          " 100 30 7 - - 2\n"
           "2 leader " +
-          two.address().client + " 130 0 7 1.5 GiB 0.9.0+964c94b",
+          two.address().client + " 130 0 7 1.5 GiB 0.9.0+964c94b 2",
       table);
 }
 
@@ -106,8 +106,8 @@ TEST(node_that_applies_all_the_time_is_not_behind) {
 
   const std::string table = table_of({dead.address(), one.address().client});
 
-  CPPUNIT_ASSERT(table.find(" 150 0 7\n") != std::string::npos);
-  CPPUNIT_ASSERT(table.find(" 100 0 7\n") != std::string::npos);
+  CPPUNIT_ASSERT(table.find(" 150 0 7 2\n") != std::string::npos);
+  CPPUNIT_ASSERT(table.find(" 100 0 7 2\n") != std::string::npos);
 }
 
 TEST(columns_begin_at_the_same_place) {
@@ -251,7 +251,7 @@ TEST(last_line_names_the_node_whose_program_has_a_problem) {
   two.more.add("program_problem", "it has exited"s);
 
   CPPUNIT_ASSERT(table_of({one.address().client})
-                     .ends_with(" 0 0 7\nnode 2: it has exited"));
+                     .ends_with(" 0 0 7 2\nnode 2: it has exited"));
 }
 
 // It has no room for one more client, say. Those that are connected write on.
