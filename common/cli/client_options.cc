@@ -20,21 +20,31 @@ namespace raft {
 namespace {
 
 const std::vector<OptionSpec>& specs() {
+  static const std::string kTimeoutHelp =
+      "Timeout for the whole command, in milliseconds; bench: for each "
+      "request (10000).";
+  static const std::string kBackupHelp =
+      " A backup may take longer while its bytes arrive.";
   static const std::vector<OptionSpec> table = {
-      {"server HOST:PORT",
-       "The server, or a comma-separated list of a cluster's servers.",
-       "stage0_kv"},
-      {"base-port P",
-       "Ask the built-in addresses on 127.0.0.1: ports P+1 to P+N for the "
-       "servers of a cluster, or P+1 for a single one (7000).",
-       "stage0_kv"},
+      OptionSpec("server HOST:PORT", "The server.", "stage0_kv")
+          .from(
+              "stage4_cluster_client",
+              "The server, or a comma-separated list of a cluster's servers."),
+      OptionSpec("base-port P",
+                 "Ask the built-in address: port P+1 of 127.0.0.1 (7000).",
+                 "stage0_kv")
+          .from("stage4_cluster_client",
+                "Ask the built-in addresses: ports P+1 to P+N of 127.0.0.1 "
+                "(7000)."),
       {"nodes N",
        "How many built-in addresses there are (5).",
        "stage4_cluster_client"},
-      {"cluster FILE",
-       "Ask the servers of this JSON file ($RAFT_CLUSTER; for raft-client also "
-       "/etc/raft-kv/cluster.json).",
-       "stage4_cluster_client"},
+      OptionSpec("cluster FILE",
+                 "Ask the servers of this JSON file ($RAFT_CLUSTER).",
+                 "stage4_cluster_client")
+          .from("stage8_membership",
+                "Ask the servers of this JSON file ($RAFT_CLUSTER; for "
+                "raft-client also /etc/raft-kv/cluster.json)."),
       {"json", "Print the server's raw response.", "stage0_kv"},
       {"table",
        "With status: all nodes in a table, as on a terminal without --server "
@@ -66,12 +76,14 @@ const std::vector<OptionSpec>& specs() {
        "again. With lock: the lease, which outlasts this client if it dies "
        "(10).",
        "stage8_membership"},
-      {"timeout-ms N",
-       "Timeout for the whole command, in milliseconds; bench: for each "
-       "request (10000). Membership changes, leadership transfers and waiting "
-       "for a lock have none by default; the locked COMMAND and a watch never "
-       "have one. A backup may take longer while its bytes arrive.",
-       "stage1_client"},
+      OptionSpec("timeout-ms N", kTimeoutHelp, "stage1_client")
+          .from("stage7_compaction", kTimeoutHelp + kBackupHelp)
+          .from("stage8_membership",
+                kTimeoutHelp +
+                    " Membership changes, leadership transfers and waiting "
+                    "for a lock have none by default; the locked COMMAND and "
+                    "a watch never have one." +
+                    kBackupHelp),
       {"tls-ca FILE",
        "The servers' certificate authority (PEM); turns on TLS. This and the "
        "next two default to $RAFT_TLS_CA, $RAFT_TLS_CERT and $RAFT_TLS_KEY.",

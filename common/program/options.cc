@@ -24,8 +24,17 @@
 namespace raft {
 namespace {
 
-Poco::Util::Option poco_option(const OptionSpec& spec) {
-  Poco::Util::Option option(spec.name, "", spec.help);
+std::string help_in(const std::string& stage, const OptionSpec& spec) {
+  std::string help = spec.help;
+  for (const auto& [since, text] : spec.later_help) {
+    if (since <= stage_number(stage)) help = text;
+  }
+  return help;
+}
+
+Poco::Util::Option poco_option(const OptionSpec& spec,
+                               const std::string& help = "") {
+  Poco::Util::Option option(spec.name, "", help);
   if (!spec.argument.empty()) option.argument(spec.argument);
   return option;
 }
@@ -295,7 +304,8 @@ std::string help_text(const std::vector<OptionSpec>& specs,
                       const std::string& about) {
   Poco::Util::OptionSet set;
   for (const OptionSpec& spec : specs) {
-    if (spec.is_in(stage)) set.addOption(poco_option(spec));
+    if (!spec.is_in(stage)) continue;
+    set.addOption(poco_option(spec, help_in(stage, spec)));
   }
   Poco::Util::HelpFormatter formatter(set);
   formatter.setUnixStyle(true);

@@ -32,10 +32,17 @@ struct OptionSpec {
     return stage_number(since) <= stage_number(stage);
   }
 
+  // The same option, with another help from `stage` on, which can do more.
+  OptionSpec from(const std::string& stage, std::string text) && {
+    later_help[stage_number(stage)] = std::move(text);
+    return std::move(*this);
+  }
+
   std::string name;
   std::string argument;  // a FILE or a DIR is never empty
   std::string help;  // one sentence, with the default if there is one
   std::string since;  // the stage that brings it
+  std::map<int, std::string> later_help;  // by the number of its first stage
 };
 
 // The options that the user gave.
