@@ -90,16 +90,19 @@ void announce(const ServerOptions& options) {
   std::fflush(stdout);
 }
 
+std::string bazel_run(const std::string& stage, const std::string& program) {
+  // How to call Bazel from outside of the container of tools/setup.sh.
+  const char* bazel = std::getenv("RAFT_BAZEL");
+  return std::string(bazel ? bazel : "bazel") + " run //" + stage + ":" +
+         program + " --";
+}
+
 std::string client_command(const ServerOptions& options,
                            const std::string& server) {
   const bool is_default =
       server == built_in_cluster(1, kBasePortDefault).nodes.front().client;
-  // How to call Bazel from outside of the container of tools/setup.sh.
-  const char* bazel = std::getenv("RAFT_BAZEL");
-  return (is_installed() ? "raft-client "
-                         : std::string(bazel ? bazel : "bazel") + " run //" +
-                               options.stage + ":client -- ") +
-         tls_options_for_clients(options.tls) +
+  return (is_installed() ? "raft-client" : bazel_run(options.stage, "client")) +
+         " " + tls_options_for_clients(options.tls) +
          (stage_has(options.stage, "sessions") ? servers_option(options.cluster)
           : is_default                         ? ""
                                                : "--server " + server + " ") +

@@ -17,4 +17,8 @@ void announce(const ServerOptions& options);
 std::string client_command(const ServerOptions& options,
                            const std::string& server);
 
+// The command that runs a stage's program, up to its options:
+// "bazel run //stage0_kv:client --".
+std::string bazel_run(const std::string& stage, const std::string& program);
+
 }  // namespace raft

@@ -1,5 +1,6 @@
 #include "learn/console/launch_options.h"
 
+#include <cstdlib>
 #include <filesystem>
 #include <string>
 #include <system_error>
@@ -8,6 +9,7 @@
 #include "common/json.h"
 #include "common/program/options.h"
 #include "common/server/announce.h"
+#include "common/shell_words.h"
 
 namespace raft {
 namespace {
@@ -47,6 +49,33 @@ ConsoleOptions console_options(const ServerOptions& options,
   console.snapshot_log_bytes = options.snapshot_log_bytes;
   console.heartbeat_ms = static_cast<std::uint64_t>(options.heartbeat_ms);
   return console;
+}
+
+// Empty if the variable is not set.
+std::string variable(const char* name) {
+  const char* const value = std::getenv(name);
+  return value == nullptr ? "" : value;
+}
+
+// The command that runs `program` again, without its options. It starts in the
+// user's directory, because options may name files relative to that.
+std::string typed_program(const std::string& program,
+                          const std::string& stage) {
+  std::error_code error;  // then the path is empty
+  std::string directory = variable("BUILD_WORKING_DIRECTORY");
+  if (directory.empty()) directory = std::filesystem::current_path(error);
+  std::string command = "cd " + raft::quoted(directory) + " && ";
+  // Only `bazel run` sets this variable.
+  const std::string workspace = variable("BUILD_WORKSPACE_DIRECTORY");
+  if (!workspace.empty() && program.ends_with("/" + stage + "/server")) {
+    return (directory == workspace ? "" : command) + bazel_run(stage, "server");
+  }
+  // ./play --node and --relay tell the server of the learner's program.
+  for (const char* const name : {"RAFT_OWN_NODE", "RAFT_OWN_PROGRAM"}) {
+    if (variable(name).empty()) continue;
+    command += std::string(name) + "=" + raft::quoted(variable(name)) + " ";
+  }
+  return command + quoted(program);
 }
 
 std::filesystem::path temporary_directory() {
@@ -100,6 +129,7 @@ LocalCluster local_cluster(const ServerOptions& options,
   }
   // A command that the launcher suggests to the user.
   local.client_command = client_command(options, leader->client);
+  local.typed_program = typed_program(argv[0], options.stage);
   if (options.console) local.console = console_options(options, local);
   return local;
 }

@@ -8,6 +8,7 @@
 #include <cstring>
 #include <filesystem>
 #include <optional>
+#include <span>
 #include <system_error>
 #include <unistd.h>
 
@@ -15,7 +16,9 @@
 #include "common/net/lines/line_connection.h"
 #include "common/net/socket/socket.h"
 #include "common/program/signals.h"
+#include "common/server/server_options.h"
 #include "common/server/stop_signal.h"
+#include "common/shell_words.h"
 #include "learn/console/browser_offer.h"
 #include "learn/console/console.h"
 #include "learn/console/local_nodes.h"
@@ -101,18 +104,33 @@ class Launcher {
       return console_->launch();
     }
     for (const NodeAddress& address : local_.cluster.nodes) {
-      std::vector<std::string> command = local_.command;
-      if (local_.nodes_get_join) {
-        command.insert(command.end(),
-                       {"--join",
-                        "--client-address",
-                        address.client,
-                        "--peer-address",
-                        address.peer});
-      }
-      command.insert(command.end(), {"--id", std::to_string(address.id)});
-      nodes_.start(address, command);
+      nodes_.start(address, command_of(address));
     }
+  }
+
+  std::vector<std::string> command_of(const NodeAddress& address) const {
+    std::vector<std::string> command = local_.command;
+    if (local_.nodes_get_join) {
+      command.insert(command.end(),
+                     {"--join",
+                      "--client-address",
+                      address.client,
+                      "--peer-address",
+                      address.peer});
+    }
+    command.insert(command.end(), {"--id", std::to_string(address.id)});
+    return command;
+  }
+
+  // A backup is restored only at a node's first start.
+  std::string restart_command(const NodeAddress& address) const {
+    const std::vector<std::string> command =
+        without_options(command_of(address), {"accept-responses", "restore"});
+    std::string line = local_.typed_program;
+    for (const std::string& word : std::span(command).subspan(1)) {
+      line += " " + quoted(word);
+    }
+    return line;
   }
 
   void print_table() const {
@@ -207,7 +225,9 @@ class Launcher {
       say_on_stderr(
           death->node->name() + " " + describe(death->status) +
           "; it is not restarted, " + std::to_string(nodes_.running()) +
-          " of " + std::to_string(nodes_.all().size()) + " nodes are still up");
+          " of " + std::to_string(nodes_.all().size()) +
+          " nodes are still up\nTo restart it, run in another terminal:\n  " +
+          restart_command(death->node->address));
     }
   }
 

@@ -3,7 +3,8 @@
 //
 // Prints on stdout a table of the nodes, and a client command to try. Copies
 // the log output of the nodes to stderr, with the node's id before each line.
-// Reports a node that dies, does not restart it, and lets the others run.
+// Reports a node that dies, with the command that restarts it, and lets the
+// others run.
 #pragma once
 
 #include <optional>
@@ -26,6 +27,8 @@ struct LocalCluster {
   bool has_stored_addresses = false;
   bool has_fixed_leader = true;  // then the table shows the leader
   std::string client_command = {};  // to try, once the nodes answer
+  // What a user types in place of command[0], to start a node by hand.
+  std::string typed_program = {};
   std::string data_dir = {};  // node N uses data_dir/node-N; empty: none
   // If not empty, the launcher creates a new data_dir. The name ends with
   // XXXXXX, which is replaced. The directory goes with the cluster, unless a
