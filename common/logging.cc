@@ -5,13 +5,16 @@
 #include <string>
 #include <sys/stat.h>
 #include <unistd.h>
+#include <utility>
 
 #include <Poco/AutoPtr.h>
 #include <Poco/ConsoleChannel.h>
 #include <Poco/Exception.h>
 #include <Poco/FormattingChannel.h>
 #include <Poco/Logger.h>
+#include <Poco/NumberFormatter.h>
 #include <Poco/PatternFormatter.h>
+#include <Poco/UTF8Encoding.h>
 
 namespace raft {
 namespace {
@@ -43,6 +46,31 @@ std::string one_line(const std::string& text) {
     if (static_cast<unsigned char>(c) < ' ') c = ' ';
   }
   return line;
+}
+
+// Besides the control characters, Unicode has some that end a line, or that
+// reverse the direction of the text.
+bool is_control(int code) {
+  return code < ' ' || (0x7F <= code && code <= 0x9F) ||
+         (0x2028 <= code && code <= 0x202E) ||
+         (0x2066 <= code && code <= 0x2069);
+}
+
+// Takes the first character off `text`, or its first byte if that begins none.
+std::string take_escaped_character(std::string_view& text) {
+  static const Poco::UTF8Encoding kUtf8;
+  const auto* const bytes = reinterpret_cast<const unsigned char*>(text.data());
+  const int size = kUtf8.sequenceLength(bytes, 1);
+  const bool is_whole = size > 0 && std::cmp_less_equal(size, text.size());
+  const int code = is_whole ? kUtf8.queryConvert(bytes, size) : -1;
+  const std::string_view character =
+      text.substr(0, code < 0 ? 1 : static_cast<std::size_t>(size));
+  text.remove_prefix(character.size());
+  if (code < 0) return "\\x" + Poco::NumberFormatter::formatHex(*bytes, 2);
+  if (code == '\n') return "\\n";
+  if (is_control(code))
+    return "\\u" + Poco::NumberFormatter::formatHex(code, 4);
+  return (code == '"' || code == '\\' ? "\\" : "") + std::string(character);
 }
 
 }  // namespace
@@ -82,6 +110,30 @@ void log_information(const std::string& line) {
 
 void log_debug(const std::string& line) {
   if (logger().debug()) logger().debug(one_line(line));
+}
+
+void log_trace(const std::string& line) {
+  if (logger().trace()) logger().trace(one_line(line));
+}
+
+bool is_logging_debug() {
+  return logger().debug();
+}
+
+bool is_logging_trace() {
+  return logger().trace();
+}
+
+std::string quoted_for_log(std::string_view text) {
+  constexpr int kCharactersMax = 40;
+  std::string quoted = "\"";
+  std::string_view rest = text;
+  for (int count = 0; count < kCharactersMax && !rest.empty(); ++count) {
+    quoted += take_escaped_character(rest);
+  }
+  quoted += '"';
+  if (rest.empty()) return quoted;
+  return quoted + "... (" + std::to_string(text.size()) + " bytes)";
 }
 
 }  // namespace raft

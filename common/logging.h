@@ -7,6 +7,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 
 #include "common/result.h"
 
@@ -21,5 +22,15 @@ void log_error(const std::string& line);
 void log_warning(const std::string& line);
 void log_information(const std::string& line);
 void log_debug(const std::string& line);
+void log_trace(const std::string& line);
+
+// Whether lines of these levels are printed. Ask before you build a line that
+// each request would cause.
+bool is_logging_debug();
+bool is_logging_trace();
+
+// A user's key or value, in quotes, and cut if it is long. Quotes and control
+// characters in it are escaped, so it can't pass for our own words.
+std::string quoted_for_log(std::string_view text);
 
 }  // namespace raft

@@ -61,6 +61,21 @@ TEST(an_event_stays_one_line) {
   CPPUNIT_ASSERT(expected == log.lines());
 }
 
+TEST(a_users_text_cannot_leave_its_quotes) {
+  for (const auto& [text, quoted] :
+       std::vector<std::pair<std::string, std::string>>{
+           {"", R"("")"},
+           {"grün 青", R"("grün 青")"},
+           {R"(a" "b\)", R"("a\" \"b\\")"},
+           {"a\n\r\x1B[2J\0"s, R"("a\n\u000D\u001B[2J\u0000")"},
+           {"\u0085\u2028\u202E", R"("\u0085\u2028\u202E")"},
+           {"\xFF\xC3", R"("\xFF\xC3")"},
+           {std::string(41, 'a'),
+            '"' + std::string(40, 'a') + "\"... (41 bytes)"}}) {
+    CPPUNIT_ASSERT_EQUAL(quoted, quoted_for_log(text));
+  }
+}
+
 // A service may redirect stderr to a file, and still inherits the variable.
 TEST(a_line_has_its_time_unless_stderr_itself_is_the_journal) {
   setenv("JOURNAL_STREAM", "0:0", 1);

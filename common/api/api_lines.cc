@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/api/api_json.h"
+#include "common/logging.h"
 
 namespace raft {
 namespace {
@@ -36,6 +37,24 @@ std::string key_of(std::string_view line) {
   return std::string(rest.substr(0, rest.find('"')));
 }
 
+// As in: a client sends put "greeting" "hello", and the response is ok
+void log_request(std::string_view line, const std::string& response) {
+  const auto request = request_in(line);
+  const std::string op = request ? request->string("op").value_or("") : "";
+  std::string text = quoted_for_log(line);
+  if (op == "get" || op == "put" || op == "delete" || op == "cas" ||
+      op == "status") {
+    text = op;
+    for (const char* const field : {"key", "expected", "value"}) {
+      const auto word = request->string(field);
+      if (word) text += " " + quoted_for_log(*word);
+    }
+  }
+  const auto fields = JsonObject::parse(response);
+  log_debug("a client sends " + text + ", and the response is " +
+            (fields ? fields->string("error").value_or("ok") : "no JSON"));
+}
+
 }  // namespace
 
 LineServerOptions api_lines(const std::string& address,
@@ -48,6 +67,7 @@ LineServerOptions api_lines(const std::string& address,
                            ? large->announce(key_of(line))
                            : nullptr;
     std::string response = answer(line);
+    if (is_logging_debug()) log_request(line, response);
     // Only a get and a conflict are large, and they have changed nothing.
     const bool is_large = response.size() > MemoryBudget::kOwnBytes;
     if (!is_large || !budget->is_overdrawn()) return response;

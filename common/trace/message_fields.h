@@ -15,6 +15,8 @@ namespace raft {
 template <typename T>
 std::string trace_type_of(const T& message) {
   if constexpr (requires { message.prev_log_index; }) return "append_entries";
+  if constexpr (requires { message.entry; }) return "append_entries";  // naive
+  if constexpr (requires { message.index; }) return "append_entries_result";
   if constexpr (requires { message.match_index; }) {
     return "append_entries_result";
   }
@@ -43,6 +45,10 @@ JsonWriter trace_fields_of(const std::variant<Types...>& any) {
         ADD(leader_id);
         ADD(candidate_id);
         ADD(request_id);
+        if constexpr (requires { message.entry; }) {
+          fields.add("index", message.entry.index);
+        }
+        ADD(index);
         ADD(success);
         ADD(vote_granted);
         ADD(prev_log_index);

@@ -4,9 +4,13 @@
 // Each stage has a core of its own, so this asks for what one has.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
+#include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
+#include <vector>
 
 #include "common/json_writer.h"
 #include "common/node_id.h"
@@ -27,9 +31,8 @@ class NodeEvents {
   // Begins with `node` as it is, and with its members if they can change.
   void begin(const auto& node, auto& trace) {
     last_ = look_at(node);
-    if (last_.members.text() != JsonWriter().text()) {
-      trace.write("configuration", last_.members);
-    }
+    configuration_.reset();
+    trace_configuration(node, trace);
   }
 
   // `write`: what the node gives to the disk, if there is something.
@@ -39,14 +42,14 @@ class NodeEvents {
     }
     const Look last = std::exchange(last_, look_at(node));
     const bool is_new_term = last_.term != last.term;
-    const JsonWriter term = JsonWriter().add("term", last_.term);
-    if (is_new_term) trace.write("term", term);
+    const auto term = [&] { return JsonWriter().add("term", last_.term); };
+    if (is_new_term) trace.write("term", term());
     if (last_.vote != kNoNode && (is_new_term || last_.vote != last.vote)) {
-      trace.write("vote", JsonWriter(term).add("for", last_.vote));
+      trace.write("vote", term().add("for", last_.vote));
     }
     if (is_new_term || last_.role != last.role) {
       trace.write("role",
-                  JsonWriter().add("role", last_.role).add_fields(term));
+                  JsonWriter().add("role", last_.role).add_fields(term()));
     }
     if (last_.snapshot_index != last.snapshot_index) {
       // A node can take a snapshot only of what it has applied before.
@@ -57,16 +60,14 @@ class NodeEvents {
                       .add("first_log_index", node.log().first_index())
                       .add("is_installed", is_installed));
     }
-    if (write && !write->entries.empty()) {
+    if (write && !write->entries.empty() && wants(trace, "append")) {
       trace.write("append",
                   JsonWriter()
                       .add("first_index", write->entries.front().index)
                       .add("last_index", write->entries.back().index));
     }
-    if (last_.members.text() != last.members.text()) {
-      trace.write("configuration", last_.members);
-    }
-    if (last_.commit_index != last.commit_index) {
+    trace_configuration(node, trace);
+    if (last_.commit_index != last.commit_index && wants(trace, "commit")) {
       trace.write("commit", JsonWriter().add("index", last_.commit_index));
     }
   }
@@ -75,12 +76,23 @@ class NodeEvents {
   struct Look {
     std::uint64_t term = 0;
     NodeId vote = kNoNode;
-    std::string role = {};
+    std::string_view role = {};
     std::uint64_t commit_index = 0;
     std::uint64_t last_applied = 0;
     std::uint64_t snapshot_index = 0;
-    JsonWriter members = {};  // the fields of the latest configuration
   };
+
+  struct ConfigurationIds {
+    std::uint64_t index = 0;
+    std::vector<NodeId> members = {};
+    std::vector<NodeId> new_members = {};
+  };
+
+  // A trace may decline an event before its fields are written.
+  static bool wants(const auto& trace, std::string_view event) {
+    if constexpr (requires { trace.wants(event); }) return trace.wants(event);
+    return true;
+  }
 
   static Look look_at(const auto& node) {
     Look look{.term = node.current_term(),
@@ -91,13 +103,31 @@ class NodeEvents {
     if constexpr (requires { node.snapshot_index(); }) {
       look.snapshot_index = node.snapshot_index();
     }
+    return look;
+  }
+
+  // Writes the latest configuration, unless it is the one from before.
+  void trace_configuration(const auto& node, auto& trace) {
     if constexpr (requires { node.log().configuration(); }) {
       const auto& latest = node.log().configuration();
-      look.members.add("index", latest.index)
-          .add_numbers("members", ids_of(latest.members))
-          .add_numbers("new_members", ids_of(latest.new_members));
+      const auto has_id = [](const auto& member, NodeId id) {
+        return member.id == id;
+      };
+      if (configuration_ && configuration_->index == latest.index &&
+          std::ranges::equal(latest.members, configuration_->members, has_id) &&
+          std::ranges::equal(
+              latest.new_members, configuration_->new_members, has_id)) {
+        return;
+      }
+      configuration_ = {.index = latest.index,
+                        .members = ids_of(latest.members),
+                        .new_members = ids_of(latest.new_members)};
+      trace.write("configuration",
+                  JsonWriter()
+                      .add("index", latest.index)
+                      .add_numbers("members", configuration_->members)
+                      .add_numbers("new_members", configuration_->new_members));
     }
-    return look;
   }
 
   template <typename Role>
@@ -109,6 +139,7 @@ class NodeEvents {
   }
 
   Look last_;
+  std::optional<ConfigurationIds> configuration_;
 };
 
 }  // namespace raft

@@ -13,24 +13,26 @@ using namespace std::string_literals;
 
 enum class Role { kFollower, kLeader };
 
-struct Ids {
-  std::vector<NodeId> ids = {};
+struct Member {
+  NodeId id = kNoNode;
 };
 
-std::vector<NodeId> ids_of(const Ids& members) {
-  return members.ids;
+std::vector<NodeId> ids_of(const std::vector<Member>& members) {
+  std::vector<NodeId> ids;
+  for (const Member& member : members) ids.push_back(member.id);
+  return ids;
 }
 
 struct Configuration {
   std::uint64_t index = 0;
-  Ids members = {};
-  Ids new_members = {};
+  std::vector<Member> members = {};
+  std::vector<Member> new_members = {};
 };
 
 // A follower in term 2, which is its own log.
 struct Node {
   NodeId vote = kNoNode;
-  Configuration latest = {.index = 1, .members = {{1, 2}}};
+  Configuration latest = {.index = 1, .members = {{1}, {2}}};
 
   std::uint64_t current_term() const { return 2; }
   NodeId voted_for() const { return vote; }
@@ -75,7 +77,7 @@ TEST(a_vote_in_a_known_term_is_traced_once) {
 }
 
 TEST(a_new_configuration_is_traced_once) {
-  node_.latest = {.index = 5, .members = {{1, 2}}, .new_members = {{2, 3}}};
+  node_.latest = {.index = 5, .members = {{1}, {2}}, .new_members = {{2}, {3}}};
 
   CPPUNIT_ASSERT_EQUAL(
       R"(configuration {"index":5,"members":[1,2],"new_members":[2,3]})"s,

@@ -21,6 +21,7 @@
 
 #include "common/cluster/members.h"
 #include "common/node_id.h"
+#include "common/server/decision_logger.h"
 #include "common/server/server_options.h"
 #include "common/threads/event_loop.h"
 #include "common/trace/trace.h"
@@ -69,6 +70,7 @@ class Server {
   const Members members_;
   const std::unique_ptr<Storage> storage_;
   Trace trace_;
+  DecisionLogger decision_logger_{options_};
   Replica replica_;
   mutable std::mutex mutex_;
   ServerStatus status_;  // after the last iteration

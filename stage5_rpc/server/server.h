@@ -22,6 +22,7 @@
 #include "common/cluster/faults.h"
 #include "common/cluster/members.h"
 #include "common/node_id.h"
+#include "common/server/decision_logger.h"
 #include "common/server/metrics.h"
 #include "common/server/server_options.h"
 #include "common/threads/event_loop.h"
@@ -100,6 +101,7 @@ class Server {
   Trace trace_;
   Faults faults_;
   Metrics metrics_;
+  DecisionLogger decision_logger_{options_};
   Replica replica_;
   WriteTimer<WriteResult> write_timer_;
   mutable std::mutex mutex_;

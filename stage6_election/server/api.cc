@@ -177,14 +177,15 @@ void Api::read(const HttpRequest& request,
   const auto consistency = consistency_in(request, kDefaultConsistency);
   if (!consistency) return respond(bad_request(consistency.error().message));
   server_.read(
-      *consistency, [respond, on_ready = std::move(on_ready)](ReadStatus read) {
+      *consistency,
+      [this, respond, on_ready = std::move(on_ready)](ReadStatus read) {
         switch (read) {
           case ReadStatus::kReady:
             return on_ready();
           case ReadStatus::kUnavailable:
             return respond(
-                unavailable("no leader with a majority can be reached; "
-                            "?consistency=stale reads what this node has"));
+                unavailable(why_not_ready() +
+                            "; ?consistency=stale reads what this node has"));
         }
       });
 }

@@ -71,6 +71,7 @@ Server::Server(const ServerOptions& options)
           *storage_,
           [this](Envelope message) { transport_.send(std::move(message)); },
           [this] { loop_.post(Written{}); }) {
+  decision_logger_.start(replica_.node());
   publish_status();
   node_events_.begin(replica_.node(), trace_);
   loop_.start();
@@ -101,7 +102,9 @@ void Server::read(Consistency consistency, ReadDone done) {
 
 // In the order of ReplicaOutput's fields.
 TimePoint Server::run_iteration(std::vector<Event> events) {
+  decision_logger_.before_run(replica_.node(), events);
   ReplicaOutput output = replica_.run(std::move(events), Clock::now());
+  decision_logger_.after_run(replica_.node(), output);
   node_events_.trace_changes(replica_.node(), output.write, trace_);
   for (Envelope& message : output.messages) transport_.send(std::move(message));
   if (output.write) log_writer_.write(std::move(*output.write));

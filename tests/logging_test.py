@@ -1,0 +1,184 @@
+#!/usr/bin/env python3
+"""Real clusters, as a reader meets them: what the nodes log, and how a dead one is restarted."""
+import concurrent.futures
+import contextlib
+import json
+import os
+import pathlib
+import re
+import runpy
+import signal
+import subprocess
+import sys
+import tempfile
+import time
+import unittest
+
+ROOT = pathlib.Path(__file__).resolve().parents[1]
+sys.path.append(str(ROOT))
+from learn.ports import Ports  # noqa: E402
+
+TABLES = runpy.run_path(str(ROOT / "tools/stages.bzl"))
+PATIENCE_S = 120
+
+
+def wait_until(what, condition):
+    end = time.monotonic() + PATIENCE_S
+    while not (result := condition()):
+        assert time.monotonic() < end, f"no {what()} within {PATIENCE_S} s"
+        time.sleep(0.05)
+    return result
+
+
+class Cluster(contextlib.ExitStack):
+    """A stage's server without --id, in a directory whose name needs quotes."""
+
+    def __init__(self, stage, *options):
+        super().__init__()
+        self.stage, self.has = stage, TABLES["what_has"](stage)
+        self.directory = pathlib.Path(self.enter_context(tempfile.TemporaryDirectory(" a'b")))
+        self.alive = [1, 2, 3]
+        self.ports = Ports()
+        self.callback(self.ports.release)
+        self.server = [os.path.abspath(f"{stage}/server"), "--base-port", str(self.ports.base),
+                       *(["--nodes", "3"] if self.has["peers"] else [])]
+        self.start([*self.server, *options])
+        self.wait_for("Try, in another terminal")
+
+    def start(self, command, **options):
+        """All processes print into one file."""
+        with open(self.directory / "log", "a", encoding="utf-8") as log:
+            process = subprocess.Popen(
+                command, stdout=log, stderr=log, start_new_session=True,
+                env={"TMPDIR": str(self.directory)}, **{"cwd": self.directory, **options})
+        self.callback(process.wait)
+        self.callback(os.killpg, process.pid, signal.SIGKILL)
+
+    def log(self):
+        return (self.directory / "log").read_text(encoding="utf-8")
+
+    def wait_for(self, pattern):
+        return wait_until(lambda: f"{pattern!r} in\n{self.log()}",
+                          lambda: re.search(pattern, self.log(), re.MULTILINE))
+
+    def client(self, node, *words):
+        return subprocess.run(
+            [f"{self.stage}/client", "--server", f"127.0.0.1:{self.ports.base + node}", *words],
+            capture_output=True, text=True, check=False)
+
+    def status(self, node):
+        return json.loads(self.client(node, "status").stdout or "{}")
+
+    def leader(self):
+        return wait_until(self.log, lambda: next(
+            (node for node in self.alive if self.status(node).get("role") == "leader"), None))
+
+    def put(self, key, value):
+        wait_until(self.log, lambda: self.client(
+            self.leader() if self.has["peers"] else 1, "put", key, value).returncode == 0)
+
+    def wait_for_value(self, node, key, value):
+        wait_until(self.log, lambda: self.client(node, "get", key).stdout == value + "\n")
+
+    def kill(self, node):
+        """Returns the command that the launcher offers for a restart."""
+        self.alive.remove(node)
+        os.kill(int(self.wait_for(rf"^{node} +\S+ +\S+ +\S+ +(\d+) ")[1]), signal.SIGKILL)
+        return self.wait_for(rf"^To restart it.*\n  (.* --id {node})$")[1]
+
+
+def for_each_stage_with(feature):
+    """Runs the decorated test for these stages, three at a time, because it mostly waits."""
+    def decorate(test):
+        def run_all(self):
+            stages = TABLES["stages_with"](feature) if feature else TABLES["STAGES"]
+            with concurrent.futures.ThreadPoolExecutor(3) as pool:
+                list(pool.map(lambda stage: test(self, stage), stages))
+        return run_all
+    return decorate
+
+
+class LoggingTest(unittest.TestCase):
+    @for_each_stage_with("log")
+    def test_the_printed_command_restarts_a_node_which_then_catches_up(self, stage):
+        with Cluster(stage) as cluster:
+            cluster.put("color", "blue")
+            cluster.wait_for_value(3, "color", "blue")
+            command = cluster.kill(3)
+            cluster.put("color", "green")
+
+            cluster.start(["/bin/sh", "-c", command], cwd="/")
+
+            cluster.wait_for_value(3, "color", "green")
+            self.assertRegex(cluster.log(), r"node 3 starts with an empty log; .*/node-3\n")
+            self.assertRegex(cluster.log(), r"node 3 starts with a log up to entry \d+")
+
+    @for_each_stage_with("log")
+    def test_a_follower_that_has_lost_its_entries_is_named_with_the_remedy(self, stage):
+        # A new leader would repair the follower, so this one must stay.
+        lasting = ["--election-timeout-ms", "2000:3000"]
+        options = lasting if TABLES["what_has"](stage)["elections"] else []
+        with Cluster(stage, *options) as cluster:
+            cluster.put("color", "blue")
+            follower = 2 if cluster.leader() == 3 else 3
+            cluster.wait_for_value(follower, "color", "blue")
+            cluster.put("color", "green")
+            cluster.wait_for_value(follower, "color", "green")
+            cluster.kill(follower)
+
+            cluster.start([*cluster.server, *options, "--id", str(follower)])
+
+            if cluster.has["members"]:  # Its guard ends such a node.
+                cluster.wait_for(f"node {follower} has lost data.*its latest data directory")
+                return
+            cluster.wait_for(rf"node {follower} has lost entries 1 to \d+.*former --data-dir")
+            cluster.wait_for(f"node {follower} needs entry 1, but the leader.*former --data-dir")
+            if cluster.has["elections"]:
+                read = cluster.client(follower, "--timeout-ms", "2500", "get", "color")
+                self.assertIn("has not caught up with its leader", read.stderr)
+
+    @for_each_stage_with("elections")
+    def test_a_failover_tells_the_candidacy_the_vote_and_the_win(self, stage):
+        with Cluster(stage) as cluster:
+            cluster.put("color", "blue")
+            cluster.kill(cluster.leader())
+
+            cluster.put("color", "green")
+
+            survivors = " and ".join(map(str, cluster.alive))
+            winner, term = cluster.wait_for(
+                rf"node (\d) wins the election of term (\d+): .* of nodes {survivors}$").groups()
+            cluster.wait_for(rf"node {winner} becomes a candidate in term {term} .*itself: \w")
+            cluster.wait_for(rf"node \d votes for node {winner} in term {term}: its vote was")
+
+    def test_a_node_that_is_left_alone_does_not_log_each_election(self):
+        with Cluster("stage6_election", "--election-timeout-ms", "60:120") as cluster:
+            cluster.put("color", "blue")
+            cluster.kill(cluster.leader())
+            cluster.kill(cluster.leader())
+            (node,) = cluster.alive
+            term = cluster.status(node)["term"]
+
+            wait_until(cluster.log, lambda: cluster.status(node)["term"] > term + 10)
+
+            logged = re.findall(r"becomes a candidate in term (\d+)", cluster.log())
+            self.assertLessEqual(max(map(int, logged)), term + 3)
+
+    @for_each_stage_with(None)
+    def test_debug_and_trace_show_a_write_whose_value_forges_no_line(self, stage):
+        with Cluster(stage, "--log-level", "trace") as cluster:
+            cluster.put("color", 'blue"\n1 | Error forged')
+
+            write = re.escape(r'put "color" "blue\"\n1 | Error forged"')
+            cluster.wait_for(rf"Debug node \d applies entry \d+: {write}$" if cluster.has["log"]
+                             else f"Debug a client sends {write}, and the response is ok$")
+            if cluster.has["log"]:
+                cluster.wait_for(r"Debug node \d appends entr.* to its log$")
+                cluster.wait_for(r"Debug node \d knows that the log is committed up to entry")
+            if cluster.has["peers"]:
+                cluster.wait_for(r"Trace node \d receives AppendEntries \(.*\) from node \d$")
+            self.assertNotRegex(cluster.log(), re.compile(r"^1 \| Error forged", re.MULTILINE))
+
+
+if __name__ == "__main__":
+    unittest.main()
