@@ -3,6 +3,9 @@
 #include <algorithm>
 
 #include "common/check.h"
+#ifndef __wasm__  // A browser has no environment.
+#include "tests/support/print_message.h"
+#endif
 
 namespace raft {
 namespace {
@@ -75,6 +78,9 @@ bool HandDriven::has(NodeId from, NodeId to) const {
 void HandDriven::deliver(const Envelope& envelope) {
   Server& server = servers_.at(envelope.to);
   if (!server.node) return;
+#ifndef __wasm__
+  print_message_if_asked(envelope);
+#endif
   server.node->receive(envelope);
   process(envelope.to);
 }
