@@ -1,5 +1,5 @@
 # The features for operators: see README.md. This package only lists their files. Each
-# stage compiles them into its own libraries, in //tools:stage.bzl.
+# stage compiles them into its own libraries, in its BUILD.
 load("//tools:stages.bzl", "stages_with")
 load("//tools:tree.bzl", "package_files")
 

@@ -1,7 +1,7 @@
 """The CppUnit suites of a stage, read from the suites.bzl files without Bazel.
 
 The suites.bzl files are also valid Python. This module runs stage_suites() of tests/suites.bzl,
-as a stage's BUILD does, but with fake macros that only record the suites. //STAGE:suite_list_test
+as Bazel does, but with fake macros that only record the suites. //STAGE:suite_list_test
 compares the result with Bazel's own targets.
 """
 import dataclasses

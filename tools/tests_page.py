@@ -34,13 +34,14 @@ INTRODUCTION = """\
 
 <!-- Generated: do not edit. To update it, run {write} -->
 
-[This stage](README.md) runs {count} CppUnit suites. A *suite* is one file of tests. The stages
-[share the sources](../tests/README.md), and Bazel compiles them against this stage's code.
+A *suite* is one file of CppUnit tests. Begin with [this stage](README.md)'s own, [`{own}`]({own}.cc),
+which is written to be read and copied. The stage also runs the {count} suites below. The stages
+[share their sources](../tests/README.md), and Bazel compiles them against this stage's code.
 Each name below links to its source. "Part" is the part of the chapter that names the suite, or
 one of its tests, in [lesson.parts](lesson.parts).
 
 ```sh
-bazel test //{stage}:{example}  # one suite
+bazel test //{stage}:{own}  # one suite
 ./check {stage}  # all of them
 ```
 
@@ -48,6 +49,8 @@ To run only the tests whose names contain TEXT, add `--test_filter=TEXT`.
 """
 TABLE = "\n## {title}\n\n| Suite | What it proves | Part |\n|---|---|---|\n"
 
+# The stage's own suite, in its BUILD.
+OWN_SUITE = re.compile(r'^raft_cc_test\(\s*name = "(\w+)"', re.MULTILINE)
 # A "**The test.**" paragraph, and the block of commands below it, if there is one.
 TEST_PARAGRAPH = re.compile(
     r"^(?P<prose>\*\*The tests?\.\*\*.*(?:\n(?!```).+)*)"
@@ -89,8 +92,9 @@ def page_of(stage: pathlib.Path, suites: list[Suite]) -> str:
     ordered = sorted(suites, key=lambda suite: (
         suite.name in older, min(part_numbers[suite], default=len(parts) + 1)))
 
+    own = OWN_SUITE.findall((stage / "BUILD").read_text("utf-8"))[0]
     text = INTRODUCTION.format(number=number, write=WRITE, count=len(suites),
-                               stage=stage.name, example=ordered[0].name)
+                               stage=stage.name, own=own)
     for title, is_older in (("New in this stage", False), ("From earlier stages", True)):
         rows = [f"| {link(suite)} | {cell(suite.summary())} "
                 f"| {', '.join(map(str, part_numbers[suite]))} |\n"

@@ -47,6 +47,7 @@ class TestsPageTest(unittest.TestCase):
         self.put("tests/new_test.cc", "// It has --id. Run it so:\n")
         for stage in (A, B):
             self.put(f"{stage}/README.md", SUMMARY)
+            self.put(f"{stage}/BUILD", 'raft_cc_test(name = "own_test")\n')
             self.put(f"{stage}/lesson.parts", "Part 1: One\nTests: it_adds\n")
         self.run_main("--write")
 

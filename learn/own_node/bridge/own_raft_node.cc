@@ -1,7 +1,7 @@
 // Replaces some of RaftNode's functions, so that a learner's program, in any
 // language, makes the node's decisions. docs/own_node.md defines the protocol.
 // The linker prefers these definitions to the stage's own, and the file is
-// compiled with -fno-access-control (tools/stage.bzl). Each process has one
+// compiled with -fno-access-control (own_server.bzl). Each process has one
 // node, which only the event loop uses.
 //
 // The RaftNode's fields mirror the program's term, vote, role and log, as far
