@@ -1,0 +1,75 @@
+#!/usr/bin/env python3
+"""Generates .clangd, which tells an editor the compiler's flags for each source.
+
+  clangd.py          fails if the file is out of date
+  clangd.py --write  writes it
+
+Several stages compile the shared tests. The editor reads each one as the last of them does.
+"""
+import json
+import pathlib
+import runpy
+import sys
+
+# The tools leave no __pycache__ in the tree.
+sys.dont_write_bytecode = True
+from suites import suites_of  # noqa: E402
+
+ROOT = pathlib.Path(__file__).resolve().parents[1]
+TABLES = runpy.run_path(str(ROOT / "tools/stages.bzl"))
+
+# Helpers of tests that the last stage does not compile, by the last stage that does.
+HELPERS: dict[str, list[str]] = {}
+
+HEADER = """\
+# Generated: do not edit. To update it, run python3 tools/clangd.py --write
+# clangd takes a path as relative to the source's folder, so each one is given for each depth.
+# A stage's raft.pb.h is in bazel-bin after the stage's first build.
+CompileFlags:
+  Add: {flags}
+"""
+FRAGMENT = """\
+---
+If:
+  PathMatch: {included}
+{excluded}CompileFlags:
+  Add: {flags}
+"""
+
+
+def searched(flag: str, folder: str) -> list[str]:
+    """Returns the flags that find `folder`, a path from the root, from a source at any depth."""
+    return [flag + "../" * depth + folder for depth in (1, 2, 3)]
+
+
+def flags_of(stage: str) -> list[str]:
+    flags = searched("-iquote", stage)
+    if TABLES["what_has"](stage)["operations"]:
+        flags += searched("-iquote", f"operations/{stage}")
+    if TABLES["what_has"](stage)["rpcs"]:
+        flags += searched("-isystem", f"bazel-bin/{stage}")
+    return flags + ["-D" + define for define in TABLES["defines_of"](stage)]
+
+
+def text() -> str:
+    *earlier, last = TABLES["STAGES"]
+    last_stage_of = {suite.path: stage for stage in TABLES["STAGES"]
+                     for suite in suites_of(ROOT, stage)}
+    result = HEADER.format(flags=json.dumps(["-std=c++20", *searched("-iquote", "")]))
+    taken: list[str] = []
+    for stage in earlier:
+        shared = [path for path, one in last_stage_of.items() if one == stage]
+        shared += HELPERS.get(stage, [])
+        taken += shared
+        result += FRAGMENT.format(included=json.dumps([f"(operations/)?{stage}/.*", *shared]),
+                                  excluded="", flags=json.dumps(flags_of(stage)))
+    rest = [f"(operations/)?{last}/.*", "(operations/shared|tests|learn)/.*"]
+    return result + FRAGMENT.format(included=json.dumps(rest), flags=json.dumps(flags_of(last)),
+                                    excluded=f"  PathExclude: {json.dumps(taken)}\n")
+
+
+if __name__ == "__main__":
+    if sys.argv[1:] == ["--write"]:
+        (ROOT / ".clangd").write_text(text(), encoding="utf-8")
+    elif (ROOT / ".clangd").read_text(encoding="utf-8") != text():
+        sys.exit(".clangd is out of date: run python3 tools/clangd.py --write")
