@@ -18,10 +18,14 @@ def main(mine: Mine, terminal: Terminal, words: list[str]) -> int:
     features = runpy.run_path(str(mine.course.root / "tools/stages.bzl"))
     stages = {name: stage for stage in features["stages_with"]("peers")
               for name in (stage, _number(stage))}
+    if not stages:
+        raise Failure("the playground needs a stage with several nodes, and this tag has none. "
+                      "To get all stages: git switch main")
     if len(words) != 1 or words[0] not in stages:
-        first, *_, last = map(_number, stages.values())
-        raise Failure(f"the playground needs a stage from {first} to {last}. "
-                      "For example: ./practice playground 6")
+        numbers = [_number(stage) for stage in stages.values()]
+        example = "6" if "6" in numbers else numbers[-1]
+        raise Failure(f"the playground needs a stage from {numbers[0]} to {numbers[-1]}. "
+                      f"For example: ./practice playground {example}")
     stage = stages[words[0]]
     has_elections = features["what_has"](stage)["elections"]
     with contextlib.closing(Builds(mine.course, Workbench(mine.course, mine.build))) as builds:

@@ -1,0 +1,51 @@
+"""The README.md of a stage's git tag. That of `main` names stages which the tag lacks."""
+import re
+
+# The chapters link to these sections of the course's README, and they are true at each tag.
+KEPT_SECTIONS = ("What each stage survives", "A stage's folders")
+
+TEXT = """\
+# Raft, up to stage {number}
+
+This is the tag `{stage}` of a course on the Raft consensus algorithm, in C++20. It has the
+course's files without any stage after this one. The manual and the tools are those of the whole
+course, so they may name a stage that is not here. `git switch main` takes you to all stages.
+
+| Stage | Chapter |
+|---|---|
+{rows}
+
+## On your machine
+
+The first command installs what is missing, on Debian or Ubuntu, and runs this stage's tests.
+
+```sh
+./check {stage}
+bazel run //{stage}:server
+```
+
+Then, in another terminal:
+
+```sh
+bazel run //{stage}:client -- put greeting hello
+python3 tools/stages.py diff {number}   # what this stage adds
+```
+
+## More to read
+
+[docs/stages.md](docs/stages.md) says how to read, test and debug a stage, and
+[TESTS.md]({stage}/TESTS.md) lists this stage's tests.
+"""
+
+
+def readme_of_tag(titles: dict[str, str], readme: str) -> str:
+    """`titles` has the first line of each chapter of the tag, by the stage's folder. The last
+    stage is the tag's own. `readme` is the course's README.md."""
+    rows = [f"| `{stage}` | [{title.lstrip('# ')}]({stage}/README.md) |"
+            for stage, title in titles.items()]
+    text = TEXT.format(number=len(titles) - 1, stage=list(titles)[-1], rows="\n".join(rows))
+    for title in KEPT_SECTIONS:
+        for section in re.findall(rf"^## {title}\n.*?(?=^## |^<a id)", readme, re.M | re.S):
+            # A link of that section may lead into a later stage, so only its text stays.
+            text += "\n" + re.sub(r"\[([^]]+)\]\([^)]+\)", r"\1", section).rstrip() + "\n"
+    return text
