@@ -2,33 +2,27 @@
 
 #include <algorithm>
 #include <array>
-#include <atomic>
 #include <cerrno>
-#include <chrono>
 #include <cstring>
 #include <fcntl.h>
 #include <filesystem>
 #include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
+#include <utility>
 
 #include <Poco/Checksum.h>
 
 #include "common/check.h"
 #include "common/deadline.h"
+#include "common/files/disk_wait.h"
 #include "common/files/file_error.h"
 #include "common/files/for_operator.h"
-#include "common/logging.h"
 
 namespace raft {
 namespace {
 
-std::atomic<void (*)(double)> sync_observer = nullptr;
-
 constexpr char kLockName[] = "lock";
-
-// A call by another node times out after as long.
-constexpr std::chrono::milliseconds kSlowSync(500);
 
 [[noreturn]] void disk_failed(const std::string& what,
                               const std::string& path,
@@ -42,19 +36,20 @@ constexpr std::chrono::milliseconds kSlowSync(500);
                             "the disk and start it again")));
 }
 
-// Other nodes see only responses that are late, as they would be on a slow
-// network. So this node says that it is the disk, once a minute at most.
-void log_slow_sync(const std::string& path,
-                   std::chrono::duration<double> seconds) {
-  static std::atomic<TimePoint> next_line = TimePoint::min();
-  const TimePoint now = Clock::now();
-  if (now < next_line.load()) return;
-  next_line = now + std::chrono::minutes(1);
-  const auto ms = static_cast<std::int64_t>(seconds.count() * 1000);
-  log_warning("the disk is slow: a sync of " + path + " took " +
-              std::to_string(ms) + " ms" +
-              for_operator(". Writes and votes wait for it, so an election "
-                           "needs a timeout of several times that"));
+// fsync(), timed. Returns the error, or 0.
+int timed_fsync(int descriptor, const std::string& path) {
+  const TimePoint began = Clock::now();
+  if (fsync(descriptor) != 0) return errno;
+  report_sync(path, Clock::now() - began);
+  return 0;
+}
+
+// The same for unlinkat(). `path` is that of the file `name`.
+int timed_unlink(int directory,
+                 const std::string& name,
+                 const std::string& path) {
+  const DiskWait wait("the removal", path);
+  return unlinkat(directory, name.c_str(), 0) == 0 ? 0 : errno;
 }
 
 // Closes a descriptor, unless it was released. In the library (see library/),
@@ -98,6 +93,8 @@ class PosixFile : public File {
   }
 
   ~PosixFile() override {
+    // Closing a file that was removed frees its blocks.
+    const DiskWait wait("the closing", path_);
     leave_direct();
     close(descriptor_);
   }
@@ -109,11 +106,13 @@ class PosixFile : public File {
 
   std::string read(std::uint64_t offset, std::size_t size) override {
     std::string data(size, '\0');
+    const DiskWait wait("a read", path_);
     data.resize(read_into(data.data(), offset, size));
     return data;
   }
 
   void write(std::uint64_t offset, std::string_view data) override {
+    const DiskWait wait("a write", path_, &waited_since_sync_);
     while (!data.empty()) {
       const std::size_t done = can_be_direct(offset, data.size())
                                    ? write_blocks(offset, data)
@@ -130,6 +129,7 @@ class PosixFile : public File {
 
   bool try_allocate(std::uint64_t size) override {
     if (size == 0) return true;  // which posix_fallocate() refuses
+    const DiskWait wait("an allocation", path_, &waited_since_sync_);
     int error = EINTR;
     while (error == EINTR) {
       error = posix_fallocate(descriptor_, 0, static_cast<off_t>(size));
@@ -147,9 +147,8 @@ class PosixFile : public File {
   void sync() override {
     const TimePoint began = Clock::now();
     if (fdatasync(descriptor_) != 0) disk_failed("sync", path_, errno);
-    const std::chrono::duration<double> seconds = Clock::now() - began;
-    if (const auto observe = sync_observer.load()) observe(seconds.count());
-    if (seconds > kSlowSync) log_slow_sync(path_, seconds);
+    const DiskSeconds writing = std::exchange(waited_since_sync_, {});
+    report_sync(path_, writing + (Clock::now() - began));
   }
 
  private:
@@ -249,6 +248,8 @@ class PosixFile : public File {
   std::uint64_t size_ = 0;
   std::vector<Block> blocks_ = {};
   std::uint64_t last_at_ = kNone;  // the offset of the block in blocks_[0]
+  // A direct write waits for the device, and leaves little for the sync to do.
+  DiskSeconds waited_since_sync_ = {};
 };
 
 // A new file for which the disk has no inode left, and so no room.
@@ -281,7 +282,8 @@ void sync_files(const std::string& path,
     const int file = ::open(one.c_str(), O_RDONLY | O_CLOEXEC);
     if (file < 0) disk_failed("open", one, errno);
     const Closer closer(file);
-    if (fsync(file) != 0) disk_failed("sync", one, errno);
+    const int failure = timed_fsync(file, one);
+    if (failure != 0) disk_failed("sync", one, failure);
   }
 }
 
@@ -309,9 +311,10 @@ void sync_parents(const std::string& path) {
     const int parent = ::open(at.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     if (parent < 0) continue;  // Not readable, so not created by this process.
     const Closer closer(parent);
+    const int failure = timed_fsync(parent, at);
     const bool is_synced =
-        fsync(parent) == 0 || errno == EINVAL || errno == EROFS;
-    if (!is_synced) disk_failed("sync", at, errno);
+        failure == 0 || failure == EINVAL || failure == EROFS;
+    if (!is_synced) disk_failed("sync", at, failure);
   }
 }
 
@@ -356,6 +359,7 @@ PosixDirectory::~PosixDirectory() {
 }
 
 std::vector<std::string> PosixDirectory::list() {
+  const DiskWait wait("a listing", path_);
   std::error_code error;
   std::vector<std::string> names = files_in(path_, error);
   if (error) disk_failed("list", path_, error.value());
@@ -363,9 +367,10 @@ std::vector<std::string> PosixDirectory::list() {
 }
 
 std::unique_ptr<File> PosixDirectory::open(const std::string& name) {
+  const std::string path = path_ + "/" + name;
+  const DiskWait wait("the opening", path);
   const int descriptor =
       openat(directory_, name.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600);
-  const std::string path = path_ + "/" + name;
   if (descriptor < 0 && errno == ENOSPC) return std::make_unique<NoFile>(path);
   if (descriptor < 0) disk_failed("open", path, errno);
   const int direct =
@@ -374,27 +379,31 @@ std::unique_ptr<File> PosixDirectory::open(const std::string& name) {
 }
 
 std::unique_ptr<File> PosixDirectory::create(const std::string& name) {
-  if (unlinkat(directory_, name.c_str(), 0) != 0 && errno != ENOENT) {
-    disk_failed("replace", path_ + "/" + name, errno);
-  }
+  const std::string path = path_ + "/" + name;
+  const int error = timed_unlink(directory_, name, path);
+  if (error != 0 && error != ENOENT) disk_failed("replace", path, error);
   return open(name);
 }
 
 void PosixDirectory::rename(const std::string& from, const std::string& to) {
+  const std::string path = path_ + "/" + from;
+  const DiskWait wait("the renaming", path);
   if (renameat(directory_, from.c_str(), directory_, to.c_str()) != 0) {
-    disk_failed("rename", path_ + "/" + from, errno);
+    disk_failed("rename", path, errno);
   }
 }
 
 void PosixDirectory::remove(const std::string& name) {
-  if (unlinkat(directory_, name.c_str(), 0) == 0) return;
-  const int error = errno;
+  const std::string path = path_ + "/" + name;
+  const int error = timed_unlink(directory_, name, path);
+  if (error == 0) return;
   if (error == ENOENT && has_no_inode(path_)) return;  // see NoFile
-  disk_failed("remove", path_ + "/" + name, error);
+  disk_failed("remove", path, error);
 }
 
 void PosixDirectory::sync() {
-  if (fsync(directory_) != 0) disk_failed("sync", path_, errno);
+  const int error = timed_fsync(directory_, path_);
+  if (error != 0) disk_failed("sync", path_, error);
 }
 
 std::string PosixDirectory::note() {
@@ -458,10 +467,6 @@ std::string readable_part_of(const std::string& path) {
   }
   close(file);
   return data;
-}
-
-void observe_syncs(void (*observe)(double seconds)) {
-  sync_observer = observe;
 }
 
 std::uint32_t crc32(std::string_view data) {

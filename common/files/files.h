@@ -135,8 +135,9 @@ std::string note_in(const std::string& path);
 // zeros. Empty if it can't be opened.
 std::string readable_part_of(const std::string& path);
 
-// From here on, `observe` gets the seconds that each sync() of a file on the
-// disk takes: for metrics, from any thread.
+// From here on, `observe` gets the seconds that each sync on the disk takes,
+// with the writes since the last one, and those of each other call that is slow
+// (see disk_wait.h): for metrics, from any thread.
 void observe_syncs(void (*observe)(double seconds));
 
 // The CRC-32 of `data` (ISO-HDLC, as in zip).

@@ -1,0 +1,61 @@
+#include "common/files/disk_wait.h"
+
+#include <atomic>
+#include <cstdint>
+#include <string>
+
+#include "common/files/files.h"
+#include "common/files/for_operator.h"
+#include "common/logging.h"
+
+namespace raft {
+namespace {
+
+std::atomic<void (*)(double)> sync_observer = nullptr;
+
+// A call by another node times out after as long.
+constexpr std::chrono::milliseconds kSlowWait(500);
+
+// Other nodes see only responses that are late, as they would be on a slow
+// network. So this node says that it is the disk, once a minute at most.
+void log_slow_wait(std::string_view call,
+                   std::string_view path,
+                   DiskSeconds waited) {
+  static std::atomic<TimePoint> next_line = TimePoint::min();
+  const TimePoint now = Clock::now();
+  if (now < next_line.load()) return;
+  next_line = now + std::chrono::minutes(1);
+  const auto ms = static_cast<std::int64_t>(waited.count() * 1000);
+  log_warning("the disk is slow: " + std::string(call) + " of " +
+              std::string(path) + " took " + std::to_string(ms) + " ms" +
+              for_operator(". Writes and votes wait for it, so an election "
+                           "needs a timeout of several times that"));
+}
+
+void report_wait(std::string_view call,
+                 std::string_view path,
+                 DiskSeconds waited) {
+  if (const auto observe = sync_observer.load()) observe(waited.count());
+  if (waited > kSlowWait) log_slow_wait(call, path, waited);
+}
+
+}  // namespace
+
+DiskWait::~DiskWait() {
+  const DiskSeconds waited = Clock::now() - began_;
+  if (waited > kSlowWait) {
+    report_wait(call_, path_, waited);
+  } else if (until_sync_ != nullptr) {
+    *until_sync_ += waited;
+  }
+}
+
+void report_sync(std::string_view path, DiskSeconds waited) {
+  report_wait("a sync", path, waited);
+}
+
+void observe_syncs(void (*observe)(double seconds)) {
+  sync_observer = observe;
+}
+
+}  // namespace raft
