@@ -318,6 +318,21 @@ void sync_parents(const std::string& path) {
   }
 }
 
+[[noreturn]] void refuse_as_in_use(const std::string& path) {
+  fatal("the data directory " + path + " is in use by another process" +
+        for_operator("; nothing was changed. Stop that process: its lock ends "
+                     "with it, so the file `lock` is never stale. Another node "
+                     "needs another --data-dir"));
+}
+
+// Whether another descriptor has locked the file or directory at `path`.
+bool is_locked(const std::string& path) {
+  const int descriptor = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
+  if (descriptor < 0) return false;
+  const Closer closer(descriptor);
+  return flock(descriptor, LOCK_SH | LOCK_NB) != 0 && errno == EWOULDBLOCK;
+}
+
 }  // namespace
 
 PosixDirectory::PosixDirectory(const std::string& path) : path_(path) {
@@ -335,16 +350,19 @@ PosixDirectory::PosixDirectory(const std::string& path) : path_(path) {
   directory_ = ::open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
   if (directory_ < 0) refuse(error ? error.value() : errno);
   Closer directory_closer(directory_);
+  // A lock on the file `lock` keeps nobody out once that file is deleted. So
+  // the directory is locked too, if its file system can do that.
+  if (flock(directory_, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK) {
+    refuse_as_in_use(path);
+  }
+  // Earlier releases lock only the file, and only its lock reaches other
+  // machines over NFS.
   lock_ = openat(directory_, kLockName, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
   if (lock_ < 0) refuse(errno);
   Closer lock_closer(lock_);
   if (flock(lock_, LOCK_EX | LOCK_NB) != 0) {
-    if (errno != EWOULDBLOCK) {
-      disk_failed("lock", path + "/" + kLockName, errno);
-    }
-    fatal("the data directory " + path + " is in use by another process" +
-          for_operator("; nothing was changed. Stop that process. Another node "
-                       "needs another --data-dir"));
+    if (errno == EWOULDBLOCK) refuse_as_in_use(path);
+    disk_failed("lock", path + "/" + kLockName, errno);
   }
   sync_files(path, PosixDirectory::list());
   PosixDirectory::sync();
@@ -442,12 +460,7 @@ std::vector<std::string> files_in(const std::string& path,
 }
 
 bool is_in_use(const std::string& path) {
-  const std::string name = path + "/" + kLockName;
-  const int lock = ::open(name.c_str(), O_RDONLY | O_CLOEXEC);
-  if (lock < 0) return false;
-  const bool is_free = flock(lock, LOCK_SH | LOCK_NB) == 0;
-  close(lock);
-  return !is_free;
+  return is_locked(path) || is_locked(path + "/" + kLockName);
 }
 
 std::string note_in(const std::string& path) {

@@ -456,6 +456,45 @@ TEST(a_second_process_is_refused_D_16) {
   CPPUNIT_ASSERT_EQUAL(std::string("abc"), text_of_file(place_.file("a")));
 }
 
+// Somebody has taken the file for a stale one.
+TEST(a_second_process_is_refused_without_the_file_lock_too_D_16) {
+  const PosixDirectory directory(place_.path());
+  const auto open = [this] { PosixDirectory second(place_.path()); };
+
+  fs::remove(place_.file("lock"));
+
+  check_fatal(open, "is never stale");
+  CPPUNIT_ASSERT(fs::is_empty(place_.path()));
+  CPPUNIT_ASSERT(is_in_use(place_.path()));
+  place_.write("lock", "");
+  check_fatal(open, "is in use by another process");
+}
+
+// Earlier releases lock only the file.
+TEST(a_process_of_an_earlier_release_excludes_and_is_excluded_D_16) {
+  const std::string lock = place_.write("lock", "");
+  const int earlier = ::open(lock.c_str(), O_RDWR | O_CLOEXEC);
+  {
+    const PosixDirectory directory(place_.path());
+    CPPUNIT_ASSERT_EQUAL(-1, flock(earlier, LOCK_EX | LOCK_NB));
+  }
+
+  CPPUNIT_ASSERT_EQUAL(0, flock(earlier, LOCK_EX | LOCK_NB));
+
+  CPPUNIT_ASSERT(is_in_use(place_.path()));
+  check_fatal([this] { PosixDirectory second(place_.path()); },
+              "is in use by another process");
+  ::close(earlier);
+}
+
+TEST(a_file_system_that_locks_no_directory_still_locks_the_file) {
+  fault = {"flock", "/data", EBADF};
+
+  const PosixDirectory directory(place_.file("data"));
+
+  CPPUNIT_ASSERT(is_in_use(place_.file("data")));
+}
+
 TEST(a_lock_ends_with_its_process_D_16) {
   const std::string words = death_message([this] {
     PosixDirectory directory(place_.path());
