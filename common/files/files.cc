@@ -24,6 +24,9 @@ namespace {
 
 constexpr char kLockName[] = "lock";
 
+// A lost note reads as so many zeros. They need no block on a full disk.
+constexpr off_t kLostNoteBytes = 1;
+
 [[noreturn]] void disk_failed(const std::string& what,
                               const std::string& path,
                               int error) {
@@ -325,6 +328,14 @@ void sync_parents(const std::string& path) {
                      "needs another --data-dir"));
 }
 
+// The lock's file is older than all others, so no crash leaves them without it.
+bool has_lost_note(const std::string& path) {
+  const std::string lock = path + "/" + kLockName;
+  if (access(lock.c_str(), F_OK) == 0) return false;
+  std::error_code error;  // then there are no files
+  return !files_in(path, error).empty();
+}
+
 // Whether another descriptor has locked the file or directory at `path`.
 bool is_locked(const std::string& path) {
   const int descriptor = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
@@ -355,6 +366,7 @@ PosixDirectory::PosixDirectory(const std::string& path) : path_(path) {
   if (flock(directory_, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK) {
     refuse_as_in_use(path);
   }
+  const bool is_note_lost = has_lost_note(path);
   // Earlier releases lock only the file, and only its lock reaches other
   // machines over NFS.
   lock_ = openat(directory_, kLockName, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
@@ -364,6 +376,8 @@ PosixDirectory::PosixDirectory(const std::string& path) : path_(path) {
     if (errno == EWOULDBLOCK) refuse_as_in_use(path);
     disk_failed("lock", path + "/" + kLockName, errno);
   }
+  // Otherwise the next process would find an empty note, which means no loss.
+  if (is_note_lost && ftruncate(lock_, kLostNoteBytes) != 0) refuse(errno);
   sync_files(path, PosixDirectory::list());
   PosixDirectory::sync();
   sync_parents(path);
@@ -464,21 +478,30 @@ bool is_in_use(const std::string& path) {
 }
 
 std::string note_in(const std::string& path) {
+  if (has_lost_note(path)) return std::string(kLostNoteBytes, '\0');
   return readable_part_of(path + "/" + kLockName);
 }
 
 std::string readable_part_of(const std::string& path) {
+  return readable_part_of(path, 0, SIZE_MAX);
+}
+
+std::string readable_part_of(const std::string& path,
+                             std::uint64_t offset,
+                             std::size_t size) {
   const int file = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
+  const Closer closer(file);
   struct stat status = {};
   if (file < 0 || fstat(file, &status) != 0) return "";
-  std::string data(static_cast<std::size_t>(status.st_size), '\0');
+  const auto file_bytes = static_cast<std::uint64_t>(status.st_size);
+  if (offset >= file_bytes) return "";
+  std::string data(std::min<std::uint64_t>(size, file_bytes - offset), '\0');
   for (std::size_t at = 0; at < data.size();) {
-    const std::size_t size = std::min(kBlockBytes, data.size() - at);
+    const std::size_t piece = std::min(kBlockBytes, data.size() - at);
     const ssize_t got =
-        pread(file, data.data() + at, size, static_cast<off_t>(at));
-    at += got > 0 ? static_cast<std::size_t>(got) : size;
+        pread(file, data.data() + at, piece, static_cast<off_t>(offset + at));
+    at += got > 0 ? static_cast<std::size_t>(got) : piece;
   }
-  close(file);
   return data;
 }
 

@@ -90,7 +90,8 @@ class Directory {
 // for this process. If another process has the lock, this one ends with a clear
 // line and changes nothing. So does the first error of any call end the
 // process: after a failed sync the contents of the disk are unknown. The note
-// is the content of the lock's file.
+// is the content of the file `lock`. If the directory has other files but not
+// that one, its note is lost, and reads as one zero byte until the next one.
 class PosixDirectory : public Directory {
  public:
   explicit PosixDirectory(const std::string& path);
@@ -134,6 +135,11 @@ std::string note_in(const std::string& path);
 // All of a file on a disk that may fail: where it can't be read, there are
 // zeros. Empty if it can't be opened.
 std::string readable_part_of(const std::string& path);
+
+// The same for the bytes [offset, offset + size), fewer at the end of the file.
+std::string readable_part_of(const std::string& path,
+                             std::uint64_t offset,
+                             std::size_t size);
 
 // From here on, `observe` gets the seconds that each sync on the disk takes,
 // with the writes since the last one, and those of each other call that is slow

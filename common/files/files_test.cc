@@ -19,6 +19,7 @@
 #include <unistd.h>
 
 #include "common/files/atomic_file.h"
+#include "common/files/read_only_directory.h"
 #include "tests/support/death.h"
 #include "tests/support/expect_part.h"
 #include "tests/support/temporary_directory.h"
@@ -234,6 +235,21 @@ TEST(the_note_is_there_for_the_next_process_and_is_no_file) {
   CPPUNIT_ASSERT_EQUAL(std::string("later"), directory.note());
   CPPUNIT_ASSERT(directory.list().empty());
   CPPUNIT_ASSERT(is_in_use(place_.path()));
+}
+
+// The process that finds it missing may end before it has read the note.
+TEST(a_note_whose_file_is_missing_stays_lost_until_the_next_one) {
+  place_.write("a", "data");
+  const std::string lost(1, '\0');
+  fate = Fate::kFull;
+
+  CPPUNIT_ASSERT_EQUAL(lost, note_in(place_.path()));
+  CPPUNIT_ASSERT_EQUAL(lost, PosixDirectory(place_.path()).note());
+  CPPUNIT_ASSERT_EQUAL(lost, PosixDirectory(place_.path()).note());
+
+  fate = Fate::kAsEver;
+  PosixDirectory(place_.path()).set_note("next");
+  CPPUNIT_ASSERT_EQUAL(std::string("next"), note_in(place_.path()));
 }
 
 // So a directory of an earlier release also opens on a full disk.
@@ -630,6 +646,19 @@ TEST(an_unreadable_block_is_zeros_and_the_rest_is_read) {
 
   CPPUNIT_ASSERT(std::string(4096, '\0') + "rest" == readable_part_of(path));
   CPPUNIT_ASSERT_EQUAL(std::string(), readable_part_of(place_.file("none")));
+}
+
+TEST(a_read_only_directory_creates_nothing_and_outlives_a_failed_read) {
+  place_.write("a", "first" + std::string(4096, 'x') + "rest");
+  ReadOnlyDirectory directory(place_.path());
+  fault = {"pread", "/a"};
+
+  CPPUNIT_ASSERT(std::string(4096, '\0') + "rest" ==
+                 directory.open("a")->read(5, 10'000));
+  CPPUNIT_ASSERT_EQUAL(std::string(), directory.open("a")->read(10'000, 1));
+  CPPUNIT_ASSERT_EQUAL(std::uint64_t{0}, directory.open("b")->size());
+  CPPUNIT_ASSERT(std::vector<std::string>{"a"} == directory.list());
+  CPPUNIT_ASSERT(!fs::exists(place_.file("lock")));
 }
 
 // This suite has the disk that fails.

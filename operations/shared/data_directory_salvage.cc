@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "common/journal/last_file.h"
+#include "common/journal/directory_state.h"
 #include "common/journal/record_file.h"
 #include "common/logging.h"
 #include "data_directory_owner.h"
@@ -36,6 +36,7 @@ class Salvage {
       if (number_of(name) != 0) read_log(name);  // only a log file has a number
     }
     read_snapshot();
+    check_base();
   }
 
   Result<StoredSnapshot> result();
@@ -44,6 +45,7 @@ class Salvage {
   void read_log(const std::string& name);
   void take(const Entry& entry);
   void read_snapshot();
+  void check_base();
   SnapshotFound read_over(const std::string& name, KvSnapshot older = {}) const;
   SnapshotFound instead_of(const std::string& name,
                            const std::vector<std::string>& names) const;
@@ -58,10 +60,11 @@ class Salvage {
   StoredSnapshot found_;
   std::optional<EntryId> base_;  // the entry after which the log begins
   std::map<Index, Entry> log_;
+  bool last_file_lacks_record_ = false;  // the log's files are read in order
 };
 
 void Salvage::read_log(const std::string& name) {
-  salvage_records(
+  last_file_lacks_record_ = salvage_records(
       directory_ + "/" + name, number_of(name), [this](const Record& record) {
         if (record.type == RecordType::kIdentity) {
           found_.cluster_id = cluster_id_in(record.payload);
@@ -112,6 +115,14 @@ void Salvage::read_snapshot() {
     return item.first > found_.last.index &&
            item.second.term < found_.last.term;
   });
+}
+
+// Notes the loss of the snapshot after which the log begins, unless other files
+// make up for it. A damaged one is noted already.
+void Salvage::check_base() {
+  if (!base_ || found_.last.index >= base_->index) return;
+  if (has_log_after(found_.last) || !missing_.empty()) return;
+  note_missing(snapshot_name(base_->index));
 }
 
 // Reads the snapshot `name`, whose file number is 0, over the keys of `older`.
@@ -228,6 +239,10 @@ Result<StoredSnapshot> Salvage::result() {
     log_warning(directory_ + " is damaged. Missing: " + missing_ +
                 ". Keys that were written there are missing, or have an "
                 "earlier value");
+  } else if (last_file_lacks_record_) {
+    // The loss of the last entries leaves no gap between the indexes.
+    log_warning(directory_ + " has a damaged record in its last log file, so " +
+                "the latest writes may be missing");
   }
   return std::move(found_);
 }
@@ -235,10 +250,15 @@ Result<StoredSnapshot> Salvage::result() {
 }  // namespace
 
 Result<StoredSnapshot> salvage(const std::string& directory) {
-  if (is_in_use(directory)) {
+  const DirectoryVerdict verdict = judge_directory(directory);
+  if (verdict.state == DirectoryState::kInUse) {
     return failure("a node uses " + directory + ". Stop it first");
   }
-  warn_of_lost_end(directory);  // if the last log file is missing or too short
+  if (verdict.state == DirectoryState::kDamaged) {
+    log_warning(verdict.damage + ", so acknowledged writes may be missing");
+  } else if (!verdict.doubt.empty()) {
+    log_warning(verdict.doubt);
+  }
   return Salvage(directory).result();
 }
 

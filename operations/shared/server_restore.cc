@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "common/check.h"
+#include "common/journal/directory_state.h"
 #include "common/logging.h"
 #include "common/program/service.h"
 #include "common/program/usable_memory.h"
@@ -15,7 +16,6 @@
 #include "data_directory_owner.h"
 #include "data_directory_salvage.h"
 #include "disk/data_directory.h"
-#include "disk/log_files.h"
 #include "disk/snapshot_file.h"
 
 #if RAFT_HAS_MEMBERS
@@ -109,33 +109,36 @@ StoredSnapshot backup_for(const ServerOptions& options) {
   return std::move(*backup);
 }
 
-// Whether `directory` has a log file with a complete header.
-bool has_log(Directory& directory) {
-  return std::ranges::any_of(directory.list(), [&](const std::string& name) {
-    const std::uint64_t number = number_of(name);  // 0 unless it is a log file
-    return number != 0 && !read_header(directory, number).is_unfinished;
-  });
-}
-
-bool has_log_in(const std::string& path) {
-  std::error_code error;  // on an error, there is no log
-  if (!std::filesystem::is_directory(path, error)) return false;
+// Exits if the directory at `path` is in use. Creates none.
+DirectoryState state_of(const std::string& path) {
+  std::error_code error;  // on an error, the restore says what is wrong
+  if (!std::filesystem::is_directory(path, error)) return DirectoryState::kNew;
   PosixDirectory directory(path);
-  return has_log(directory);
+  return judge_directory(directory).state;
 }
 
-// Exits unless `directory` is empty, apart from an interrupted restore's files.
+// Exits unless `directory` is new, and is empty apart from the files of an
+// interrupted restore of the backup that ends with the entry `last`.
 void check_empty(Directory& directory, EntryId last) {
-  const std::vector<std::string> names = directory.list();
-  const bool is_empty = std::ranges::all_of(names, [&](const auto& name) {
+  const DirectoryVerdict verdict = judge_directory(directory);
+  if (verdict.state == DirectoryState::kDamaged) {
+    refuse("cannot restore: the data directory " + directory.path() +
+           " has had data, and " + verdict.damage +
+           "; nothing was changed. To create a new cluster, give another "
+           "--data-dir");
+  }
+  const auto is_leftover = [&](const std::string& name) {
     return number_of(name) != 0 || name.ends_with(".part") ||
            name == snapshot_name(last.index);
-  });
-  if (is_empty && !has_log(directory)) return;
-  refuse(
-      "cannot restore: the data directory " + directory.path() +
-      " is not empty; nothing was changed. To create a new cluster, give "
-      "another --data-dir. To continue with this one, start without --restore");
+  };
+  if (verdict.state != DirectoryState::kNew ||
+      !std::ranges::all_of(directory.list(), is_leftover)) {
+    refuse("cannot restore: the data directory " + directory.path() +
+           " is not empty; nothing was changed. To create a new cluster, give "
+           "another --data-dir. To continue with this one, start without "
+           "--restore");
+  }
+  if (!verdict.doubt.empty()) log_warning(verdict.doubt);
 }
 
 }  // namespace
@@ -144,9 +147,13 @@ void restore(const ServerOptions& options) {
   const NodeId id = *options.id;
   const std::string path = path_of(options, id);
   // restore_stays: the option is in the config file, so every start has it.
-  if (options.restore_stays && has_log_in(path)) {
-    return log_information("restoring nothing: " + path +
-                           " has data, and the cluster continues with it");
+  if (options.restore_stays) {
+    const DirectoryState state = state_of(path);
+    if (state == DirectoryState::kDamaged) return;  // The start refuses it.
+    if (state == DirectoryState::kWhole) {
+      return log_information("restoring nothing: " + path +
+                             " has data, and the cluster continues with it");
+    }
   }
   if (options.join) {
     refuse("cannot restore: the file of --cluster has no node " +

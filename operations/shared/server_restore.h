@@ -16,7 +16,9 @@
 
 namespace raft {
 
-// Writes the backup as the node's snapshot, and begins a log after it.
+// Writes the backup as the node's snapshot, and begins a log after it. If the
+// data directory is not new (directory_state.h), ends the process, or does
+// nothing if the option is in the config file.
 void restore(const ServerOptions& options);
 
 // Ends the process unless every node of a local cluster can restore the backup

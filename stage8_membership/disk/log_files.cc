@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "common/files/for_operator.h"
+#include "common/journal/directory_state.h"
 #include "common/journal/journal.h"
-#include "common/journal/last_file.h"
 #include "log_record.h"
 
 namespace raft {
@@ -93,7 +93,7 @@ Result<LogFiles> find_log_files(Directory& directory) {
   const auto logs = list_logs(directory);
   if (!logs) return tl::make_unexpected(logs.error());
   const auto whole =
-      check_last_file(directory, advice_on_last_copy(directory.path()));
+      check_directory(directory, advice_on_last_copy(directory.path()));
   if (!whole) return tl::make_unexpected(whole.error());
   LogFiles found;
   auto last = logs->end();

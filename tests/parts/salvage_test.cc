@@ -288,7 +288,31 @@ TEST(truncated_log_gives_its_first_entries_and_a_warning) {
   const auto found = salvage(path_);
 
   CPPUNIT_ASSERT(found.value().snapshot.values.find("k1"));
-  expect_part(kFirstFile + " is truncated or missing", log_.take());
+  expect_part(kFirstFile + " was truncated to 8192 bytes", log_.take());
+}
+
+TEST(damaged_last_entry_gives_the_others_and_a_warning) {
+  write(0);
+  std::string bytes = text_of_file(path_ + "/" + kFirstFile);
+  bytes.at(bytes.rfind("vvv")) = 'x';
+  directory_.write("node-1/" + kFirstFile, bytes);
+
+  const auto found = salvage(path_);
+
+  CPPUNIT_ASSERT_EQUAL(Index{kKeys - 1}, found.value().last.index);
+  expect_part("the latest writes may be missing", log_.take());
+}
+
+// No entry follows it, so no gap between two entries shows the loss.
+TEST(an_older_snapshot_in_place_of_a_missing_one_gives_a_warning) {
+  write(kKeys);
+  take_snapshot(300);
+  std::filesystem::remove(path_ + "/" + snapshot_name(kKeys));
+
+  const auto found = salvage(path_);
+
+  CPPUNIT_ASSERT_EQUAL(Index{300}, found.value().last.index);
+  expect_part("Missing: " + snapshot_name(kKeys), log_.take());
 }
 
 TEST(bad_sector_of_the_snapshot_costs_one_part_of_it) {

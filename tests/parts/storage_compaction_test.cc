@@ -341,7 +341,7 @@ TEST(a_missing_or_damaged_log_file_is_found_D_02) {
   }
   SimDisk first_missing = disk;
   first_missing.remove(names[1]);
-  expect_part("disk/" + names[1] + " at offset 0, after entry 4",
+  expect_part("disk/" + names[1] + " is missing",
               refusal_of(first_missing, kOwner));
   SimDisk all_missing = disk;
   all_missing.remove(names[1]);

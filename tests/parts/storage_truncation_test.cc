@@ -112,6 +112,76 @@ TEST(without_a_note_a_torn_write_is_still_cut_off_D_01) {
   }
 }
 
+// Each of the first bytes looks like the length of a record that does not fit.
+TEST(without_a_note_rubbish_after_the_last_record_is_a_torn_write_D_01) {
+  must_start_on(disk_, kFileBytes).append(batch(1, 1, 1));
+  const std::size_t end = end_of_records(disk_, kFirstFile);
+  disk_.lose_note();
+  const std::string like_an_entry(100, static_cast<char>(RecordType::kEntry));
+  const std::string up_to_the_end(kFileBytes - end, '\xA5');
+
+  for (const std::string& rubbish : {like_an_entry, up_to_the_end}) {
+    SimDisk torn = disk_;
+    torn.damage(kFirstFile, end, rubbish);
+    CPPUNIT_ASSERT(batch(1, 1, 1) == must_start_on(torn, kFileBytes).entries);
+  }
+}
+
+// The file then ends in zeros, as it does after a torn write.
+TEST(without_a_note_a_cut_within_a_value_of_zeros_gives_a_warning_D_02) {
+  must_start_on(disk_, kFileBytes).append({{1, 1, std::string(200, '\0')}});
+  disk_.lose_note();
+  disk_.cut(kFirstFile, end_of_records(disk_, kFirstFile) - 100);
+
+  must_start_on(disk_, kFileBytes);
+
+  expect_part("unless the file was cut short", log_.take());
+}
+
+// A crash leaves only the last file unfinished, and never without the one
+// before it.
+TEST(without_a_note_emptied_files_are_refused_D_02) {
+  SimDisk disk = disk_that_ends_in(kSecondFile);
+  disk.lose_note();
+  disk.cut(kFirstFile, 0);
+  disk.cut(kSecondFile, 0);
+  expect_refusal(disk, kFirstFile + " has lost its first records");
+
+  disk.remove(kFirstFile);
+  expect_refusal(disk, kSecondFile + " has lost its first records");
+}
+
+TEST(an_unfinished_file_does_not_hide_that_the_noted_one_is_short_D_02) {
+  SimDisk disk = disk_that_ends_in(kFirstFile);
+  disk.directory()->open(kSecondFile);
+
+  expect_refusal_at_any_length(disk, kFirstFile);
+}
+
+TEST(a_damaged_note_gives_one_warning_and_is_replaced) {
+  SimDisk disk = disk_that_ends_in(kSecondFile);
+  const std::string note = disk.directory()->note();
+  disk.directory()->set_note(note.substr(0, 10));
+
+  must_start_on(disk, kFileBytes);
+
+  expect_part("disk/lock, which notes where the log ends, was missing or",
+              log_.take());
+  CPPUNIT_ASSERT(note == disk.directory()->note());
+}
+
+// Earlier releases left it empty, and a crash can leave it empty or zeros.
+TEST(a_note_that_was_never_written_gives_no_warning) {
+  for (const std::size_t zeros : {std::size_t{0}, marker_bytes()}) {
+    SimDisk disk = disk_that_ends_in(kSecondFile);
+    disk.directory()->set_note(std::string(zeros, '\0'));
+
+    must_start_on(disk, kFileBytes);
+
+    CPPUNIT_ASSERT_EQUAL(std::string(), log_.take());
+  }
+}
+
 TEST(a_directory_without_a_note_gets_one_at_its_next_start) {
   SimDisk disk = disk_that_ends_in(kSecondFile);
   disk.lose_note();

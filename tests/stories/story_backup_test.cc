@@ -235,6 +235,7 @@ TEST(a_restore_that_was_interrupted_can_be_repeated) {
   }
   for (const auto& [file, bytes] : files_in(data)) {
     if (file.ends_with(".log")) std::filesystem::remove(file);
+    if (file.ends_with("/lock")) std::filesystem::resize_file(file, 0);
     if (file.starts_with(data + "/node-1/") && file.ends_with(".snapshot")) {
       std::filesystem::rename(file, data + "/node-1/taken.part");
     }
@@ -245,6 +246,26 @@ TEST(a_restore_that_was_interrupted_can_be_repeated) {
 
   expect(printed("v\n"), {"get", "k"});
   end(second);
+}
+
+// A clean-up job has emptied all files named *.log.
+TEST(a_restore_line_that_has_stayed_does_not_replace_a_truncated_log) {
+  const std::string data = directory_.file("data");
+  const std::string config = directory_.write(
+      "server.conf", "restore = " + back_up_a_local_cluster() + "\n");
+  const Words command =
+      local({"--id", "1", "--data-dir", data, "--config", config});
+  Program first(command);
+  first.wait_for_output("serves clients");
+  end(first);
+  for (const auto& [file, bytes] : files_in(data)) {
+    if (file.ends_with(".log")) std::filesystem::resize_file(file, 0);
+  }
+  const auto before = files_in(data);
+
+  expect_part(".log was truncated to 0 bytes", expect_refusal(command));
+
+  CPPUNIT_ASSERT(before == files_in(data));
 }
 
 // The log is lost, so this snapshot may be the last copy of later writes.

@@ -143,6 +143,35 @@ TEST(a_node_does_not_start_on_data_that_was_moved_away) {
 }
 #endif
 
+// The operator has chosen other ports, and has taken the file for a stale one.
+TEST(a_second_server_is_refused_after_the_file_lock_was_deleted_D_16) {
+  const std::string data = directory_.file("data");
+  Program server(command(data));
+  server.wait_for_output("serves clients");
+  std::filesystem::remove(data + "/node-1/lock");
+  const ReservedPort client;
+  const ReservedPort peer;
+
+  const std::string error = expect_refusal(command(data, client, peer));
+
+  expect_part(data + "/node-1 is in use by another process", error);
+  end(server);
+}
+
+// A copy in the order of the names takes that file last.
+TEST(a_node_warns_if_its_directory_lacks_the_file_lock) {
+  const std::string data = directory_.file("data");
+  found(data);
+  std::filesystem::remove(data + "/node-1/lock");
+
+  Program server(command(data));
+  server.wait_for_output("serves clients");
+
+  end(server);
+  expect_part("lock, which notes where the log ends, was missing",
+              server.error());
+}
+
 // Whoever starts a node twice finds its log as it was, or none.
 TEST(a_port_in_use_is_refused_before_anything_is_written) {
   const std::string data = directory_.file("data");
