@@ -86,9 +86,10 @@ Result<Recovered> recover_log(Directory& directory, const LogOwner& owner) {
 
 Result<void> check_owner(Directory& directory, const LogOwner& owner) {
   const std::vector<std::string> names = directory.list();
-  if (names.empty()) return {};
+  const std::uint64_t last = names.empty() ? 0 : number_of(names.back());
+  if (last == 0) return {};
   Result<void> checked;
-  read_first_records(directory, names.size(), [&](const Record& record) {
+  read_first_records(directory, last, [&](const Record& record) {
     const bool names_owner = record.type == RecordType::kIdentity ||
                              record.type == RecordType::kMembers;
     if (!names_owner || !checked) return;

@@ -75,6 +75,16 @@ TEST(the_newest_file_is_missed_even_if_it_was_the_only_one_D_02) {
   }
 }
 
+// The launcher of a local cluster checks each owner before any node starts.
+TEST(the_check_of_the_owner_creates_no_file_in_place_of_a_missing_one) {
+  SimDisk disk = disk_that_ends_in(kSecondFile);
+  disk.remove(kFirstFile);
+
+  CPPUNIT_ASSERT(is_checked(disk, owner_in("c")));
+
+  expect_refusal(disk, "disk/" + kFirstFile + " is missing");
+}
+
 // It looks like a file that was allocated just before a crash.
 TEST(the_newest_file_is_refused_if_it_holds_only_zeros_D_02) {
   SimDisk disk = disk_that_ends_in(kSecondFile);
