@@ -31,6 +31,12 @@ class Mailbox {
     return std::exchange(item_, std::nullopt);
   }
 
+  // From any thread: whether no item waits.
+  bool is_empty() {
+    const std::lock_guard lock(mutex_);
+    return !item_.has_value();
+  }
+
   // From any thread.
   void close() {
     {

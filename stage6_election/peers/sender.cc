@@ -88,11 +88,14 @@ void Sender::run() {
     acked.reset();
     late.reset();
     if (!inject_delay()) return;
-    sent_clock_ = kNotSent;
-    deadline_ = deadline_for(request->message);
-    auto result = call(*request);
+    const Deadline election_end = deadline_in_ms(options_.election_timeout_ms);
+    auto result = attempt(*request);
+    while (!result && must_ask_again(*request, election_end)) {
+      trace_drop(*request, sent_clock_);
+      result = attempt(*request);
+    }
     if (!result) {
-      // The request is not repeated: a newer one will say more.
+      // The request is given up: a newer one will say more.
       trace_drop(*request, sent_clock_);
       if (!may_be_storing(*request)) log_unreachable(result.error().message);
       if (!backoff) backoff.emplace(kFirstRetryMs, kLongestRetryMs);
@@ -111,6 +114,21 @@ void Sender::run() {
 bool Sender::inject_delay() {
   const std::int64_t delay_ms = faults_.delay_ms();
   return delay_ms == 0 || !stopping_.tryWait(delay_ms);
+}
+
+Result<Envelope> Sender::attempt(const Envelope& request) {
+  sent_clock_ = kNotSent;
+  deadline_ = deadline_for(request.message);
+  return call(request);
+}
+
+// A voter responds when its vote is on its disk, which may take longer than a
+// call, and the candidate asks only once. So the sender repeats the call while
+// the vote can still count. One long call would hold up all newer requests if
+// its connection had silently died.
+bool Sender::must_ask_again(const Envelope& request, Deadline election_end) {
+  return std::holds_alternative<RequestVote>(request.message) &&
+         has_timed_out() && Clock::now() < election_end && waiting_.is_empty();
 }
 
 template <typename Args>
@@ -151,12 +169,6 @@ Result<Envelope> Sender::call(const Envelope& request) {
 }
 
 Deadline Sender::deadline_for(const Message& message) const {
-  // A voter responds when its vote is on its disk, and the candidate does not
-  // ask again. So the call lasts for as long as the vote can still count.
-  if (std::holds_alternative<RequestVote>(message)) {
-    return deadline_in_ms(
-        std::max(options_.call_timeout_ms, options_.election_timeout_ms));
-  }
   // A large request takes its time on a slow line. With the same deadline for
   // all requests it would fail there again and again, for ever.
   std::size_t bytes = 0;

@@ -31,7 +31,7 @@ struct SenderOptions {
   std::string cluster_id = {};
   NodeAddress to = {};
   std::int64_t call_timeout_ms = 0;  // more for a request with many bytes
-  std::int64_t election_timeout_ms = 0;  // the longest; a vote may take as long
+  std::int64_t election_timeout_ms = 0;  // the longest; a vote counts as long
   std::function<void(Envelope)> receiver = {};  // of the results
   // Shared by all senders to this node, so that only one of them logs it.
   std::shared_ptr<Outage> outage = std::make_shared<Outage>();
@@ -58,6 +58,8 @@ class Sender {
   // All of these run on the sender's thread.
   void run();
   bool inject_delay();
+  Result<Envelope> attempt(const Envelope& request);
+  bool must_ask_again(const Envelope& request, Deadline election_end);
   Result<Envelope> call(const Envelope& request);
   template <typename Args>
   Result<Envelope> call(const Envelope& envelope, const Args& args);

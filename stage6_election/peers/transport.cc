@@ -14,6 +14,9 @@ namespace {
 constexpr std::size_t kBodyBytesMax = 8 * 1024 * 1024;
 
 Channel channel_of(const Message& message) {
+  // A vote may be late, and must not hold up the heartbeats of a candidate that
+  // has won without it. Also, no node wins that can't send entries.
+  if (std::holds_alternative<RequestVote>(message)) return Channel::kEntries;
   const auto* args = std::get_if<AppendEntries>(&message);
   const bool has_entries = args != nullptr && !args->entries.empty();
   return has_entries ? Channel::kEntries : Channel::kOther;

@@ -28,7 +28,8 @@
 namespace raft {
 
 // Heartbeats must reach a follower while a slow link carries a megabyte of
-// entries. So each peer has two senders: one for entries, one for the rest.
+// entries. So each peer has two senders: one for entries and votes, and one for
+// the rest.
 enum class Channel { kEntries, kOther };
 
 class Transport {
@@ -39,7 +40,8 @@ class Transport {
   static constexpr std::int64_t kCallTimeoutMs = 500;
 
   // Listens on the peer address of node `id` at once. `members`, `trace` and
-  // `faults` must outlive this. A RequestVote may take `election_timeout_ms`.
+  // `faults` must outlive this. A RequestVote whose call times out is repeated
+  // for up to `election_timeout_ms`.
   Transport(NodeId id,
             const std::string& cluster_id,
             const Members& members,
