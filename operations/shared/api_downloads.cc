@@ -15,12 +15,10 @@ namespace {
 
 constexpr std::size_t kPartBytes = 1024 * 1024;
 
-// A download is abandoned after this long without a request. Until then its
-// file stays open, and uses disk space even if a newer snapshot replaced it.
+// A file is closed after this long without a request, and for no other reason:
+// the server can't tell how many clients are still reading it. Until then it
+// uses disk space, even if a newer snapshot replaced it.
 constexpr std::chrono::seconds kIdleMax(10);
-
-// The maximum number of files that stay open between requests.
-constexpr std::size_t kDownloadsMax = 4;
 
 // Two workers share the open files.
 std::mutex files_mutex;
@@ -93,9 +91,6 @@ HttpResponse Downloads::snapshot_part(SnapshotPart part) {
       part_worker_.post(
           when_there_is_room([=] { take(part_at(*file, offset)); }));
     };
-  } else if (part.offset + response.body.size() >= size) {
-    // The last part. Until the file is closed, its space on the disk is in use.
-    downloads_.erase(part.index);
   }
   return response;
 }
@@ -120,16 +115,10 @@ std::shared_ptr<std::ifstream> Downloads::open_snapshot(
   }
   Download& download = downloads_.at(index);
   download.last_use = Clock::now();
-  const std::shared_ptr<std::ifstream> file = download.file;
-  // Close the oldest snapshot's file, but never the one just requested.
-  if (downloads_.size() > kDownloadsMax) {
-    const auto oldest = downloads_.begin();
-    downloads_.erase(oldest->first == index ? std::next(oldest) : oldest);
-  }
-  return file;
+  return download.file;
 }
 
-// Closes abandoned downloads. Returns the time at which to check again.
+// Closes the files that nobody reads. Returns the time at which to check again.
 TimePoint Downloads::close_idle_files() {
   const TimePoint now = Clock::now();
   TimePoint next = TimePoint::max();

@@ -117,9 +117,29 @@ TEST(a_snapshot_is_read_in_parts_while_newer_ones_are_taken) {
                    std::to_string(first.body.size() + second.body.size()));
   }
   CPPUNIT_ASSERT_EQUAL(std::size_t{1024 * 1024}, first.body.size());
-  // It is closed now, and no longer there.
+  // No further download begins with it.
   CPPUNIT_ASSERT_EQUAL("404 not_found"s, summary_of(read("?index=" + index)));
   CPPUNIT_ASSERT_EQUAL(200, read("").status);
+}
+
+// One other client reads the same snapshot to its end, and five begin to read
+// newer ones.
+TEST(a_download_outlasts_those_of_other_clients) {
+  start(1);
+  put("k1", std::string(900'000, 'a'));
+  put("k2", std::string(900'000, 'b'));
+  const std::string second_part =
+      "?index=" + std::to_string(take()) + "&offset=1048576";
+  CPPUNIT_ASSERT_EQUAL(200, read("?offset=0").status);
+  const std::string expected = read(second_part).body;
+
+  for (int i = 0; i < 5; ++i) {
+    put("k1", "new");
+    take();
+    CPPUNIT_ASSERT_EQUAL(200, read("?offset=0").status);
+
+    CPPUNIT_ASSERT(expected == read(second_part).body);
+  }
 }
 
 // Its file would take room on the disk until the node restarts.
