@@ -94,7 +94,11 @@ Reply Client::save_snapshot(const std::string& backup_path,
   if (!done) return not_saved(backup_path, done.error().message);
   // Damage is better found now than when the backup is needed.
   const auto last_index = read_backup((*file)->unfinished_path());
-  if (!last_index) return not_saved(backup_path, last_index.error().message);
+  if (!last_index) {
+    return not_saved(backup_path,
+                     "cannot verify the snapshot that " + last_server_ +
+                         " has sent: " + last_index.error().message);
+  }
   if (*last_index < number_in(reply.value.value_or("")).value_or(0)) {
     return not_saved(backup_path,
                      "the server sent an older snapshot than it had just "

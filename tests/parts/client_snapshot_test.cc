@@ -108,15 +108,16 @@ TEST(a_damaged_backup_gets_no_name) {
   const Reply reply = save({part("abc", 3)});
 
   CPPUNIT_ASSERT(reply.outcome == Outcome::kOutputLost);
-  // Before ".part" stand a dot and six random letters.
-  CPPUNIT_ASSERT(reply.message.starts_with(path_ + "."));
+  CPPUNIT_ASSERT(
+      reply.message.starts_with("cannot verify the snapshot that 127.0.0.1:"));
+  expect_part(" has sent: " + path_ + ".", reply.message);
   CPPUNIT_ASSERT_EQUAL(
       ".part is damaged at offset 0, or is not a snapshot; there is no backup, "
       "and an older one in " +
           path_ +
           " is unchanged. Try again, with a longer --timeout-ms if it timed "
           "out",
-      reply.message.substr(path_.size() + 7));
+      reply.message.substr(reply.message.find(".part")));
 }
 
 // The server has dropped the one that it took, and its newest is an old one.

@@ -94,6 +94,33 @@ TEST(damaged_snapshot_is_replaced_also_without_a_new_entry) {
   CPPUNIT_ASSERT_EQUAL(index, take_new_snapshot().value().last.index);
 }
 
+TEST(operator_is_answered_only_when_a_damaged_snapshot_is_replaced) {
+  put(std::string(kSnapshotLogBytes, 'v'));
+  const Index index = take_new_snapshot().value().last.index;
+  leader_.run(leader_.one(SnapshotTaken{.index = index, .bytes = 100}));
+  leader_.run(leader_.one(SnapshotDamaged{.index = index}));
+
+  ask_for_snapshot();
+
+  CPPUNIT_ASSERT_EQUAL(std::string(), leader_.told());
+  leader_.run(leader_.one(SnapshotTaken{.index = index, .bytes = 100}));
+  CPPUNIT_ASSERT_EQUAL(std::string("up to 2"), leader_.told());
+}
+
+// The earlier file of the same name may have gone bad.
+TEST(stale_request_waits_for_its_own_file_also_without_a_new_entry) {
+  put(std::string(kSnapshotLogBytes, 'v'));
+  const Index index = take_new_snapshot().value().last.index;
+  leader_.run(leader_.one(SnapshotTaken{.index = index, .bytes = 100}));
+
+  ask_for_snapshot(true);
+  leader_.run();
+
+  CPPUNIT_ASSERT_EQUAL(std::string(), leader_.told());
+  leader_.run(leader_.one(SnapshotTaken{.index = index, .bytes = 100}));
+  CPPUNIT_ASSERT_EQUAL(std::string("up to 2"), leader_.told());
+}
+
 TEST(snapshot_under_way_is_enough_to_replace_a_damaged_one) {
   put(std::string(kSnapshotLogBytes, 'v'));
   const Index damaged = take_new_snapshot().value().last.index;
