@@ -35,7 +35,8 @@ class CMakeTest(unittest.TestCase):
         cls.addClassCleanup(directory.cleanup)
         cls.work = pathlib.Path(directory.name)
         (cls.work / "CMakeLists.txt").write_text(PROJECT)
-        [queue] = versions_of("examples/queue/queue.cc", ["15384488"])
+        [queue] = versions_of("examples/queue/queue.cc",
+                              ["15384488842dbf277e9097e9101a8b494be67e66"])
         (cls.work / "queue.cc").write_bytes(queue)
         subprocess.run("cmake -B build && cmake --build build", shell=True, cwd=cls.work,
                        check=True)

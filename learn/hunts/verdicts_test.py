@@ -80,18 +80,17 @@ class VerdictsTest(unittest.TestCase):
     def test_the_solutions_of_each_release_are_still_done(self):
         for release in released.RELEASES:
             for hunt in HUNTS:
-                old = subprocess.run(
-                    ["git", "show", f"{release}:{hunt.task.relative_to(ROOT)}"], cwd=ROOT,
-                    capture_output=True, encoding="utf-8", check=False)
-                if old.returncode == 0:
-                    self.expect(hunt.label, old.stdout, is_done=True)
+                old = released.file_in(ROOT, release, str(hunt.task.relative_to(ROOT)))
+                if old is not None:
+                    self.expect(hunt.label, old, is_done=True)
 
     def test_an_added_bug_takes_more_than_the_earlier_solution(self):
-        # The bug with the number `last` was added to the hunt after the release 811b09e.
+        # The bug with the number `last` was added to the hunt after this release.
+        release = "811b09ea158fd0a5c0a1ba34e062273bd122f913"
         for label, last in ("A", 5), ("B", 2):
             hunt = hunt_of(label)
             old = subprocess.check_output(
-                ["git", "show", f"811b09e:{hunt.task.relative_to(ROOT)}"], cwd=ROOT).decode()
+                ["git", "show", f"{release}:{hunt.task.relative_to(ROOT)}"], cwd=ROOT).decode()
             code, hides = old[old.index("#include"):], f"Bug {last} hides"
             self.expect(label, code, hides, f"Found: {last - 1} of {last}")
             self.expect(label, old, hides, f"Bug {last} is newer than your file", is_done=True)

@@ -122,9 +122,6 @@ def main() -> int:
               and (not options.ids or one.id in options.ids)]
     earlier = {release: released.solutions(course.root, release)
                for release in released.RELEASES}
-    for release, solutions in earlier.items():
-        if not solutions:
-            print(f"not checked: this clone does not have the release {release}")
     failures = 0
     with tempfile.TemporaryDirectory() as scratch:
         bench = Workbench(course, pathlib.Path(scratch))

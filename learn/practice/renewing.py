@@ -64,6 +64,8 @@ def _digest(text: str) -> str:
 def main() -> None:
     """Regenerates released_starts.txt."""
     course = Course(pathlib.Path(__file__).resolve().parents[2])
+    if not all(released.can_check(course.root, release) for release in released.RELEASES):
+        raise SystemExit(f"{_DIGESTS.name} needs every release; nothing was changed")
     # For each release, by exercise: the learner's file just after that exercise was first opened.
     opened = [released.opened_files(course.root, release) for release in released.RELEASES]
     lines = []
