@@ -124,6 +124,9 @@ _CALLS = {
     "can_succeed": "[&](NodeId id) { return contains(successors_of(*this), id); }",
 }
 
+# For the web site's translator, book/write/page/earlier.js. translators_test.py compares the two.
+TABLES = {"heads": _HEADS, "calls": _CALLS, "names": _NAMES, "ofReplica": _OF_REPLICA}
+
 # Maps the functions.key_of() of each old signature to that of the current one.
 _KEYS = {functions.key_of(head): functions.key_of(
              today.replace("ALL", functions.parameters_of(head)))
@@ -152,6 +155,23 @@ def _through_replica(body: str) -> str:
     return re.sub(r"\*this(?=\s*[,);])", "replica_", body)
 
 
+def _with_lambdas(body: str, calls: dict[str, str]) -> str:
+    """Replaces each call of a former member on the function's own object by a call of its lambda
+    in `calls`. Comments and literals don't count, and line breaks are kept."""
+    found = functions.tokens(body)
+    words = [token.text for token in found]
+    for at in reversed(range(len(found) - 1)):
+        if words[at] not in calls or words[at + 1] != "(":
+            continue
+        first = at - 2 if words[:at][-2:] == ["this", "->"] else at
+        if first > 0 and words[first - 1] in (".", "->", "::"):
+            continue
+        start, end = found[first].start, found[at].end
+        line_breaks = "\n" * body.count("\n", start, end)
+        body = f"{body[:start]}{line_breaks}({calls[words[at]]}){body[end:]}"
+    return body
+
+
 def with_todays_names(text: str) -> str:
     """Translates a learner's text for the compiler. Line numbers stay the same."""
     for name, current in _NAMES.items():
@@ -169,9 +189,7 @@ def with_todays_names(text: str) -> str:
                         + "\n" * head.count("\n"))
         body = text[function.body_start:function.body_end]
         if functions.owner_of(function.signature) == "RaftNode":
-            # Replace calls on the function's own object, but not those on other objects.
-            body = re.sub(rf"(?<![\w.:>])({'|'.join(calls)})(?=\s*\()",
-                          lambda call: f"({calls[call[1]]})", body)
+            body = _with_lambdas(body, calls)
         if function.key in _KEYS and " Replica :: " in function.key:
             body = _through_replica(body)
         text = text[:function.start] + head + body + text[function.body_end:]

@@ -40,6 +40,13 @@ class EarlierTest(unittest.TestCase):
 
         self.assertIn("store_chunk(args); })(args);\n  other.receive(args);", today)
 
+    def test_a_call_through_this_is_translated_and_line_numbers_stay(self):
+        text = "void RaftNode::f() { this->\nreceive(args); }"
+
+        today = earlier.with_todays_names(text)
+
+        self.assertRegex(today, r"{ \n\(\[&\].*store_chunk\(args\); }\)\(args\); }$")
+
     def test_the_learners_own_function_of_that_name_stays(self):
         text = ("Index first_needed(const Log& log) { return 1; }\n"
                 "void RaftNode::f() { first_needed(log_); }\n")
