@@ -24,7 +24,8 @@ void expect_opens_whole(const std::string& name,
   const PortBlock ports(1);
   const std::string stored = "tests/parts/stored/" + name;
   std::filesystem::create_directories(data.file("node-1"));
-  data.write("node-1/lock", "");
+  // Empty for a release that wrote no note.
+  data.write("node-1/lock", text_of_file(stored + ".lock"));
   data.write("node-1/0000000000000000000" + snapshot_index + ".snapshot",
              text_of_file(stored + ".snapshot"));
   std::filesystem::resize_file(
@@ -49,6 +50,8 @@ void expect_opens_whole(const std::string& name,
     CPPUNIT_ASSERT_EQUAL(printed(known), client({"list"}));
     CPPUNIT_ASSERT_EQUAL(printed(""), client({"put", "z", "new"}));
     end(server);
+    CPPUNIT_ASSERT_MESSAGE(server.error(),
+                           server.error().find("/lock") == std::string::npos);
   }
 }
 
@@ -72,6 +75,12 @@ TEST(the_format_of_release_57fbc27_opens_whole) {
 // Of a cluster that was restored twice. Its snapshot names both former ones.
 TEST(the_format_of_release_8dbc316_opens_whole) {
   expect_opens_whole("stage8_restored_twice", "7", kList, "00000003.log");
+}
+
+// Its file `lock` notes the last log file. A note that this program could not
+// read would cause a warning.
+TEST(the_format_of_release_6b38d5ff_opens_whole) {
+  expect_opens_whole("stage8_with_note", "4", kList);
 }
 
 }  // namespace raft::story_former_directories_test
