@@ -123,7 +123,9 @@ struct Metrics::Impl {
       syncs.label.push_back({name, value});
     }
     return {.name = "raft_disk_sync_duration_seconds",
-            .help = "Latency of fsync, for the log and snapshots.",
+            .help =
+                "Waits for the disk: each sync with its writes, and each "
+                "other call that is slow.",
             .type = prometheus::MetricType::Histogram,
             .metric = {syncs}};
   }
