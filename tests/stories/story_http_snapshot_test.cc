@@ -1,6 +1,7 @@
 // Snapshots over HTTP: one is taken when an operator asks for it, and can be
 // read in parts.
 #include <filesystem>
+#include <fstream>
 #include <optional>
 #include <string>
 #include <vector>
@@ -120,6 +121,30 @@ TEST(a_snapshot_is_read_in_parts_while_newer_ones_are_taken) {
   // No further download begins with it.
   CPPUNIT_ASSERT_EQUAL("404 not_found"s, summary_of(read("?index=" + index)));
   CPPUNIT_ASSERT_EQUAL(200, read("").status);
+}
+
+// Nobody writes, so each new snapshot has the name of the bad file.
+TEST(a_snapshot_whose_file_has_gone_bad_is_taken_again) {
+  start(1);
+  put("k", "precious");
+  const std::string index = std::to_string(take());
+  const std::string file = cluster_->data_directory(1) + "/" +
+                           std::string(20 - index.size(), '0') + index +
+                           ".snapshot";
+  const std::string whole = text_of_file(file);
+  std::string flipped = whole;
+  flipped.at(whole.find("precious")) ^= 1;
+
+  for (const std::string& bad : {flipped, whole.substr(0, 30), ""s}) {
+    std::ofstream(file, std::ios::binary) << bad;
+    take();
+    CPPUNIT_ASSERT(whole == read("").body);
+  }
+  std::filesystem::remove(file);
+  take();
+
+  CPPUNIT_ASSERT(whole == read("").body);
+  expect_part(file + " is damaged", cluster_->node(1).log());
 }
 
 // One other client reads the same snapshot to its end, and five begin to read
