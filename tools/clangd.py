@@ -18,8 +18,14 @@ from suites import suites_of  # noqa: E402
 ROOT = pathlib.Path(__file__).resolve().parents[1]
 TABLES = runpy.run_path(str(ROOT / "tools/stages.bzl"))
 
-# Helpers of tests that the last stage does not compile, by the last stage that does.
-HELPERS: dict[str, list[str]] = {}
+# Files other than suites that don't compile with the last stage, by the last stage that has them.
+HELPERS = {
+    "stage2_naive_repl": ["learn/playground/naive_cluster.cc"],
+    "stage4_cluster_client": ["tests/parts/transport_nodes.h"],
+    "stage5_rpc": ["tests/paper/nodes_fixed.h"],
+    "stage6_election": ["learn/(ask|hunts|own_node)/.*"],
+    "stage7_compaction": ["tests/paper/members_fixed.h"],
+}
 
 HEADER = """\
 # Generated: do not edit. To update it, run python3 tools/clangd.py --write
