@@ -84,4 +84,12 @@ struct SnapshotPart {
 // Which part of a snapshot is to be read: all of it, unless there is an offset.
 Result<SnapshotPart> snapshot_part_in(const HttpRequest& request);
 
+// The path of a key is this, and then the key.
+inline constexpr std::string_view kKeysPath = "/v1/kv/";
+
+// True for a PUT, POST or DELETE of a key.
+inline bool is_write_of_key(const HttpRequest& request) {
+  return !request.is_read() && request.target.starts_with(kKeysPath);
+}
+
 }  // namespace raft

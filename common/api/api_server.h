@@ -17,6 +17,7 @@
 
 #include "common/api/api_request.h"
 #include "common/api/api_response.h"
+#include "common/api/http_budget.h"
 #include "common/api/large_values.h"
 #include "common/cluster/faults.h"
 #include "common/net/http/http_server.h"
@@ -70,18 +71,6 @@ HttpServerOptions api_server(
     std::function<void(const std::string& method, int status, double seconds)>
         count,
     ValueBytes value_bytes = {});
-
-// For a task that makes a large response, on a thread that may wait: the same
-// task, which first waits until the node's clients have left room for that.
-// If none has come within the request timeout, or the server stops, the request
-// gets "overloaded" instead. So it does, with another message, if the thread
-// comes to the task only after that timeout.
-std::function<void()> when_there_is_room(
-    const HttpServerOptions::Respond& respond, std::function<void()> task);
-
-// The same for a part of a response that has begun: it waits as long as it
-// takes. So its thread must not have tasks of the other kind.
-std::function<void()> when_there_is_room(std::function<void()> task);
 
 // Shows the faults, after a PUT has set them, or a DELETE has ended them.
 HttpResponse answer_faults(const HttpRequest& request, Faults& faults);

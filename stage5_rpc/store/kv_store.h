@@ -88,7 +88,8 @@ class KvStore {
   // The value of `key`; nothing if it is absent.
   std::optional<std::string> get(const std::string& key) const;
 
-  // The size of that value, without a copy of it; 0 if it is absent.
+  // The size of that value, without a copy of it; 0 if it is absent. Only the
+  // server's memory budget asks, which no lesson needs.
   std::size_t value_bytes(const std::string& key) const;
 
   // The keys that begin with `prefix` and follow `after`: as many as
