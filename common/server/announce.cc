@@ -10,6 +10,7 @@
 #include "common/program/options.h"
 #include "common/program/read_tls_options.h"
 #include "common/program/service.h"
+#include "common/program/version.h"
 #include "common/server/stop_signal.h"
 
 namespace raft {
@@ -88,6 +89,12 @@ void announce(const ServerOptions& options) {
       getpid(),
       client_command(options, options.client_address).c_str());
   std::fflush(stdout);
+}
+
+void log_version(const ServerOptions& options) {
+  if (!options.id || std::getenv(kLauncherVariable) != nullptr) return;
+  log_information("node " + std::to_string(*options.id) + " starts, version " +
+                  short_version());
 }
 
 std::string bazel_run(const std::string& stage, const std::string& program) {

@@ -17,6 +17,9 @@ void announce(const ServerOptions& options);
 std::string client_command(const ServerOptions& options,
                            const std::string& server);
 
+// Logs the program's version, unless a launcher has started this node.
+void log_version(const ServerOptions& options);
+
 // The command that runs a stage's program, up to its options:
 // "bazel run //stage0_kv:client --".
 std::string bazel_run(const std::string& stage, const std::string& program);

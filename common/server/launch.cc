@@ -43,7 +43,7 @@ std::filesystem::path this_program() {
 }
 
 // Weak: see learn/console/launch_here.cc.
-[[gnu::weak]] void launch(const ServerOptions& options, int argc, char** argv) {
+[[gnu::weak]] int launch(const ServerOptions& options, int argc, char** argv) {
   std::string server = this_program();
   const std::string launcher = launcher_beside(server);
   // What the launcher can't know by the arguments: which stage this is, and

@@ -1,6 +1,10 @@
 // A server without --id is a whole local cluster: it becomes the launcher,
-// which starts the nodes. In the package that is a program of its own,
-// //learn/console:launcher, so the server there has only what a node needs.
+// which starts a process for each node.
+//
+// launch() has two definitions. A stage's :server has the launcher built in,
+// and gets that of learn/console/launch_here.cc. The package's server has only
+// what a node needs, and gets that of launch.cc, which starts the launcher as a
+// program of its own.
 #pragma once
 
 #include <filesystem>
@@ -12,8 +16,8 @@ namespace raft {
 // The file of this program.
 std::filesystem::path this_program();
 
-// Goes on as the launcher, in the same process. REQUIRES: `options` are those
-// in the arguments.
-[[noreturn]] void launch(const ServerOptions& options, int argc, char** argv);
+// Goes on as the launcher, in the same process, until the cluster has ended.
+// Returns the exit status. REQUIRES: `options` are those in the arguments.
+int launch(const ServerOptions& options, int argc, char** argv);
 
 }  // namespace raft

@@ -1,99 +1,15 @@
 #include "common/server/set_up.h"
 
-#include <cerrno>
-#include <cstdlib>
-#include <exception>
-#include <malloc.h>
-#include <new>
-#include <string_view>
-#include <system_error>
-#include <unistd.h>
-
-#include "common/check.h"
-#include "common/files/file_error.h"
 #include "common/logging.h"
-#include "common/net/socket/memory_budget.h"
-#include "common/program/options.h"
 #include "common/program/service.h"
-#include "common/program/usable_memory.h"
-#include "common/program/version.h"
-#include "common/server/stop_signal.h"
+#include "common/server/scarce_resources.h"
 
 namespace raft {
-namespace {
-
-// The first line of an operator's log.
-void say_version(const ServerOptions& options) {
-  const bool is_launched = std::getenv(kLauncherVariable) != nullptr;
-  if (!stage_has(options.stage, "tls") || !options.id || is_launched) return;
-  log_information("node " + std::to_string(*options.id) + " starts, version " +
-                  short_version());
-}
-
-// The system makes a disk read-only when it fails, and systemd makes those so
-// that a unit does not name. Both wait for a person.
-void refuse_read_only_disk(const std::string& data_dir) {
-  const std::string path = existing_part_of(data_dir);
-  if (access(path.c_str(), W_OK) == 0 || errno != EROFS) return;
-  refuse("cannot use the data directory " + data_dir +
-         ": Read-only file system; nothing was changed. If the disk has "
-         "failed, the log of the system says why (dmesg). If systemd starts "
-         "the server, its unit must name the directory in ReadWritePaths");
-}
-
-// As for a backup that was made on a larger machine. There is no memory left
-// for a longer way to say it.
-void end_without_memory() {
-  constexpr std::string_view kWords =
-      "error: this process is out of memory, and exits; what it has stored "
-      "is safe. It needs as much as all keys and values, and more while it "
-      "loads them: start it on a larger machine, or raise the limit "
-      "(MemoryMax, ulimit -v)\n";
-  [[maybe_unused]] const ssize_t written =
-      write(STDERR_FILENO, kWords.data(), kWords.size());
-  std::_Exit(1);
-}
-
-// std::thread throws where nothing can go on without it.
-void explain_lack_of_threads() {
-  static const std::terminate_handler usual = std::get_terminate();
-  std::set_terminate([] {
-    try {
-      if (std::current_exception()) throw;
-    } catch (const std::system_error& error) {
-      if (error.code() == std::errc::resource_unavailable_try_again) {
-        fatal(
-            "this process cannot start a thread, and exits; what it has stored "
-            "is safe. Raise the limit (TasksMax, ulimit -u)");
-      }
-    } catch (...) {  // for the usual one
-    }
-    usual();
-  });
-}
-
-// glibc has a heap for each few threads, and malloc_trim() does not reach the
-// free end of those. Left alone, it lets each of them grow to 64 MiB.
-void limit_free_memory() {
-  constexpr int kBytes = 4 * 1024 * 1024;
-  mallopt(M_TRIM_THRESHOLD, kBytes);
-  mallopt(M_MMAP_THRESHOLD, kBytes);  // would stay at 128 KiB otherwise
-}
-
-}  // namespace
 
 void set_up_process(const ServerOptions& options) {
-  std::set_new_handler(end_without_memory);
-  explain_lack_of_threads();
   const auto log = init_logging(options.log_level.value_or("information"));
   if (!log) refuse("--log-level: " + log.error().message);
-  say_version(options);
-  limit_free_memory();
-  usual_memory_limits = memory_limits_for(usable_memory_bytes());
-  usual_memory_limits.wait_ms = options.request_timeout_ms;
-  if (options.id && !options.data_dir.empty()) {
-    refuse_read_only_disk(options.data_dir);
-  }
+  prepare_for_scarce_resources(options);
 }
 
 }  // namespace raft

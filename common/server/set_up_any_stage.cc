@@ -3,6 +3,7 @@
 #include "common/net/http/web_page.h"
 #include "common/program/options.h"
 #include "common/program/service.h"
+#include "common/server/announce.h"
 #include "common/server/listening.h"
 #include "common/server/set_up.h"
 #include "common/server/set_up_members.h"
@@ -16,6 +17,7 @@ void set_up_any_stage(ServerOptions& options) {
     return stage_has(options.stage, what);
   };
   set_up_process(options);
+  if (has("members")) log_version(options);
   if (has("peers")) set_up_listening(options);
   if (has("http")) or_refuse(allow_hosts(options.allowed_hosts));
   if (has("snapshots")) set_up_snapshots(options);

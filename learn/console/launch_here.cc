@@ -1,15 +1,13 @@
 // Overrides the weak launch() of common/server/launch.cc, so that the server
 // itself contains the launcher and the console's page. It then needs no other
 // file, and still works when it is copied into a container.
-#include <cstdlib>
-
 #include "common/server/launch.h"
 #include "learn/console/launch_options.h"
 #include "learn/console/page_files.h"
 
 namespace raft {
 
-void launch(const ServerOptions& options, int argc, char** argv) {
+int launch(const ServerOptions& options, int argc, char** argv) {
   // The first call of page_files() sets the files that all later calls return.
   // Bazel generates page_text.inc: all files of the page, packed into a string.
   page_files(
@@ -17,7 +15,7 @@ void launch(const ServerOptions& options, int argc, char** argv) {
   );
   // Starts a cluster on this machine, in which each node runs this same
   // program.
-  std::exit(run_local_cluster(local_cluster(options, argc, argv)));
+  return run_local_cluster(local_cluster(options, argc, argv));
 }
 
 }  // namespace raft

@@ -20,6 +20,7 @@ int main(int argc, char** argv) {
   raft::prepare_stop_signal();
   auto options = raft::parse_server_options(RAFT_STAGE, argc, argv);
   raft::set_up_process(options);
+  raft::log_version(options);
   raft::set_up_listening(options);
   raft::or_refuse(raft::allow_hosts(options.allowed_hosts));
   raft::set_up_snapshots(options);
@@ -28,7 +29,7 @@ int main(int argc, char** argv) {
   if (!options.id) {
     raft::use_stored_members(options);
     raft::check_for_operators(options);
-    raft::launch(options, argc, argv);
+    return raft::launch(options, argc, argv);
   }
   raft::check_addresses(options);
   raft::Server server(options);

@@ -73,9 +73,9 @@ int main(int argc, char** argv) {
       raft::fatal("there is no node " + std::string(own) + " in the cluster");
     }
     // Without --id, this process becomes the launcher of a local cluster, which
-    // runs this program again for each node. launch() does not return.
+    // runs this program again for each node.
     raft::set_up_any_stage(options);
-    raft::launch(options, argc, argv);
+    return raft::launch(options, argc, argv);
   }
   const std::string id = std::to_string(*options.id);
   std::vector<char*> arguments(argv, argv + argc);
