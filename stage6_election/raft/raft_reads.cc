@@ -26,6 +26,15 @@ void RaftNode::read(ReadId id) {
   reads_.add(kNoNode, id, options_.read_ticks_max);
 }
 
+void RaftNode::tick_reads() {
+  reads_.tick();
+  fail(reads_.take_late());
+  // A ReadIndex without a result by now may be lost.
+  if (pending_read_index_ != 0 && --read_index_ticks_left_ <= 0) {
+    send_read_index();
+  }
+}
+
 // All reads that wait join a new round.
 void RaftNode::start_read_round() {
   CHECK(is_leader());
