@@ -13,6 +13,9 @@ The text must occur in exactly one line of the file. If the line has moved, run
 this with --write. If the text has changed, correct the page by hand, and check
 that the page is still true.
 
+A terminal shows no target. So a link's own text may end with the line's number, as
+[raft_election.cc:107], which is corrected as well.
+
 It reads the Markdown files at the top level, and in docs/, stage*/ and operations/.
 """
 import argparse
@@ -23,7 +26,7 @@ from collections.abc import Iterator
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent
 
-LINK = re.compile(r'\]\((?P<file>[\w./-]+)#L(?P<line>\d+) "(?P<text>[^"]+)"\)')
+LINK = re.compile(r'(?P<shown>:\d+)?\]\((?P<file>[\w./-]+)#L(?P<line>\d+) "(?P<text>[^"]+)"\)')
 
 
 def pages() -> Iterator[pathlib.Path]:
@@ -50,7 +53,8 @@ class Page:
         if len(found) != 1:
             self._add_error(link, f"{len(found)} lines have this text, not one")
             return link[0]
-        return f']({link["file"]}#L{found[0]} "{link["text"]}")'
+        shown = f":{found[0]}" if link["shown"] else ""
+        return f'{shown}]({link["file"]}#L{found[0]} "{link["text"]}")'
 
     def _add_error(self, link: re.Match[str], why: str) -> None:
         line = self.text.count("\n", 0, link.start()) + 1
