@@ -6,14 +6,26 @@
 
 #include "common/files/files.h"
 #include "common/logging.h"
+#include "common/trace/event_text.h"
 
-// In a native build, common/logging.cc and common/files/files.cc define these.
+// In a native build, common/logging.cc, common/trace/event_text.cc and
+// common/files/files.cc define these.
 namespace raft {
 
 void log_error(const std::string&) {}
 void log_warning(const std::string&) {}
 void log_information(const std::string&) {}
 void log_debug(const std::string&) {}
+void log_trace(const std::string&) {}
+bool is_logging_debug() {
+  return false;
+}
+bool is_logging_trace() {
+  return false;
+}
+std::string sentence_of(NodeId, std::string_view, const JsonWriter&) {
+  return "";
+}
 std::uint32_t crc32(std::string_view data) {
   constexpr std::uint32_t kPolynomial = 0xEDB88320;  // CRC-32, bits reversed
   std::uint32_t crc = ~0U;
