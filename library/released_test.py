@@ -22,8 +22,8 @@ class ReleasedTest(unittest.TestCase):
         directory = tempfile.TemporaryDirectory()
         cls.addClassCleanup(directory.cleanup)
         cls.work = pathlib.Path(directory.name)
-        sources = [*STAGE.glob("raft/*.cc"), STAGE / "guard/guarded_node.cc",
-                   ROOT / "common/netstrings.cc"]
+        core = [one for one in STAGE.glob("raft/*.cc") if not one.match("*_test.cc")]
+        sources = [*core, STAGE / "guard/guarded_node.cc", ROOT / "common/netstrings.cc"]
         (cls.work / "core.cc").write_text("".join(f'#include "{one}"\n' for one in sources))
         cls.compile("-c", "core.cc")
 

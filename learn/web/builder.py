@@ -28,7 +28,7 @@ _MUTANTS = runpy.run_path(str(ROOT / "tests/sim/mutants.py"))
 SERVER = "tests/sim/sim_{content,core,core_log,disk,keys,members,server,snapshots,store}.cc"
 # Patterns for a stage's sources that need threads, sockets or files, which a browser lacks.
 _NEEDS_A_SYSTEM = ("*/client/*", "*/peers/*", "*/server/*", "api_*", "client_*", "server_*",
-                   "cli_*", "data_directory*", "log_writer*")
+                   "cli_*", "data_directory*", "log_writer*", "*_test.cc")
 
 # A file that is being built in the background.
 Object = Future[pathlib.Path]
