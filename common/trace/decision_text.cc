@@ -150,7 +150,7 @@ void DecisionText::take_role(const std::string& role) {
   } else if (role == "leader") {
     voters_.insert(self_);
     say_of_election(name_ + " wins the election of " + term_name(term_) +
-                    ": it has a majority, the " +
+                    ": it has reached a majority with the " +
                     (voters_.size() == 1 ? "vote of " : "votes of ") +
                     nodes_name({voters_.begin(), voters_.end()}));
   } else if (role_ == "leader") {

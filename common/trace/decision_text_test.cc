@@ -152,7 +152,7 @@ TEST(of_many_elections_without_a_leader_only_the_last_one_is_logged) {
   CPPUNIT_ASSERT_EQUAL(
       "node 1 becomes a candidate in term 99 and votes for itself: the "
       "election of term 98 has timed out without a leader\n"
-      "node 1 wins the election of term 99: it has a majority, the votes of nodes 1 and 3\n"s,
+      "node 1 wins the election of term 99: it has reached a majority with the votes of nodes 1 and 3\n"s,
       news());
 }
 
