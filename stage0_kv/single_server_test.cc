@@ -44,6 +44,7 @@ TEST(one_client_reads_what_another_has_written) {
 
 TEST(a_deleted_key_is_not_found) {
   alice.put("color", "blue");
+  ASSERT_EQUAL("blue", bob.get("color").value);
 
   alice.remove("color");
 
@@ -67,7 +68,8 @@ TEST(a_lock_that_is_taken_names_its_holder) {
   ASSERT_EQUAL("alice", reply.value);
 }
 
-// Each connection has a thread of its own, but the store has a mutex.
+// Each connection has a thread of its own, but the store has a mutex. Without
+// it, this test would fail only rarely; --config=tsan finds such a race.
 TEST(of_ten_clients_at_once_only_one_gets_the_lock) {
   std::vector<std::future<Reply>> replies;
   for (int i = 0; i < 10; ++i) {
@@ -84,7 +86,7 @@ TEST(of_ten_clients_at_once_only_one_gets_the_lock) {
   ASSERT_EQUAL(1, winners);
 }
 
-// Still wrong: the client does not wait for a server that is about to start.
+// Still wrong: the client has no deadline, up to which it could try again.
 TEST(a_client_that_finds_no_server_gives_up) {
   stop_server();
 
@@ -94,6 +96,7 @@ TEST(a_client_that_finds_no_server_gives_up) {
 // Still wrong: the data is only in the server's memory.
 TEST(a_restart_loses_all_data) {
   alice.put("color", "blue");
+  ASSERT_EQUAL("blue", server->read("color"));
 
   stop_server();
   start_server();

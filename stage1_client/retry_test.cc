@@ -72,7 +72,8 @@ TEST(a_deadline_ends_the_wait_for_a_frozen_server) {
 
 // A read changes nothing, so it may run twice.
 TEST(a_read_without_a_response_is_sent_again) {
-  std::future<Reply> reply = std::async([this] { return alice.get("color"); });
+  std::future<Reply> reply =
+      std::async(std::launch::async, [this] { return alice.get("color"); });
 
   crash_during_the_next_request();
   start_server();
@@ -82,8 +83,8 @@ TEST(a_read_without_a_response_is_sent_again) {
 
 // A write that runs twice could undo another client's write (§8).
 TEST(a_write_without_a_response_is_not_sent_again) {
-  std::future<Reply> reply =
-      std::async([this] { return alice.put("color", "blue"); });
+  std::future<Reply> reply = std::async(
+      std::launch::async, [this] { return alice.put("color", "blue"); });
 
   crash_during_the_next_request();
   start_server();

@@ -30,7 +30,7 @@ struct Fixture : Test {
   }
 
   void write(const std::string& command) {
-    nodes.at(1).propose(command);
+    CPPUNIT_ASSERT(nodes.at(1).propose(command).has_value());
     exchange_messages();
   }
 
@@ -113,7 +113,7 @@ TEST(a_write_that_has_failed_is_visible_at_a_follower) {
 }
 
 // Still wrong: nobody sends a restarted node the writes that it has lost.
-TEST(a_restart_loses_an_acknowledged_write) {
+TEST(a_restarted_follower_never_gets_an_acknowledged_write_again) {
   write("a");
 
   restart(2);

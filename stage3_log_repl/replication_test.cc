@@ -30,7 +30,7 @@ struct Fixture : Test {
   }
 
   void write(const std::string& command) {
-    nodes.at(1).propose(command);
+    CPPUNIT_ASSERT(nodes.at(1).propose(command).has_value());
     exchange_messages();
   }
 
@@ -127,7 +127,8 @@ TEST(an_acknowledged_write_survives_a_restart_of_all_nodes) {
   ASSERT_EQUAL(Commands{"a"}, applied[1]);
 }
 
-// Still wrong: nothing in the second entry says that it is a retry (§8).
+// Still wrong: to a core, a retry is a new command. That stays so; stage 4's
+// store recognizes it (§8).
 TEST(a_retried_command_is_applied_twice) {
   write("pay the salaries");
 

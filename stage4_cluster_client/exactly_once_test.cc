@@ -60,8 +60,9 @@ TEST(an_older_serial_number_is_refused_8) {
   ASSERT_EQUAL("green", store.get("color"));
 }
 
-// The store can no longer tell whether it has applied that write.
-TEST(a_client_whose_session_was_evicted_is_told_so) {
+// The store can no longer tell whether it has applied that write. Only a retry
+// of serial number 1 would run again, because it looks like a new client.
+TEST(an_evicted_client_that_retries_its_second_write_is_refused) {
   KvStore store({.sessions_max = 1});
   store.apply(put("alice", 1, "blue"));
   store.apply(put("alice", 2, "red"));

@@ -42,6 +42,7 @@ struct Fixture : Test {
   }
 
   void write(NodeId leader, const std::string& command) {
+    ASSERT_EQUAL(Role::kLeader, nodes.at(leader).role());
     nodes.at(leader).propose(command);
     exchange_messages();
   }
@@ -173,6 +174,7 @@ TEST(a_node_that_returns_deposes_a_healthy_leader) {
   hold_election(1);
   cut_off = {3};
   hold_election(3);
+  ASSERT_EQUAL(Role::kLeader, nodes.at(1).role());
 
   cut_off = {};
   heartbeat(1);

@@ -41,6 +41,7 @@ struct Fixture : Test {
   }
 
   void write(NodeId leader, const std::string& command) {
+    ASSERT_EQUAL(Role::kLeader, nodes.at(leader).role());
     nodes.at(leader).propose(command);
     exchange_messages();
   }
@@ -155,8 +156,8 @@ TEST(the_leader_keeps_some_entries_for_a_follower_that_is_behind) {
   ASSERT_EQUAL("a", states[3]);
 }
 
-// Still wrong: the members are fixed, so no new machine can replace the first
-// dead one before the second one dies.
+// Still wrong: this core has no function that could replace node 3 between the
+// two deaths. Stage 8's suite has this test with a change_members() there.
 TEST(two_machines_that_die_one_after_the_other_end_the_cluster) {
   cut_off = {3};
   write(1, "a");

@@ -41,8 +41,19 @@ struct Fixture : Test {
 
   // Asks node 1 for the change, and gives it a few heartbeats.
   void change_members(const Ids& ids) {
-    nodes.at(1).change_members(members(ids));
+    CPPUNIT_ASSERT(nodes.at(1).change_members(members(ids)));
     for (int i = 0; i < 3; ++i) heartbeat(1);
+  }
+
+  // The same, but only until node 1 has appended the joint configuration. It
+  // runs last in each round, so it has no response to that entry yet.
+  void begin_joint_phase(const Ids& ids) {
+    CPPUNIT_ASSERT(nodes.at(1).change_members(members(ids)));
+    for (int i = 0; i < 50 && !configuration(1).is_joint(); ++i) {
+      for (const NodeId id : {2U, 3U, 4U, 5U}) process_output(id, nodes.at(id));
+      process_output(1, nodes.at(1));
+    }
+    CPPUNIT_ASSERT(configuration(1).is_joint());
   }
 
   // The latest one in the node's log.
@@ -59,6 +70,7 @@ struct Fixture : Test {
   }
 
   void write(NodeId leader, const std::string& command) {
+    ASSERT_EQUAL(Role::kLeader, nodes.at(leader).role());
     nodes.at(leader).propose(command);
     exchange_messages();
   }
@@ -72,8 +84,8 @@ struct Fixture : Test {
 
   // Runs the nodes and delivers their messages, but lets no time pass. The
   // rounds are counted, so that a mistake in the core can't hang a test.
-  void exchange_messages(int rounds = 50) {
-    for (int round = 0; round < rounds; ++round) {
+  void exchange_messages() {
+    for (int round = 0; round < 50; ++round) {
       for (auto& [id, node] : nodes) process_output(id, node);
     }
   }
@@ -134,13 +146,22 @@ TEST(new_members_that_do_not_respond_block_no_write_6) {
   ASSERT_EQUAL(Commands{"a"}, applied[1]);
 }
 
-TEST(a_joint_configuration_needs_a_majority_of_both_sets_6) {
-  nodes.at(1).change_members(members({1, 4, 5}));
-  for (int i = 0; i < 50 && !configuration(1).is_joint(); ++i) {
-    exchange_messages(/*rounds=*/1);
-  }
+TEST(a_joint_configuration_needs_a_majority_of_the_new_members_6) {
+  begin_joint_phase({1, 4, 5});
 
   cut_off = {4, 5};  // All old members still respond.
+  write(1, "a");
+  ASSERT_EQUAL(Commands{}, applied[1]);
+
+  cut_off = {};
+  heartbeat(1);
+  ASSERT_EQUAL(Commands{"a"}, applied[1]);
+}
+
+TEST(a_joint_configuration_needs_a_majority_of_the_old_members_6) {
+  begin_joint_phase({1, 4, 5});
+
+  cut_off = {2, 3};  // All new members still respond.
   write(1, "a");
   ASSERT_EQUAL(Commands{}, applied[1]);
 
@@ -184,7 +205,7 @@ TEST(a_cluster_that_has_lost_its_majority_cannot_replace_it) {
   change_members({1, 4, 5});
   write(1, "a");
 
-  ASSERT_EQUAL(Ids{1, 2, 3}, ids_of(configuration(1).members));
+  ASSERT_EQUAL(1U, nodes.at(1).commit_index());  // only the leader's no-op
   ASSERT_EQUAL(Commands{}, applied[1]);
 }
 
