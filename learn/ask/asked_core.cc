@@ -5,6 +5,7 @@
 #include <iterator>
 
 #include "common/check.h"
+#include "tests/paper/bounded_while.h"
 #include "tests/support/logs.h"
 
 namespace raft {
@@ -28,21 +29,22 @@ Messages messages_to(NodeId id, Messages all) {
 Messages give(RaftNode& server, const Messages& given, bool is_stored = true) {
   Messages sent;
   for (const Envelope& message : given) server.receive(message);
-  while (true) {
+  BOUNDED_WHILE (true) {
     Output output = server.take_output();
-    if (output.empty()) return sent;
+    if (output.empty()) break;
     std::ranges::move(output.messages, std::back_inserter(sent));
     if (!output.write || !is_stored) continue;
     // These messages may be sent only once the write is durable.
     std::ranges::move(output.write->messages, std::back_inserter(sent));
     server.written();
   }
+  return sent;
 }
 
 // Ticks the server until it starts an election, and returns its RequestVotes.
 Messages campaign(RaftNode& server) {
   const Term term = server.current_term();
-  while (server.current_term() == term) server.tick();
+  BOUNDED_WHILE (server.current_term() == term) server.tick();
   return give(server, {});
 }
 

@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "common/check.h"
+#include "tests/paper/bounded_while.h"
 #include "tests/paper/changing_cluster.h"
 
 namespace raft {
@@ -59,7 +60,9 @@ void LabCluster::change_members(NodeId leader,
 void LabCluster::begin_change(NodeId leader, const std::set<NodeId>& members) {
   const Index before = node(leader).log().configuration().index;
   change_members(leader, members);
-  while (node(leader).log().configuration().index == before) deliver_once();
+  BOUNDED_WHILE (node(leader).log().configuration().index == before) {
+    deliver_once();
+  }
 }
 
 void LabCluster::connect(std::vector<std::set<NodeId>> groups) {
@@ -95,7 +98,7 @@ void LabCluster::time_out(NodeId id) {
 }
 
 void LabCluster::hold_election(NodeId id) {
-  while (!leads(id) && on_the_wire() > 0) deliver_once();
+  BOUNDED_WHILE (!leads(id) && on_the_wire() > 0) deliver_once();
 }
 
 // Lets the server stand for election. First the others' clocks advance, because

@@ -2,6 +2,7 @@
 // left the cluster. None of them may depose a leader that works, and no leader
 // may stay that can't commit (§6, diss. §4.2.3, 6.2 and 9.6).
 
+#include "tests/paper/bounded_while.h"
 #include "tests/paper/changing_cluster.h"
 #include "tests/support/equal.h"
 #include "tests/support/test.h"
@@ -163,7 +164,7 @@ TEST(E_17_leader_rejects_candidates_while_a_majority_answers_6) {
   hear_from_followers(leader);
   CPPUNIT_ASSERT(!ask(cluster, 1, request_of(3, 9)).vote_granted);
 
-  while (leader.has_active_quorum()) leader.tick();
+  BOUNDED_WHILE (leader.has_active_quorum()) leader.tick();
   cluster.process(1);
   cluster.drop_all();
 
@@ -282,7 +283,7 @@ TEST(E_23_restarted_node_votes_at_once) {
 TEST(M_07_removed_server_with_a_good_log_does_not_depose_the_leader_6) {
   ChangingCluster cluster({.founders = 4});
   cluster.change(1, {1, 2, 3});
-  while (cluster.members(1) != "1 2 3") cluster.deliver_next();
+  BOUNDED_WHILE (cluster.members(1) != "1 2 3") cluster.deliver_next();
   cluster.drop_all();
   const Term term = cluster.term(1);
   const EntryId last{.index = cluster.node(4).log().last_index(),

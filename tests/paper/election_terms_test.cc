@@ -1,5 +1,6 @@
 // Several leaders, restarts, and terms out of the ordinary, as scripts for a
 // cluster. The rest is in election_scenarios_test.cc.
+#include "tests/paper/bounded_while.h"
 #include "tests/paper/elections.h"
 #include "tests/support/death.h"
 #include "tests/support/equal.h"
@@ -49,13 +50,13 @@ TEST(E_26_what_a_leader_sends_is_of_the_term_that_it_led) {
   node.propose("x");
   for (int i = 0; i < kHeartbeatTicks; ++i) node.tick();
   node.receive(vote_request(3, 1, 3, 0));
-  while (node.role() == Role::kFollower) node.tick();
+  BOUNDED_WHILE (node.role() == Role::kFollower) node.tick();
 
   cluster.process(1);
 
   CPPUNIT_ASSERT_EQUAL(Term{4}, cluster.term(1));
   for (NodeId peer : {2u, 3u}) {
-    while (cluster.has(1, peer)) {
+    BOUNDED_WHILE (cluster.has(1, peer)) {
       const Envelope sent = cluster.take(1, peer);
       CPPUNIT_ASSERT(!std::holds_alternative<AppendEntries>(sent.message));
     }

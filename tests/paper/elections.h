@@ -15,6 +15,7 @@
 #include <utility>
 #include <vector>
 
+#include "tests/paper/bounded_while.h"
 #include "tests/paper/hand_driven.h"
 
 namespace raft {
@@ -60,7 +61,7 @@ class Elections : public HandDriven {
   void campaign(NodeId id) {
     CPPUNIT_ASSERT(role(id) != Role::kLeader);
     const Term before = term(id);
-    while (term(id) == before) tick(id);
+    BOUNDED_WHILE (term(id) == before) tick(id);
     CPPUNIT_ASSERT(role(id) == Role::kCandidate);
   }
 
@@ -69,7 +70,7 @@ class Elections : public HandDriven {
   void campaign_in_new_term(NodeId id, const std::set<NodeId>& voters) {
     Term seen = term(id);
     for (NodeId voter : voters) seen = std::max(seen, term(voter));
-    while (term(id) <= seen) {
+    BOUNDED_WHILE (term(id) <= seen) {
       lose(id);
       campaign(id);
     }

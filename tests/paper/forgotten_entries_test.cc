@@ -2,6 +2,7 @@
 // of these entries, and which ones it keeps for others.
 #include <cstdint>
 
+#include "tests/paper/bounded_while.h"
 #include "tests/paper/follower.h"
 #include "tests/support/test.h"
 
@@ -90,7 +91,7 @@ TEST(log_keeps_kept_bytes_min_and_forgets_the_rest) {
   }
   RaftNode node(options, {.hard_state = {kTerm}, .log = log});
   step(node, append(4, 3, {}, 4));
-  while (node.last_applied() < 4) next_output(node);
+  BOUNDED_WHILE (node.last_applied() < 4) next_output(node);
 
   node.compact(4, SIZE_MAX);
 

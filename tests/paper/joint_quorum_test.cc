@@ -3,6 +3,7 @@
 #include <set>
 
 #include "raft/quorum.h"
+#include "tests/paper/bounded_while.h"
 #include "tests/paper/changing_cluster.h"
 #include "tests/paper/leader.h"
 #include "tests/support/test.h"
@@ -181,7 +182,7 @@ TEST(neither_set_can_decide_without_the_other_6) {
 TEST(M_01_candidacy_needs_pre_votes_of_both_majorities) {
   for_each_set([](const std::set<NodeId>& some) {
     RaftNode node = joint_follower();
-    while (node.role() == Role::kFollower) node.tick();
+    BOUNDED_WHILE (node.role() == Role::kFollower) node.tick();
     receive_from(
         some, node, RequestVoteResult{.term = 1, .vote_granted = true});
     return node.role() == Role::kCandidate;

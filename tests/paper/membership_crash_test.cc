@@ -3,6 +3,7 @@
 #include <set>
 #include <string>
 
+#include "tests/paper/bounded_while.h"
 #include "tests/paper/changing_cluster.h"
 #include "tests/support/test.h"
 
@@ -45,7 +46,7 @@ struct Fixture : Test {
       for (const bool loses_a_write : {false, true}) {
         change.loses_a_write = loses_a_write;
         int messages = 0;
-        while (run(change, messages)) ++messages;
+        BOUNDED_WHILE (run(change, messages)) ++messages;
         CPPUNIT_ASSERT(messages > 1);
       }
     }

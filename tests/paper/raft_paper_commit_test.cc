@@ -3,6 +3,7 @@
 #include <string>
 #include <vector>
 
+#include "tests/paper/bounded_while.h"
 #include "tests/paper/leader.h"
 #include "tests/support/equal.h"
 #include "tests/support/logs.h"
@@ -123,7 +124,7 @@ TEST(much_that_is_committed_is_applied_in_parts_5_3) {
   success(leader, 2, 5);
   int parts = 0;
   Index index = 0;
-  while (index < 5) {
+  BOUNDED_WHILE (index < 5) {
     const Output output = next_output(leader);
     CPPUNIT_ASSERT_EQUAL(Index{5}, leader.commit_index());
     CPPUNIT_ASSERT(!output.empty());

@@ -1,5 +1,6 @@
 // Linearizable reads when messages are lost, leaders change, or nobody leads:
 // no read hangs for ever, and none is answered that should not be.
+#include "tests/paper/bounded_while.h"
 #include "tests/paper/elections.h"
 #include "tests/support/test.h"
 
@@ -42,7 +43,7 @@ TEST(an_answer_that_takes_longer_than_an_attempt_serves) {
   for (NodeId peer : {3u, 4u}) cluster.call(1, peer);
   cluster.tick(2, 2 * kHeartbeatTicks);
   cluster.lose(2, 1, SIZE_MAX);
-  while (cluster.has(1, 2)) cluster.deliver(cluster.take(1, 2));
+  BOUNDED_WHILE (cluster.has(1, 2)) cluster.deliver(cluster.take(1, 2));
   CPPUNIT_ASSERT_EQUAL(std::string("7 ok"), cluster.reads(2));
 }
 

@@ -1,5 +1,6 @@
 // Linearizable reads on any node (§8, diss. §6.4): which ones are answered, and
 // when.
+#include "tests/paper/bounded_while.h"
 #include "tests/paper/elections.h"
 #include "tests/support/test.h"
 
@@ -53,7 +54,7 @@ TEST(a_leader_answers_when_it_has_applied_what_was_committed_8) {
   next_output(leader);
   result.read_round = 1;
   leader.receive({.from = 2, .to = kLeader, .message = result});
-  while (next_output(leader).reads.empty()) {
+  BOUNDED_WHILE (next_output(leader).reads.empty()) {
     CPPUNIT_ASSERT(leader.last_applied() < 9);
   }
   CPPUNIT_ASSERT_EQUAL(Index{9}, leader.last_applied());

@@ -2,6 +2,7 @@
 // disk. What the leader knew of it must not count.
 #include <string>
 
+#include "tests/paper/bounded_while.h"
 #include "tests/paper/changing_cluster.h"
 #include "tests/support/test.h"
 
@@ -13,7 +14,7 @@ TEST(M_26_server_that_comes_back_at_once_begins_with_nothing) {
   cluster.write(1, {"x"});
   cluster.crash(3);
   cluster.change(1, {1, 2});
-  while (cluster.results(1).empty()) cluster.pass(1);
+  BOUNDED_WHILE (cluster.results(1).empty()) cluster.pass(1);
   CPPUNIT_ASSERT_EQUAL(std::size_t{1}, cluster.node(1).non_voting().size());
   cluster.wipe_disk(3);
   cluster.restart(3);

@@ -1,5 +1,6 @@
 // Ways in which replication goes wrong elsewhere, as scripts for a leader and
 // its followers: messages are late, lost, or change places.
+#include "tests/paper/bounded_while.h"
 #include "tests/paper/hand_driven.h"
 #include "tests/support/equal.h"
 #include "tests/support/test.h"
@@ -16,7 +17,7 @@ std::vector<Envelope> take_all(HandDriven& cluster, NodeId from, NodeId to) {
 TEST(L_09_match_index_does_not_fall_when_results_change_places) {
   HandDriven cluster({.logs = {{1, 1, 1}, {}, {}}});
   Envelope first;
-  while (cluster.leader().match_index(2) < 3) {
+  BOUNDED_WHILE (cluster.leader().match_index(2) < 3) {
     cluster.deliver(cluster.take(1, 2));
     first = cluster.take(2, 1);
     cluster.deliver(first);
@@ -45,7 +46,7 @@ TEST(L_11_a_late_refusal_changes_nothing) {
   cluster.deliver(cluster.take(1, 2));
   const Envelope refusal = cluster.take(2, 1);
   cluster.deliver(refusal);
-  while (cluster.leader().match_index(2) < 5) cluster.call(1, 2);
+  BOUNDED_WHILE (cluster.leader().match_index(2) < 5) cluster.call(1, 2);
   cluster.drop_all();
   const Index commit_index = cluster.leader().commit_index();
 

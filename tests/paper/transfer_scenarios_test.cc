@@ -2,6 +2,7 @@
 // E-24, and what late messages do.
 #include <string>
 
+#include "tests/paper/bounded_while.h"
 #include "tests/paper/changing_cluster.h"
 #include "tests/support/equal.h"
 #include "tests/support/test.h"
@@ -42,7 +43,7 @@ TEST(E_24_successor_also_gets_what_is_not_committed_3_10) {
   cluster.propose_at(1, "x");
   cluster.transfer(1, 2);
 
-  while (cluster.has(1, 2)) {
+  BOUNDED_WHILE (cluster.has(1, 2)) {
     const Envelope sent = cluster.take(1, 2);
     CPPUNIT_ASSERT_MESSAGE("TimeoutNow is out before the write is confirmed.",
                            std::holds_alternative<AppendEntries>(sent.message));
@@ -245,7 +246,7 @@ TEST(member_that_lacks_least_succeeds_if_none_is_named) {
 TEST(M_24_successor_has_a_vote_in_c_new) {
   ChangingCluster cluster({.founders = 3, .servers = 4});
   cluster.change(1, {1, 3, 4});
-  while (!cluster.node(1).log().configuration().is_joint()) {
+  BOUNDED_WHILE (!cluster.node(1).log().configuration().is_joint()) {
     cluster.deliver_next();
   }
   CPPUNIT_ASSERT(!cluster.transfer(1, 2));

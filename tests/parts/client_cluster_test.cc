@@ -12,6 +12,7 @@
 #include "tests/support/http_script.h"
 #include "tests/support/reserved_port.h"
 #include "tests/support/test.h"
+#include "tests/support/wait_until.h"
 
 namespace raft::client_cluster_test {
 
@@ -144,10 +145,11 @@ TEST(a_leader_that_was_found_by_chance_is_remembered) {
 // may come too late: then the client does not know the outcome, and the test
 // repeats.
 Reply refused_put(const std::vector<std::string>& servers) {
-  Reply reply = {.outcome = Outcome::kUnknown};
-  while (reply.outcome == Outcome::kUnknown) {
+  Reply reply;
+  wait_until("a put whose outcome is known", [&] {
     reply = Client(servers, kShortMs).put("k", "v");
-  }
+    return reply.outcome != Outcome::kUnknown;
+  });
   return reply;
 }
 

@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "tests/paper/bounded_while.h"
 #include "tests/parts/driven_replica.h"
 #include "tests/support/test.h"
 
@@ -92,7 +93,7 @@ TEST(long_log_is_applied_in_pieces) {
 
   leader.lead();
   int runs = 0;
-  while (leader.outputs().back().next_run <= leader.now()) {
+  BOUNDED_WHILE (leader.outputs().back().next_run <= leader.now()) {
     leader.run();
     ++runs;
   }

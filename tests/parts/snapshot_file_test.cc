@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "operations/shared/data_directory_backup.h"
+#include "tests/paper/bounded_while.h"
 #include "tests/parts/forged_record.h"
 #include "tests/parts/stored_log.h"
 #include "tests/parts/stored_snapshot.h"
@@ -338,7 +339,7 @@ TEST(chunks_of_any_size_add_up_to_the_file) {
   for (std::size_t size = 1; size <= bytes.size() + 1; ++size) {
     std::string all;
     InstallSnapshot chunk{.last_included_index = kLast.index};
-    while (!chunk.done) {
+    BOUNDED_WHILE (!chunk.done) {
       chunk.offset = all.size();
       CPPUNIT_ASSERT(read_chunk(*directory, size, chunk));
       CPPUNIT_ASSERT(!chunk.data.empty());

@@ -20,6 +20,7 @@ SimDisk disk_that_ends_in(const std::string& last) {
   auto log = must_start_on(disk, kFileBytes);
   Index next = 1;
   do {
+    CPPUNIT_ASSERT_MESSAGE("the log begins no further file", next < 10'000);
     log.append(batch(next, 2, 1));
     next += 2;
   } while (!disk.contents().contains(last));

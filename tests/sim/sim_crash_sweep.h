@@ -8,6 +8,9 @@
 
 namespace raft {
 
+// How far a test searches for a run that suits it.
+inline constexpr std::uint64_t kSeedsMax = 10'000;
+
 // True if each founder has more than 20 moments at which it can crash.
 inline bool is_lively(SimOptions options) {
   for (std::uint64_t node = 1; node <= options.nodes; ++node) {

@@ -212,7 +212,9 @@ TEST(a_stale_snapshot_that_a_later_leader_has_overruled_is_no_backup) {
   CPPUNIT_ASSERT_EQUAL(404, read("").status);
   CPPUNIT_ASSERT_EQUAL(404, read("?index=" + std::to_string(last)).status);
   // The next snapshot gets the same index, and so the same name.
+  const Deadline end = patience();
   while (http_->number_at(http_->leader(), "last_log_index") < last) {
+    CPPUNIT_ASSERT_MESSAGE("the log does not grow", Clock::now() < end);
     put("k", "acknowledged");
   }
   wait_until("node 1 has the writes",

@@ -8,6 +8,7 @@
 #include "tests/support/http_cluster.h"
 #include "tests/support/test.h"
 #include "tests/support/test_cluster.h"
+#include "tests/support/wait_until.h"
 
 namespace raft::story_rolling_restart_test {
 
@@ -69,7 +70,9 @@ TEST(write_at_a_leader_that_hands_over_learns_the_next_one) {
 
   cluster_.node(leader).ask_to_stop();
   HttpResponse answer;
+  const Deadline end = patience();
   do {
+    CPPUNIT_ASSERT_MESSAGE("the leader does not hand over", Clock::now() < end);
     answer = http_.ask(leader, put_request("k", "v"));
   } while (answer.status == 200);  // it has not begun to hand over
 
