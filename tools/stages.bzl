@@ -27,6 +27,8 @@ FIRST_WITH = {
     "operations": 7,  # a folder in operations/, with features for operators
     "ttl": 8,  # keys with a ttl, and clients that wait for a change: locks
     "members": 8,  # that change, and what protects a cluster meanwhile
+    "pre_vote": 8,  # before an election; who hears its leader refuses (diss. §9.6)
+    "check_quorum": 8,  # a leader without a majority steps down (diss. §6.2)
     "tls": 8,
 }
 

@@ -150,10 +150,9 @@ TEST(a_known_crash_takes_down_one_node_also_in_a_replay) {
 
 #if RAFT_HAS_ELECTIONS
 
-// Returns the sentence that precedes an election in a stage with pre-votes,
-// which is the stage with membership changes.
+// Returns the sentence that precedes an election in a stage with pre-votes.
 std::string pre_vote_of(const std::string& id) {
-  return RAFT_HAS_MEMBERS ? "Node " + id + " asks for pre-votes first.\n" : "";
+  return RAFT_HAS_PRE_VOTE ? "Node " + id + " asks for pre-votes first.\n" : "";
 }
 
 TEST(a_nominee_starts_an_election) {
@@ -234,7 +233,7 @@ TEST(with_timers_a_slow_network_prevents_each_election) {
 
 #endif
 
-#if RAFT_HAS_ELECTIONS && !RAFT_HAS_MEMBERS
+#if RAFT_HAS_ELECTIONS && !RAFT_HAS_PRE_VOTE
 
 TEST(a_vote_counts_only_when_it_arrives) {
   ASSERT_EQUAL(

@@ -24,8 +24,11 @@ std::optional<VoteRequest> vote_request_in(const Letter& letter) {
   VoteRequest request{
       .term = args->term,
       .last = {.index = args->last_log_index, .term = args->last_log_term}};
-#if RAFT_HAS_MEMBERS
+#if RAFT_HAS_PRE_VOTE
   request.is_pre_vote = args->pre_vote;
+  request.heeds_leader = request.is_pre_vote;
+#endif
+#if RAFT_HAS_MEMBERS
   // A voter that hears its leader refuses, unless that leader is handing over.
   request.heeds_leader = !args->leadership_transfer;
 #endif

@@ -10,7 +10,7 @@
 
 namespace raft::story_a_node_comes_back_test {
 
-constexpr bool kAsksFirst = RAFT_HAS_MEMBERS;
+constexpr bool kAsksFirst = RAFT_HAS_PRE_VOTE;
 constexpr std::uint64_t kLongestTimeoutMs = 1'000;
 
 struct Fixture : Test {
