@@ -79,8 +79,8 @@ void __cxa_end_catch() {}
   // Nobody catches a Violation: it ends the run.
   if (std::string_view(type->name()).ends_with("ViolationE")) {
     const auto& violation = *static_cast<raft::Violation*>(thrown);
-    raft::fail("seed " + std::to_string(current_seed) + " violates " +
-               violation.property + ": " + violation.detail);
+    raft::fail(raft::verdict_of(current_seed, violation) + ": " +
+               violation.detail);
   }
   // Only the crash of a simulated process is caught.
   if (!std::string_view(type->name()).ends_with("SimCrashE")) {

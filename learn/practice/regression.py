@@ -47,7 +47,7 @@ done
 wait
 cat ./*.out
 """
-_VIOLATION = re.compile(r"seed (\d+) violates (.*?); replay")
+_VIOLATION = re.compile(r"seed (\d+) (.*?); replay")
 # A test program's line for a test that has started: suite, case, and whether it failed.
 _BEGUN = re.compile(r"(\w+)::(\w+) : (FAILED\n)?")
 
@@ -178,7 +178,7 @@ class RegressionSuites:
         message = done.reason or done.errors.strip()
         if violation is None:
             return Failed("sim", message, program, (), kit)
-        return Failed("sim", f"seed {violation[1]} violates {violation[2]}", program,
+        return Failed("sim", f"seed {violation[1]} {violation[2]}", program,
                       (*options, "--seed", violation[1], "--no-shrink"), kit)
 
     def _record(self, failed: Failed) -> None:

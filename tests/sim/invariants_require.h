@@ -9,6 +9,7 @@
 
 namespace raft {
 
+// Checks a rule. A guarantee fails by violate().
 inline void require(bool holds,
                     const char* property,
                     const SimServer& server,

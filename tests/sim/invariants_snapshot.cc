@@ -9,6 +9,7 @@ void Invariants::check_snapshot(const SimServer& server,
                                 const SnapshotWork& work) {
   if (work.file.empty()) return;
   snapshot_bytes_ = std::max(snapshot_bytes_, work.file.size());
+  if (!checks_rules_) return;
   const auto known =
       snapshots_.emplace(std::pair(work.last_index, work.last_term), work.file)
           .first;
@@ -38,11 +39,13 @@ void Invariants::check_restored(SimServer& server, Seen& seen) const {
   if (server.restored() == seen.restored) return;
   seen.restored = server.restored();
   const Index applied = server.applied().size();
-  require(server.state() == states_[applied - 1],
-          "a snapshot holds what its entries have made (§7, Fig. 12)",
-          server,
-          "it has another state than they make, up to",
-          applied);
+  if (server.state() == states_[applied - 1]) return;
+  violate(guarantees::kSnapshotEqualsEntries,
+          node_name(server.id()) +
+              " has loaded a snapshot, and its store is not that of the log up "
+              "to " +
+              entry_name(applied),
+          {.node = server.id(), .index = applied});
 }
 
 }  // namespace raft

@@ -12,8 +12,8 @@ import sys
 import unittest
 
 RECEIPT = re.compile(
-    r"seed (\d+) violates ([^:]+): .*; replay, or draw with --trace-file FILE: "
-    r"bazel run //\w+:sim -- (--trace .*)\n")
+    r"seed (\d+) ([^:]+): .*; replay, or draw with --trace-file FILE: "
+    r"bazel run //\w+:sim -- (--trace .*)\n(?:.*--guarantees-only.*\n)?")
 
 
 def run(*options):
@@ -35,7 +35,7 @@ class ReceiptTest(unittest.TestCase):
 
         again = run(*options.split())
         self.assertEqual(1, again.returncode)
-        self.assertIn("violates " + violated, again.stderr)
+        self.assertIn(violated, again.stderr)
         self.assertEqual(again.stdout, run(*options.split()).stdout)
 
 

@@ -11,12 +11,10 @@ constexpr Microseconds kTripMax = 2'000;  // to a server, and back
 constexpr Microseconds kPatience = 400'000;
 constexpr Microseconds kRetryDelayMax = 40'000;
 
-[[noreturn]] void violate(const char* property,
-                          const ClientAnswer& answer,
-                          const std::string& what) {
-  throw Violation{.property = property,
-                  .detail = "client " + std::to_string(answer.request.client) +
-                            ": " + what};
+std::string write_name(ClientId client, Serial serial) {
+  if (client == 0) return "a write";
+  return "write " + std::to_string(serial) + " of client " +
+         std::to_string(client);
 }
 
 }  // namespace
@@ -70,20 +68,20 @@ void SimClients::check_end(const std::vector<SimServer>& servers) const {
   for (const Entry& entry : invariants_.committed()) {
     const bool is_again = !entry.command.empty() && ++times[entry.command] > 1;
     if (!is_again || RAFT_HAS_SESSIONS) continue;
-    throw Violation{.property = "a write that is sent once is done once (§5.3)",
-                    .detail = "index " + std::to_string(entry.index) +
-                              " holds one for the second time"};
+    violate(guarantees::kExactlyOnce,
+            entry_name(entry.index) + " repeats a write that was sent once",
+            {.index = entry.index});
   }
   for (const SimServer& server : servers) {
     if (!invariants_.is_member(server) || !server.end().empty()) continue;
     for (const Client& client : clients_) {
       const Serial found = server.serial_of(client.id);
       if (found == client.serial || !RAFT_HAS_SESSIONS) continue;
-      throw Violation{.property = "an acknowledged write is never lost (§8)",
-                      .detail = "server " + std::to_string(server.id()) +
-                                " has write " + std::to_string(found) +
-                                " of client " + std::to_string(client.id) +
-                                " and not " + std::to_string(client.serial)};
+      violate(guarantees::kAcknowledgedIsKept,
+              node_name(server.id()) + " has " + write_name(client.id, found) +
+                  ", but the last one was write " +
+                  std::to_string(client.serial),
+              {.node = server.id()});
     }
   }
 }
@@ -194,35 +192,43 @@ void SimClients::check_write(const ClientAnswer& answer) {
   const bool is_committed =
       1 <= answer.index && answer.index <= committed.size() &&
       committed[answer.index - 1].command == answer.request.command;
+  const ClientRequest& request = answer.request;
   if (!is_committed && !is_rejected_as_stale(answer)) {
-    violate("an acknowledged write is committed (§5.3)",
-            answer,
-            "its write is not at index " + std::to_string(answer.index));
+    violate(guarantees::kAcknowledgedIsCommitted,
+            write_name(request.client, request.serial) +
+                " is acknowledged as " + entry_name(answer.index) +
+                ", but is not committed there",
+            {.index = answer.index});
   }
   // A late copy of what was answered before comes to nothing, and may.
-  if (!answer.fault.empty() && waits_for(answer.request)) {
-    violate("a write is carried out exactly once (§8)", answer, answer.fault);
+  if (!answer.fault.empty() && waits_for(request)) {
+    violate(guarantees::kExactlyOnce,
+            write_name(request.client, request.serial) + " is applied, but " +
+                answer.fault,
+            {.index = answer.index});
   }
 }
 
 void SimClients::check_read(const Client& client, const ClientAnswer& answer) {
-  if (answer.index < client.floor.index) {
-    violate("a read sees what was acknowledged before it (§8)",
-            answer,
-            "the state of index " + std::to_string(answer.index) +
-                " and not of " + std::to_string(client.floor.index));
-  }
   known_.index = std::max(known_.index, answer.index);
   // Without sessions, a late write may undo a later one.
   for (std::size_t i = 0; RAFT_HAS_SESSIONS && i < answer.serials.size(); ++i) {
     const Serial found = answer.serials[i];
     known_.serials[i] = std::max(known_.serials[i], found);
     if (found >= client.floor.serials[i]) continue;
-    violate("a read sees what was acknowledged before it (§8)",
-            answer,
-            "write " + std::to_string(found) + " of client " +
-                std::to_string(i + 1) + " and not " +
-                std::to_string(client.floor.serials[i]));
+    violate(guarantees::kLinearizability,
+            "a read finds " + write_name(i + 1, found) + ", but write " +
+                std::to_string(client.floor.serials[i]) +
+                " was known before it began");
+  }
+  // This is only a rule, because the entries in between may change no value.
+  if (invariants_.checks_rules() && answer.index < client.floor.index) {
+    throw Violation{.property = "a read sees all entries that were known (§8)",
+                    .detail = "client " + std::to_string(client.id) +
+                              " reads the state after " +
+                              entry_name(answer.index) + ", but " +
+                              entry_name(client.floor.index) +
+                              " was known before"};
   }
 }
 

@@ -42,7 +42,7 @@ class SimClients {
   bool are_done() const;
 
   // What was acknowledged is there, once.
-  // REQUIRES: all is committed that ever will be, and applied by all.
+  // REQUIRES: are_done(), and all members have applied the clients' writes.
   void check_end(const std::vector<SimServer>& servers) const;
 
   std::uint64_t writes() const { return writes_; }  // that were acknowledged

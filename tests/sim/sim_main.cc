@@ -28,6 +28,8 @@ void print_usage() {
   }
   std::printf(
       "usage: sim [OPTION]...\n"
+      "  --guarantees-only  check only what every correct variant of Raft\n"
+      "                  guarantees, and not the paper's rules or our design\n"
       "  --seeds N       run N seeds (1000)\n"
       "  --seed N        begin with seed N; without --seeds, run only that\n"
       "  --trace         print what happens in a run\n"
@@ -62,6 +64,8 @@ Arguments parse(int argc, char** argv) {
       if (file.empty() || file == "-") {
         arguments.error = "--trace-file takes a file";
       }
+    } else if (option == "--guarantees-only") {
+      arguments.run.is_guarantees_only = true;
     } else if (option == "--no-shrink") {
       arguments.shrinks = false;
     } else if (option == "--seeds" && i + 1 < argc) {

@@ -119,7 +119,8 @@ std::set<Fault> all_but(const std::set<Fault>& faults) {
 }
 
 std::string text_of(const SimOptions& options) {
-  std::string text = "--seed " + std::to_string(options.seed);
+  std::string text = options.is_guarantees_only ? "--guarantees-only " : "";
+  text += "--seed " + std::to_string(options.seed);
   if (options.nodes != 0) text += " --nodes " + std::to_string(options.nodes);
   if (options.chaos_ms != 0) {
     text += " --chaos-ms " + std::to_string(options.chaos_ms);

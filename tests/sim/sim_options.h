@@ -96,6 +96,7 @@ struct SimOptions {
   // The numbers of those events of the run's plan that happen; nothing: all.
   std::optional<std::set<std::uint64_t>> events = {};
   std::optional<AimedCrash> crash = {};  // a loss of power, if there are some
+  bool is_guarantees_only = false;  // no rule is checked: see guarantees.h
   bool operator==(const SimOptions&) const = default;
 };
 

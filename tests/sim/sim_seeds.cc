@@ -82,12 +82,18 @@ SeedsReport run_seeds(SimOptions options, std::uint64_t count) {
 }
 
 std::string receipt(const Failure& failure) {
-  const std::string options = text_of(failure.options);
-  return "seed " + std::to_string(failure.options.seed) + " violates " +
-         failure.violation.property + ": " + failure.violation.detail +
-         "; replay, or draw with --trace-file FILE: bazel run //" RAFT_STAGE
-         ":sim -- --trace " +
-         options + "\n";
+  const Violation& violation = failure.violation;
+  std::string text =
+      verdict_of(failure.options.seed, violation) + ": " + violation.detail +
+      "; replay, or draw with --trace-file FILE: bazel run //" RAFT_STAGE
+      ":sim -- --trace " +
+      text_of(failure.options) + "\n";
+  if (violation.departs_from_rule()) {
+    text +=
+        "A correct variant may depart from a rule. --guarantees-only checks "
+        "for harm.\n";
+  }
+  return text;
 }
 
 }  // namespace raft

@@ -10,9 +10,6 @@
 
 namespace raft {
 
-// The property that a run violates whose process dies.
-inline constexpr const char* kCheckFailed = "a CHECK of the core";
-
 struct Failure {
   SimOptions options = {};
   Violation violation = {};
@@ -37,7 +34,8 @@ SeedsReport run_seeds(SimOptions options, std::uint64_t count);
 Failure shrink(Failure failure);
 
 // One line: the seed and what was left out, what is violated, where the paper
-// says so, and the command that replays it.
+// says so, and the command that replays it. After a departure from a rule, a
+// second line says how to check only the guarantees.
 std::string receipt(const Failure& failure);
 
 }  // namespace raft

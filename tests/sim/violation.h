@@ -1,0 +1,73 @@
+// How a simulated run fails, and the words for it.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <utility>
+
+#include "common/node_id.h"
+#include "tests/sim/guarantees.h"
+
+namespace raft {
+
+// In place of a property, for a run whose process dies, or is stopped.
+inline constexpr const char* kCheckFailed = "an assertion of the code";
+inline constexpr const char* kEndless = "the end of a run";
+
+// What a violation is about. 0 stands for nothing.
+struct ViolationSubject {
+  NodeId node = kNoNode;
+  std::uint64_t index = 0;  // of a log entry
+  std::uint64_t term = 0;  // of an election
+};
+
+// Thrown when a check fails.
+struct Violation {
+  std::string property = {};  // a guarantee's name, or a rule with its place
+  std::string detail = {};
+  ViolationSubject subject = {};
+
+  bool breaks_guarantee() const {
+    return guarantees::find(property) != nullptr;
+  }
+  bool departs_from_rule() const {
+    return !breaks_guarantee() && property != kCheckFailed &&
+           property != kEndless;
+  }
+};
+
+[[noreturn]] inline void violate(const guarantees::Guarantee& guarantee,
+                                 std::string detail,
+                                 ViolationSubject subject = {}) {
+  throw Violation{.property = std::string(guarantee.name),
+                  .detail = std::move(detail),
+                  .subject = subject};
+}
+
+// "seed 7 violates Log Matching (Fig. 3, §5.3)". Only a guarantee is violated.
+inline std::string verdict_of(std::uint64_t seed, const Violation& violation) {
+  const std::string run = "seed " + std::to_string(seed);
+  const std::string& property = violation.property;
+  if (violation.breaks_guarantee()) return run + " violates " + property;
+  if (property == kCheckFailed) return run + " fails " + property;
+  if (property == kEndless) return run + " never reaches " + property;
+  return run + " departs from a rule, " + property;
+}
+
+// For details: "node 2", "entry 7", "term 3", "1.250 s".
+inline std::string node_name(NodeId id) {
+  return "node " + std::to_string(id);
+}
+inline std::string entry_name(std::uint64_t index) {
+  return "entry " + std::to_string(index);
+}
+inline std::string term_name(std::uint64_t term) {
+  return "term " + std::to_string(term);
+}
+inline std::string seconds_in(std::uint64_t microseconds) {
+  const std::uint64_t ms = microseconds / 1000;
+  return std::to_string(ms / 1000) + "." +
+         std::to_string(1000 + ms % 1000).substr(1) + " s";
+}
+
+}  // namespace raft
