@@ -22,11 +22,13 @@ std::string write_name(ClientId client, Serial serial) {
 SimClients::SimClients(SimSchedule& schedule,
                        const FaultPlan& fault_plan,
                        const Invariants& invariants,
+                       ClientHistory& history,
                        std::uint64_t seed,
                        Send send)
     : schedule_(schedule),
       fault_plan_(fault_plan),
       invariants_(invariants),
+      history_(history),
       send_(std::move(send)) {
   known_.serials.resize(fault_plan.clients);
   for (ClientId id = 1; id <= fault_plan.clients; ++id) {
@@ -63,7 +65,7 @@ bool SimClients::are_done() const {
   });
 }
 
-void SimClients::check_end(const std::vector<SimServer>& servers) const {
+void SimClients::check_end(const std::vector<SimServer>& servers) {
   std::map<std::string, int> times;
   for (const Entry& entry : invariants_.committed()) {
     const bool is_again = !entry.command.empty() && ++times[entry.command] > 1;
@@ -76,6 +78,7 @@ void SimClients::check_end(const std::vector<SimServer>& servers) const {
     if (!invariants_.is_member(server) || !server.end().empty()) continue;
     for (const Client& client : clients_) {
       const Serial found = server.serial_of(client.id);
+      record_get(client.id, found, schedule_.now(), server.id());
       if (found == client.serial || !RAFT_HAS_SESSIONS) continue;
       violate(guarantees::kAcknowledgedIsKept,
               node_name(server.id()) + " has " + write_name(client.id, found) +
@@ -116,6 +119,7 @@ void SimClients::send(Client& client) {
   if (client.target == kNoNode) {
     client.target = any_server(client);
   }
+  record_attempt(client);
   if (!is_lost(client)) {
     schedule_.at(1 + client.random.below(kTripMax),
                  [this, to = client.target, request = client.request] {
@@ -156,6 +160,7 @@ void SimClients::receive(const ClientAnswer& answer) {
   if (!client.is_busy || client.request.number != answer.request.number) {
     return;
   }
+  record_response(client, answer);
   if (answer.status == AnswerStatus::kRefused) {
     return try_again(client, answer.leader);
   }
@@ -165,7 +170,8 @@ void SimClients::receive(const ClientAnswer& answer) {
   }
   client.target = kNoNode;
   if (answer.request.is_read) {
-    check_read(client, answer);
+    // Otherwise the judge of the history finds a stale read, and explains it.
+    if (invariants_.checks_rules()) check_read(client, answer);
     ++reads_;
   } else {
     client.target = client.random.happens(900) ? answer.leader : kNoNode;
@@ -175,6 +181,54 @@ void SimClients::receive(const ClientAnswer& answer) {
     ++writes_;
   }
   end(client, true);
+}
+
+void SimClients::record_attempt(Client& client) {
+  client.sent_at = schedule_.now();
+  if (client.request.is_read) return;
+  client.is_retried = client.put.has_value();
+  if (client.is_retried) return;
+  client.put = history_.size();
+  history_.push_back({.key = key_of(client.id),
+                      .value = std::to_string(client.serial),
+                      .command = client.request.command,
+                      .invoked = schedule_.now()});
+}
+
+void SimClients::record_response(Client& client, const ClientAnswer& answer) {
+  using Outcome = ClientOperation::Outcome;
+  const bool is_done = answer.status == AnswerStatus::kDone;
+  if (answer.request.is_read) {
+    if (!is_done) return;
+    for (ClientId writer = 1; writer <= answer.serials.size(); ++writer) {
+      record_get(
+          writer, answer.serials[writer - 1], client.sent_at, answer.responder);
+    }
+    return;
+  }
+  // A refusal says nothing about an earlier attempt (docs/api.md).
+  const bool is_refused = answer.is_not_executed && !client.is_retried;
+  if (!is_done && !is_refused) return;
+  ClientOperation& put = history_[client.put.value()];
+  put.outcome = is_done ? Outcome::kDone : Outcome::kNotExecuted;
+  put.returned = schedule_.now();
+  put.responder = answer.responder;
+  client.put.reset();
+}
+
+void SimClients::record_get(ClientId writer,
+                            Serial found,
+                            Microseconds invoked,
+                            NodeId responder) {
+  history_.push_back({.key = key_of(writer),
+                      .is_get = true,
+                      .value = found == 0
+                                   ? std::nullopt
+                                   : std::optional(std::to_string(found)),
+                      .invoked = invoked,
+                      .outcome = ClientOperation::Outcome::kDone,
+                      .returned = schedule_.now(),
+                      .responder = responder});
 }
 
 // A server may reject a stale serial from its session table, without an entry.
@@ -222,7 +276,7 @@ void SimClients::check_read(const Client& client, const ClientAnswer& answer) {
                 " was known before it began");
   }
   // This is only a rule, because the entries in between may change no value.
-  if (invariants_.checks_rules() && answer.index < client.floor.index) {
+  if (answer.index < client.floor.index) {
     throw Violation{.property = "a read sees all entries that were known (§8)",
                     .detail = "client " + std::to_string(client.id) +
                               " reads the state after " +
@@ -241,6 +295,7 @@ bool SimClients::waits_for(const ClientRequest& request) const {
 
 void SimClients::end(Client& client, bool is_done) {
   client.is_busy = false;
+  client.put.reset();
   if (!is_calm_) return think(client);
   if (is_done && client.left > 0) --client.left;
   begin(client);

@@ -7,12 +7,16 @@
 //     whose store has sessions; before, a client gives up on it;
 //   - a read finds all that was acknowledged, and all that was read, before it
 //     began, on whatever node (§8).
+//
+// They also record their history. There, a write is a put of its serial number.
 #pragma once
 
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
+#include "tests/sim/client_history.h"
 #include "tests/sim/fault_plan.h"
 #include "tests/sim/invariants.h"
 #include "tests/sim/sim_random.h"
@@ -28,6 +32,7 @@ class SimClients {
   SimClients(SimSchedule& schedule,
              const FaultPlan& fault_plan,
              const Invariants& invariants,
+             ClientHistory& history,
              std::uint64_t seed,
              Send send);
 
@@ -41,9 +46,10 @@ class SimClients {
   void calm_down();
   bool are_done() const;
 
-  // What was acknowledged is there, once.
-  // REQUIRES: are_done(), and all members have applied the clients' writes.
-  void check_end(const std::vector<SimServer>& servers) const;
+  // What was acknowledged is there, once. Each member's store enters the
+  // history, as if it were read now. REQUIRES: are_done(), and all members have
+  // applied the clients' writes.
+  void check_end(const std::vector<SimServer>& servers);
 
   std::uint64_t writes() const { return writes_; }  // that were acknowledged
   std::uint64_t reads() const { return reads_; }
@@ -63,6 +69,11 @@ class SimClients {
     ClientRequest request = {};  // under way, if `is_busy`
     Floor floor = {};  // of a read, when it began
     bool is_busy = false;
+    Microseconds sent_at = 0;  // when the request was last sent
+    // The write's place in the history. Its retries are the same operation, as
+    // long as an earlier attempt may still take effect.
+    std::optional<std::size_t> put = {};
+    bool is_retried = false;  // that operation has more than one attempt
     int left = 0;  // requests that it still wants answered in the end
   };
 
@@ -72,6 +83,12 @@ class SimClients {
   NodeId any_server(Client& client) const;
   void try_again(Client& client, NodeId target);
   void receive(const ClientAnswer& answer);
+  void record_attempt(Client& client);
+  void record_response(Client& client, const ClientAnswer& answer);
+  void record_get(ClientId writer,
+                  Serial found,
+                  Microseconds invoked,
+                  NodeId responder);
   void check_write(const ClientAnswer& answer);
   void check_read(const Client& client, const ClientAnswer& answer);
   void end(Client& client, bool is_done);
@@ -81,6 +98,7 @@ class SimClients {
   SimSchedule& schedule_;
   const FaultPlan& fault_plan_;
   const Invariants& invariants_;
+  ClientHistory& history_;
   const Send send_;
   std::vector<Client> clients_;
   Floor known_;  // what was acknowledged or read by now

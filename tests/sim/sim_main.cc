@@ -96,8 +96,8 @@ int run_traced(const Arguments& arguments) {
   raft::SimOptions options = arguments.run;
   for (std::uint64_t i = 0; i < arguments.seeds; ++i, ++options.seed) {
     try {
-      const auto report =
-          raft::Sim(options, arguments.is_traced, arguments.trace_file).run();
+      raft::Sim sim(options, arguments.is_traced, arguments.trace_file);
+      const auto report = raft::run_and_judge(sim);
       std::printf("trace %016llx\n",
                   static_cast<unsigned long long>(report.trace_hash));
     } catch (const raft::Violation& violation) {
@@ -164,5 +164,9 @@ int main(int argc, char** argv) {
     options.seed += report.done;
     print_progress(done, arguments.seeds, sum);
   }
-  return raft::end_output(0);
+  if (sum.undecided == 0) return raft::end_output(0);
+  std::printf(
+      "%s runs are undecided: the checker has given up on their histories.\n",
+      std::to_string(sum.undecided).c_str());
+  return raft::end_output(3);
 }

@@ -2,6 +2,7 @@
 
 #include <fstream>
 
+#include "tests/sim/history_judge.h"
 #include "tests/support/death.h"
 #include "tests/support/temporary_directory.h"
 
@@ -23,7 +24,8 @@ std::vector<std::uint64_t SimReport::*> fields() {
           &SimReport::installs,
           &SimReport::changes,
           &SimReport::ends,
-          &SimReport::new_disks};
+          &SimReport::new_disks,
+          &SimReport::undecided};
 }
 
 // Writes a line for each seed that has ended, and what it has found.
@@ -31,7 +33,8 @@ void run_all(SimOptions options, std::uint64_t count, const std::string& file) {
   std::ofstream results(file);
   for (; count > 0; --count, ++options.seed) {
     try {
-      const SimReport report = Sim(options).run();
+      Sim sim(options);
+      const SimReport report = run_and_judge(sim);
       results << "ok";
       for (auto field : fields()) results << " " << report.*field;
       results << std::endl;
@@ -48,6 +51,19 @@ std::string last_line(std::string text) {
 }
 
 }  // namespace
+
+SimReport run_and_judge(Sim& sim) {
+  SimReport report = sim.run();
+  const HistoryVerdict verdict = judge_history(sim.history());
+  if (verdict.kind == HistoryVerdict::Kind::kNotLinearizable) {
+    violate(guarantees::kLinearizability,
+            contradiction_in(verdict.evidence),
+            {.node = verdict.evidence.back().responder,
+             .operations = verdict.evidence});
+  }
+  if (verdict.kind == HistoryVerdict::Kind::kUndecided) report.undecided = 1;
+  return report;
+}
 
 void add(SimReport& sum, const SimReport& report) {
   const std::uint64_t hash = Random({sum.trace_hash, report.trace_hash}).next();

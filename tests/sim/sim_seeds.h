@@ -24,6 +24,9 @@ struct SeedsReport {
 // Adds up what runs were like; the hashes become one of both, in their order.
 void add(SimReport& sum, const SimReport& report);
 
+// Runs it in this process, and judges its history. Throws a Violation.
+SimReport run_and_judge(Sim& sim);
+
 // Runs `options` with its seed and those that follow, `count` of them, in a
 // child of this process. REQUIRES: this process has one thread.
 SeedsReport run_seeds(SimOptions options, std::uint64_t count);

@@ -16,10 +16,6 @@ namespace raft {
 
 namespace {
 
-std::string name_of(ClientId client) {
-  return "client" + std::to_string(client);
-}
-
 std::string value_of(ClientId client, Serial serial, std::size_t bytes_max) {
   std::string value = std::to_string(serial) + ":";
   value.append(Random({client, serial}).below(bytes_max), 'x');
@@ -33,9 +29,9 @@ std::string command_of(ClientId client, Serial serial, std::size_t bytes_max) {
   // long as one of its nodes has never answered, and that one may be dead for
   // good.
   Command command{.operation = serial > 1 ? Operation::kCas : Operation::kPut,
-                  .key = name_of(client),
+                  .key = key_of(client),
                   .value = value_of(client, serial, bytes_max),
-                  .client_id = name_of(client),
+                  .client_id = key_of(client),
                   .serial = serial};
   if (serial > 1) command.expected = value_of(client, serial - 1, bytes_max);
   return encode(command);
@@ -76,19 +72,11 @@ std::string fault_in(ApplyStatus status) {
 }
 
 Serial serial_of(const KvStore& store, ClientId client) {
-  const auto value = store.get(name_of(client));
+  const auto value = store.get(key_of(client));
   return value ? std::stoull(*value) : 0;
 }
 
 #else
-
-namespace {
-
-std::string key_of(ClientId client) {
-  return "client" + std::to_string(client);
-}
-
-}  // namespace
 
 std::string command_of(ClientId client, Serial serial, std::size_t bytes_max) {
   std::string value = std::to_string(serial) + ":";

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "common/node_id.h"
+#include "tests/sim/client_history.h"
 #include "tests/sim/guarantees.h"
 
 namespace raft {
@@ -19,6 +20,7 @@ struct ViolationSubject {
   NodeId node = kNoNode;
   std::uint64_t index = 0;  // of a log entry
   std::uint64_t term = 0;  // of an election
+  ClientHistory operations = {};  // that contradict each other
 };
 
 // Thrown when a check fails.
@@ -41,7 +43,7 @@ struct Violation {
                                  ViolationSubject subject = {}) {
   throw Violation{.property = std::string(guarantee.name),
                   .detail = std::move(detail),
-                  .subject = subject};
+                  .subject = std::move(subject)};
 }
 
 // "seed 7 violates Log Matching (Fig. 3, §5.3)". Only a guarantee is violated.
