@@ -132,6 +132,24 @@ void draw_first_leaders(Draw& draw,
   fault_plan.newcomers = 0;
 }
 
+// The faults of aimed_plan.h replace the timed ones, which would only disturb
+// their chain. Each node counts, so there are enough for a partition, and few.
+void adapt_to_aimed_faults(Draw& draw,
+                           const SimOptions& options,
+                           FaultPlan& fault_plan) {
+  const NodeId nodes = std::vector<NodeId>{3, 3, 3, 4, 5, 5}[draw.below(6)];
+  if (options.nodes == 0) fault_plan.nodes = nodes;
+  fault_plan.cut_interval = 0;
+  fault_plan.crash_interval = 0;
+  fault_plan.sync_failure_interval = 0;
+  fault_plan.full_disk_interval = 0;
+  fault_plan.pause_interval = 0;
+  fault_plan.jump_interval = 0;
+  fault_plan.burst_interval = 0;
+  fault_plan.probe_interval = 20'000 + draw.below(200'000);
+  fault_plan.clients = 1 + draw.below(2);
+}
+
 void draw_events(std::vector<FaultEvent>& plan,
                  std::uint64_t seed,
                  const FaultPlan& fault_plan,
@@ -189,8 +207,10 @@ FaultPlan draw_fault_plan(const SimOptions& options) {
       draw.maybe(Fault::kSmallMessages, 1 + draw.below(100), 1024 * 1024);
   fault_plan.file_bytes = std::uint64_t{1024} << draw.below(8);
   fault_plan.old_terms = draw.maybe(Fault::kOldLogs, draw.below(8));
+  if (options.is_aimed) adapt_to_aimed_faults(draw, options, fault_plan);
   draw_snapshots(draw, fault_plan);
   draw_members(draw, fault_plan);
+  if (options.is_aimed) return fault_plan;
   draw_new_disk(draw, options, fault_plan);
   draw_lasting_fault(draw, options, fault_plan);
   draw_first_leaders(draw, options, fault_plan);
@@ -214,6 +234,7 @@ std::vector<FaultEvent> draw_plan(const SimOptions& options,
   draw(Fault::kPauses, fault_plan.pause_interval);
   draw(Fault::kClockJumps, fault_plan.jump_interval);
   draw(Fault::kBursts, fault_plan.burst_interval);
+  draw(Fault::kProbes, fault_plan.probe_interval);
   if (fault_plan.new_disk && fault_plan.new_disk_at < fault_plan.faults_end) {
     std::mt19937_64 random(options.seed + 1 +
                            static_cast<std::uint64_t>(*fault_plan.new_disk));

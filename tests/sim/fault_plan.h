@@ -34,6 +34,7 @@ struct FaultPlan {
   Microseconds pause_interval = 0;
   Microseconds jump_interval = 0;
   Microseconds burst_interval = 0;
+  Microseconds probe_interval = 0;
   Microseconds wake_delay_max = 1'000;  // of a server's thread
   std::size_t clients = 3;
   Microseconds think_time_max = 50'000;  // of a client

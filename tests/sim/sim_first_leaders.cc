@@ -30,7 +30,7 @@ void Sim::lose_minority(const FaultEvent& event) {
     note({.what = "dies", .fields = {{"node", server.id()}}});
     server.crash();
     server.end_for_good();
-    invariants_.check_step(server);
+    check_step(server);
   }
   for (const NodeId id : std::exchange(failed_leaders_, {})) {
     start(servers_[id - 1]);

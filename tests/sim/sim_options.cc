@@ -98,6 +98,12 @@ std::string set_only(SimOptions& options, const std::string& value) {
   return error;
 }
 
+std::string set_faults(SimOptions& options, const std::string& value) {
+  options.is_aimed = value == "aimed";
+  if (options.is_aimed || value == "timed") return "";
+  return "--faults takes timed or aimed";
+}
+
 std::string names_of(const std::set<Fault>& faults) {
   std::string text;
   for (Fault fault : faults) {
@@ -121,6 +127,7 @@ std::set<Fault> all_but(const std::set<Fault>& faults) {
 std::string text_of(const SimOptions& options) {
   std::string text = options.is_guarantees_only ? "--guarantees-only " : "";
   text += "--seed " + std::to_string(options.seed);
+  if (options.is_aimed) text += " --faults aimed";
   if (options.nodes != 0) text += " --nodes " + std::to_string(options.nodes);
   if (options.chaos_ms != 0) {
     text += " --chaos-ms " + std::to_string(options.chaos_ms);
@@ -144,6 +151,7 @@ std::string set_option(SimOptions& options,
                        const std::string& value) {
   if (name == "--without") return add_faults(options.without, value);
   if (name == "--only") return set_only(options, value);
+  if (name == "--faults") return set_faults(options, value);
   if (name == "--events") return set_events(options, value);
   if (name.starts_with("--crash-at-")) return set_crash(options, name, value);
   const auto number = number_in(value);

@@ -45,9 +45,11 @@ enum class Fault {
   kDeadServers,  // one never comes back, and the members change after that
   // In a stage with elections.
   kFirstLeaders,  // of a cluster fail at once; see sim_first_leaders.cc
+  // In an aimed run.
+  kProbes,  // clients that read at every node; see sim_probes.h
 };
 
-inline constexpr std::array<std::string_view, 28> kFaultNames = {
+inline constexpr std::array<std::string_view, 29> kFaultNames = {
     "loss",
     "duplication",
     "delay",
@@ -75,7 +77,8 @@ inline constexpr std::array<std::string_view, 28> kFaultNames = {
     "old-majorities",
     "namesakes",
     "dead-servers",
-    "first-leaders"};
+    "first-leaders",
+    "probes"};
 
 std::set<Fault> all_but(const std::set<Fault>& faults);
 
@@ -96,6 +99,7 @@ struct SimOptions {
   // The numbers of those events of the run's plan that happen; nothing: all.
   std::optional<std::set<std::uint64_t>> events = {};
   std::optional<AimedCrash> crash = {};  // a loss of power, if there are some
+  bool is_aimed = false;  // or timed: see aimed_plan.h
   bool is_guarantees_only = false;  // no rule is checked: see guarantees.h
   bool operator==(const SimOptions&) const = default;
 };

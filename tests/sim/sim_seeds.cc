@@ -28,6 +28,9 @@ std::vector<std::uint64_t SimReport::*> fields() {
           &SimReport::undecided};
 }
 
+constexpr MomentCounts SimReport::*kMomentFields[] = {&SimReport::moments,
+                                                      &SimReport::aimed_at};
+
 // Writes a line for each seed that has ended, and what it has found.
 void run_all(SimOptions options, std::uint64_t count, const std::string& file) {
   std::ofstream results(file);
@@ -37,6 +40,9 @@ void run_all(SimOptions options, std::uint64_t count, const std::string& file) {
       const SimReport report = run_and_judge(sim);
       results << "ok";
       for (auto field : fields()) results << " " << report.*field;
+      for (auto counts : kMomentFields) {
+        for (const std::uint64_t one : report.*counts) results << " " << one;
+      }
       results << std::endl;
     } catch (const Violation& violation) {
       results << "violates " << violation.property << '\n' << violation.detail;
@@ -68,6 +74,11 @@ SimReport run_and_judge(Sim& sim) {
 void add(SimReport& sum, const SimReport& report) {
   const std::uint64_t hash = Random({sum.trace_hash, report.trace_hash}).next();
   for (auto field : fields()) sum.*field += report.*field;
+  for (auto counts : kMomentFields) {
+    for (std::size_t i = 0; i < kMomentNames.size(); ++i) {
+      (sum.*counts)[i] += (report.*counts)[i];
+    }
+  }
   sum.trace_hash = hash;
 }
 
@@ -82,6 +93,9 @@ SeedsReport run_seeds(SimOptions options, std::uint64_t count) {
   while (results >> word && word == "ok") {
     SimReport run;
     for (auto field : fields()) results >> run.*field;
+    for (auto counts : kMomentFields) {
+      for (std::uint64_t& one : run.*counts) results >> one;
+    }
     add(report.sum, run);
     ++report.done;
   }

@@ -28,6 +28,10 @@ class Shrinker {
     for (const FaultEvent& event : draw_plan(failure_.options, fault_plan)) {
       events.push_back(event.number);
     }
+    for (const AimedFault& fault :
+         draw_aimed_plan(failure_.options, fault_plan)) {
+      events.push_back(fault.number);
+    }
     drop_faults();
     drop_nodes(fault_plan.nodes);
     shorten(fault_plan.faults_end / 1000);

@@ -1,0 +1,51 @@
+// The faults of an *aimed* run. They form a chain: each waits for a moment of
+// the protocol, and the next one begins to wait when it has struck. So one
+// fault can use what the last one has left, as in Figure 8. In a *timed* run,
+// by contrast, all faults come at times that were drawn beforehand.
+//
+// A run draws a few patterns, such as "cut off whoever wins an election", and
+// repeats them in a random order. No pattern is written for a particular bug.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "tests/sim/fault_plan.h"
+#include "tests/sim/moments.h"
+
+namespace raft {
+
+struct AimedFault {
+  enum class Action {
+    kPartition,  // it replaces the last one: see partition.h
+    kHeal,
+    kRelease,  // of the messages that partitions have held
+    kCrash,
+    kCrashAll,
+    kPause,
+    kTimeOut,  // the node's clock jumps ahead by an election timeout
+    kStallDisk,
+    kPut,  // a probe: see sim_probes.h
+    kChangeMembers,
+    kHandOver,
+  };
+  // The subject is the node that has gone through the last awaited moment.
+  enum class Target { kSubject, kLeader, kAnother };
+
+  std::uint64_t number = 0;  // among the events of the plan
+  // Without a moment, it follows the last fault at once.
+  std::optional<SimMoment> moment = {};
+  Microseconds patience = 0;  // then it strikes without its moment
+  Action action = Action::kPartition;
+  Target target = Target::kSubject;
+  std::uint64_t style = 0;  // decides how; the same throughout a pattern
+  std::uint64_t die = 0;  // decides on nodes and times
+};
+
+// In their order. Empty for a timed run. Leaving out a fault by `options`
+// changes none of the others.
+std::vector<AimedFault> draw_aimed_plan(const SimOptions& options,
+                                        const FaultPlan& fault_plan);
+
+}  // namespace raft

@@ -1,0 +1,52 @@
+// Finds the moments of moments.h in a run. The core reports nothing, so this
+// compares each server with what it was after its last step.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <vector>
+
+#include "tests/sim/moments.h"
+#include "tests/sim/sim_server.h"
+
+namespace raft {
+
+class MomentFinder {
+ public:
+  // `servers` and `committed`, the cluster's committed entries, must outlive
+  // this.
+  MomentFinder(const std::vector<SimServer>& servers,
+               const std::vector<Entry>& committed)
+      : servers_(servers), committed_(committed) {}
+
+  // The moments that the server has gone through since the last call for it.
+  // None while it is down.
+  std::vector<SimMoment> after_step(const SimServer& server);
+
+  // The moment that it is to send this message, if it is one.
+  static std::optional<SimMoment> of_sending(const SimServer& server,
+                                             const Letter& letter);
+
+ private:
+  struct State {
+    std::uint64_t crashes = 0;
+    Term stands_in = 0;  // 0: it is no candidate
+    Term leads_in = 0;  // 0: it is no leader
+    Index last_index = 0;
+    Index commit_index = 0;
+    Index stored = 0;  // the last entry on its disk
+    std::uint64_t overwrites = 0;
+    std::uint64_t installs = 0;
+    Index configuration = 0;  // the last entry that names the members
+    bool is_transferring = false;
+  };
+
+  static State state_of(const SimServer& server);
+  bool has_rival(const SimServer& leader) const;
+
+  const std::vector<SimServer>& servers_;
+  const std::vector<Entry>& committed_;
+  std::map<NodeId, State> states_;
+};
+
+}  // namespace raft

@@ -1,0 +1,50 @@
+#include "tests/sim/partition.h"
+
+#include <algorithm>
+
+#include "common/trace/message_fields.h"
+#include "tests/sim/sim_random.h"
+
+namespace raft {
+namespace {
+
+bool carries_entries(const Letter& letter) {
+  const auto* args = std::get_if<AppendEntries>(&letter.message);
+  return args != nullptr && !args->entries.empty();
+}
+
+}  // namespace
+
+bool Partition::stops(const Letter& letter) const {
+  const bool goes_out = group.contains(letter.from);
+  if (goes_out == group.contains(letter.to)) return false;
+  if (direction == Direction::kOutward && !goes_out) return false;
+  if (direction == Direction::kInward && goes_out) return false;
+  if (traffic == Traffic::kEntries) return carries_entries(letter);
+  if (traffic == Traffic::kResponses) return !is_request(letter.message);
+  return true;
+}
+
+Partition draw_partition(NodeId node,
+                         NodeId nodes,
+                         std::uint64_t style,
+                         std::uint64_t die) {
+  Random how({style});
+  Partition partition{.group = {node}, .holds = how.happens(500)};
+  if (how.happens(300)) {
+    partition.direction = how.happens(500) ? Partition::Direction::kOutward
+                                           : Partition::Direction::kInward;
+  }
+  if (how.happens(300)) {
+    partition.traffic = how.happens(500) ? Partition::Traffic::kEntries
+                                         : Partition::Traffic::kResponses;
+  }
+  Random who({die});
+  const std::size_t size = 1 + how.below(std::max<NodeId>(nodes / 2, 1));
+  while (partition.group.size() < size) {
+    partition.group.insert(1 + who.below(nodes));
+  }
+  return partition;
+}
+
+}  // namespace raft

@@ -1,0 +1,33 @@
+// A network partition of an aimed run. Unlike a cut of SimNetwork, it also
+// stops the messages that are on their way, it may stop only some kinds of
+// messages, and it may hold them for later.
+#pragma once
+
+#include <cstdint>
+#include <set>
+
+#include "common/node_id.h"
+#include "tests/support/letter.h"
+
+namespace raft {
+
+struct Partition {
+  enum class Direction { kBoth, kOutward, kInward };
+  enum class Traffic { kAll, kEntries, kResponses };
+
+  std::set<NodeId> group = {};  // the nodes on one side
+  Direction direction = Direction::kBoth;  // seen from the group
+  Traffic traffic = Traffic::kAll;  // that it stops
+  bool holds = false;  // otherwise it drops what it stops
+
+  bool stops(const Letter& letter) const;
+};
+
+// A partition whose group has `node`, and at most half of all `nodes`. `style`
+// decides what it stops, and `die` who else is in the group.
+Partition draw_partition(NodeId node,
+                         NodeId nodes,
+                         std::uint64_t style,
+                         std::uint64_t die);
+
+}  // namespace raft
