@@ -3,17 +3,23 @@
 #include <cstdlib>
 #include <string>
 
+#include "common/number.h"
 #include "common/program/output.h"
 #include "common/program/user_directory.h"
+#include "tests/sim/sim_search.h"
 #include "tests/sim/sim_seeds.h"
 
 namespace {
 
 constexpr std::uint64_t kSeedsAProgressLine = 100;
+constexpr std::uint64_t kSearchSeconds = 30;
+constexpr std::uint64_t kSearchSecondsMax = 1'000'000;
 
 struct Arguments {
   raft::SimOptions run = {};
-  std::uint64_t seeds = 0;  // 0: 1000, or one when a seed is named
+  std::uint64_t seeds = 0;  // 0: no limit, for it searches for a time
+  std::uint64_t seconds = 0;  // 0: no limit
+  bool names_faults = false;  // by --faults
   bool is_traced = false;
   std::string trace_file = {};
   bool shrinks = true;
@@ -29,10 +35,14 @@ void print_usage() {
   std::printf(
       "usage: sim [OPTION]...\n"
       "  --guarantees-only  check only what every correct variant of Raft\n"
-      "                  guarantees, and not the paper's rules or our design\n"
+      "                  guarantees, and not the paper's rules or our design.\n"
+      "                  It uses every core, and both kinds of --faults\n"
+      "  --seconds N     with that: search for N seconds (30, without "
+      "--seeds)\n"
       "  --seeds N       run N seeds (1000)\n"
       "  --seed N        begin with seed N; without --seeds, run only that\n"
-      "  --faults timed  faults come at times that are drawn beforehand\n"
+      "  --faults timed  faults come at times that are drawn beforehand "
+      "(default)\n"
       "  --faults aimed  they wait for moments such as an election or a "
       "commit\n"
       "  --trace         print what happens in a run\n"
@@ -48,8 +58,28 @@ void print_usage() {
       "  --without A,B   these of the faults %s\n"
       "  --only A,B      all of the faults but these, or none of them\n"
       "Ends with status 1 and one line, the receipt, at the first seed that "
-      "shows a violation.\n",
+      "fails; with status 3 if the\nhistory of a run could not be judged.\n",
       faults.c_str());
+}
+
+// Fills in how long to run, if no option has said so.
+void set_limits(Arguments& arguments, bool has_seed) {
+  const bool is_watched = arguments.is_traced || !arguments.trace_file.empty();
+  const bool searches = arguments.run.is_guarantees_only && !is_watched;
+  if (arguments.seconds > 0 && !searches) {
+    arguments.error = "--seconds needs --guarantees-only, and takes no trace";
+  }
+  if (!arguments.trace_file.empty() && arguments.seeds > 1) {
+    arguments.error = "--trace-file takes the run of one seed";
+  }
+  if (arguments.seeds > 0 || arguments.seconds > 0) return;
+  if (has_seed || is_watched) {
+    arguments.seeds = 1;
+  } else if (searches) {
+    arguments.seconds = kSearchSeconds;
+  } else {
+    arguments.seeds = 1000;
+  }
 }
 
 Arguments parse(int argc, char** argv) {
@@ -77,20 +107,20 @@ Arguments parse(int argc, char** argv) {
       if (*end != '\0' || arguments.seeds == 0) {
         arguments.error = "--seeds takes a number above 0";
       }
+    } else if (option == "--seconds" && i + 1 < argc) {
+      arguments.seconds = raft::number_in(argv[++i]).value_or(0);
+      if (arguments.seconds == 0 || arguments.seconds > kSearchSecondsMax) {
+        arguments.error = "--seconds takes a number from 1 to 1000000";
+      }
     } else if (i + 1 < argc) {
       has_seed = has_seed || option == "--seed";
+      if (option == "--faults") arguments.names_faults = true;
       arguments.error = raft::set_option(arguments.run, option, argv[++i]);
     } else {
       arguments.error = "what is " + option + "? See --help";
     }
   }
-  const bool is_watched = arguments.is_traced || !arguments.trace_file.empty();
-  if (arguments.seeds == 0) {
-    arguments.seeds = has_seed || is_watched ? 1 : 1000;
-  }
-  if (!arguments.trace_file.empty() && arguments.seeds > 1) {
-    arguments.error = "--trace-file takes the run of one seed";
-  }
+  if (arguments.error.empty()) set_limits(arguments, has_seed);
   return arguments;
 }
 
@@ -136,6 +166,52 @@ void print_progress(std::uint64_t done,
   std::fflush(stdout);
 }
 
+int end_with_failure(const Arguments& arguments, raft::Failure failure) {
+  if (arguments.shrinks) failure = raft::shrink(failure);
+  std::fputs(raft::receipt(failure).c_str(), stderr);
+  return 1;
+}
+
+int end_without_failure(const raft::SimReport& sum) {
+  if (sum.undecided == 0) return 0;
+  std::printf(
+      "%s runs are undecided: the checker has given up on their histories.\n",
+      std::to_string(sum.undecided).c_str());
+  return 3;
+}
+
+// With all checks, on one core.
+int run_in_order(const Arguments& arguments) {
+  raft::SimOptions options = arguments.run;
+  raft::SimReport sum;
+  for (std::uint64_t done = 0; done < arguments.seeds;) {
+    const auto report = raft::run_seeds(
+        options, std::min(kSeedsAProgressLine, arguments.seeds - done));
+    raft::add(sum, report.sum);
+    if (report.failure) return end_with_failure(arguments, *report.failure);
+    done += report.done;
+    options.seed += report.done;
+    print_progress(done, arguments.seeds, sum);
+  }
+  std::puts("No check has failed. This is no proof: the runs are a sample.");
+  return end_without_failure(sum);
+}
+
+int run_search(const Arguments& arguments) {
+  raft::SimSearch search{.first = arguments.run,
+                         .tries_both_kinds = !arguments.names_faults};
+  if (arguments.seeds > 0) search.seeds_max = arguments.seeds;
+  if (arguments.seconds > 0) {
+    search.time_max = std::chrono::seconds(arguments.seconds);
+    std::printf("Searching for up to %s s.\n",
+                std::to_string(arguments.seconds).c_str());
+  }
+  const raft::SeedsReport report = raft::run_search(search);
+  if (report.failure) return end_with_failure(arguments, *report.failure);
+  std::fputs(raft::summary_of(report).c_str(), stdout);
+  return end_without_failure(report.sum);
+}
+
 }  // namespace
 
 int main(int argc, char** argv) {
@@ -151,25 +227,7 @@ int main(int argc, char** argv) {
   if (arguments.is_traced || !arguments.trace_file.empty()) {
     return raft::end_output(run_traced(arguments));
   }
-  raft::SimOptions options = arguments.run;
-  raft::SimReport sum;
-  for (std::uint64_t done = 0; done < arguments.seeds;) {
-    const auto report = raft::run_seeds(
-        options, std::min(kSeedsAProgressLine, arguments.seeds - done));
-    raft::add(sum, report.sum);
-    if (report.failure) {
-      const raft::Failure failure =
-          arguments.shrinks ? raft::shrink(*report.failure) : *report.failure;
-      std::fputs(raft::receipt(failure).c_str(), stderr);
-      return 1;
-    }
-    done += report.done;
-    options.seed += report.done;
-    print_progress(done, arguments.seeds, sum);
-  }
-  if (sum.undecided == 0) return raft::end_output(0);
-  std::printf(
-      "%s runs are undecided: the checker has given up on their histories.\n",
-      std::to_string(sum.undecided).c_str());
-  return raft::end_output(3);
+  return raft::end_output(arguments.run.is_guarantees_only
+                              ? run_search(arguments)
+                              : run_in_order(arguments));
 }

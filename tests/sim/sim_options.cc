@@ -127,7 +127,11 @@ std::set<Fault> all_but(const std::set<Fault>& faults) {
 std::string text_of(const SimOptions& options) {
   std::string text = options.is_guarantees_only ? "--guarantees-only " : "";
   text += "--seed " + std::to_string(options.seed);
-  if (options.is_aimed) text += " --faults aimed";
+  if (options.is_aimed) {
+    text += " --faults aimed";
+  } else if (options.is_guarantees_only) {
+    text += " --faults timed";  // or it would try both
+  }
   if (options.nodes != 0) text += " --nodes " + std::to_string(options.nodes);
   if (options.chaos_ms != 0) {
     text += " --chaos-ms " + std::to_string(options.chaos_ms);

@@ -1,10 +1,18 @@
 #include "tests/sim/sim_seeds.h"
 
+#include <csignal>
+#include <cstdio>
+#include <cstring>
+#include <fcntl.h>
 #include <fstream>
+#include <sys/prctl.h>
+#include <sys/resource.h>
+#include <sys/time.h>
+#include <sys/wait.h>
+#include <unistd.h>
 
+#include "common/check.h"
 #include "tests/sim/history_judge.h"
-#include "tests/support/death.h"
-#include "tests/support/temporary_directory.h"
 
 namespace raft {
 namespace {
@@ -31,18 +39,32 @@ std::vector<std::uint64_t SimReport::*> fields() {
 constexpr MomentCounts SimReport::*kMomentFields[] = {&SimReport::moments,
                                                       &SimReport::aimed_at};
 
+void write_report(const SimReport& report, std::ostream& text) {
+  for (auto field : fields()) text << " " << report.*field;
+  for (auto counts : kMomentFields) {
+    for (const std::uint64_t one : report.*counts) text << " " << one;
+  }
+}
+
+SimReport read_report(std::istream& text) {
+  SimReport report;
+  for (auto field : fields()) text >> report.*field;
+  for (auto counts : kMomentFields) {
+    for (std::uint64_t& one : report.*counts) text >> one;
+  }
+  return report;
+}
+
 // Writes a line for each seed that has ended, and what it has found.
 void run_all(SimOptions options, std::uint64_t count, const std::string& file) {
   std::ofstream results(file);
   for (; count > 0; --count, ++options.seed) {
+    limit_time_of_run(options);
     try {
       Sim sim(options);
       const SimReport report = run_and_judge(sim);
       results << "ok";
-      for (auto field : fields()) results << " " << report.*field;
-      for (auto counts : kMomentFields) {
-        for (const std::uint64_t one : report.*counts) results << " " << one;
-      }
+      write_report(report, results);
       results << std::endl;
     } catch (const Violation& violation) {
       results << "violates " << violation.property << '\n' << violation.detail;
@@ -82,33 +104,84 @@ void add(SimReport& sum, const SimReport& report) {
   sum.trace_hash = hash;
 }
 
-SeedsReport run_seeds(SimOptions options, std::uint64_t count) {
-  const TemporaryDirectory directory;
-  const std::string file = directory.file("results");
-  const std::string last_words =
-      death_message([&] { run_all(options, count, file); });
-  std::ifstream results(file);
+void limit_time_of_run(const SimOptions& options) {
+  // A usual run takes some milliseconds.
+  const auto seconds = static_cast<time_t>(10 + options.chaos_ms / 100);
+  const itimerval timer{.it_interval = {},
+                        .it_value = {.tv_sec = seconds, .tv_usec = 0}};
+  CHECK(::setitimer(ITIMER_PROF, &timer, nullptr) == 0);
+}
+
+SeedsProcess::SeedsProcess(const SimOptions& options, std::uint64_t count)
+    : options_(options), count_(count) {
+  std::fflush(nullptr);  // or the child may print it again
+  child_ = ::fork();
+  CHECK(child_ >= 0);
+  if (child_ > 0) return;
+  ::prctl(PR_SET_PDEATHSIG, SIGKILL);
+  const rlimit no_core{};
+  ::setrlimit(RLIMIT_CORE, &no_core);
+  const int errors = ::creat(directory_.file("errors").c_str(), 0600);
+  CHECK(::dup2(errors, STDERR_FILENO) >= 0);
+  run_all(options, count, directory_.file("results"));
+  std::_Exit(0);
+}
+
+SeedsProcess::~SeedsProcess() {
+  if (child_ == 0) return;
+  ::kill(child_, SIGKILL);
+  wait_for_end();
+}
+
+SeedsReport SeedsProcess::finish() {
+  const int status = wait_for_end();
+  std::ifstream results(directory_.file("results"));
   SeedsReport report;
   std::string word;
   while (results >> word && word == "ok") {
-    SimReport run;
-    for (auto field : fields()) results >> run.*field;
-    for (auto counts : kMomentFields) {
-      for (std::uint64_t& one : run.*counts) results >> one;
-    }
-    add(report.sum, run);
+    add(report.sum, read_report(results));
     ++report.done;
   }
-  if (report.done == count) return report;
-  options.seed += report.done;
-  Violation violation{.property = kCheckFailed,
-                      .detail = last_line(last_words)};
+  if (report.done == count_) return report;
+  Failure failure{.options = options_};
+  failure.options.seed += report.done;
   if (word == "violates") {
-    std::getline(results >> std::ws, violation.property);
-    std::getline(results, violation.detail);
+    std::getline(results >> std::ws, failure.violation.property);
+    std::getline(results, failure.violation.detail);
+  } else {
+    failure.violation = cause_of_death(status);
   }
-  report.failure = {.options = options, .violation = violation};
+  report.failure = failure;
   return report;
+}
+
+// Returns the status of waitpid().
+int SeedsProcess::wait_for_end() {
+  int status = 0;
+  CHECK(::waitpid(child_, &status, 0) == child_);
+  child_ = 0;
+  return status;
+}
+
+Violation SeedsProcess::cause_of_death(int status) const {
+  const int signal = WIFSIGNALED(status) ? WTERMSIG(status) : 0;
+  if (signal == SIGPROF) {
+    return {.property = kEndless,
+            .detail =
+                "it has used up its CPU time. Look for an endless loop, or for "
+                "messages that multiply"};
+  }
+  // A CHECK aborts, and fatal() exits. Both say why.
+  const bool has_said_why = signal == SIGABRT || signal == 0;
+  return {.property = kCheckFailed,
+          .detail = has_said_why
+                        ? last_line(text_of_file(directory_.file("errors")))
+                        : std::string("the process ends by a signal: ") +
+                              ::strsignal(signal)};
+}
+
+SeedsReport run_seeds(SimOptions options, std::uint64_t count) {
+  return SeedsProcess(options, count).finish();
 }
 
 std::string receipt(const Failure& failure) {

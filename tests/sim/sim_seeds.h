@@ -5,8 +5,10 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <sys/types.h>
 
 #include "tests/sim/sim.h"
+#include "tests/support/temporary_directory.h"
 
 namespace raft {
 
@@ -27,8 +29,34 @@ void add(SimReport& sum, const SimReport& report);
 // Runs it in this process, and judges its history. Throws a Violation.
 SimReport run_and_judge(Sim& sim);
 
-// Runs `options` with its seed and those that follow, `count` of them, in a
-// child of this process. REQUIRES: this process has one thread.
+// From now on, this process is ended by SIGPROF if it uses far more CPU time
+// than one run needs, as in an endless loop.
+void limit_time_of_run(const SimOptions& options);
+
+// A child of this process that runs `options` with its seed and those that
+// follow, `count` of them. REQUIRES: this process has one thread.
+class SeedsProcess {
+ public:
+  SeedsProcess(const SimOptions& options, std::uint64_t count);
+  ~SeedsProcess();  // kills the child if it still runs
+
+  SeedsProcess(const SeedsProcess&) = delete;
+  SeedsProcess& operator=(const SeedsProcess&) = delete;
+
+  // Waits for the child's end. To be called at most once.
+  SeedsReport finish();
+
+ private:
+  int wait_for_end();
+  Violation cause_of_death(int status) const;
+
+  const SimOptions options_;
+  const std::uint64_t count_;
+  const TemporaryDirectory directory_;  // for its results and its stderr
+  pid_t child_ = 0;  // 0 once it has ended
+};
+
+// The same, for a caller that waits at once.
 SeedsReport run_seeds(SimOptions options, std::uint64_t count);
 
 // Makes a failing run small: leaves out kinds of faults, nodes, the end of the

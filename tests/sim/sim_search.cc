@@ -1,0 +1,84 @@
+#include "tests/sim/sim_search.h"
+
+#include <algorithm>
+#include <deque>
+#include <iomanip>
+#include <sstream>
+#include <thread>
+
+#include "common/deadline.h"
+
+namespace raft {
+namespace {
+
+// Enough to make up for starting a process, and few enough to stop soon.
+constexpr std::uint64_t kSeedsAProcess = 25;
+
+std::string table_of_moments(const SimReport& sum) {
+  constexpr int kNameWidth = 40;
+  constexpr int kNumberWidth = 12;
+  std::ostringstream table;
+  const auto add_row =
+      [&](const auto& name, const auto& seen, const auto& hit) {
+        table << "  " << std::left << std::setw(kNameWidth) << name
+              << std::right << std::setw(kNumberWidth) << seen
+              << std::setw(kNumberWidth) << hit << "\n";
+      };
+  add_row("moment", "occurred", "aimed at");
+  for (const SimMoment moment : moments_of_stage()) {
+    const std::size_t place = place_of(moment);
+    add_row(kMomentNames[place], sum.moments[place], sum.aimed_at[place]);
+  }
+  return table.str();
+}
+
+}  // namespace
+
+SeedsReport run_search(const SimSearch& search) {
+  const Deadline deadline = Clock::now() + search.time_max;
+  // One more than the cores, because they are waited for in their order.
+  const std::size_t processes_max = std::thread::hardware_concurrency() + 1;
+  std::deque<SeedsProcess> running;
+  std::uint64_t started = 0;  // seeds
+  SeedsReport all;
+  while (!all.failure) {
+    while (running.size() < processes_max && started < search.seeds_max &&
+           Clock::now() < deadline) {
+      const std::uint64_t count =
+          std::min(kSeedsAProcess, search.seeds_max - started);
+      SimOptions options = search.first;
+      options.seed += started;
+      started += count;
+      if (search.tries_both_kinds) {
+        options.is_aimed = true;
+        running.emplace_back(options, count);
+        options.is_aimed = false;
+      }
+      running.emplace_back(options, count);
+    }
+    if (running.empty()) break;
+    const SeedsReport report = running.front().finish();
+    running.pop_front();
+    all.done += report.done;
+    add(all.sum, report.sum);
+    all.failure = report.failure;
+  }
+  return all;
+}
+
+std::string summary_of(const SeedsReport& report) {
+  const std::uint64_t passed = report.done - report.sum.undecided;
+  std::string text = "No guarantee was violated in " + std::to_string(passed) +
+                     (passed == 1 ? " run" : " runs") + ".\n\n" +
+                     table_of_moments(report.sum) + "\n";
+  for (const SimMoment moment : moments_of_stage()) {
+    if (report.sum.moments[place_of(moment)] > 0) continue;
+    text +=
+        "Never seen: " + std::string(kMomentNames[place_of(moment)]) + ".\n";
+  }
+  return text +
+         "This is no proof: the runs are a sample, and may not even reach your "
+         "change.\n";
+}
+
+}  // namespace raft

@@ -1,0 +1,28 @@
+// The search of `sim --guarantees-only`: many runs, on every core, for a time.
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <string>
+
+#include "tests/sim/sim_seeds.h"
+
+namespace raft {
+
+struct SimSearch {
+  SimOptions first = {};  // the first run; later ones have the next seeds
+  bool tries_both_kinds = true;  // each seed as an aimed and as a timed run
+  // It ends at whichever limit it reaches first.
+  std::uint64_t seeds_max = UINT64_MAX;
+  std::chrono::seconds time_max = std::chrono::hours(24 * 365);
+};
+
+// Stops at the first run that fails. That is the same run for any number of
+// cores. REQUIRES: this process has one thread.
+SeedsReport run_search(const SimSearch& search);
+
+// What to tell after a search without a failure: how much it has tried, and
+// which moments it has never seen.
+std::string summary_of(const SeedsReport& report);
+
+}  // namespace raft
