@@ -208,6 +208,7 @@ FaultPlan draw_fault_plan(const SimOptions& options) {
   fault_plan.file_bytes = std::uint64_t{1024} << draw.below(8);
   fault_plan.old_terms = draw.maybe(Fault::kOldLogs, draw.below(8));
   if (options.is_aimed) adapt_to_aimed_faults(draw, options, fault_plan);
+  if (options.clients) fault_plan.clients = *options.clients;
   draw_snapshots(draw, fault_plan);
   draw_members(draw, fault_plan);
   if (options.is_aimed) return fault_plan;

@@ -4,6 +4,7 @@
 
 #include "common/trace/message_fields.h"
 #include "tests/sim/sim_random.h"
+#include "tests/sim/sim_words.h"
 
 namespace raft {
 namespace {
@@ -23,6 +24,19 @@ bool Partition::stops(const Letter& letter) const {
   if (traffic == Traffic::kEntries) return carries_entries(letter);
   if (traffic == Traffic::kResponses) return !is_request(letter.message);
   return true;
+}
+
+std::string Partition::effect() const {
+  std::string text = holds ? "holds " : "drops ";
+  if (traffic == Traffic::kAll) text += "all messages ";
+  if (traffic == Traffic::kEntries) text += "the messages with entries ";
+  if (traffic == Traffic::kResponses) text += "the responses ";
+  const std::string nodes = node_names(group);
+  if (direction == Direction::kOutward)
+    return text + "from " + nodes + " to the rest";
+  if (direction == Direction::kInward)
+    return text + "from the rest to " + nodes;
+  return text + "between " + nodes + " and the rest";
 }
 
 Partition draw_partition(NodeId node,

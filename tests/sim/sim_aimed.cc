@@ -24,6 +24,7 @@ void Sim::await_next_fault() {
 
 void Sim::notice(SimMoment moment, const SimServer& server) {
   ++report_.moments[place_of(moment)];
+  if (witness_ != nullptr && server.is_running()) witness_->see(moment, server);
   if (awaited_ == nullptr || awaited_->moment != moment) return;
   ++report_.aimed_at[place_of(moment)];
   subject_ = server.id();
@@ -89,8 +90,14 @@ void Sim::strike(const AimedFault& fault) {
 }
 
 void Sim::partition(std::optional<Partition> next) {
+  const bool was_partitioned = partition_.has_value();
   partition_ = std::move(next);
-  if (!partition_) return note({.what = "healed"});
+  if (!partition_) {
+    if (was_partitioned) tell("the partition heals.");
+    return note({.what = "healed"});
+  }
+  tell((was_partitioned ? "the partition changes: it now " : "a partition ") +
+       partition_->effect() + ".");
   for (const NodeId id : partition_->group) {
     note({.what = "partitioned", .fields = {{"node", id}}});
   }
@@ -107,6 +114,7 @@ void Sim::arrive(const Transit& transit) {
 
 // They arrive in any order, and no partition stops them again.
 void Sim::release_messages() {
+  if (!held_.empty()) tell("the held messages are released.");
   for (const Transit& transit : std::exchange(held_, {})) {
     schedule_.at(soon(kReleaseTimeMax), [this, transit] {
       const SimServer& receiver = servers_[transit.letter->to - 1];
@@ -126,6 +134,8 @@ void Sim::crash_now(SimServer& server, bool restarts_at_once) {
 }
 
 void Sim::stall_disk(SimServer& server, Microseconds time) {
+  tell("the disk of " + node_name(server.id()) + " stalls until " +
+       seconds_in(schedule_.now() + time) + ".");
   condition(server).disk_stalled_until = schedule_.now() + time;
 }
 

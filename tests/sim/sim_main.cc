@@ -6,6 +6,7 @@
 #include "common/number.h"
 #include "common/program/output.h"
 #include "common/program/user_directory.h"
+#include "tests/sim/counterexample.h"
 #include "tests/sim/sim_search.h"
 #include "tests/sim/sim_seeds.h"
 
@@ -52,13 +53,16 @@ void print_usage() {
       "What a run leaves out, as the receipt of a failing one says:\n"
       "  --nodes N       as many nodes, 1 to 9\n"
       "  --chaos-ms N    faults for so long\n"
+      "  --clients N     as many clients, 0 to 9\n"
       "  --events 1,4-7  only these events of its plan, or none\n"
       "  --crash-at-change N:M   node N dies in the M-th change of its disk\n"
       "  --crash-at-message N:M  node N dies before its M-th message\n"
       "  --without A,B   these of the faults %s\n"
       "  --only A,B      all of the faults but these, or none of them\n"
-      "Ends with status 1 and one line, the receipt, at the first seed that "
-      "fails; with status 3 if the\nhistory of a run could not be judged.\n",
+      "Ends with status 1 at the first seed that fails. It then prints a "
+      "receipt, or with\n"
+      "--guarantees-only the story of the run. Status 3: a history could not "
+      "be judged.\n",
       faults.c_str());
 }
 
@@ -168,7 +172,10 @@ void print_progress(std::uint64_t done,
 
 int end_with_failure(const Arguments& arguments, raft::Failure failure) {
   if (arguments.shrinks) failure = raft::shrink(failure);
-  std::fputs(raft::receipt(failure).c_str(), stderr);
+  const std::string text = arguments.run.is_guarantees_only
+                               ? raft::counterexample(failure)
+                               : raft::receipt(failure);
+  std::fputs(text.c_str(), stderr);
   return 1;
 }
 

@@ -136,6 +136,7 @@ std::string text_of(const SimOptions& options) {
   if (options.chaos_ms != 0) {
     text += " --chaos-ms " + std::to_string(options.chaos_ms);
   }
+  if (options.clients) text += " --clients " + std::to_string(*options.clients);
   if (options.without.size() > kFaultNames.size() / 2) {
     text += " --only " + names_of(all_but(options.without));
   } else if (!options.without.empty()) {
@@ -164,6 +165,8 @@ std::string set_option(SimOptions& options,
     options.seed = *number;
   } else if (name == "--nodes" && 1 <= *number && *number <= 9) {
     options.nodes = *number;
+  } else if (name == "--clients" && *number <= 9) {
+    options.clients = *number;
   } else if (name == "--chaos-ms" && 1 <= *number && *number <= 600'000) {
     options.chaos_ms = *number;
   } else {

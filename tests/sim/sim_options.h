@@ -95,6 +95,7 @@ struct SimOptions {
   std::uint64_t seed = 1;
   std::uint64_t nodes = 0;  // 0: as the seed has it
   std::uint64_t chaos_ms = 0;  // 0: as the seed has it
+  std::optional<std::uint64_t> clients = {};  // nothing: as the seed has it
   std::set<Fault> without = {};
   // The numbers of those events of the run's plan that happen; nothing: all.
   std::optional<std::set<std::uint64_t>> events = {};

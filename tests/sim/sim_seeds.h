@@ -59,9 +59,9 @@ class SeedsProcess {
 // The same, for a caller that waits at once.
 SeedsReport run_seeds(SimOptions options, std::uint64_t count);
 
-// Makes a failing run small: leaves out kinds of faults, nodes, the end of the
-// chaos and single events, as long as the rest still violates the same
-// property. Prints its progress.
+// Makes a failing run small: leaves out kinds of faults, clients, nodes, the
+// end of the chaos and single events, as long as the rest still violates the
+// same property. It stops after 15 seconds.
 Failure shrink(Failure failure);
 
 // One line: the seed and what was left out, what is violated, where the paper

@@ -2,12 +2,14 @@
 #include <cstdio>
 #include <utility>
 
+#include "common/deadline.h"
 #include "tests/sim/sim_seeds.h"
 
 namespace raft {
 namespace {
 
-constexpr int kTrialsMax = 300;
+// A search and its shrinking together take less than a minute.
+constexpr std::int64_t kShrinkTimeMaxMs = 15'000;
 
 // What makes two failures the same. Of a CHECK its text counts, and not the
 // numbers in it.
@@ -22,25 +24,43 @@ class Shrinker {
  public:
   explicit Shrinker(Failure failure) : failure_(std::move(failure)) {}
 
+  // One removal may make another possible, so it goes on until none is.
   Failure run() {
-    const FaultPlan fault_plan = draw_fault_plan(failure_.options);
-    std::vector<std::uint64_t> events;
-    for (const FaultEvent& event : draw_plan(failure_.options, fault_plan)) {
-      events.push_back(event.number);
-    }
-    for (const AimedFault& fault :
-         draw_aimed_plan(failure_.options, fault_plan)) {
-      events.push_back(fault.number);
-    }
-    drop_faults();
-    drop_nodes(fault_plan.nodes);
-    shorten(fault_plan.faults_end / 1000);
-    drop_events(std::move(events));
-    drop_faults();
+    SimOptions before;
+    do {
+      before = failure_.options;
+      drop_faults();
+      drop_clients();
+      drop_nodes(draw_fault_plan(failure_.options).nodes);
+      shorten(draw_fault_plan(failure_.options).faults_end / 1000);
+      drop_events(event_numbers());
+    } while (failure_.options != before);
     return std::move(failure_);
   }
 
  private:
+  std::vector<std::uint64_t> event_numbers() const {
+    const SimOptions& options = failure_.options;
+    const FaultPlan fault_plan = draw_fault_plan(options);
+    std::vector<std::uint64_t> numbers;
+    for (const FaultEvent& event : draw_plan(options, fault_plan)) {
+      numbers.push_back(event.number);
+    }
+    for (const AimedFault& fault : draw_aimed_plan(options, fault_plan)) {
+      numbers.push_back(fault.number);
+    }
+    return numbers;
+  }
+
+  void drop_clients() {
+    const std::uint64_t clients = draw_fault_plan(failure_.options).clients;
+    for (std::uint64_t fewer = 0; fewer < clients; ++fewer) {
+      SimOptions less = failure_.options;
+      less.clients = fewer;
+      if (attempt(less)) return;
+    }
+  }
+
   void drop_faults() {
     for (std::size_t i = 0; i < kFaultNames.size(); ++i) {
       SimOptions less = failure_.options;
@@ -90,11 +110,7 @@ class Shrinker {
 
   // Keeps `less` if it shows the same.
   bool attempt(const SimOptions& less) {
-    if (trials_ == kTrialsMax) return false;
-    if (++trials_ % 25 == 0) {
-      std::printf("shrinking: %d of at most %d runs\n", trials_, kTrialsMax);
-      std::fflush(stdout);
-    }
+    if (Clock::now() >= deadline_) return false;
     const auto found = run_seeds(less, 1).failure;
     const bool is_same =
         found && name_of(found->violation) == name_of(failure_.violation);
@@ -103,12 +119,14 @@ class Shrinker {
   }
 
   Failure failure_;
-  int trials_ = 0;
+  const Deadline deadline_ = deadline_in_ms(kShrinkTimeMaxMs);
 };
 
 }  // namespace
 
 Failure shrink(Failure failure) {
+  // Each attempt would take as long as a run may.
+  if (failure.violation.property == kEndless) return failure;
   std::printf("seed %llu shows a violation, which is made smaller now\n",
               static_cast<unsigned long long>(failure.options.seed));
   std::fflush(stdout);

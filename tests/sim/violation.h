@@ -8,6 +8,7 @@
 #include "common/node_id.h"
 #include "tests/sim/client_history.h"
 #include "tests/sim/guarantees.h"
+#include "tests/sim/sim_words.h"
 
 namespace raft {
 
@@ -54,22 +55,6 @@ inline std::string verdict_of(std::uint64_t seed, const Violation& violation) {
   if (property == kCheckFailed) return run + " fails " + property;
   if (property == kEndless) return run + " never reaches " + property;
   return run + " departs from a rule, " + property;
-}
-
-// For details: "node 2", "entry 7", "term 3", "1.250 s".
-inline std::string node_name(NodeId id) {
-  return "node " + std::to_string(id);
-}
-inline std::string entry_name(std::uint64_t index) {
-  return "entry " + std::to_string(index);
-}
-inline std::string term_name(std::uint64_t term) {
-  return "term " + std::to_string(term);
-}
-inline std::string seconds_in(std::uint64_t microseconds) {
-  const std::uint64_t ms = microseconds / 1000;
-  return std::to_string(ms / 1000) + "." +
-         std::to_string(1000 + ms % 1000).substr(1) + " s";
 }
 
 }  // namespace raft

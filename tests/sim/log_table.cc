@@ -1,0 +1,77 @@
+#include "tests/sim/log_table.h"
+
+#include <algorithm>
+#include <iomanip>
+#include <sstream>
+
+namespace raft {
+namespace {
+
+constexpr Index kEntriesShownMax = 10;
+constexpr Index kEntriesAfterFocus = 3;
+
+std::string role_of(const SimServer& server) {
+  if (!server.is_running()) return "down";
+  if (server.node().role() == Role::kLeader) return "leader";
+  return server.node().role() == Role::kFollower ? "follower" : "candidate";
+}
+
+// The entry's term, "s" if a snapshot has replaced it, or nothing.
+std::string cell_of(const SimServer& server, Index index) {
+  if (index > server.last_index()) return "";
+  const bool is_replaced = server.is_running()
+                               ? index < server.node().log().first_index()
+                               : index <= server.durable().base.index;
+  return is_replaced ? "s" : std::to_string(server.entry_at(index).term);
+}
+
+std::string row_of(const std::vector<std::string>& head,
+                   const std::vector<std::string>& cells) {
+  std::ostringstream row;
+  row << std::left << "  " << std::setw(6) << head[0] << std::setw(11)
+      << head[1] << std::setw(6) << head[2] << std::setw(8) << head[3]
+      << std::setw(5) << head[4] << std::right;
+  for (const std::string& cell : cells) row << std::setw(4) << cell;
+  std::string text = row.str();
+  text.erase(text.find_last_not_of(' ') + 1);
+  return text + "\n";
+}
+
+}  // namespace
+
+std::string log_table(const std::vector<SimServer>& servers, Index focus) {
+  Index last = 0;
+  for (const SimServer& server : servers)
+    last = std::max(last, server.last_index());
+  if (focus > 0) {
+    last =
+        std::min(last, std::max(focus + kEntriesAfterFocus, kEntriesShownMax));
+  }
+  const Index first = last - std::min(last, kEntriesShownMax) + 1;
+  std::vector<std::string> cells;
+  for (Index index = first; index <= last; ++index)
+    cells.push_back(std::to_string(index));
+  std::string table =
+      row_of({"node", "role", "term", "commit", "entry"}, cells);
+  for (const SimServer& server : servers) {
+    for (Index index = first; index <= last; ++index) {
+      cells[index - first] = cell_of(server, index);
+    }
+    const bool runs = server.is_running();
+    const Term term = runs ? server.node().current_term()
+                           : server.durable().ballot.current_term;
+    const std::string commit =
+        runs ? std::to_string(server.node().commit_index()) : "";
+    table += row_of({std::to_string(server.id()),
+                     role_of(server),
+                     std::to_string(term),
+                     commit,
+                     ""},
+                    cells);
+  }
+  table += "  Each log shows the terms of its entries.";
+  if (RAFT_HAS_SNAPSHOTS) table += " An s stands for the snapshot.";
+  return table + "\n";
+}
+
+}  // namespace raft

@@ -1,0 +1,184 @@
+#include "tests/sim/narrator.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "tests/sim/history_judge.h"
+#include "tests/sim/invariants_require.h"
+#include "tests/sim/log_table.h"
+
+namespace raft {
+namespace {
+
+std::string content_of(const Entry& entry) {
+  if (members_in(entry)) return "a change of the members";
+  const auto command = decode(entry.command);
+  if (!command) return "a no-op";
+  return command->key.empty() ? "a command" : "a write to " + command->key;
+}
+
+// The nodes whose votes the leader has counted.
+std::set<NodeId> voters_of([[maybe_unused]] const RaftNode& leader) {
+#if RAFT_HAS_ELECTIONS
+  return leader.votes_;
+#else
+  return {};
+#endif
+}
+
+}  // namespace
+
+Narrator::Narrator(const Sim& sim,
+                   ViolationSubject subject,
+                   std::function<void(const Story&)> on_change)
+    : sim_(sim),
+      subject_(std::move(subject)),
+      on_change_(std::move(on_change)) {
+  for (const ClientOperation& operation : subject_.operations) {
+    tell_response(operation);
+  }
+  // An entry that is in a log from the start has no story yet.
+  for (const SimServer& server : sim_.servers()) {
+    if (subject_.index == 0 || subject_.index > server.last_index()) continue;
+    const Term term = server.entry_at(subject_.index).term;
+    copies_[server.id()].term = term;
+    tell(0,
+         node_name(server.id()) + " starts with " + entry_name(subject_.index) +
+             " of " + term_name(term) + " on its disk.");
+  }
+}
+
+void Narrator::hear(const std::string& sentence) {
+  if (!is_over()) tell(sim_.now(), sentence);
+}
+
+void Narrator::see(SimMoment moment, const SimServer& server) {
+  const std::string node = node_name(server.id());
+  const auto [term, vote] = ballot_of(server.node());
+  if (moment == SimMoment::kVote) {
+    const bool is_new = votes_.emplace(server.id(), term, vote).second;
+    if (is_new && term == subject_.term) {
+      hear(node + " votes for " + node_name(vote) + " in " + term_name(term) +
+           ".");
+    }
+  } else if (moment == SimMoment::kCandidacy && term == subject_.term) {
+    hear(node + " stands for election in " + term_name(term) + ".");
+  } else if (moment == SimMoment::kElection) {
+    tell_election(server);
+  } else if (moment == SimMoment::kMemberChange) {
+    const MemberSets sets = latest_members(server.node()).value();
+    hear(node + " appends a configuration: " + node_names(sets.members) +
+         (sets.is_joint() ? ", jointly with " + node_names(sets.new_members)
+                          : "") +
+         ".");
+  } else if (moment == SimMoment::kSnapshotInstalled) {
+    hear(node + " installs a snapshot up to " + entry_name(server.restored()) +
+         ".");
+  }
+}
+
+void Narrator::look_at(const SimServer& server) {
+  if (is_over()) return;
+  story_.logs = log_table(sim_.servers(), subject_.index);
+  on_change_(story_);
+  if (subject_.index == 0 || !server.is_running()) return;
+  const RaftLog& log = server.node().log();
+  if (subject_.index < log.first_index()) return;  // it is in a snapshot
+  const bool has_it = subject_.index <= log.last_index();
+  const Copy now = {
+      .term = has_it ? log.term_at(subject_.index) : 0,
+      .is_committed = has_it && subject_.index <= server.node().commit_index()};
+  const Copy before = std::exchange(copies_[server.id()], now);
+  if (now.term != before.term)
+    tell_change_of_entry(server, before.term, now.term);
+  if (now.is_committed && !before.is_committed) tell_commit(server);
+}
+
+// A history is judged after the run, but its story ends with the impossible
+// get.
+bool Narrator::is_over() const {
+  return !subject_.operations.empty() &&
+         sim_.now() > subject_.operations.back().returned;
+}
+
+// It inserts, because the responses are told before the run begins.
+void Narrator::tell(Microseconds at, const std::string& sentence) {
+  const auto is_later = [at](const Story::Event& other) {
+    return other.at > at;
+  };
+  story_.events.insert(std::ranges::find_if(story_.events, is_later),
+                       {.at = at, .sentence = sentence});
+  on_change_(story_);
+}
+
+void Narrator::tell_response(const ClientOperation& operation) {
+  using Outcome = ClientOperation::Outcome;
+  const std::string node = node_name(operation.responder);
+  const std::string what = key_and_value_of(operation);
+  // Behind the events of the same step, which are the response's cause.
+  const Microseconds at = operation.returned + 1;
+  if (operation.is_get) {
+    tell(at,
+         node + " responds to a get that began at " +
+             seconds_in(operation.invoked) + ": " + what + ".");
+  } else if (operation.outcome == Outcome::kDone) {
+    tell(at, node + " acknowledges the put of " + what + ".");
+  } else if (operation.outcome == Outcome::kNotExecuted) {
+    tell(at, node + " refuses the put of " + what + " as \"not executed\".");
+  }
+}
+
+void Narrator::tell_election(const SimServer& leader) {
+  const RaftNode& node = leader.node();
+  const std::set<NodeId> voters = voters_of(node);
+  std::string sentence = node_name(leader.id()) + " wins " +
+                         term_name(node.current_term()) +
+                         " with the votes of " + node_names(voters) + ".";
+  std::set<NodeId> miscounted;
+  for (const NodeId voter : voters) {
+    const bool has_voted =
+        votes_.contains({voter, node.current_term(), leader.id()});
+    if (voter != leader.id() && !has_voted) miscounted.insert(voter);
+  }
+  if (!miscounted.empty()) {
+    sentence += " But in this term, it has got no vote from " +
+                node_names(miscounted) + ".";
+  }
+  hear(sentence);
+}
+
+// The two terms are those of the entry in the server's log, or 0 for none.
+void Narrator::tell_change_of_entry(const SimServer& server,
+                                    Term before,
+                                    Term now) {
+  const std::string node = node_name(server.id());
+  const std::string entry = entry_name(subject_.index) + " of ";
+  if (now == 0) return hear(node + " loses " + entry + term_name(before) + ".");
+  if (before != 0) {
+    return hear(node + " replaces " + entry + term_name(before) +
+                " by one of " + term_name(now) + ".");
+  }
+  if (!leads(server)) {
+    return hear(node + " receives " + entry + term_name(now) + ".");
+  }
+  hear(node + " appends " + entry + term_name(now) + ", " +
+       content_of(server.entry_at(subject_.index)) + ".");
+}
+
+// Only the first commit of an entry is news, and that of the accused node.
+void Narrator::tell_commit(const SimServer& server) {
+  const Entry entry = server.entry_at(subject_.index);
+  const bool is_first = committed_terms_.insert(entry.term).second;
+  if (!is_first && server.id() != subject_.node) return;
+  std::set<NodeId> holders;
+  for (const SimServer& other : sim_.servers()) {
+    if (has_stored(other, entry)) holders.insert(other.id());
+  }
+  const std::string role =
+      leads(server) ? ", as leader of " : ", as follower in ";
+  hear(node_name(server.id()) + role + term_name(server.node().current_term()) +
+       ", commits " + entry_name(entry.index) + " of " + term_name(entry.term) +
+       ". It is on the disk of " + node_names(holders) + ".");
+}
+
+}  // namespace raft
