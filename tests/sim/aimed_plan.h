@@ -1,10 +1,13 @@
-// The faults of an *aimed* run. They form a chain: each waits for a moment of
-// the protocol, and the next one begins to wait when it has struck. So one
-// fault can use what the last one has left, as in Figure 8. In a *timed* run,
-// by contrast, all faults come at times that were drawn beforehand.
+// The faults of an *aimed* run. They form a few chains, which run side by side.
+// In a chain, each fault waits for a moment of the protocol, and the next one
+// begins to wait when it has struck. So one fault can use what the last one has
+// left, as in Figure 8. In a *timed* run, by contrast, all faults come at times
+// that were drawn beforehand.
 //
-// A run draws a few patterns, such as "cut off whoever wins an election", and
-// repeats them in a random order. No pattern is written for a particular bug.
+// A chain draws a few patterns, such as "cut off whoever wins an election", and
+// repeats them in a random order. In every second run, one chain only fells
+// leaders, because most of Raft is about a change of leaders. No pattern is
+// written for a particular bug.
 #pragma once
 
 #include <cstdint>
@@ -22,7 +25,6 @@ struct AimedFault {
     kHeal,
     kRelease,  // of the messages that partitions have held
     kCrash,
-    kCrashAll,
     kPause,
     kTimeOut,  // the node's clock jumps ahead by an election timeout
     kStallDisk,
@@ -30,8 +32,9 @@ struct AimedFault {
     kChangeMembers,
     kHandOver,
   };
-  // The subject is the node that has gone through the last awaited moment.
-  enum class Target { kSubject, kLeader, kAnother };
+  // The subject is the node that has gone through the chain's last awaited
+  // moment.
+  enum class Target { kSubject, kLeader, kAnother, kAllOthers, kAll };
 
   std::uint64_t number = 0;  // among the events of the plan
   // Without a moment, it follows the last fault at once.
@@ -43,9 +46,9 @@ struct AimedFault {
   std::uint64_t die = 0;  // decides on nodes and times
 };
 
-// In their order. Empty for a timed run. Leaving out a fault by `options`
+// The chains. None for a timed run. Leaving out a fault by `options`
 // changes none of the others.
-std::vector<AimedFault> draw_aimed_plan(const SimOptions& options,
-                                        const FaultPlan& fault_plan);
+std::vector<std::vector<AimedFault>> draw_aimed_plan(
+    const SimOptions& options, const FaultPlan& fault_plan);
 
 }  // namespace raft

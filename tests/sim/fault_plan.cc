@@ -29,8 +29,11 @@ class Draw {
 
   // `none` in every second run.
   std::uint64_t maybe(std::uint64_t value, std::uint64_t none = 0) {
-    return below(2) == 0 ? value : none;
+    return below(odds_) == odds_ - 1 ? none : value;
   }
+
+  // From now on, maybe() gives `none` only in every fourth run.
+  void favor_faults() { odds_ = 4; }
 
   // The same for a fault that may have been taken away.
   std::uint64_t maybe(Fault fault,
@@ -43,6 +46,7 @@ class Draw {
  private:
   const SimOptions& options_;
   std::mt19937_64 random_;
+  std::uint64_t odds_ = 2;
 };
 
 // Of the faults of the plan, which leaves out by itself what is not wanted.
@@ -146,8 +150,11 @@ void adapt_to_aimed_faults(Draw& draw,
   fault_plan.pause_interval = 0;
   fault_plan.jump_interval = 0;
   fault_plan.burst_interval = 0;
-  fault_plan.probe_interval = 20'000 + draw.below(200'000);
+  fault_plan.probe_interval = 20'000 + draw.below(100'000);
   fault_plan.clients = 1 + draw.below(2);
+  // Snapshots and changes of the members are drawn next, and faults wait for
+  // them.
+  draw.favor_faults();
 }
 
 void draw_events(std::vector<FaultEvent>& plan,

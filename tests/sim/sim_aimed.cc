@@ -1,4 +1,4 @@
-// The faults of aimed_plan.h: how they wait for their moments, and strike.
+// The faults of aimed_plan.h: what they do when they strike.
 #include <utility>
 
 #include "tests/sim/sim.h"
@@ -12,50 +12,47 @@ constexpr Microseconds kReleaseTimeMax = 3'000;
 
 }  // namespace
 
-// Lets the next fault of the chain wait for its moment.
-void Sim::await_next_fault() {
-  if (is_calm_ || faults_awaited_ == aimed_plan_.size()) return;
-  const AimedFault& fault = aimed_plan_[faults_awaited_++];
-  awaited_ = &fault;
-  schedule_.at(fault.patience, [this, &fault] {
-    if (awaited_ == &fault) strike_soon();
-  });
+void Sim::start_chains() {
+  for (auto& faults : draw_aimed_plan(options_, fault_plan_)) {
+    chains_.emplace_back(std::move(faults),
+                         schedule_,
+                         [this](const AimedFault& fault, NodeId subject) {
+                           for (const NodeId id : targets_of(fault, subject)) {
+                             strike(fault, servers_[id - 1]);
+                           }
+                         });
+  }
+  for (FaultChain& chain : chains_) chain.start();
 }
 
 void Sim::notice(SimMoment moment, const SimServer& server) {
-  ++report_.moments[place_of(moment)];
   if (witness_ != nullptr && server.is_running()) witness_->see(moment, server);
-  if (awaited_ == nullptr || awaited_->moment != moment) return;
-  ++report_.aimed_at[place_of(moment)];
-  subject_ = server.id();
-  strike_soon();
-}
-
-// When the step that is under way has ended, and before any message arrives.
-void Sim::strike_soon() {
-  schedule_.at(0, [this, &fault = *std::exchange(awaited_, nullptr)] {
-    if (!is_calm_) strike(fault);
-    await_next_fault();
-  });
-}
-
-SimServer& Sim::target_of(const AimedFault& fault) {
-  if (fault.target == AimedFault::Target::kLeader) {
-    return victim(fault.die | kPresentLeader);
+  bool is_awaited = false;
+  for (FaultChain& chain : chains_) {
+    if (chain.notice(moment, server.id())) is_awaited = true;
   }
-  if (fault.target == AimedFault::Target::kSubject || servers_.size() == 1) {
-    return servers_[subject_ - 1];
-  }
-  const std::size_t distance = 1 + fault.die % (servers_.size() - 1);
-  return servers_[(subject_ - 1 + distance) % servers_.size()];
+  ++report_.moments[place_of(moment)];
+  if (is_awaited) ++report_.aimed_at[place_of(moment)];
 }
 
-void Sim::strike(const AimedFault& fault) {
+std::set<NodeId> Sim::targets_of(const AimedFault& fault, NodeId subject) {
+  using enum AimedFault::Target;
+  if (fault.target == kSubject) return {subject};
+  if (fault.target == kLeader) return {victim(fault.die | kPresentLeader).id()};
+  std::set<NodeId> nodes;
+  for (const SimServer& server : servers_) nodes.insert(server.id());
+  if (fault.target == kAll) return nodes;
+  nodes.erase(subject);
+  if (fault.target == kAllOthers || nodes.empty()) return nodes;
+  const auto place = static_cast<std::ptrdiff_t>(fault.die % nodes.size());
+  return {*std::next(nodes.begin(), place)};
+}
+
+void Sim::strike(const AimedFault& fault, SimServer& server) {
   using enum AimedFault::Action;
-  SimServer& server = target_of(fault);
   note({.what = "aimed",
         .fields = {{"event", fault.number}, {"node", server.id()}}});
-  Random random({fault.die});
+  Random random({fault.die, server.id()});
   const bool is_second_style = fault.style % 2 == 1;
   switch (fault.action) {
     case kPartition:
@@ -69,9 +66,6 @@ void Sim::strike(const AimedFault& fault) {
       return release_messages();
     case kCrash:
       return crash_now(server, /*restarts_at_once=*/is_second_style);
-    case kCrashAll:
-      for (SimServer& each : servers_) crash_now(each, is_second_style);
-      return;
     case kPause:
       return pause(
           server, random.below(kStallMax), /*forgets_ticks=*/is_second_style);

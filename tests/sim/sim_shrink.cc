@@ -46,8 +46,8 @@ class Shrinker {
     for (const FaultEvent& event : draw_plan(options, fault_plan)) {
       numbers.push_back(event.number);
     }
-    for (const AimedFault& fault : draw_aimed_plan(options, fault_plan)) {
-      numbers.push_back(fault.number);
+    for (const auto& chain : draw_aimed_plan(options, fault_plan)) {
+      for (const AimedFault& fault : chain) numbers.push_back(fault.number);
     }
     return numbers;
   }

@@ -1,0 +1,71 @@
+// Plays one chain of aimed_plan.h: it lets each fault wait for its moment, and
+// then has it strike.
+#pragma once
+
+#include <functional>
+#include <utility>
+#include <vector>
+
+#include "tests/sim/aimed_plan.h"
+#include "tests/sim/sim_schedule.h"
+
+namespace raft {
+
+class FaultChain {
+ public:
+  // Its second argument is the subject: see AimedFault::Target.
+  using Strike = std::function<void(const AimedFault&, NodeId)>;
+
+  // `schedule` must outlive this, and this must not move after start().
+  FaultChain(std::vector<AimedFault> faults,
+             SimSchedule& schedule,
+             Strike strike)
+      : faults_(std::move(faults)),
+        schedule_(schedule),
+        strike_(std::move(strike)) {}
+
+  void start() { await(0); }
+
+  // The node goes through a moment. True if a fault has waited for it.
+  bool notice(SimMoment moment, NodeId node) {
+    if (awaited_ == nullptr || awaited_->moment != moment) return false;
+    subject_ = node;
+    strike_soon();
+    return true;
+  }
+
+  // No further fault strikes.
+  void stop() {
+    is_stopped_ = true;
+    awaited_ = nullptr;
+  }
+
+ private:
+  void await(std::size_t place) {
+    if (is_stopped_ || place == faults_.size()) return;
+    const AimedFault* fault = &faults_[place];
+    next_ = place + 1;
+    awaited_ = fault;
+    schedule_.at(fault->patience, [this, fault] {
+      if (awaited_ == fault) strike_soon();
+    });
+  }
+
+  // When the step that is under way has ended, and before any message arrives.
+  void strike_soon() {
+    schedule_.at(0, [this, fault = std::exchange(awaited_, nullptr)] {
+      if (!is_stopped_) strike_(*fault, subject_);
+      await(next_);
+    });
+  }
+
+  std::vector<AimedFault> faults_;
+  SimSchedule& schedule_;
+  Strike strike_;
+  std::size_t next_ = 0;  // the place of the fault after the awaited one
+  const AimedFault* awaited_ = nullptr;
+  NodeId subject_ = 1;
+  bool is_stopped_ = false;
+};
+
+}  // namespace raft
