@@ -8,7 +8,10 @@ SEEDS = 4000
 
 day = int(time.time()) // 86_400
 for sim in sorted(pathlib.Path().glob("stage*/sim")):
-    print(sim, flush=True)
-    done = subprocess.run([sim, "--seed", str(day * SEEDS), "--seeds", str(SEEDS)], check=False)
-    if done.returncode:
-        sys.exit(done.returncode)  # Its last line has the seed.
+    for faults in ("timed", "aimed"):
+        print(sim, faults, flush=True)
+        done = subprocess.run(
+            [sim, "--faults", faults, "--seed", str(day * SEEDS), "--seeds", str(SEEDS)],
+            check=False)
+        if done.returncode:
+            sys.exit(done.returncode)  # Its receipt has the seed.
