@@ -46,6 +46,17 @@ const ClientOperation* settled_before(const ClientOperation& get,
       before, before.back()->value, &ClientOperation::value);
 }
 
+// True if the get has found a value that no put can have stored.
+bool finds_unwritten(const ClientOperation& get,
+                     const ClientHistory& operations) {
+  return get.value &&
+         std::ranges::none_of(operations, [&](const ClientOperation& put) {
+           return !put.is_get && put.value == get.value &&
+                  put.invoked <= get.returned &&
+                  put.outcome != Outcome::kNotExecuted;
+         });
+}
+
 // See HistoryVerdict::evidence. `operations` are those of the get's key.
 ClientHistory evidence_against(const ClientOperation& get,
                                const ClientHistory& operations) {
@@ -56,7 +67,8 @@ ClientHistory evidence_against(const ClientOperation& get,
       evidence.push_back(put);
     }
   }
-  if (const ClientOperation* settled = settled_before(get, operations)) {
+  const ClientOperation* settled = settled_before(get, operations);
+  if (settled != nullptr && !finds_unwritten(get, operations)) {
     evidence.push_back(*settled);
   }
   evidence.push_back(get);
@@ -101,12 +113,8 @@ std::string contradiction_in(const ClientHistory& evidence) {
   const ClientOperation& get = evidence.back();
   const std::string found = "a get at node " + std::to_string(get.responder) +
                             " finds " + key_and_value_of(get) + ", but ";
-  const auto may_explain_it = [&](const ClientOperation& other) {
-    return !other.is_get && other.value == get.value &&
-           other.outcome != Outcome::kNotExecuted;
-  };
-  if (get.value && std::ranges::none_of(evidence, may_explain_it)) {
-    const bool was_put = evidence.size() > 1 && evidence[0].value == get.value;
+  if (finds_unwritten(get, evidence)) {
+    const bool was_put = evidence.size() > 1;
     return found + (was_put ? "that put was refused as \"not executed\""
                             : "no client has put that");
   }

@@ -20,9 +20,9 @@ struct HistoryVerdict {
 
   Kind kind = Kind::kLinearizable;
   // If it is not linearizable: the operations that contradict each other. The
-  // last one is a get that has found an impossible value. Before it stand the
-  // puts of that value, and the last operation that had settled another value
-  // when the get began.
+  // last one is a get that has found an impossible value, and the first ones
+  // are the puts of that value. If the value is outdated, the operation that
+  // had settled a newer one stands in between.
   ClientHistory evidence = {};
 };
 

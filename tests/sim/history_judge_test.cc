@@ -40,7 +40,10 @@ TEST(a_put_that_was_not_executed_must_never_be_found) {
   expect_contradiction(
       "a get at node 2 finds k = \"a\", but that put was refused as \"not "
       "executed\"",
-      {put(10, "a", Outcome::kNotExecuted), get(20, {}), get(30, "a")});
+      {put(1, "old", Outcome::kDone),
+       put(10, "a", Outcome::kNotExecuted),
+       get(20, "old"),
+       get(30, "a")});
 }
 
 TEST(a_put_with_an_unknown_outcome_may_take_effect_later) {

@@ -42,14 +42,32 @@ Narrator::Narrator(const Sim& sim,
     if (subject_.index == 0 || subject_.index > server.last_index()) continue;
     const Term term = server.entry_at(subject_.index).term;
     copies_[server.id()].term = term;
-    tell(0,
-         node_name(server.id()) + " starts with " + entry_name(subject_.index) +
-             " of " + term_name(term) + " on its disk.");
+    const std::string what =
+        " with " + entry_name(subject_.index) + " of " + term_name(term) + ".";
+    hear_of(server.id(), "% starts" + what, "% start" + what);
   }
 }
 
 void Narrator::hear(const std::string& sentence) {
   if (!is_over()) tell(sim_.now(), sentence);
+}
+
+void Narrator::hear_of(NodeId node,
+                       const std::string& singular,
+                       const std::string& plural) {
+  if (is_over()) return;
+  auto event = first_after(sim_.now());
+  const bool joins_last = event != story_.events.begin() &&
+                          std::prev(event)->plural == plural &&
+                          !std::prev(event)->nodes.contains(node);
+  event = joins_last ? std::prev(event)
+                     : story_.events.insert(
+                           event, {.at = sim_.now(), .plural = plural});
+  event->nodes.insert(node);
+  event->sentence = joins_last ? plural : singular;
+  event->sentence.replace(
+      event->sentence.find('%'), 1, node_names(event->nodes));
+  on_change_(story_);
 }
 
 void Narrator::see(SimMoment moment, const SimServer& server) {
@@ -101,13 +119,14 @@ bool Narrator::is_over() const {
          sim_.now() > subject_.operations.back().returned;
 }
 
-// It inserts, because the responses are told before the run begins.
+// A new event is not always the last one, because the responses are told before
+// the run begins.
+std::vector<Story::Event>::iterator Narrator::first_after(Microseconds at) {
+  return std::ranges::upper_bound(story_.events, at, {}, &Story::Event::at);
+}
+
 void Narrator::tell(Microseconds at, const std::string& sentence) {
-  const auto is_later = [at](const Story::Event& other) {
-    return other.at > at;
-  };
-  story_.events.insert(std::ranges::find_if(story_.events, is_later),
-                       {.at = at, .sentence = sentence});
+  story_.events.insert(first_after(at), {.at = at, .sentence = sentence});
   on_change_(story_);
 }
 
@@ -159,7 +178,8 @@ void Narrator::tell_change_of_entry(const SimServer& server,
                 " by one of " + term_name(now) + ".");
   }
   if (!leads(server)) {
-    return hear(node + " receives " + entry + term_name(now) + ".");
+    const std::string what = entry + term_name(now) + ".";
+    return hear_of(server.id(), "% receives " + what, "% receive " + what);
   }
   hear(node + " appends " + entry + term_name(now) + ", " +
        content_of(server.entry_at(subject_.index)) + ".");
@@ -174,11 +194,13 @@ void Narrator::tell_commit(const SimServer& server) {
   for (const SimServer& other : sim_.servers()) {
     if (has_stored(other, entry)) holders.insert(other.id());
   }
-  const std::string role =
-      leads(server) ? ", as leader of " : ", as follower in ";
-  hear(node_name(server.id()) + role + term_name(server.node().current_term()) +
-       ", commits " + entry_name(entry.index) + " of " + term_name(entry.term) +
-       ". It is on the disk of " + node_names(holders) + ".");
+  const std::string role = leads(server) ? "leader " : "follower ";
+  const std::string copies =
+      holders.empty() ? "No disk has it."
+                      : "It is durable on " + node_names(holders) + ".";
+  hear(role + std::to_string(server.id()) + " commits " +
+       entry_name(entry.index) + " of " + term_name(entry.term) + ". " +
+       copies);
 }
 
 }  // namespace raft

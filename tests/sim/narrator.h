@@ -23,6 +23,9 @@ struct Story {
   struct Event {
     Microseconds at = 0;
     std::string sentence = {};
+    // Of hear_of(): so the next event can join this one.
+    std::string plural = {};
+    std::set<NodeId> nodes = {};
   };
 
   std::vector<Event> events = {};  // in their order
@@ -38,6 +41,9 @@ class Narrator final : public SimWitness {
            std::function<void(const Story&)> on_change);
 
   void hear(const std::string& sentence) override;
+  void hear_of(NodeId node,
+               const std::string& singular,
+               const std::string& plural) override;
   void see(SimMoment moment, const SimServer& server) override;
   void look_at(const SimServer& server) override;
 
@@ -49,6 +55,7 @@ class Narrator final : public SimWitness {
   };
 
   bool is_over() const;
+  std::vector<Story::Event>::iterator first_after(Microseconds at);
   void tell(Microseconds at, const std::string& sentence);
   void tell_response(const ClientOperation& operation);
   void tell_election(const SimServer& leader);

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""What the simulator says of a core with a flaw is one line, and replays it.
+"""What the simulator says of a core with a flaw is one line or a story, and replays it.
 
   receipt_test.py PROGRAM
 
@@ -37,6 +37,21 @@ class ReceiptTest(unittest.TestCase):
         self.assertEqual(1, again.returncode)
         self.assertIn(violated, again.stderr)
         self.assertEqual(again.stdout, run(*options.split()).stdout)
+
+    def test_a_counterexample_is_a_short_story_and_its_command_replays_it(self):
+        found = run("--guarantees-only", "--seeds", "200")
+        self.assertEqual(1, found.returncode)
+        story = found.stderr
+        self.assertRegex(story, r"^seed \d+ violates State Machine Safety")
+        self.assertIn("The guarantee: No two nodes commit or apply different entries", story)
+        self.assertRegex(story, r"\d\.\d{3} s  Follower \d commits entry \d+ of term \d+\.")
+        self.assertRegex(story, r"node +role +term +commit +entry")
+        *page, command = story.splitlines()
+        self.assertLess(len(page), 40, story)
+        self.assertLessEqual(max(map(len, page)), 80, story)
+
+        again = run(*command.partition(" -- ")[2].split())
+        self.assertEqual((1, story), (again.returncode, again.stderr))
 
 
 if __name__ == "__main__":

@@ -90,7 +90,7 @@ void Sim::partition(std::optional<Partition> next) {
     if (was_partitioned) tell("the partition heals.");
     return note({.what = "healed"});
   }
-  tell((was_partitioned ? "the partition changes: it now " : "a partition ") +
+  tell((was_partitioned ? "the partition now " : "a partition ") +
        partition_->effect() + ".");
   for (const NodeId id : partition_->group) {
     note({.what = "partitioned", .fields = {{"node", id}}});

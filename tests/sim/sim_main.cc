@@ -9,6 +9,7 @@
 #include "tests/sim/counterexample.h"
 #include "tests/sim/sim_search.h"
 #include "tests/sim/sim_seeds.h"
+#include "tests/sim/sim_simplest.h"
 
 namespace {
 
@@ -170,12 +171,30 @@ void print_progress(std::uint64_t done,
   std::fflush(stdout);
 }
 
-int end_with_failure(const Arguments& arguments, raft::Failure failure) {
-  if (arguments.shrinks) failure = raft::shrink(failure);
-  const std::string text = arguments.run.is_guarantees_only
-                               ? raft::counterexample(failure)
-                               : raft::receipt(failure);
-  std::fputs(text.c_str(), stderr);
+int end_with_receipt(const Arguments& arguments, raft::Failure failure) {
+  if (arguments.shrinks) {
+    std::printf("seed %llu shows a violation, which is made smaller now\n",
+                static_cast<unsigned long long>(failure.options.seed));
+    std::fflush(stdout);
+    failure =
+        raft::shrink(failure, raft::deadline_in_ms(raft::kShrinkTimeMaxMs));
+  }
+  std::fputs(raft::receipt(failure).c_str(), stderr);
+  return 1;
+}
+
+int end_with_story(const Arguments& arguments,
+                   const raft::SimSearch& search,
+                   raft::Failure failure) {
+  if (arguments.shrinks) {
+    std::puts("A run has failed. Looking for a short counterexample.\n");
+    std::fflush(stdout);
+    failure = arguments.seeds == 1
+                  ? raft::shrink(failure,
+                                 raft::deadline_in_ms(raft::kShrinkTimeMaxMs))
+                  : raft::simplest_failure(search, failure);
+  }
+  std::fputs(raft::counterexample(failure).c_str(), stderr);
   return 1;
 }
 
@@ -195,7 +214,7 @@ int run_in_order(const Arguments& arguments) {
     const auto report = raft::run_seeds(
         options, std::min(kSeedsAProgressLine, arguments.seeds - done));
     raft::add(sum, report.sum);
-    if (report.failure) return end_with_failure(arguments, *report.failure);
+    if (report.failure) return end_with_receipt(arguments, *report.failure);
     done += report.done;
     options.seed += report.done;
     print_progress(done, arguments.seeds, sum);
@@ -209,12 +228,13 @@ int run_search(const Arguments& arguments) {
                          .tries_both_kinds = !arguments.names_faults};
   if (arguments.seeds > 0) search.seeds_max = arguments.seeds;
   if (arguments.seconds > 0) {
-    search.time_max = std::chrono::seconds(arguments.seconds);
+    search.deadline =
+        raft::Clock::now() + std::chrono::seconds(arguments.seconds);
     std::printf("Searching for up to %s s.\n",
                 std::to_string(arguments.seconds).c_str());
   }
   const raft::SeedsReport report = raft::run_search(search);
-  if (report.failure) return end_with_failure(arguments, *report.failure);
+  if (report.failure) return end_with_story(arguments, search, *report.failure);
   std::fputs(raft::summary_of(report).c_str(), stdout);
   return end_without_failure(report.sum);
 }

@@ -6,8 +6,6 @@
 #include <sstream>
 #include <thread>
 
-#include "common/deadline.h"
-
 namespace raft {
 namespace {
 
@@ -35,7 +33,6 @@ std::string table_of_moments(const SimReport& sum) {
 }  // namespace
 
 SeedsReport run_search(const SimSearch& search) {
-  const Deadline deadline = Clock::now() + search.time_max;
   // One more than the cores, because they are waited for in their order.
   const std::size_t processes_max = std::thread::hardware_concurrency() + 1;
   std::deque<SeedsProcess> running;
@@ -43,7 +40,7 @@ SeedsReport run_search(const SimSearch& search) {
   SeedsReport all;
   while (!all.failure) {
     while (running.size() < processes_max && started < search.seeds_max &&
-           Clock::now() < deadline) {
+           Clock::now() < search.deadline) {
       const std::uint64_t count =
           std::min(kSeedsAProcess, search.seeds_max - started);
       SimOptions options = search.first;

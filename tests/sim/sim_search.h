@@ -1,10 +1,10 @@
 // The search of `sim --guarantees-only`: many runs, on every core, for a time.
 #pragma once
 
-#include <chrono>
 #include <cstdint>
 #include <string>
 
+#include "common/deadline.h"
 #include "tests/sim/sim_seeds.h"
 
 namespace raft {
@@ -14,7 +14,7 @@ struct SimSearch {
   bool tries_both_kinds = true;  // each seed as an aimed and as a timed run
   // It ends at whichever limit it reaches first.
   std::uint64_t seeds_max = UINT64_MAX;
-  std::chrono::seconds time_max = std::chrono::hours(24 * 365);
+  Deadline deadline = Deadline::max();
 };
 
 // Stops at the first run that fails. That is the same run for any number of

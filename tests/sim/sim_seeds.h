@@ -7,6 +7,7 @@
 #include <string>
 #include <sys/types.h>
 
+#include "common/deadline.h"
 #include "tests/sim/sim.h"
 #include "tests/support/temporary_directory.h"
 
@@ -59,10 +60,13 @@ class SeedsProcess {
 // The same, for a caller that waits at once.
 SeedsReport run_seeds(SimOptions options, std::uint64_t count);
 
+// So that a search and its shrinking together take less than a minute.
+inline constexpr std::int64_t kShrinkTimeMaxMs = 15'000;
+
 // Makes a failing run small: leaves out kinds of faults, clients, nodes, the
 // end of the chaos and single events, as long as the rest still violates the
-// same property. It stops after 15 seconds.
-Failure shrink(Failure failure);
+// same property, and until the deadline.
+Failure shrink(Failure failure, Deadline deadline);
 
 // One line: the seed and what was left out, what is violated, where the paper
 // says so, and the command that replays it. After a departure from a rule, a

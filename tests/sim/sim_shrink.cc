@@ -1,15 +1,10 @@
 #include <algorithm>
-#include <cstdio>
 #include <utility>
 
-#include "common/deadline.h"
 #include "tests/sim/sim_seeds.h"
 
 namespace raft {
 namespace {
-
-// A search and its shrinking together take less than a minute.
-constexpr std::int64_t kShrinkTimeMaxMs = 15'000;
 
 // What makes two failures the same. Of a CHECK its text counts, and not the
 // numbers in it.
@@ -22,7 +17,8 @@ std::string name_of(const Violation& violation) {
 
 class Shrinker {
  public:
-  explicit Shrinker(Failure failure) : failure_(std::move(failure)) {}
+  Shrinker(Failure failure, Deadline deadline)
+      : failure_(std::move(failure)), deadline_(deadline) {}
 
   // One removal may make another possible, so it goes on until none is.
   Failure run() {
@@ -119,18 +115,15 @@ class Shrinker {
   }
 
   Failure failure_;
-  const Deadline deadline_ = deadline_in_ms(kShrinkTimeMaxMs);
+  const Deadline deadline_;
 };
 
 }  // namespace
 
-Failure shrink(Failure failure) {
+Failure shrink(Failure failure, Deadline deadline) {
   // Each attempt would take as long as a run may.
   if (failure.violation.property == kEndless) return failure;
-  std::printf("seed %llu shows a violation, which is made smaller now\n",
-              static_cast<unsigned long long>(failure.options.seed));
-  std::fflush(stdout);
-  return Shrinker(std::move(failure)).run();
+  return Shrinker(std::move(failure), deadline).run();
 }
 
 }  // namespace raft

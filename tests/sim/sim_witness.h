@@ -15,6 +15,12 @@ class SimWitness {
   // A fault strikes or ends, or an operator asks for something.
   virtual void hear(const std::string& sentence) = 0;
 
+  // The same for what may hit several nodes in a row, which can then share a
+  // sentence. In both forms, a % stands for the nodes: "% crashes.", "% crash."
+  virtual void hear_of(NodeId node,
+                       const std::string& singular,
+                       const std::string& plural) = 0;
+
   virtual void see(SimMoment moment, const SimServer& server) = 0;
 
   // After each step of the server, and before the invariants are checked.

@@ -1,0 +1,14 @@
+// Shrinking one run often ends at a story that is still long, while another
+// seed has a short one. So this shrinks several runs, and chooses.
+#pragma once
+
+#include "tests/sim/sim_search.h"
+
+namespace raft {
+
+// The simplest of `first`, the failure that `search` has found, and those of a
+// few later seeds, each shrunk. A violated guarantee beats a failed assertion,
+// and then the shorter counterexample wins. It takes at most kShrinkTimeMaxMs.
+Failure simplest_failure(SimSearch search, const Failure& first);
+
+}  // namespace raft
