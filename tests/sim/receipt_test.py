@@ -30,7 +30,7 @@ class ReceiptTest(unittest.TestCase):
         self.assertTrue(receipt, found.stderr)
         seed, violated, options = receipt.groups()
         self.assertIn("--seed " + seed, options)
-        self.assertIn("seed %s shows a violation" % seed, found.stdout)
+        self.assertIn("seed %s fails" % seed, found.stdout)
         self.assertRegex(options, "--(only|without|nodes|events|chaos-ms)")
 
         again = run(*options.split())

@@ -173,7 +173,7 @@ void print_progress(std::uint64_t done,
 
 int end_with_receipt(const Arguments& arguments, raft::Failure failure) {
   if (arguments.shrinks) {
-    std::printf("seed %llu shows a violation, which is made smaller now\n",
+    std::printf("seed %llu fails, and its run is made smaller now\n",
                 static_cast<unsigned long long>(failure.options.seed));
     std::fflush(stdout);
     failure =
