@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/check.h"
+#include "tests/paper/bounded_while.h"
 #ifndef __wasm__  // A browser has no environment.
 #include "tests/support/print_message.h"
 #endif
@@ -140,7 +141,7 @@ void HandDriven::wipe_disk(NodeId id) {
 
 void HandDriven::process(NodeId id) {
   Server& server = servers_.at(id);
-  while (true) {
+  BOUNDED_WHILE (true) {
     const Output output = server.node->take_output();
     if (output.empty()) return;
     server.outputs.push_back(output);
