@@ -73,12 +73,9 @@ void Narrator::hear_of(NodeId node,
 void Narrator::see(SimMoment moment, const SimServer& server) {
   const std::string node = node_name(server.id());
   const auto [term, vote] = ballot_of(server.node());
-  if (moment == SimMoment::kVote) {
-    const bool is_new = votes_.emplace(server.id(), term, vote).second;
-    if (is_new && term == subject_.term) {
-      hear(node + " votes for " + node_name(vote) + " in " + term_name(term) +
-           ".");
-    }
+  if (moment == SimMoment::kVote && term == subject_.term) {
+    hear(node + " votes for " + node_name(vote) + " in " + term_name(term) +
+         ".");
   } else if (moment == SimMoment::kCandidacy && term == subject_.term) {
     hear(node + " stands for election in " + term_name(term) + ".");
   } else if (moment == SimMoment::kElection) {
@@ -95,10 +92,16 @@ void Narrator::see(SimMoment moment, const SimServer& server) {
   }
 }
 
+void Narrator::see_sent(const Letter& letter) {
+  const Claims claims = claims_in(letter.message, letter.to);
+  if (claims.vote == letter.to)
+    votes_.emplace(letter.from, claims.term, letter.to);
+}
+
 void Narrator::look_at(const SimServer& server) {
   if (is_over()) return;
-  story_.logs = log_table(sim_.servers(), subject_.index);
-  on_change_(story_);
+  const std::string logs = log_table(sim_.servers(), subject_.index);
+  if (std::exchange(story_.logs, logs) != logs) on_change_(story_);
   if (subject_.index == 0 || !server.is_running()) return;
   const RaftLog& log = server.node().log();
   if (subject_.index < log.first_index()) return;  // it is in a snapshot
@@ -107,8 +110,9 @@ void Narrator::look_at(const SimServer& server) {
       .term = has_it ? log.term_at(subject_.index) : 0,
       .is_committed = has_it && subject_.index <= server.node().commit_index()};
   const Copy before = std::exchange(copies_[server.id()], now);
-  if (now.term != before.term)
+  if (now.term != before.term) {
     tell_change_of_entry(server, before.term, now.term);
+  }
   if (now.is_committed && !before.is_committed) tell_commit(server);
 }
 

@@ -45,6 +45,7 @@ class Narrator final : public SimWitness {
                const std::string& singular,
                const std::string& plural) override;
   void see(SimMoment moment, const SimServer& server) override;
+  void see_sent(const Letter& letter) override;
   void look_at(const SimServer& server) override;
 
  private:
@@ -68,7 +69,8 @@ class Narrator final : public SimWitness {
   Story story_;
   std::map<NodeId, Copy> copies_;
   std::set<Term> committed_terms_;  // of the subject's entry, as told so far
-  std::set<std::tuple<NodeId, Term, NodeId>> votes_;  // voter, term, candidate
+  std::set<std::tuple<NodeId, Term, NodeId>>
+      votes_;  // sent: voter, term, candidate
 };
 
 }  // namespace raft

@@ -23,6 +23,8 @@ class SimWitness {
 
   virtual void see(SimMoment moment, const SimServer& server) = 0;
 
+  virtual void see_sent(const Letter& letter) = 0;
+
   // After each step of the server, and before the invariants are checked.
   virtual void look_at(const SimServer& server) = 0;
 };
