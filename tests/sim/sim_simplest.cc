@@ -8,16 +8,29 @@
 namespace raft {
 namespace {
 
-constexpr int kFailuresMax = 12;
+constexpr int kFailuresMax = 50;
 
 // A counterexample of so few lines fits a screen, and is good enough.
 constexpr std::ptrdiff_t kLinesEnough = 28;
 
-// Less is better.
-using Rank = std::pair<bool, std::ptrdiff_t>;
+// What a failure shows, the most telling first. A node that stops or can't
+// start has usually only noticed an earlier mistake, which the story doesn't
+// show.
+enum class Shows { kWrongResult, kNoProgress, kAssertion };
+
+Shows what_it_shows(const Violation& violation) {
+  if (!violation.breaks_guarantee()) return Shows::kAssertion;
+  const bool is_stuck = violation.property == guarantees::kRestarts.name ||
+                        violation.property == guarantees::kGoesOn.name ||
+                        violation.property == guarantees::kLiveness.name;
+  return is_stuck ? Shows::kNoProgress : Shows::kWrongResult;
+}
+
+// With the counterexample's number of lines. Less is better.
+using Rank = std::pair<Shows, std::ptrdiff_t>;
 
 Rank rank_of(const Failure& failure) {
-  return {!failure.violation.breaks_guarantee(),
+  return {what_it_shows(failure.violation),
           std::ranges::count(counterexample(failure), '\n')};
 }
 
@@ -32,10 +45,11 @@ Failure simplest_failure(SimSearch search, const Failure& first) {
   search.deadline = deadline;
   search.first.seed = first.options.seed + 1;
   for (int found = 1; found < kFailuresMax; ++found) {
-    if (best_rank <= Rank(false, kLinesEnough)) break;
+    if (best_rank <= Rank(Shows::kWrongResult, kLinesEnough)) break;
     const std::optional<Failure> next = run_search(search).failure;
     if (!next || next->violation.property == kEndless) break;
     search.first.seed = next->options.seed + 1;
+    if (what_it_shows(next->violation) > best_rank.first) continue;
     const Failure other = shrink(*next, deadline);
     const Rank rank = rank_of(other);
     if (rank >= best_rank) continue;

@@ -6,9 +6,10 @@
 
 namespace raft {
 
-// The simplest of `first`, the failure that `search` has found, and those of a
-// few later seeds, each shrunk. A violated guarantee beats a failed assertion,
-// and then the shorter counterexample wins. It takes at most kShrinkTimeMaxMs.
+// The simplest of `first`, the failure that `search` has found, and those of
+// later seeds, each shrunk. A wrong result beats a lack of progress, that beats
+// a failed assertion, and then the shorter counterexample wins. It takes about
+// kShrinkTimeMaxMs at most.
 Failure simplest_failure(SimSearch search, const Failure& first);
 
 }  // namespace raft
