@@ -10,6 +10,9 @@ could not build or did not come to run counts as one that failed, and so does,
 once, a build that failed before its tests were known. A target that passed counts
 as skipped if a line of its log matches SKIPS. With --strict, it then counts as
 failed, unless allowed_skips.txt has that skip.
+
+Before the counts, it lists the targets that failed. Without --strict, those with the
+tag IN_STEP are listed apart.
 """
 
 import argparse
@@ -21,6 +24,9 @@ import urllib.parse
 
 # Bazel's exit status when all is well, but there was no test to run.
 NO_TESTS_FOUND = 4
+
+# The tag of a check that only keeps the course's text and exercises in step with the code.
+IN_STEP = "in_step"
 
 # What tests/support/test_main.cc says at the end.
 COUNTS = re.compile(r"(\d+) tests passed, (\d+) failed\n?")
@@ -84,6 +90,26 @@ def runs_in(path):
     return {label: list(its.values()) for label, its in runs.items()}
 
 
+def in_step_checks(path):
+    """Returns the labels of the targets that have the tag IN_STEP."""
+    return {event["id"]["targetConfigured"]["label"] for event in read_events(path)
+            if IN_STEP in event.get("configured", {}).get("tag", [])}
+
+
+def print_failed(labels, in_step):
+    """Lists the failed targets, in two groups."""
+    groups = {
+        "These tests of behaviour have failed:":
+            [label for label in labels if label not in in_step],
+        "These checks have failed, but they only keep the course's text and exercises in step with\n"
+        "the code. An experiment may ignore them (docs/change_raft.md):":
+            [label for label in labels if label in in_step],
+    }
+    for heading, group in groups.items():
+        if group:
+            print(heading, *group, sep="\n  ")
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--strict", action="store_true")
@@ -99,6 +125,7 @@ def main():
         tests = runs_in(options.file)
 
     passed = failed = skipped = 0
+    failed_labels = []
     for label, runs in sorted(tests.items()):
         counts = [counts_in(*run) for run in runs] or [(0, 1)]
         failures = sum(count[1] for count in counts)
@@ -109,6 +136,8 @@ def main():
         if failures or not skips:
             passed += sum(count[0] for count in counts)
             failed += failures
+            if failures:
+                failed_labels.append(label)
             if failures and options.strict:
                 print("failed", label)
         elif options.strict and not skips <= set(allowed.splitlines()):
@@ -116,6 +145,8 @@ def main():
             failed += 1
         else:
             skipped += 1
+    if not options.strict and not options.command:
+        print_failed(failed_labels, in_step_checks(options.file))
     if failed == 0 and options.status not in (0, NO_TESTS_FOUND):
         failed = 1
     print(f"{passed} passed, {failed} failed" + (f", {skipped} skipped" if skipped else ""))
