@@ -18,6 +18,7 @@ constexpr Microseconds kTimeAFault = 40'000;
 
 // Enough for an election or two.
 constexpr Microseconds kPatienceMax = 500'000;
+constexpr Microseconds kRestMax = 500'000;
 
 constexpr std::uint64_t kChainsMin = 2;
 constexpr std::uint64_t kChainsMax = 5;
@@ -109,6 +110,9 @@ std::vector<AimedFault> draw_chain(std::uint64_t chain,
                                    const SimOptions& options) {
   const std::uint64_t first = kFirstAimed + chain * kChainLengthMax;
   Random random({options.seed, first});
+  // Some harm needs a fault that lasts, such as a partition with a leader on
+  // each side. So in every second run, all chains take their time.
+  const bool is_leisurely = options.seed % 2 == 0;
   const bool fells_leaders = chain == 0 && random.happens(500);
   std::vector<AimedFault> patterns(1 + random.below(kPatternsMax));
   for (AimedFault& pattern : patterns) {
@@ -122,6 +126,7 @@ std::vector<AimedFault> draw_chain(std::uint64_t chain,
                            : patterns[random.below(patterns.size())];
     fault.number = number;
     fault.patience = fault.moment ? random.below(kPatienceMax) : 0;
+    fault.rest = is_leisurely ? random.below(kRestMax) : 0;
     fault.die = random.next();
     if (!is_left_out(fault, options)) faults.push_back(fault);
   }

@@ -40,6 +40,7 @@ struct AimedFault {
   // Without a moment, it follows the last fault at once.
   std::optional<SimMoment> moment = {};
   Microseconds patience = 0;  // then it strikes without its moment
+  Microseconds rest = 0;  // after it, before the next fault begins to wait
   Action action = Action::kPartition;
   Target target = Target::kSubject;
   std::uint64_t style = 0;  // decides how; the same throughout a pattern

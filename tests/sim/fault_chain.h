@@ -55,7 +55,7 @@ class FaultChain {
   void strike_soon() {
     schedule_.at(0, [this, fault = std::exchange(awaited_, nullptr)] {
       if (!is_stopped_) strike_(*fault, subject_);
-      await(next_);
+      schedule_.at(fault->rest, [this] { await(next_); });
     });
   }
 
