@@ -23,7 +23,7 @@ declare -rA tests_of_group=(
   [exercises]='//tests:practice + //learn/practice:experiments_test + //learn/path:finale_test +
     //learn/own_node:wire_mistakes_test'
   [mutants]='//tests:mutants'
-  [seeds]='//tests:seeds + //tests/playground:random_test'
+  [seeds]='//tests:seeds + //tests:change_raft_test + //tests/playground:random_test'
   [builds]='//tests:examples + //tests:tags_test + //library:cmake_test + //tools:conda_test +
     //tools:newest_test + //tests:mixed_cluster_test'
   [asan]=$sanitized_tests

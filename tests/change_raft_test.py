@@ -1,0 +1,89 @@
+"""Holds docs/change_raft.md to its verdicts: applies each of its patches, and asks the simulator.
+
+It works in a copy of the tree, with a Bazel of its own, and takes some minutes:
+`bazel test //tests:change_raft_test`.
+"""
+import contextlib
+import re
+import unittest
+from collections.abc import Iterator
+
+from course_by_git import TREE, CourseByGitTest
+
+PAGE = (TREE / "docs/change_raft.md").read_text("utf-8")
+STAGE = "stage6_election"
+# A number of seeds, unlike a time, gives the same verdict on each machine.
+SEARCH = ("run", f"//{STAGE}:sim", "--", "--guarantees-only", "--seeds", "2000")
+
+# The beginnings of the page's answers.
+SAFE = re.findall(r"\*\*Safe:\*\* \[(\w+\.patch)\]", PAGE)
+UNSAFE = re.findall(r"\*\*Unsafe\*\*, it violates ([\w ]+): \[(\w+\.patch)\]", PAGE)
+WALKTHROUGH = "check_quorum.patch"
+
+
+class ChangeRaftTest(CourseByGitTest):
+    @classmethod
+    def setUpClass(cls) -> None:
+        super().setUpClass()
+        # This machine's options, such as its cache.
+        (cls.workspace / "user.bazelrc").write_text(f"try-import {TREE}/user.bazelrc\n")
+
+    @contextlib.contextmanager
+    def patched(self, patch: str) -> Iterator[None]:
+        self.git("apply", f"docs/change_raft/{patch}")
+        try:
+            yield
+        finally:
+            self.git("checkout", ".")
+            self.git("clean", "--force", STAGE)
+
+    def insert_before(self, file: str, line: str, code: str) -> None:
+        path = self.workspace / STAGE / file
+        text = path.read_text("utf-8")
+        self.assertEqual(1, text.count(line))
+        path.write_text(text.replace(line, f"{code}\n{line}"), "utf-8")
+
+    def test_each_patch_has_a_verdict(self) -> None:
+        patches = [path.name for path in (TREE / "docs/change_raft").iterdir()]
+
+        self.assertCountEqual(patches, [WALKTHROUGH, *SAFE, *(patch for _, patch in UNSAFE)])
+
+    def test_no_safe_idea_is_accused(self) -> None:
+        for patch in [WALKTHROUGH, *SAFE]:
+            with self.subTest(patch), self.patched(patch):
+                self.assertIn("No guarantee was violated in 4000 runs", self.bazel(*SEARCH))
+
+    def test_each_unsafe_idea_violates_what_its_answer_says(self) -> None:
+        for guarantees, patch in UNSAFE:
+            with self.subTest(patch), self.patched(patch):
+                self.assertRegex(self.bazel(*SEARCH, status=1),
+                                 f"violates ({guarantees.replace(' or ', '|')})")
+
+    def test_the_walkthrough_passes_its_test_and_only_departs_from_a_rule(self) -> None:
+        with self.patched(WALKTHROUGH):
+            tested = self.bazel("run", f"//{STAGE}:check_quorum_test")
+            simulated = self.bazel("run", f"//{STAGE}:sim", status=1)
+
+        self.assertIn("a_leader_without_a_majority_steps_down : OK", tested)
+        self.assertRegex(simulated, r"departs from a rule.*should be leader, and is follower")
+        self.assertIn("--guarantees-only", simulated)
+
+    def test_a_failed_check_shows_that_a_run_reaches_the_edited_line(self) -> None:
+        with self.patched("commit_by_all.patch"):
+            self.insert_before("raft/raft_replication.cc", "  if (everywhere > commit_index_)",
+                               "  if (everywhere > commit_index_) CHECK(false);")
+            said = " ".join(self.bazel(*SEARCH, status=1).split())
+
+        self.assertRegex(
+            said, r"fails an assertion of the code: \S*raft_replication.cc:\d+: CHECK failed")
+
+    def test_an_endless_loop_ends_the_search(self) -> None:
+        with self.patched(WALKTHROUGH):
+            self.insert_before("raft/raft_election.cc", "  role_ = Role::kLeader;",
+                               "  for (volatile bool forever = true; forever;) {}")
+
+            self.assertIn("never reaches the end of a run", self.bazel(*SEARCH, status=1))
+
+
+if __name__ == "__main__":
+    unittest.main()
