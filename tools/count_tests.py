@@ -101,8 +101,8 @@ def print_failed(labels, in_step):
     groups = {
         "These tests of behaviour have failed:":
             [label for label in labels if label not in in_step],
-        "These checks have failed, but they only keep the course's text and exercises in step with\n"
-        "the code. An experiment may ignore them (docs/change_raft.md):":
+        "These checks have failed, but they only keep the course's text and exercises in step\n"
+        "with the code. An experiment may ignore them (docs/change_raft.md):":
             [label for label in labels if label in in_step],
     }
     for heading, group in groups.items():

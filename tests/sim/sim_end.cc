@@ -122,8 +122,9 @@ Microseconds Sim::time_to_agree() const {
   const Microseconds trip =
       2 * (fault_plan_.network.delay_max + 2 * fault_plan_.wake_delay_max);
   const Microseconds strays = 100 * fault_plan_.network.delay_max;
-  const auto ticks = static_cast<Microseconds>(100 * kHeartbeatTicks +
-                                               40 * election_ticks_max());
+  const Microseconds ticks =
+      100 * static_cast<Microseconds>(kHeartbeatTicks) +
+      40 * static_cast<Microseconds>(election_ticks_max());
   return (entries + invariants_.leaders() + 20) * trip + strays +
          ticks * kSimTick + time_to_install(trip);
 }
