@@ -29,12 +29,25 @@ _SOURCES = code_in(["common", "library", "operations", "stage8_membership"]) + [
         tags = needs_stage(8),
     )
     for name, data in {
-        "earlier_paths_test": ["//tools:earlier_library"],
         "library_test": ["//third_party:installed"],
         "queue_test": ["//:examples/queue/queue.cc"],
-        "released_test": [],
     }.items()
 ]
+
+# These two keep the promises to earlier releases. CI runs them; a learner need not wait for them.
+python_test(
+    name = "earlier_paths_test",
+    size = "large",
+    data = _SOURCES + ["//tools:earlier_library"],
+    tags = ["thorough"] + needs_stage(8),
+)
+
+python_test(
+    name = "released_test",
+    size = "large",
+    data = _SOURCES,
+    tags = ["thorough"] + needs_stage(8),
+)
 
 python_test(
     name = "fields_test",
