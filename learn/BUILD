@@ -2,7 +2,6 @@ load("@rules_cc//cc:defs.bzl", "cc_library")
 load("//tools:cc.bzl", "string_of")
 load("//tools:tree.bzl", "package_files")
 
-# Declares :all_code and :all_pages, this package's files, for tests that read the source tree.
 package_files()
 
 # The modules that the Python packages below this folder share.

@@ -54,13 +54,12 @@ class Card:
 
     def lines(self) -> list[str]:
         """Returns the card's text."""
-        # A `stretch` is the excerpt of a page that a step of reading covers, and an `idea` a topic.
         terminal, step, stretch = self.terminal, self.step, self.step.stretch
         ideas = "; ".join(dict.fromkeys(one.idea for one in self.steps))
         minutes = sum(one.minutes for one in self.steps)
         lines = [terminal.paint("bold", str(one)) for one in self.steps]
         lines += [f"     {ideas}, about {duration(minutes)}", ""]
-        if step.opening:  # It announces a new length of the path, such as "An evening".
+        if step.opening:
             lines += [terminal.paint("green", line) for line in [*terminal.wrap(step.opening), ""]]
         if self.command:
             lines.append(f"  Run   {' '.join(self.command)}")
@@ -70,25 +69,25 @@ class Card:
             lines.append(f"  Read  {step.page}")
         if step.kind == "project":
             lines.append(f"  Try   {step.command}")
-        if not (stretch and stretch.is_lesson):  # A lesson is a page with questions.
+        if not (stretch and stretch.is_lesson):
             lines += ["", *terminal.wrap(TASKS[step.kind])]
         return lines
 
     def run(self, nearby: Callable[[], list[str]]) -> str:
-        """Shows the card until the learner presses a key of LEAVING (n, b or q), and returns that
-        key. The key l shows the lines of `nearby()`, a list of the steps around this one."""
+        """Shows the card until the learner presses a key of LEAVING, and returns that key. The key
+        l shows the lines of `nearby()`, a list of the steps around this one."""
         keys = ["", "  Enter runs it   n next   b back   l list   q quit"]
         key = " "
         while key not in LEAVING:
             if key == "\n":
                 self._start()
                 if self.step.kind not in ("level", "finale"):  # A level and the finale must be won.
-                    self.progress.tick(self.step.id)  # marks it as done
+                    self.progress.tick(self.step.id)
                 # Don't clear the screen, because the command may have printed an error.
                 self.terminal.write(f"\n\n{self._score()}  n next   Enter again   q quit\n")
             elif key == "l":
                 self.terminal.show([*nearby(), "  Space goes back."])
-            elif key == " " or self.terminal.has_changed:  # as after a resize
+            elif key == " " or self.terminal.has_changed:
                 self.terminal.show(self.lines() + keys)
             self.terminal.has_changed = False
             key = self.terminal.key(0.2, (*LEAVING, "\n", "l", " "))
@@ -103,8 +102,7 @@ class Card:
     def _run_command(self) -> None:
         """Runs the command, and marks the levels that were won as done. learn/levels/serve.py
         writes their numbers into the file that LEVELS_WON names."""
-        # The file is in the learner's folder mine/, because the levels may run in a container,
-        # which can't see /tmp.
+        # The file is in mine/, because the levels may run in a container, which can't see /tmp.
         shared = self.progress.mine.build
         with tempfile.NamedTemporaryFile("r", encoding="ascii", dir=shared) as won:
             try:

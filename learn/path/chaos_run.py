@@ -63,7 +63,7 @@ def _why_ended(node: int, last_words: str) -> str:
 
 def _connect(cluster: Cluster, node: int) -> contextlib.closing[record.Client]:
     """Returns an HTTP client of the node, which is closed at the end of a `with`."""
-    host, port = cluster.clients[node]  # the address at which the node serves clients
+    host, port = cluster.clients[node]
     return contextlib.closing(record.Client(host, port, is_http=True))
 
 
@@ -105,7 +105,6 @@ class _Clients:
                 invoked = time.monotonic_ns()
                 response = client.call(kind, key, value)
                 asked = Operation(key, kind, value, invoked, time.monotonic_ns())
-            # learned() returns the operation with its result in a list, or [] if it doesn't count.
             if learned := record.learned(asked, response):
                 self.history += learned
                 return True

@@ -3,8 +3,6 @@
 A console block is Markdown's ```console, in which "$ " begins a command, "> " continues it, and the
 other lines are its expected output. A block marked "nightly" builds or takes long, and shows only
 an excerpt of the output. tests/chapters.py has the details.
-
-Each command prints to a pseudo-terminal of its own, a Terminal.
 """
 import contextlib
 import os

@@ -2,16 +2,12 @@
 
 Real servers of stages 6, 7 and 8 run with the learner's functions through three *acts*, the fault
 scripts of finale_acts.py. Then the learner's linearizability checker judges the clients' history.
-The learner has written that checker in hunt 9; a hunt is an exercise in testing (learn/hunts).
+The learner has written that checker in hunt 9.
 
 Where the learner has written nothing, the course's code runs, and the output says so. A function
 that is written but has not passed its exercise runs too, unless --done-only is given.
 
 One run can't prove a function right. So the finale is done only if its exercises are done.
-
-`mine` is the learner's folder mine/, and `mine.build` a directory for generated files. An exercise
-with a `detour` is about sockets, not Raft. One with `replaces` has functions in common with those
-other exercises, so in_one_program() keeps only one version of each.
 """
 import contextlib
 import dataclasses
@@ -61,7 +57,6 @@ class Finale:
         self.terminal = terminal
         self.is_done_only = is_done_only
         self.progress = Progress(mine)
-        # mine/ again, for the hunts. A hunt's file and progress are found by its `exercise`.
         self.hunts = ladder.Work(mine)
         self.work = mine.build / STEP
         checker = self.hunts.text(_HUNT.exercise)
@@ -102,7 +97,7 @@ class Finale:
                       f"{len(skipped)} of its exercises. The first of them is "
                       f"{_names([skipped[0]])}: `./practice {skipped[0].id}`.", "yellow")
             return True
-        self.progress.tick(STEP)  # Marks the step as done.
+        self.progress.tick(STEP)
         self._say("✓ The finale is done.", "green")
         if self.terminal.is_interactive:
             with contextlib.suppress(EOFError):
@@ -245,7 +240,6 @@ class Finale:
     def _ending(self, history: list[Operation]) -> list[str]:
         """Returns the closing screen."""
         paint, wrap = self.terminal.paint, self.terminal.wrap
-        # `returned` is the time of the response, or None if there was none.
         writes = sum(one.kind == "put" and one.returned is not None for one in history)
         lines = [paint("bold", "The end"), "", *(paint("green", line) for line in wrap(
             "Leaders have crashed, the network has split, and every machine was replaced. "

@@ -1,16 +1,6 @@
 """The finale's three acts: scripts of faults that real servers of stages 6, 7 and 8 survive.
 
 chaos_run.py runs a script while clients put and get, and finale.py judges the clients' history.
-The finale is the course's last step, in which the servers contain the learner's functions.
-
-A script gets a ChaosRun, `run`:
-
-    run.serve(text, nodes)   waits until there is a leader, run.leader, and more writes are
-                             acknowledged; then prints the text. Clients use `nodes`, if given
-    run.tell(text)           only prints the text
-    run.wait(what, is_true)  waits for a condition, or reports "The cluster has failed WHAT"
-    run.partition(nodes)     cuts these nodes off from all others
-    run.up                   the ids of the running nodes
 """
 import dataclasses
 import pathlib
@@ -40,7 +30,6 @@ class Act:
     def play(self, server: pathlib.Path, terminal: Terminal) -> list[Operation]:
         """Runs the script on a new cluster, prints its narration, and returns the clients'
         history."""
-        # A speed of 0 means that the nodes' links are not slowed down.
         with Cluster(server, chaos_run.OPTIONS + self.options, megabits_per_second=0,
                      spares=self.newcomers) as cluster:
             history = ChaosRun(cluster, terminal, key_prefix=f"stage{self.stage}-").run(self.script)

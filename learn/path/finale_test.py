@@ -4,11 +4,6 @@
 finale_test.py stage8_membership/practice_server.json
 
 The argument names stage 8's server kit: see learn/practice/kit.bzl.
-
-In the finale, real servers of stages 6, 7 and 8 each go through an act, a script of faults. Then
-the learner's linearizability checker, written in hunt 9, judges the clients' history. Mine is the
-learner's folder of solutions. A tick marks the finale as done, and a starter is an exercise's
-unchanged starting code. "6.4" and the like are exercises: see learn/practice/exercises/.
 """
 import contextlib
 import io
@@ -151,6 +146,5 @@ class FinaleTest(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    # The path in the first argument. The text is the reason to skip this test under a sanitizer.
     KITS = given_kits.take("a kit is linked without a sanitizer's library")
     unittest.main()

@@ -1,7 +1,6 @@
 """./practice import: imports a visitor's progress and solutions from the web site into mine/.
 
-mine/ is the git repository with the learner's work. Nothing that the learner has written there is
-changed. book/terminal_box.js saves the file, as JSON:
+Nothing that the learner has written there is changed. book/terminal_box.js saves the file, as JSON:
 
     {"levels": ["twice"], "steps": ["cluster"], "next": "chapter-0a",
      "written": {"6.4": {"text": "...", "isDone": true}}}
@@ -29,7 +28,7 @@ class Saved:
     the site may belong to another release."""
     levels: set[str]       # the names of the levels that are won
     steps: set[str]        # the ids of the other steps that are done
-    texts: dict[str, str]  # the code of exercises and hunts (exercises in testing), by id
+    texts: dict[str, str]  # the code of exercises and hunts, by id
     done: set[str]         # the ids in `texts` whose code has passed
     next: str              # the id of the step at which to continue
 
@@ -59,13 +58,12 @@ def read(file: pathlib.Path) -> Saved:
 
 def import_saved(saved: Saved, mine: Mine, path: list[Step]) -> list[str]:
     """Imports the saved progress and code. Returns a report for the learner."""
-    # ladder.py has the hunts, and its Work manages their files in mine/.
     progress, work = Progress(mine), ladder.Work(mine)
     ticked = [step for step in path if (
         step.name in saved.levels if step.kind == "level"
         else step.kind not in ("exercise", "hunt") and step.id in saved.steps)]
     for step in ticked:
-        progress.tick(step.id)  # Marks it as done.
+        progress.tick(step.id)
     lines = [f"Levels and other steps that are done: {len(ticked)}."]
     hunts = {hunt.exercise.id: hunt for hunt in ladder.HUNTS}
     for exercise in mine.course.exercises + [hunt.exercise for hunt in hunts.values()]:
@@ -89,7 +87,7 @@ def import_saved(saved: Saved, mine: Mine, path: list[Step]) -> list[str]:
 
 def _put_hunt(work: ladder.Work, hunt: ladder.Hunt, text: str) -> None:
     """Writes the hunt's file. Raises Failure if the learner has written something else there."""
-    file = work.begin(hunt)  # A missing file is created, with the text `hunt.start`.
+    file = work.begin(hunt)
     if Source.read(file).text not in (hunt.start, text):
         raise Failure(_ALREADY_WRITTEN)
     write_atomically(file, text.encode())
@@ -102,8 +100,6 @@ def _put_functions(mine: Mine, exercise: Exercise, text: str) -> None:
     # The braces are balanced if a pair that is put around the code matches up.
     block = functions.tokens(f"{{{code}\n}}")
     is_balanced = functions.end_of_group(block, 0) == len(block) - 1
-    # courses_functions() finds all functions that the course also has, and find_in() only those of
-    # this exercise. The learner's own helpers count in neither.
     has_exactly_its_functions = (len(written.courses_functions(course, exercise, code))
                                  == len(written.find_in(code, exercise))
                                  == len(exercise.functions))
@@ -112,7 +108,6 @@ def _put_functions(mine: Mine, exercise: Exercise, text: str) -> None:
 
     def replace(source: Source) -> str:
         old = source.text
-        # written_for() returns the exercise's functions, with the helpers that they call.
         if functions.is_same_code(written.written_for(course, exercise, old),
                                   written.written_for(course, exercise, code)):
             return old
@@ -130,5 +125,5 @@ def _put_functions(mine: Mine, exercise: Exercise, text: str) -> None:
             old = old[:one.start] + new + old[one.end:]
         return "".join(one.strip() + source.newline for one in _INCLUDE.findall(text)) + old
 
-    mine.open(exercise)  # Adds the starting code of each function that the file lacks.
-    mine.change(exercise, "is imported", replace)  # First commits, as "Before 6.4 is imported".
+    mine.open(exercise)
+    mine.change(exercise, "is imported", replace)

@@ -1,8 +1,5 @@
 #!/usr/bin/env python3
-"""Tests that ./practice import imports a visitor's work, and never overwrites the learner's.
-
-The web site saves a visitor's work as JSON: the `levels` and other `steps` that are done, the code
-that was `written`, and the `next` step. `mine` is the learner's folder, which receives it."""
+"""Tests that ./practice import imports a visitor's work, and never overwrites the learner's."""
 import contextlib
 import io
 import json
@@ -62,7 +59,7 @@ class ImportingTest(unittest.TestCase):
         self.run_import(levels=["twice"], steps=["full-buffers"], next="chapter-0a", written=passed(
             {"6.4": helped, "hunt-1": HUNT.solution}) | {
                 NEIGHBOR.id: {"text": solution(NEIGHBOR), "isDone": False}})
-        # A walk is a session over some steps. "full-buffers" is a step of the page "detour-1".
+        # "full-buffers" is a step of the page "detour-1".
         walk = self.practice.walk(self.practice.path)
         self.assertEqual(["twice", "6.4", "1", "detour-1"],
                          [step.name for step in walk.steps if walk.state(step) == State.DONE])
@@ -80,7 +77,7 @@ class ImportingTest(unittest.TestCase):
         self.assertEqual((report, files), (self.run_import(written=written), self.files()))
 
     def test_what_a_learner_has_written_stays_even_if_it_is_a_comment(self):
-        self.mine.open(VOTE)  # adds the exercise's starting code
+        self.mine.open(VOTE)
         file, at = self.mine.file(VOTE), self.mine.line_of(VOTE) - 1
         lines = file.read_text().split("\n")
         file.write_text("\n".join([*lines[:at], "  // my plan", *lines[at:]]))

@@ -2,10 +2,6 @@
 
 At each of the text's questions (predictions.py), the learner predicts an outcome. Then the
 question's commands run, and show the answer.
-
-A step's `stretch` is its excerpt of a page, with the questions in it. A Prediction is one question,
-on the page's lines [start, end). Its commands are a `run` in the playground, or else `blocks` for a
-shell. The keys in LEAVING leave a step: n (next), b (back) and q (quit).
 """
 import concurrent.futures
 import contextlib
@@ -58,7 +54,6 @@ def prepare(builds: Builds, step: Step, work: pathlib.Path) -> list[_Programs]:
     found = []
     for one in step.stretch.predictions if step.stretch else ():
         name = f"{step.id}-{one.start}"
-        # other() queues a build under this name. `bench` runs the compiler and the linker.
         found.append(builds.other(name, functools.partial(
             runs.build, builds.bench, builds.kits, one, work / name)))
     return found
@@ -119,7 +114,7 @@ class Lesson:
         except _StepLeft as left:
             key: str = left.args[0]
         if key == "n" and not self.predictions:
-            self.progress.tick(self.step.id)  # Marks the step as done.
+            self.progress.tick(self.step.id)
         return key
 
     def _show_text_and_questions(self) -> None:
@@ -171,7 +166,6 @@ class Lesson:
             run(prediction, self._wait_for_programs(number))
         except (BuildError, Failure, OSError) as problem:
             self.builds.forget()  # A repetition builds again.
-            # blame() warns if the learner has changed files of the course.
             self._say([*terminal.wrap(f"No verdict: {problem}", 0), "",
                        *terminal.wrap(self.builds.course.blame("stage*"), 0),
                        "The step stays open. At its end, r repeats it."])
@@ -191,7 +185,6 @@ class Lesson:
         program, = programs
         with Engine(program, program.with_name("output.txt")) as engine:
             take = runs.run_in_playground(engine, prediction)
-        # `take` has a report for each command (`told`), and the cluster `before` and after them.
         self._show([line for report in take.told
                     for line in transcript.lines_of(report, terminal.width, terminal.paint)])
         paint = terminal.paint if terminal.has_colours else None
@@ -234,7 +227,7 @@ class Lesson:
         programs = prepare(self.builds, self.step, self.work)[number]
         while not concurrent.futures.wait([programs], _POLL_SECONDS).done:
             self.terminal.status(f"  Its programs are still being built: {self.builds.progress}")
-            if key := self.terminal.key(0, LEAVING):  # 0: does not wait for a key
+            if key := self.terminal.key(0, LEAVING):
                 raise _StepLeft(key)
         self.terminal.status("")
         return programs.result()

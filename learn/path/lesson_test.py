@@ -2,10 +2,6 @@
 """Tests how a terminal shows a question that runs in the playground, the simulated cluster.
 
 lesson_test.py stage6_election/playground
-
-A Lesson shows one step of reading. At a question, a digit key predicts an option, and then the
-commands run. After that, "t" lets the learner take the cluster over and type commands. "q" quits.
-The step is "ticked" once it counts as done.
 """
 import concurrent.futures
 import contextlib
@@ -24,8 +20,7 @@ from learn.practice.mine import Mine
 from learn.practice.progress import Progress
 from learn.practice.terminal import Terminal
 
-# Any step of reading will do: its `stretch`, the part of a page that it covers, is replaced by
-# PAGE.
+# Any step of reading will do, because its stretch is replaced by PAGE.
 STEP = next(step for step in site.path() if step.id == "slow-network")
 PAGE = """\
 ## Two leaders
@@ -74,9 +69,7 @@ class LessonTest(unittest.TestCase):
         (home / "playground").symlink_to(ENGINE)
         built = concurrent.futures.Future()
         built.set_result([home / "playground"])
-        # The lesson asks builds.other() for a future of its programs. Here the engine is ready.
         builds = mock.Mock(course=site.COURSE, other=lambda *_: built)
-        # Mine is the learner's directory.
         self.progress = Progress(Mine(home, site.COURSE))
         stretch = dataclasses.replace(STEP.stretch, start=0, text=page,
                                       predictions=tuple(predictions.find(page)))

@@ -1,9 +1,6 @@
 """Runs a mission, as a step of the path or for ./practice mission NAME.
 
 In a mission, the learner commands a simulated cluster to reach a goal: see learn/playground.
-
-`mine` is the learner's folder mine/. Builds runs builds in the background, and a Workbench runs the
-compiler. Progress.tick() marks a step as done. LEAVING has the keys for next, back and quit.
 """
 import contextlib
 
@@ -56,7 +53,6 @@ def run_step(name: str, builds: Builds, progress: Progress, terminal: Terminal) 
 def _play(mission: Mission, builds: Builds, progress: Progress, terminal: Terminal,
           is_on_path: bool) -> str:
     stage = builds.course.stages[mission.stage]
-    # The engine runs the learner's finished exercises. `whose` names them, as in "your 6.4, 6.5".
     program, whose = building.with_finished(builds, progress.mine, terminal, stage)
     with Engine(program, program.with_name("output.txt")) as engine:
         screen = MissionScreen(terminal, engine, mission, lambda: progress.tick(mission.step),

@@ -86,7 +86,7 @@ class Opening:
                 screen.begin(str(self._step))
                 key = screen.interact()
                 if screen.has_survived:
-                    self._progress.tick(self._step.id)  # Marks the step as done.
+                    self._progress.tick(self._step.id)
                 return key
         except Failure as failure:  # The learner can continue without the cluster.
             terminal.write("\n".join(["", *terminal.wrap(f"No cluster: {failure}"), "",
@@ -100,10 +100,10 @@ class Opening:
         build has ended, or else "n" or "q"."""
         terminal = self._terminal
         built = building.prepare(self._builds, STAGE)
-        self._builds.put_first([built])  # Cancels other builds.
+        self._builds.put_first([built])
         terminal.has_changed, is_wanted = True, False
         while not (is_wanted and built.done()):
-            if terminal.has_changed:  # as after a resize
+            if terminal.has_changed:
                 terminal.has_changed = False
                 self._show(str(self._step), _WELCOME,
                            ["Enter starts the cluster", "n skip it", "q quit"])

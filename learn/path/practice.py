@@ -54,10 +54,6 @@ class Practice:
     The course is in `tree`, and mine/ is in `home`. These are the same directory, unless Bazel
     works in a tree of links to the course, or the course is read-only. `directory` is the user's
     working directory.
-
-    `mine` manages the learner's files in mine/, and `ladder` is the list of hunts. A Walk is a
-    session that leads through some steps. A step is open until it is done. "all" and a subject,
-    such as "raft", are selections of steps. steps.py explains the route, the path and a stop.
     """
 
     def __init__(self, tree: pathlib.Path, home: pathlib.Path,
@@ -113,7 +109,7 @@ class Practice:
         return self.start_walk(command.lower())
 
     def hunt(self, words: list[str]) -> int:
-        """Runs ./practice hunt. A hunt is an exercise in which the learner writes tests."""
+        """Runs ./practice hunt."""
         is_command = words[1:] or {"record", "-h", "--help", "help"} & set(words)
         if not self.terminal.is_interactive or is_command:
             return hunts.main(self.mine, words, self.home)
@@ -181,12 +177,10 @@ class Practice:
         walk = Walk(self.mine, self.terminal, self.home, chosen, optional)
         first = next((one for one in walk.steps + self.route if one.stop == name), None)
         first = first or (walk.first_open() if len(walk.steps) > 1 else walk.steps[0])
-        # once() checks or prints a single step, without interaction.
         if first and not self.terminal.is_interactive:
             return walk.once(first)
         if first:
             try:
-                # welcome_back() returns any news of an update. run() is false if the learner quits.
                 if not walk.run(first, returning.welcome_back(self.mine)):
                     return 0
             finally:

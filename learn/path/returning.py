@@ -1,7 +1,4 @@
-"""Helps a learner who began with an earlier release to continue after an update of the course.
-
-`mine` is the learner's directory, with their code and progress. table.NEWS is a text that says how
-the path has changed."""
+"""Helps a learner who began with an earlier release to continue after an update of the course."""
 from learn.path import table
 from learn.path.steps import Step
 from learn.practice import progress, renewing
@@ -29,7 +26,7 @@ def place_for(mine: Mine, path: list[Step], name: str) -> str:
     is_in_detour = name in names and path[names.index(name)].subject == table.NETWORKS
     if not is_in_detour or not _are_news_due(mine):
         return name
-    is_ticked = progress.Progress(mine).is_ticked  # whether a step of reading is done
+    is_ticked = progress.Progress(mine).is_ticked
     lessons = [one for one in path[:names.index(name)] if one.name.startswith("chapter-")]
     # Names such as "chapter-3b" sort in the order of the course.
     last_begun = max((one.name for one in lessons if is_ticked(one.id)), default="")

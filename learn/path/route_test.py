@@ -1,8 +1,6 @@
 #!/usr/bin/env python3
 """Tests that a learner who begins with chapter 0 misses no step of the evening: in the table, and
-in the web site's "Next" links. path_test.py walks the same way in a terminal.
-
-steps.py explains the route, the path, a repeat and a stop."""
+in the web site's "Next" links. path_test.py walks the same way in a terminal."""
 import json
 import shutil
 import subprocess

@@ -1,9 +1,4 @@
-"""Builds and runs a chapter's question (predictions.py), for ./practice and tests/chapters.py.
-
-A Prediction is such a question: what will these commands print? Its `changes` are a diff to the
-course's code. Its commands run either in the playground (`set_up`, and then `run`), or in a shell
-(`blocks`, the page's code blocks). A Workbench runs the compiler and the linker.
-"""
+"""Builds and runs a chapter's question (predictions.py), for ./practice and tests/chapters.py."""
 import pathlib
 from collections.abc import Callable
 
@@ -20,8 +15,7 @@ from learn.practice.mine import write_atomically
 def build(bench: Workbench, kits_of: Callable[[str, str], Kits], prediction: Prediction,
           directory: pathlib.Path) -> list[pathlib.Path]:
     """Builds the question's programs in `directory`, with its diff applied, and returns their
-    paths. The course's files are not changed. kits_of(stage, name) returns a program's kit, its
-    precompiled objects (see learn/practice/kit.bzl)."""
+    paths. The course's files are not changed. kits_of(stage, name) returns a program's kits."""
     texts = breaking.changed_files(bench.course, prediction.changes)
     programs, compiled = [], set()
     wanted = ([(bench.course.stages[prediction.run.stage], "playground")] if prediction.run
@@ -52,7 +46,7 @@ def build(bench: Workbench, kits_of: Callable[[str, str], Kits], prediction: Pre
 def run_in_playground(engine: Engine, prediction: Prediction) -> recording.Take:
     """Plays the set-up and the run, and returns the run's result. Raises Failure if either differs
     from the page."""
-    # A Take is the result of playing one recording. The second continues from the first.
+    # The run continues from the result of the set-up.
     take = None
     for recorded in filter(None, [prediction.set_up, prediction.run]):
         take = recording.play(engine, recorded.script, take)
@@ -71,18 +65,14 @@ def run_in_shell(session: commands.Session, prediction: Prediction,
     show("output", text) after it, or show("answer", text) if that output decides the question.
     """
     for block in prediction.blocks:
-        # In a block that is marked "eventually", a command is repeated until its output matches.
         is_note_due = block.info.endswith("eventually")
         for command in commands.commands_of(block):
             if is_note_due and command.output:
                 show("command", "# The nodes need a moment, so we ask until they have caught up.")
                 is_note_due = False
             show("command", command.text)
-            # run_command() returns the output only if it differs from the page.
             is_as_stated = commands.run_command(session, command, block) is None
             printed = session.read(session.terminals[-1])
-            # The comment DECIDES marks the command whose output answers the question. shown_by()
-            # returns the number of the option that an output contains.
             decides = command.text.endswith(DECIDES)
             if not is_as_stated or (decides and prediction.shown_by(printed) != prediction.answer):
                 raise Failure(f"this run differs from the chapter's: line {command.line} "

@@ -1,9 +1,4 @@
-"""The path as the web site shows it: each step's address, its counter, and its "Next" link.
-
-The path has three *lengths*, each of which continues the one before: see table.py. A step's `idea`
-is the title of its group of steps, and a step of reading has a `stretch`, its part of a page. MAP
-is the page that lists all steps. steps.py explains the route, the path, a repeat and a stop.
-"""
+"""The path as the web site shows it: each step's address, its counter, and its "Next" link."""
 import functools
 import itertools
 import pathlib

@@ -1,9 +1,6 @@
 """Leads the learner through steps of the path (table.py), with the right screen for each kind.
 
 The key n goes to the next open step, b goes back, and q quits. A step is open until it is done.
-
-A step's `length` is the part of the path that it belongs to, such as "An evening", and its `idea`
-is its topic. Its card is the screen that says what to do, and runs the step's command on Enter.
 """
 import contextlib
 import dataclasses
@@ -40,10 +37,9 @@ class Walk:
         self.counted = [one for one in without_repeats(steps) if one != optional]
         self.step = steps[0]  # where the learner is
         self.previous = self.step  # where the learner was before
-        self.hunts = ladder.Work(mine)  # the learner's files and progress for the hunts
+        self.hunts = ladder.Work(mine)
         exercises = [self.course.get(one.name) for one in without_repeats(steps)
                      if one.kind == "exercise"]
-        # The Session runs the exercises. Watching lets it show a learner's function in a cluster.
         self.session = Session(self.course, mine, terminal, home,
                                exercises or self.course.exercises,
                                self.nearby, Watching(mine, terminal))
@@ -56,7 +52,6 @@ class Walk:
             return self.progress.state(self.course.get(step.name))
         if step.kind == "hunt":
             return self.hunts.progress.state(ladder.get(step.name).exercise)
-        # A step without code is "ticked" when it is done.
         return State.DONE if self.progress.is_ticked(step.id) else State.OPEN
 
     def first_open(self, start: int = 0) -> Step | None:
@@ -125,8 +120,7 @@ class Walk:
                 lines += ["", self.terminal.paint("bold", length.upper())]
             for idea, same in itertools.groupby(steps, lambda one: one.idea):
                 lines += ["", self.terminal.paint("bold", idea), *map(self._line, same)]
-        # These exercises are each about all functions of one source file. Only `chosen` ones of
-        # the others have been listed above.
+        # Of the other exercises, only the `chosen` ones have been listed above.
         wholes = ", ".join(one.id for one in self.course.whole_files)
         more = ", ".join(f"{one.id} {_MARKS[self.progress.state(one)]}".strip()
                          for one in self.course.exercises if one not in self.session.chosen)
@@ -215,7 +209,7 @@ class Walk:
     def _read(self, step: Step) -> str:
         """Runs a step of reading. Meanwhile builds the programs for it and for the next step."""
         builds = self.session.builds
-        builds.put_first(lesson.prepare(builds, step, self.work))  # Cancels other builds.
+        builds.put_first(lesson.prepare(builds, step, self.work))
         for following in self.steps[self.steps.index(step) + 1:][:1]:
             lesson.prepare(builds, following, self.work)
         reader = lesson.Lesson(self.terminal, self.progress, builds, step, self.work, self.nearby)

@@ -82,7 +82,7 @@ def digest(root: pathlib.Path, paths: Iterable[pathlib.Path]) -> str:
 
 def _sources_in(root: pathlib.Path) -> dict[str, str]:
     """Returns the hash of each C++ file below `root`, by the path that it has or replaces in the
-    course. It skips mine/, the learner's folder."""
+    course. It skips mine/."""
     return {str(ROOT / path.relative_to(root)): digest(root, [path]) for pattern in ("*.cc", "*.h")
             for path in root.rglob(pattern) if not path.is_relative_to(root / "mine")}
 

@@ -62,7 +62,6 @@ export function bring({levels, wins, steps, written}) {
   for (const [id, win] of Object.entries(wins)) {
     if (stored(`win ${id}`) === null) store(`win ${id}`, JSON.stringify(win));
   }
-  // pass() records a step, and never turns a passed one into a skipped one.
   for (const [step, how] of Object.entries(steps)) pass(step, how === "passed" ? how : "skipped");
   const areStored = Object.entries(written).map(([id, work]) => {
     const local = parsed(`write ${id}`), text = asText(work?.text) ?? local.text;

@@ -10,9 +10,8 @@
 namespace raft {
 
 // Runs the server's event loop until it is idle. Calls `on_iteration` with the
-// output of each iteration, a SimServer::Done: its answers to clients and its
-// messages (Letters), including those that had to wait for the disk. If
-// `is_disk_held`, the disk finishes no write of the log.
+// output of each iteration, including the messages that had to wait for the
+// disk. If `is_disk_held`, the disk finishes no write of the log.
 inline void run_until_idle(SimServer& server,
                            bool is_disk_held,
                            const auto& on_iteration) {
