@@ -1,7 +1,6 @@
 """Runs builds in the background while the learner reads and writes.
 
-Most builds produce kits: a program's objects, ready to be linked with the learner's code (see
-kit.bzl). Each build has a key, and its result is cached under that key.
+Most builds produce kits (see kit.bzl). Each build has a key, under which its result is cached.
 """
 import concurrent.futures
 import functools
@@ -25,7 +24,7 @@ class Builds:
 
     def __init__(self, course: Course, bench: Workbench) -> None:
         self.course = course
-        self.bench = bench  # runs the compiler and the linker, without Bazel
+        self.bench = bench
         self.bazel = Bazel(course.root)
         self.progress = ""  # describes how far the running build is
         self._open_exercise: Exercise | None = None  # the exercise that the learner has open
@@ -61,8 +60,7 @@ class Builds:
             self._stop()
 
     def core(self, stage: str) -> _KitsFuture:
-        """Queues the build of the stage's regression suites: the course's other tests, which run
-        after an exercise's own have passed (see regression.py)."""
+        """Queues the build of the stage's regression suites (see regression.py)."""
         return self._get(stage, _CORE)
 
     def forget(self) -> None:
@@ -76,7 +74,6 @@ class Builds:
         changed = max(path.stat().st_mtime for folder in (kits.stage, "operations")
                       for path in self.course.root.glob(f"{folder}/**/*.*")
                       if path.suffix in (".h", ".cc", ".proto") and path.exists())
-        # `link` is a file that Bazel has made for the kit.
         kits_exist = all(kit.link.exists() for kit in kits.kits)
         if kits_exist and self._source_mtimes.setdefault(kits.stage, changed) == changed:
             return True
@@ -127,8 +124,7 @@ class Builds:
         if file:
             self.progress = "the header"
             current = self._open_exercise
-            # A "head" is the generated header that a learner's file includes. The last argument is
-            # the one in use, whose precompiled form must not be deleted.
+            # The last argument is the head in use, whose precompiled form must not be deleted.
             self.bench.precompile(kits, file, self.bench.head(
                 current.stage, current.file) if current else None)
         return kits

@@ -4,10 +4,6 @@ A Check runs in its own thread, and publishes each result as soon as it has it. 
 publishes the first failing test, and then the first difference from the course's trace (traces.py).
 If the exercise's tests pass, it publishes that, runs the regression suites (regression.py), and
 prepares the closing question (questions.py).
-
-`mine` is the learner's folder. A Workbench ("bench") runs the compiler and the linker. A verdict's
-state is "passed" while the regression suites still run, and "done" when they have passed too.
-"unwritten" means that the learner has not begun a function, and "broken" that no check could run.
 """
 import contextlib
 import dataclasses
@@ -113,7 +109,6 @@ class Check:
             yield self._update_for(Verdict("broken", message=describe_error(problem)))
 
     def _judge(self, checker: Checker, with_question: bool) -> Iterator[CheckUpdate]:
-        # This runs only the exercise's own tests. `checker.written` is then the code that it saw.
         verdict = checker.check(self.mine.file(self.exercise))
         if verdict.state == "done":
             verdict.state = "passed"
@@ -130,7 +125,7 @@ class Check:
             yield dataclasses.replace(update, note=(
                 "git can't commit in mine/. Your file is there, but not its history: "
                 "`git -C mine status` says why."))
-        if verdict.failed and self.exercise.is_drawn:  # Its failures get a sequence diagram.
+        if verdict.failed and self.exercise.is_drawn:
             self.status = "Looking for the first difference to the course's node"
             difference = traces.compare(checker, verdict.failed)
             if difference:
@@ -146,7 +141,6 @@ class Check:
     def _update_for(self, verdict: Verdict) -> CheckUpdate:
         """Wraps a copy of the verdict, because the terminal's thread will read it."""
         is_fine = verdict.state in ("done", "passed", "unwritten")
-        # blame() warns if the learner has changed files of the course, which may be the cause.
         return CheckUpdate(dataclasses.replace(verdict, seconds=time.monotonic() - self._began),
                     note="" if is_fine else self.course.blame(self.exercise.stage))
 
@@ -155,7 +149,6 @@ class Check:
         def show_progress(running: str) -> None:
             self.status = f"Your tests pass. Now the rest: {running}"
 
-        # builds.core() returns a future of the regression suites' kits.
         while not (core := self.builds.core(self.exercise.stage)).done():
             self.status = ("Your tests pass. The others are being prepared: "
                            + self.builds.progress)

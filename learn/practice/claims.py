@@ -1,8 +1,8 @@
 """Prepares a C++ test and its failure for display to the learner.
 
 A test's *claim* is its name, written as a sentence. This module derives the claim, finds the test's
-source, and parses the output of a failed test. A `failure` is the text of that output, and
-`test` is a name like "suite.case". functions.py finds the function definitions in C++ text.
+source, and parses the output of a failed test. A `failure` is the text of that output, and `test`
+is a name like "suite.case".
 """
 import dataclasses
 import itertools

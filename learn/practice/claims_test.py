@@ -1,9 +1,5 @@
 #!/usr/bin/env python3
-"""Tests how claims.py parses a failed test's output, and how it turns names into sentences.
-
-A claim is such a sentence. report() splits the output into what the learner's code has printed and
-the failure. message() shortens a failure, and finding() words it for the learner.
-"""
+"""Tests how claims.py parses a failed test's output, and how it turns names into sentences."""
 import unittest
 
 from learn.practice import claims

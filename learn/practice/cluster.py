@@ -1,5 +1,4 @@
-"""Runs a cluster of three real server processes, for ./practice break and for the finale (the
-course's last step, which injects faults into servers with the learner's functions).
+"""Runs a cluster of three real server processes, for ./practice break and for the finale.
 
 A cluster has a loopback address of its own, 127.x.y.z. So `ss` can list only this cluster's
 sockets, and no other program takes the port of a node that is down.
@@ -42,9 +41,9 @@ class Cluster(contextlib.ExitStack):
     """A context manager that kills all its nodes on exit.
 
     `server` is the server program; the stage's client must be in the same directory. Unless
-    `megabits_per_second` is 0, the nodes reach each other through a Link, a TCP relay that limits
-    the bandwidth to that. The `spares` are the ids of further nodes, which start without members
-    and wait to be added.
+    `megabits_per_second` is 0, the nodes reach each other through a Link, which limits the
+    bandwidth to that. The `spares` are the ids of further nodes, which start without members and
+    wait to be added.
     """
 
     def __init__(self, server: pathlib.Path, options: Sequence[str],
@@ -137,8 +136,7 @@ class Cluster(contextlib.ExitStack):
 
     def connect(self, node: int, by_ethernet: bool = False) -> socket.socket:
         """Opens a client's connection to the node, which stays open until the cluster ends. With
-        `by_ethernet`, it has Ethernet's segment size and a small receive window. So the node gets
-        short writes as on a real network, although the connection uses loopback."""
+        `by_ethernet`, it uses an ethernet_socket()."""
         connection = self.enter_context(ethernet_socket() if by_ethernet else socket.socket())
         connection.settimeout(LONGEST_SECONDS)
         connection.connect(self.clients[node])

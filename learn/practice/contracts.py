@@ -2,8 +2,6 @@
 
 A function's *contract* is the comment at its declaration, and the comment above its definition. The
 later hints also come from the course's function: first the names that it uses, then its comments.
-
-A Shipped is a function as the course's source has it: its comment, signature and body.
 """
 import dataclasses
 import pathlib
@@ -31,9 +29,8 @@ class Declaration:
 def declaration(course: Course, stage: str, signature: str) -> Declaration | None:
     """Finds the function's declaration in the headers of the stage, common/journal or common/net.
     Returns None if it has none."""
-    owner = functions.owner_of(signature)  # its class, or ""
-    # A declaration inside a class lacks the prefix "Class::". key_of() normalizes a signature, so
-    # that its layout and the parameters' names don't matter.
+    owner = functions.owner_of(signature)
+    # A declaration inside a class lacks the prefix "Class::".
     wanted = functions.key_of(re.sub(r"\b\w+::(?=\w+\()", "", signature, count=1))
     for header in sorted([*course.root.glob(f"{stage}/**/*.h"),
                           *course.root.glob(f"operations/{stage}/**/*.h"),
@@ -94,7 +91,7 @@ def helpers(course: Course, exercise: Exercise) -> list[Shipped]:
 
 def names_used(shipped: Shipped) -> list[str]:
     """Returns the members, functions, types and constants that the course's function uses."""
-    # code_of() drops the comments, and puts one space between tokens, so a call is "name (".
+    # In the result of code_of(), a call is "name (".
     code = re.sub(r'"[^"]*"', "", functions.code_of(shipped.body))
     own = {token.text for token in functions.tokens(shipped.signature)}
     own |= set(re.findall(r"constexpr [\w: ]+ (k\w+) =", code))

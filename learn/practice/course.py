@@ -18,7 +18,7 @@ from typing import Any
 from learn.practice import claims, folders, functions
 
 TABLE = pathlib.Path(__file__).resolve().parent / "exercises.bzl"
-WHOLE = "all"  # In exercise 3.all, the learner writes a whole file.
+WHOLE = "all"  # ends the id of an exercise for a whole file
 
 # The body with which an unwritten function starts.
 BLANK = "  practice::not_written_yet();\n"
@@ -75,6 +75,7 @@ class Exercise:
 
     @property
     def is_whole_file(self) -> bool:
+        """Whether the learner writes all functions of a file, as in exercise 3.all."""
         return self.id.endswith("." + WHOLE)
 
     @property

@@ -2,15 +2,6 @@
 """Checks that the exercises match the course's current sources.
 
 This test reads the sources of all stages, and builds nothing. prove.py runs the exercises.
-
-    task        the text that the learner gets; given.py selects the declarations that it shows
-    story       a paragraph that explains a test's failure
-    trial       a test of socket code against a simulated kernel, which explains its own failures
-    whole file  an exercise such as 3.all, which has all functions of one file
-    question    the closing question: which symptom does a mistake cause? Each of the wrong options,
-                the `impossible_symptoms`, is stored under a test that would detect it
-    answer      a known right or wrong solution, stored as its differences from the course's
-    head        the generated header that the learner's file includes
 """
 import os
 import pathlib
@@ -161,7 +152,6 @@ class CourseTest(unittest.TestCase):
     def test_a_failure_names_the_changed_files_with_the_command_that_restores_them(self):
         with tempfile.TemporaryDirectory() as folder:
             course = fake_course.make(pathlib.Path(folder))
-            # blame() returns a warning if git sees changes in the stage's files.
             self.assertEqual("", course.blame("stage0_small"))  # It is not a repository yet.
             subprocess.run("git init -q && git add . && git -c user.name=a -c user.email=a commit "
                            "-qm a && echo >>stage0_small/raft/node.h && git add . && "
@@ -189,8 +179,8 @@ class CourseTest(unittest.TestCase):
         self.assertTrue(names)
         self.assertNotIn("snapshot_contradicts_a_committed_entry", names)
 
-    # written_for() returns an exercise's functions and the learner's helpers. If its result
-    # changed, so would the digest in progress.txt, and the exercise would be open again.
+    # If the result of written_for() changed, so would the digest in progress.txt, and the exercise
+    # would be open again.
     def test_a_function_that_has_moved_to_another_class_is_no_helper(self):
         text = "void Replica::count_seconds() { own(); }"
 

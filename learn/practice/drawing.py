@@ -8,8 +8,7 @@ from the course's trace (see traces.py). Each node has a column:
 In a window that is too narrow for columns, each event becomes a line of text.
 
 An event is a JSON object whose field "event" is its kind. `mine` is the trace with the learner's
-function, and `course` that with the course's. From timeline_words come span() for a range of
-indexes, brief() for a shortened command, and title() for a message type's name in the paper.
+function, and `course` that with the course's.
 """
 import textwrap
 from typing import Any
@@ -210,7 +209,7 @@ def draw(difference: Difference, width: int, mine_is: str = "your node next:",
          course_is: str = "the course's node instead:") -> list[str]:
     """Returns the diagram's lines: the last events that both traces share, the learner's next event
     below the caption `mine_is`, and the course's below the caption `course_is`."""
-    at = difference.at  # the index of the first event that differs
+    at = difference.at
     shown = difference.mine[max(0, at - BEFORE):at]
     next_events = [trace[at] if at < len(trace) else None
                  for trace in (difference.mine, difference.course)]

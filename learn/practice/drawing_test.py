@@ -1,10 +1,5 @@
 #!/usr/bin/env python3
-"""Tests that the first difference of two traces is found and drawn, for any events and width.
-
-A trace lists the events of one test's Raft nodes. `mine` is the trace with the learner's functions,
-and `course` the one with the course's. Difference(mine, course, at) has the index of the first
-event that differs, and drawing.draw() returns lines of text for a width in columns.
-"""
+"""Tests that the first difference of two traces is found and drawn, for any events and width."""
 import json
 import pathlib
 import random
@@ -120,8 +115,7 @@ class DrawingTest(unittest.TestCase):
             program = work / "course" / "program"
             program.write_text(f"#!/bin/sh\n{script}")
             program.chmod(0o755)
-            # These fake a Workbench, which runs the compiler and the linker; a Checker, which has
-            # built and run the learner's code; and the test that has failed.
+            # These fake a Workbench, a Checker, and the test that has failed.
             bench = types.SimpleNamespace(link=lambda *_, **__: None)
             checker = types.SimpleNamespace(work=work, trace=work / "mine.jsonl",
                                             bench=bench, kits=None)

@@ -4,8 +4,7 @@ The translation applies only to the text that the compiler gets; the learner's f
 When you rename an exercise's function, or anything that such a function may call, add the old name
 here. Otherwise prove.py fails, which checks the exercises with the solutions of earlier releases.
 
-A "head" is a function's signature. Its "key" is the signature in a normal form, without parameter
-names and with a space between tokens.
+A "head" is a function's signature.
 """
 import re
 

@@ -23,7 +23,6 @@ class EarlierTest(unittest.TestCase):
 
         today = earlier.with_todays_names(text)
 
-        # A key is a signature without its layout and its parameters' names.
         self.assertEqual(functions.key_of(TODAY), functions.find(today)[0].key)
         self.assertEqual(3, today[:today.index("use(chunk)")].count("\n") + 1)
 

@@ -23,8 +23,7 @@ _OPEN_AT_LINE = {
 
 def write_compile_commands(mine: Mine, bench: Workbench, kits: Kits) -> None:
     """Updates the stage's entries in mine/compile_commands.json. With that file, clangd finds
-    definitions and marks errors in the learner's files. `mine` is their folder, and `bench` knows
-    the compiler's flags for `kits`, the stage's prebuilt programs."""
+    definitions and marks errors in the learner's files."""
     path = mine.path / "compile_commands.json"
     try:
         kept = [entry for entry in json.loads(path.read_text(encoding="utf-8"))
@@ -34,12 +33,11 @@ def write_compile_commands(mine: Mine, bench: Workbench, kits: Kits) -> None:
     except (OSError, ValueError, KeyError, TypeError):
         kept = []
     directory = mine.path / kits.stage
-    # `whole_files` are the exercises in which the learner writes all functions of a file.
     sources = {mine.file(one) for one in mine.course.exercises + mine.course.whole_files}
     for file in sorted(directory.glob("**/*.cc")):
         if file not in sources:  # Skip the backups and lock files that editors leave.
             continue
-        bench.write_head(kits.stage, file.name)  # the generated header that the file includes
+        bench.write_head(kits.stage, file.name)
         kept.append({
             "directory": str(bench.course.root), "file": str(file),
             "arguments": ["g++", *bench.flags(kits), "-c", str(file)]})

@@ -20,9 +20,8 @@ WHOLE_FILES = {
 # The central exercises, which `./practice evening` goes through. An id is STAGE.NUMBER.
 EVENING = ["0.1", "2.2", "3.1", "3.2", "3.3", "3.6", "6.2", "6.3", "6.4", "6.5", "6.6", "6.9"]
 
-# The suites that each exercise's tests.md names. Bazel builds them, and can't read that
-# file. course_test.py fails if a suite is missing here. A *_trial_test runs socket code against
-# a simulated kernel.
+# The suites that each exercise's tests.md names. Bazel builds them, and can't read that file.
+# course_test.py fails if a suite is missing here.
 SUITES = {
     "0.1": ["kv_store_test", "kv_store_race_test"],
     "0.2": ["client_test", "client_once_test"],

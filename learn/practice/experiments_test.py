@@ -3,9 +3,6 @@
 
 experiments_test.py stage3_log_repl/practice_server.json
 
-An experiment runs a real cluster twice: as it is ("healthy"), and with a deliberate mistake, which
-is a list of `changes` to the code. A run reports notes, each an action ("step") and its result.
-
 The argument names stage 3's kit (see kit.bzl). The test finds stage 6's kit next to it.
 """
 import dataclasses
@@ -60,14 +57,13 @@ def experiment_named(name):
 class ExperimentsTest(unittest.TestCase):
 
     def expect(self, effect, experiment, changes, healthy=None):
-        """Runs the experiment with `changes`, and asserts its effect. Returns cluster and notes.
-        `healthy` is the cluster of a healthy run, whose latency sets the client's timeout."""
+        """Runs the experiment with `changes`, and asserts its effect. Returns cluster and notes."""
         stage = play.stage_of(COURSE, str(experiment.stage))
         built = kits.load_kits((KITS.parent.parent / stage / KITS.name).resolve(), stage)
         files = breaking.changed_files(COURSE, changes)
         notes = Notes()
         with tempfile.TemporaryDirectory() as work:
-            bench = kits.Workbench(COURSE, pathlib.Path(work))  # runs the compiler and the linker
+            bench = kits.Workbench(COURSE, pathlib.Path(work))
             server = breaking.build(bench, built, files, experiment.name)
             with experiment.run(server, notes, healthy) as (seen, cluster):
                 self.assertEqual(effect, seen, notes)
@@ -90,7 +86,6 @@ class ExperimentsTest(unittest.TestCase):
                 self.expect_as_recorded(RECORDED[experiment.name], [usual, broken])
 
     def test_loopback_hides_a_short_write(self):
-        # A speed of 0 means plain loopback, without the relay that simulates a real link.
         experiment = experiment_named("short-write")
         self.expect(Effect.HEALTHY, dataclasses.replace(experiment, megabits_per_second=0),
                     experiment.changes)
@@ -102,6 +97,5 @@ class ExperimentsTest(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    # Takes the kit's path from the arguments. A build with a sanitizer is skipped, for this reason.
     KITS = given_kits.take("a kit is linked without a sanitizer's library")
     unittest.main()

@@ -43,14 +43,12 @@ int Node::third(int a) const {
 
 }  // namespace raft
 """
-# Like exercises.bzl. In the exercise 0.all, the learner writes a whole file. EVENING lists the
-# exercises of `./practice evening`.
+# Like exercises.bzl.
 TABLE = """\
 WHOLE_FILES = {"0.all": "node.cc"}
 EVENING = ["0.1"]
 """
-# Each exercise has its task, its starting code, and the list of its tests. BLANK is the body of a
-# function that is not written yet.
+# Each exercise has its task, its starting code, and the list of its tests.
 EXERCISES = {
     "0.1/task.md": "---\nfile: node.cc\npaper: Fig. 2\n---\n# One\nAdd one.\n- Use `a`.\n"
                    "## Hint\nWhat comes first?\n",

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Tests that functions.py finds C++ functions however they are written, on random sources.
 
-A "head" is a function's signature. key_of() normalizes one, so that equivalent ones are equal."""
+A "head" is a function's signature."""
 import random
 import unittest
 

@@ -118,8 +118,6 @@ def _visible(course: Course, exercise: Exercise) -> list[Declaration]:
 def types_of(course: Course, exercise: Exercise) -> list[tuple[str, str]]:
     """Returns each type that the solution, the starting code and the task's rules reach, with
     the declarations of the members that they use, joined by "; "."""
-    # bodies() is the solution and start() the starting code, each by the function's signature.
-    # `exercise.functions` lists those signatures.
     snippets = [*course.bodies(exercise).values(), *course.start(exercise).values(),
                 *re.findall("`(.*?)`", " ".join(exercise.rules))]
     words = [token.text for token in functions.tokens(";\n".join(snippets))]
@@ -131,8 +129,7 @@ def types_of(course: Course, exercise: Exercise) -> list[tuple[str, str]]:
     named = [*re.findall(r"\w+", " ".join(exercise.functions)), *words]
     # The classes whose members the functions can use without naming an object.
     own_classes = set(map(functions.owner_of, exercise.functions))
-    # The task already shows these signatures, so they are left out here. The helpers are the
-    # file-local functions that the solution calls.
+    # The task already shows these signatures, so they are left out here.
     in_task = [*exercise.functions,
                *(helper.signature for helper in contracts.helpers(course, exercise))]
     visible = [one for one in _visible(course, exercise)

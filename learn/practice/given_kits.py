@@ -1,7 +1,4 @@
-"""Reads the argument with which Bazel passes kits to a test.
-
-A kit is a program's compiled objects, ready to be linked with a learner's code: see kit.bzl.
-"""
+"""Reads the argument with which Bazel passes kits (see kit.bzl) to a test."""
 import pathlib
 import sys
 

@@ -1,9 +1,4 @@
-"""Builds a stage's programs with the learner's functions in them.
-
-A *kit* is a program's compiled objects and the arguments that link them (see kit.bzl). Bazel builds
-it once. From then on, checking a saved file costs one small compilation, with a precompiled header,
-and one link.
-"""
+"""Builds a stage's programs with the learner's functions in them, from kits: see kit.bzl."""
 import contextlib
 import dataclasses
 import fcntl
@@ -153,7 +148,7 @@ class Workbench:
                     fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
                     break
                 except BlockingIOError:
-                    limits.watch()  # Raises an exception if the check has been cancelled.
+                    limits.watch()
                     time.sleep(_POLL_SECONDS)
             yield
 
@@ -188,8 +183,7 @@ class Workbench:
         return self.work / "headers" / stage
 
     def head(self, stage: str, file: str) -> pathlib.Path:
-        """Returns the path of the *head*, the generated header that the learner's file includes.
-        Course.head() makes its text: the course's `file` without the exercises' functions."""
+        """Returns the path of the head, whose text Course.head() makes."""
         return self._headers(stage) / head_name(file)
 
     def write_head(self, stage: str, file: str) -> pathlib.Path:

@@ -15,12 +15,12 @@ class KitsTest(unittest.TestCase):
         scratch = tempfile.TemporaryDirectory()
         self.addCleanup(scratch.cleanup)
         self.root = pathlib.Path(scratch.name) / "Ä '#$% b"  # characters that need quoting
-        fake_course.make(self.root / "raft")  # a tiny course, whose class Node has no data
+        fake_course.make(self.root / "raft")  # Its class Node has no data.
 
     def compile(self, name, size):
         """Compiles a learner's file in the tree `name`, and asserts that Node has `size` bytes."""
         tree = self.root / name
-        # Nothing is linked, so the kit is a dummy. A Workbench runs the compiler.
+        # Nothing is linked, so the kit is a dummy.
         kit = Kit(program="x", link=tree / "bazel-out/k8/bin/x.link", suites=("a_test",))
         kits = Kits(stage="stage0_small", copts=(), kits=(kit,), root=tree)
         bench = Workbench(Course(tree, tree / "exercises.bzl"), tree / "mine/.build")

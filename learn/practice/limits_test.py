@@ -23,19 +23,16 @@ class LimitsTest(unittest.TestCase):
     def test_a_program_that_ends_is_reported_whole(self):
         done = self.run_python("import sys; print('a'); print('b', file=sys.stderr);"
                                "sys.exit(3)")
-        # The fields are the exit status, stdout and stderr.
         self.assertEqual(limits.Finished(3, "a\n", "b\n"), done)
 
     def test_it_ends_when_it_has_printed_what_was_awaited(self):
         done = self.run_python(
             "import time; print('one : FAILED', flush=True); time.sleep(60)",
             limits.Limits(until=" : FAILED\n"))
-        # The status is None if run() has ended the program.
         self.assertEqual((None, "one : FAILED\n"), (done.status, done.output))
 
     def test_an_exception_of_the_watch_hook_ends_the_program(self):
-        """run() calls limits.watch() repeatedly while the program runs. So a learner who presses q
-        need not wait for a test."""
+        """A learner who presses q need not wait for a test."""
         def stop():
             raise InterruptedError
 
@@ -91,8 +88,7 @@ class LimitsTest(unittest.TestCase):
             "import os, time\nif os.fork() == 0: time.sleep(60)\n"
             "else: print(os.getpgrp())")
         self.assertEqual(0, done.status)
-        # group() lists the processes of a process group. The killed child may be a zombie for a
-        # moment.
+        # The killed child may be a zombie for a moment.
         deadline = time.monotonic() + 30
         while processes.group(int(done.output)) and time.monotonic() < deadline:
             time.sleep(0.01)

@@ -4,11 +4,7 @@ mine/STAGE/FILE.cc has only the learner's functions. This module adds functions 
 commits it. Only Mine.change() rewrites a file, and it commits the old version first. Each write is
 atomic: a full disk or Ctrl-C leaves the file as it was.
 
-A function's `name` is its whole signature. Its `key` (functions.key_of()) is that signature without
-layout and parameter names, so that all spellings of it are equal. written.find_in() returns the
-exercise's functions in a text, by name, with their offsets. course.shipped() returns the course's
-own functions of a file, and course.start() the bodies with which the learner starts. In a
-whole-file exercise, the learner writes all functions of a file.
+Here, a function's `name` is its whole signature.
 """
 import codecs
 import contextlib
@@ -138,7 +134,6 @@ class Mine:
         text = self.text(exercise)
         keys = {functions.key_of(name) for name
                 in self.course.shipped(exercise.stage, exercise.file)}
-        # earlier.today() maps the key of an earlier release's function to its present key.
         return [one.signature for one in written.courses_functions(
             self.course, exercise, text) if earlier.today(one.key) not in keys]
 
@@ -327,9 +322,8 @@ def _empty_file(exercise: Exercise) -> str:
 def comment_above(course: Course, exercise: Exercise, name: str) -> str:
     """Returns the // comment that goes above the function `name` in the learner's file.
 
-    It has the exercise's title, and, above the first function, the task and the declarations
-    that it needs. In a whole-file exercise, each function gets its contract instead: the
-    course's own comments on what it must do.
+    It has the exercise's title, and, above the first function, the task and the declarations that
+    it needs. In a whole-file exercise, each function gets its contract instead.
     """
     is_first = name == exercise.functions[0]
     task = "\n  - ".join([exercise.task, *exercise.rules]) if is_first else ""

@@ -1,10 +1,8 @@
 #!/usr/bin/env python3
 """Tests that mine.py never loses a learner's code, despite editors, signals and full disks.
 
-The fake course has three exercises, for Node::first(), second() and third() in one file.
-Mine.open() adds an exercise's starting code to the learner's file, and returns whether that was
-missing. start_over() replaces the learner's function with it. WRITTEN is a learner's solution of
-the second exercise.
+The fake course has three exercises, for Node::first(), second() and third() in one file. WRITTEN is
+a learner's solution of the second exercise.
 """
 import codecs
 import os

@@ -32,11 +32,9 @@ def of(course: Course, exercise: Exercise) -> list[Mistake]:
     stage = int(exercise.id.split(".")[0])
     files = exercise.file, course.path(exercise.stage, exercise.file).name
     for mutant in table["MUTANTS"]:
-        # A mutant applies to the stages from "since" to "until".
         if mutant["file"] in files and mutant["since"] <= stage <= mutant["until"]:
             bodies = _with_changes(mutant["changes"], course.bodies(exercise))
-            # `killed_by` has the tests that catch the mutant, and `not_required` those that a right
-            # answer may fail. If only such tests catch it, the mutant is a valid answer.
+            # If only tests that are not required catch the mutant, it is a valid answer.
             is_allowed = mutant["killed_by"] and {*mutant["killed_by"]} <= {*exercise.not_required}
             if bodies and not is_allowed:
                 found.append(Mistake(mutant["name"], mutant["rule"], bodies,
@@ -57,7 +55,6 @@ def answers(course: Course, exercise: Exercise, known: Sequence[Answer]) -> list
     """Applies an exercise's `wrong` or `right` answers to the course's functions."""
     found = []
     solution = course.bodies(exercise)
-    # An answer replaces some lines (`changes`), or `whole` function bodies, by signature.
     for rule, changes, whole in known:
         bodies = _with_changes(changes, solution | whole)
         if bodies is None or bodies.keys() != solution.keys():
@@ -70,7 +67,6 @@ def answers(course: Course, exercise: Exercise, known: Sequence[Answer]) -> list
 def file_with(exercise: Exercise, bodies: dict[str, str]) -> str:
     """Returns the text of a learner's file that has these function bodies, by signature."""
     written = "\n".join(f"{name} {{\n{body}}}\n" for name, body in bodies.items())
-    # head_name() names the generated header with which each learner's file begins.
     return (f'#include "{head_name(exercise.file)}"\n\nnamespace raft {{\n\n'
             f"{written}\n}}  // namespace raft\n")
 

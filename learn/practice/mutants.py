@@ -62,7 +62,6 @@ def of(course: Course, exercise: Exercise) -> Iterator[tuple[dict[str, str], str
     """Yields each distinct mutant as {signature: mutated body}, with a description."""
     fields = _fields(course, exercise.stage)
     known = set()  # the bodies so far, as tokens, so that layout makes no difference
-    # `name` is a function's signature, and `shipped` the course's version of that function.
     for name, shipped in course.solution(exercise).items():
         body = code_of(shipped.body)
         known.add(functions.code_of(body))

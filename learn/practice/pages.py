@@ -1,12 +1,5 @@
 """Renders the pages of an exercise in ./practice. Each method returns lines for the terminal.
-
-session.py chooses the page. A Verdict (verdicts.py) is the result of checking a saved file.
-
-`mine` is the learner's folder. A "whole file" is an exercise with all functions of one file, and
-its parts are the smaller exercises in it. A test's "claim" is a sentence on what it checks, and the
-module claims reads tests' sources and failures. A "trial" tests socket code against a simulated
-kernel. A Difference compares a failed test's trace with that of the course's functions.
-"""
+session.py chooses the page."""
 import itertools
 import pathlib
 import shlex
@@ -60,7 +53,7 @@ class Pages:
         if exercise.is_whole_file:
             lines += [line for place in contracts.places(self.course, exercise)[:1]
                       for line in self._row("see", place)]
-        if exercise.detour:  # the page on networking that teaches it
+        if exercise.detour:
             lines += self._row("read", exercise.detour)
         for name in self.mine.renamed(exercise):
             lines += self.terminal.wrap(
@@ -92,7 +85,7 @@ class Pages:
         text = self.mine.text(exercise)
         for name, one in find_in(text, exercise).items():
             body = text[one.body_start:one.body_end]
-            if is_unwritten(body) and not functions.is_same_code(body, BLANK):  # the starting body
+            if is_unwritten(body) and not functions.is_same_code(body, BLANK):
                 return [*self.terminal.wrap(
                     f"{functions.name_of(name)}() still calls "
                     "practice::not_written_yet(). Delete that line when you have "
@@ -255,10 +248,10 @@ class Pages:
                 lines.append(f"    {line_of_report}")
             else:
                 lines += terminal.wrap(line_of_report, 4)
-        if failed.test != "sim" and not report:  # "sim" is the simulator.
+        if failed.test != "sim" and not report:
             finding = self._with_short_path(exercise, claims.finding(failed.message))
             lines += ["", *terminal.wrap(finding, 4)]
-        if failed.fault:  # the learner's line at which it crashed
+        if failed.fault:
             lines += terminal.wrap("Probably here: " + self._with_short_path(
                 exercise, failed.fault), 4)
         if source:
@@ -314,7 +307,7 @@ class Pages:
         lines = wrapped(self.exercise_for_hint(exercise, verdict).hint, self.terminal, "  ")
         solution = self.course.solution(exercise)
         if level >= 2:
-            for shipped in solution.values():  # the course's own functions
+            for shipped in solution.values():
                 names = ", ".join(contracts.names_used(shipped)) or "nothing else"
                 lines += ["", *self.terminal.wrap(
                     f"The course's {shipped.signature.split('(')[0].split()[-1]}"

@@ -2,10 +2,6 @@
 """Tests that ./practice play links a server that contains the learner's functions.
 
 play_test.py stage0_kv/practice_server.json
-
-The argument names the server's kit, its precompiled objects: see kit.bzl. Mine is the learner's
-directory. mistakes.file_with() returns the text of a learner's file with the given function bodies,
-right or wrong.
 """
 import pathlib
 import subprocess
@@ -60,7 +56,7 @@ class PlayTest(unittest.TestCase):
         (tree / "common").mkdir(parents=True)
         for one in [COURSE.root / exercise.stage, *(COURSE.root / "common").iterdir()]:
             (tree / one.relative_to(COURSE.root)).symlink_to(one)
-        bench = kits.Workbench(Course(tree), self.mine.build)  # runs the compiler and the linker
+        bench = kits.Workbench(Course(tree), self.mine.build)
 
         def is_compiled(marker, header):
             """Saves a function with the text `marker`, adds `header` to the course if it is new,
@@ -86,12 +82,11 @@ class PlayTest(unittest.TestCase):
         file.parent.mkdir(parents=True)
         file.write_text(mistakes.file_with(
             exercise, {name: '  return std::puts("my own words");\n'}))
-        self.assertTrue(exercise.is_for("stage0_kv"))  # It can be linked into that server.
+        self.assertTrue(exercise.is_for("stage0_kv"))
         self.assertEqual([exercise], self.build([exercise]))
         self.assertIn(b"my own words", self.program.read_bytes())
 
 
 if __name__ == "__main__":
-    # take() consumes the argument. In a sanitizer build, it skips the test for this reason.
     KITS = given_kits.take("a kit is linked without a sanitizer's library")
     unittest.main()

@@ -31,7 +31,6 @@ class State(enum.Enum):
 
 
 class Progress:
-    """The progress in `mine`, the learner's folder."""
     def __init__(self, mine: Mine) -> None:
         self.mine = mine
         self.path = mine.path / FILE
@@ -40,7 +39,6 @@ class Progress:
     def state(self, exercise: Exercise) -> State:
         notes = self._read()[exercise.id]
         was_done = any(note.startswith("done ") for note in notes)
-        # texts_of() returns the learner's present code, in each form whose digest may be recorded.
         if not was_done or not notes & set(map(_done_note, self.mine.texts_of(exercise))):
             return State.OPEN
         return State.DONE_AFTER_SOLUTION if "seen" in notes else State.DONE

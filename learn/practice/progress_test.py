@@ -1,9 +1,8 @@
 #!/usr/bin/env python3
 """Tests which exercises count as done after edits, and which exercise comes next.
 
-The fake course has three exercises: Node::first(), second() and third(). Mine is the learner's
-folder, and its text_of() returns an exercise's functions with the helpers that they call. An
-exercise is open unless that text has passed."""
+The fake course has three exercises: Node::first(), second() and third().
+"""
 import pathlib
 import tempfile
 import unittest

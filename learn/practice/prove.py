@@ -37,8 +37,7 @@ Bodies = dict[str, str]  # of an exercise's functions, by signature
 
 
 class Prover:
-    """Validates one exercise. `directory` has the stage's kits, and `bench` runs the compiler and
-    the linker."""
+    """Validates one exercise. `directory` has the stage's kits."""
 
     def __init__(self, course: Course, exercise: Exercise, directory: pathlib.Path,
                  bench: Workbench, earlier: dict[str, released.Solutions]) -> None:
@@ -112,8 +111,8 @@ class Prover:
             "the course's functions": course.bodies(exercise), **self.released_answers(),
             **{one.name: one.bodies for one
                in mistakes.answers(course, exercise, exercise.right)}})
-        # The closing question asks what a known mistake does to a cluster. That mistake must fail
-        # `question_test`, and pass the tests for the wrong options, the `impossible_symptoms`.
+        # The closing question's mistake must fail `question_test`, and pass the tests for the wrong
+        # options.
         if exercise.impossible_symptoms:
             asked = mistakes.asked_about(course, exercise)
             failed = self.failing(asked.bodies,

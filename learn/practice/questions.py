@@ -3,9 +3,6 @@
 The learner sees a change that removes one rule from the course's function, and three symptoms, of
 which one is now possible. A passing test would not prove a symptom impossible, so the exercise's
 tests.md lists the impossible ones.
-
-A "whole file" is an exercise with all functions of one file. Its parts are the smaller exercises in
-it; any other exercise is its own only part.
 """
 import dataclasses
 import difflib
@@ -78,7 +75,6 @@ def ask(checker: Checker, turn: int) -> Question | None:
     failed = checker.run_test(programs, exercise.question_test, checker.trace)
     if failed is None:
         return None
-    # is_drawn says whether the exercise shows its failures as diagrams.
     difference = traces.compare(checker, failed) if exercise.is_drawn else None
     return Question(change_of(checker.course, exercise, mistake), mistake.rule,
                     *options(exercise), failed, difference)

@@ -3,9 +3,6 @@
 These are the other tests of the exercise's suites, the tests of the Raft core, and the
 deterministic simulator. The simulator runs in parallel with the tests. The verdict is the first
 failure in the order of this list.
-
-limits.run() runs a program with resource limits. Its result has a `reason` only if the program had
-to be stopped. An exercise's `not_required` lists the tests that a right solution may fail.
 """
 import concurrent.futures
 import dataclasses
@@ -20,8 +17,7 @@ from learn.practice.verdicts import (TRACE_VARIABLE, Checker, Failed, Verdict, f
 
 # The simulator runs this many seeds with all kinds of faults. It runs as many again with only the
 # faults that _FAULTS lists for the exercise's file, or else with all faults and further seeds.
-# tests/sim/sim_options.h describes the faults. "straying", for example, is a very late copy of a
-# message, and "hand-overs" are leadership transfers.
+# tests/sim/sim_options.h describes the faults.
 _RUNS = 100
 _FAULTS = {
     "raft_replication.cc": "loss,duplication,delay,straying,cuts,crashes,old-logs,"
@@ -117,8 +113,7 @@ class RegressionSuites:
         """Runs all tests of the exercise's suites, and returns the first failure, or None. Skips
         the programs in `left_out`."""
         for kit in self.checker.kits.kits:
-            # A "trial" tests socket code on the simulated kernel. All of those have run already,
-            # as the exercise's own tests.
+            # All trials have run already, as the exercise's own tests.
             if kit.program in left_out or all(map(claims.is_trial, kit.suites)):
                 continue
             program = self.work / "mine" / kit.program

@@ -1,8 +1,5 @@
 #!/usr/bin/env python3
-"""Tests regression.py, with shell scripts in place of the test programs and the simulator.
-
-The regression suites are the further tests, and the runs of the simulator, that a learner's
-function must pass after its exercise's own tests."""
+"""Tests regression.py, with shell scripts in place of the test programs and the simulator."""
 import pathlib
 import tempfile
 import time
@@ -30,7 +27,7 @@ class RegressionTest(unittest.TestCase):
         scratch = tempfile.TemporaryDirectory()
         self.addCleanup(scratch.cleanup)
         self.work = pathlib.Path(scratch.name)
-        # A fake of the Checker that has built the learner's code. Its `bench` runs the linker.
+        # A fake of the Checker that has built the learner's code.
         self.checker = types.SimpleNamespace(
             work=self.work, trace=self.work / "trace",
             exercise=types.SimpleNamespace(file="raft_replication.cc",

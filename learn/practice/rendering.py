@@ -120,7 +120,6 @@ def _code(info: str, lines: list[str], terminal: Terminal) -> list[str]:
 def _playground_line(line: str, terminal: Terminal) -> str:
     """Colours the line's command, and each log entry by its term."""
     line = re.sub(r"^> \S+(?: \S+)*", lambda typed: terminal.paint("blue", typed[0]), line)
-    # The style "inkN" is dark text in the Nth of the terms' colours.
     return _ENTRY.sub(lambda entry: terminal.paint(
         f"ink{int(entry['term']) % len(TERM_COLOURS)}", entry[0]), line)
 

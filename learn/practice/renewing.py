@@ -21,12 +21,11 @@ _COMMENT = re.compile(r"(?:^//.*\n)+\Z", re.MULTILINE)
 
 
 def renew(mine: Mine) -> None:
-    """Updates each untouched task and each untouched function in the learner's files, `mine`."""
+    """Updates each untouched task and each untouched function in the learner's files."""
     rows = (line.split() for line in _DIGESTS.read_text(encoding="ascii").splitlines())
     digests = {number: set(rest) for number, *rest in rows}
     for exercise in mine.course.exercises:
         if exercise.id in digests and mine.text(exercise):
-            # change() first commits the file to git, with a message like "Before 6.4 is renewed".
             mine.change(exercise, "is renewed",
                         functools.partial(_renewed, mine.course, exercise, digests[exercise.id]))
 

@@ -1,9 +1,6 @@
 #!/usr/bin/env python3
 """A file of an earlier release gets today's task and starting code, and keeps what the
-learner wrote.
-
-Mine is the learner's folder mine/. To *open* an exercise is to add its starting code to a file
-there, with its task as a comment above each function."""
+learner wrote."""
 import pathlib
 import tempfile
 import unittest

@@ -3,9 +3,6 @@
 learn/path/walk.py chooses the exercises, pages.py renders the pages, paging.py divides them into
 screens, and checking.py runs the checks. The file is polled, because inotify does not see a Windows
 editor under WSL2.
-
-`mine` is the learner's folder, and paths are shown relative to `home`. A file's stamp is a value
-that changes with each save. pages.KEYS says what each letter means in strings such as "hsenlq".
 """
 import dataclasses
 import pathlib
@@ -82,8 +79,8 @@ class Session:
         self.has_unseen_update = False  # A result has arrived while is_reading was set.
 
     def run(self, exercise: Exercise) -> str:
-        """Runs the exercise until the learner presses a key of LEAVING (n, b or q), and returns
-        that key. A running check continues in the background until close()."""
+        """Runs the exercise until the learner presses a key of LEAVING, and returns that key. A
+        running check continues in the background until close()."""
         self.open(exercise)
         while self.step():
             pass
@@ -232,8 +229,8 @@ class Session:
         return page
 
     def page(self, is_short: bool = False) -> Page:
-        """Returns the exercise's main page. Each letter passed to pages.keys() offers a key. The
-        short form of a result has its essence on the first screen."""
+        """Returns the exercise's main page. The short form of a result has its essence on the first
+        screen."""
         pages, exercise, verdict = self.pages, self.exercise, self.verdict
 
         def page_of(lines: list[str], keys: str, foot: str = "") -> Page:
@@ -318,7 +315,7 @@ class Session:
             self.show()
 
     def edit(self) -> None:
-        self.terminal.restore()  # The editor gets the terminal's original settings.
+        self.terminal.restore()
         found = editor.edit(self.mine.file(self.exercise),
                             self.mine.line_of(self.exercise))
         self.terminal.resume()

@@ -1,10 +1,5 @@
 #!/usr/bin/env python3
-"""Tests how a Session reacts to keys and to saves. The builds and the checks are fakes.
-
-A Session is the screen of an exercise in ./practice. Its step() is one iteration of its loop: it
-polls the keyboard, the running check and the learner's file, and returns False to leave. The keys
-are h (hint), l (list), r (restore the file), w (watch in the playground) and q (quit). A "page" is
-a screenful, and `mine` the learner's folder. The verdict "compiler" means a compiler error."""
+"""Tests how a Session reacts to keys and to saves. The builds and the checks are fakes."""
 import concurrent.futures
 import os
 import pathlib
@@ -104,7 +99,7 @@ class SessionTest(unittest.TestCase):
         def results(_, with_question):
             try:
                 while with_question:
-                    limits.watch()  # Raises an exception once the check is stopped.
+                    limits.watch()
                     time.sleep(0.01)
             finally:
                 time.sleep(0.2)
@@ -123,11 +118,10 @@ class SessionTest(unittest.TestCase):
     def test_stray_files_get_no_compile_command(self):
         for name in "node copy.cc", ".#node.cc":
             (self.file.parent / name).symlink_to("nowhere")
-        bench = mock.Mock()  # for the Workbench, which runs the compiler
+        bench = mock.Mock()
         bench.course, bench.flags.return_value = self.session.course, []
         editor.write_compile_commands(
             self.mine, bench, types.SimpleNamespace(stage=self.file.parent.name))
-        # Each file with a compile command gets a "head", a generated header.
         bench.write_head.assert_called_once_with("stage0_small", "node.cc")
 
     def test_keys_are_answered_while_a_check_goes_on(self):

@@ -3,10 +3,6 @@
 It runs the exercise's known mistakes, and the mutants that mutants.py generates. A mutant
 *survives* if it passes all that a learner's answer must pass. Then either a test is missing, or the
 mutant is equivalent to the solution, and the exercise's equal.md must say why.
-
-A Checker builds and tests answers to one exercise. Its verdict is "done" if all tests pass. The
-known mistakes, `exercise.wrong`, are wrong answers written by hand. The regression suites are the
-tests that an answer must pass after the exercise's own.
 """
 import os
 import pathlib
@@ -34,8 +30,7 @@ def find(checker: Checker, core: Kits | None = None, only_known: bool = False) -
     # The solution's bodies, each on one line and without comments, as the mutants' are.
     bodies = [mutants.code_of(one.body) for one
               in checker.course.solution(checker.exercise).values()]
-    # An item of equal.md says why replacing the code `old` by `new` changes nothing. For each item,
-    # the bodies that it excuses: one for each occurrence of `old`.
+    # For each item of equal.md, the bodies that it excuses: one for each occurrence of `old`.
     reasons = {(why, old, new): {body[:at.start()] + new + body[at.end():]
                                  for body in bodies
                                  for at in re.finditer(re.escape(old), body)}
@@ -103,7 +98,6 @@ def _source_with(checker: Checker, candidates: Mutants) -> str:
     """Returns a learner's file in which each function switches on the number of the mutant."""
     text = (f'#include "{head_name(checker.exercise.file)}"\nnamespace raft {{\n'
             f'static const int chosen = std::atoi(std::getenv("{_CHOSEN}"));\n')
-    # `name` is a function's signature, and `shipped` the course's version of it.
     for name, shipped in checker.course.solution(checker.exercise).items():
         text += f"{name} {{\nswitch (chosen) {{\n"
         for number, (bodies, _) in candidates.items():

@@ -1,8 +1,4 @@
-"""Shows the trace of a failed test (see traces.py) in the browser, with //tools:timeline.
-
-A Difference compares the test's events with the learner's function (`mine`) to those with the
-course's. `at` is the index of the first event that differs; the page calls each event a step.
-`root` is the course's directory."""
+"""Shows the trace of a failed test (see traces.py) in the browser, with //tools:timeline."""
 import json
 import os
 import pathlib

@@ -63,7 +63,6 @@ def compare(checker: Checker, failed: Failed) -> Difference | None:
     trace.unlink(missing_ok=True)
     try:
         # Always link again, because the course may have changed since the last check.
-        # `bench` runs the linker, and `objects` would be the learner's.
         checker.bench.link(checker.kits, failed.kit, objects={}, result=program)
     except BuildError:
         return None

@@ -2,10 +2,6 @@
 
 The tests run one after the other, each with resource limits (limits.py). The first failure is the
 verdict. If all pass, the caller goes on with the regression suites (regression.py).
-
-The test programs are linked from kits, their precompiled objects: see kits.py. `bench`, a
-Workbench, runs the compiler and the linker. A *trial* is a test of socket code against a simulated
-kernel. The module `written` finds and selects the functions in a learner's file.
 """
 import dataclasses
 import pathlib
@@ -87,7 +83,6 @@ def run_test(kit: Kit, program: pathlib.Path, test: str,
     printed, report = claims.report(_WAITS.sub("", errors))
     on_stdout = re.search(f"{filter_for} : (.*?)(?:FAILED\n|\\Z)", done.output,
                           re.DOTALL)
-    # done.reason names the limit that has ended the program, if any.
     reason = done.reason and "\n".join([done.reason, *waits[-1:]])
     return Failed(test, reason or report or printed or "it has no result",
                   program, (filter_for,), kit,
@@ -111,15 +106,14 @@ def compile_text(bench: Workbench, kits: Kits, exercise: Exercise, text: str,
     # namespace.
     included = "".join(f"#if __has_include({one})\n#include {one}\n#endif\n"
                        for one in _INCLUDED.findall(text))
-    # The "head" is a generated header: the course's file without the functions to write.
     head = f'#include "{written.head_name(exercise.file)}"\n{included}'
     copy.write_bytes(f'{head}#line 1 "{name}"\n'.encode()
                      + earlier.with_todays_names(text).encode(
                          "utf-8", "surrogateescape"))
     bench.write_head(exercise.stage, exercise.file)
     warnings = bench.compile(kits, copy, result)
-    # Only the course's ("shipped") functions stay visible to the linker, so that a learner's helper
-    # replaces nothing.
+    # Only the course's functions stay visible to the linker, so that a learner's helper replaces
+    # nothing.
     bench.hide_helpers(result, [*map(_symbol_prefix, bench.course.shipped(
         exercise.stage, exercise.file))])
     return warnings

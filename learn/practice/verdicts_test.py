@@ -4,9 +4,7 @@
 Builds exercise 6.4 with right, wrong and dangerous functions, in the kit (see kit.bzl)
 that the argument names: verdicts_test.py stage6_election/practice_6.4.json
 
-Exercise 6.4 is the handler of RequestVote. In the learner's file, its body begins on line 6. A
-verdict's state is "done", "failed" (a test fails), "compiler" (an error), "missing" (the file lacks
-the function) or "unwritten" (its body is still the starting one, such as BLANK).
+Exercise 6.4 is the handler of RequestVote. In the learner's file, its body begins on line 6.
 """
 import codecs
 import dataclasses
@@ -39,7 +37,7 @@ class VerdictsTest(unittest.TestCase):
         cls.addClassCleanup(scratch.cleanup)
         cls.work = pathlib.Path(scratch.name)
         cls.kits = kits.load_kits(KITS.resolve(), EXERCISE.stage)
-        bench = kits.Workbench(COURSE, cls.work)  # runs the compiler and the linker
+        bench = kits.Workbench(COURSE, cls.work)
         bench.precompile(cls.kits, EXERCISE.file)
         cls.checker = verdicts.Checker(COURSE, EXERCISE, cls.kits, bench)
 
@@ -90,7 +88,6 @@ class VerdictsTest(unittest.TestCase):
         self.assertEqual("", RegressionSuites(self.checker).check(nothing).message)
 
     def test_what_verify_calls_done_is_done_in_the_learners_progress(self):
-        """`./practice verify` checks exercises without interaction."""
         mine = Mine(self.work / "mine", COURSE)
         mine.prepare()
         bazel = types.SimpleNamespace(build=lambda _, name: (
@@ -113,7 +110,6 @@ class VerdictsTest(unittest.TestCase):
         self.assertEqual(("missing", SIGNATURE), (verdict.state, verdict.message))
 
     def test_each_part_of_the_function_has_a_test(self):
-        """A surviving mutant is a small wrong change of the solution that passes all tests."""
         self.assertEqual([], surviving_mutants.find(self.checker))
 
     def test_what_is_not_written_is_not_wrong(self):
@@ -155,7 +151,7 @@ class VerdictsTest(unittest.TestCase):
         verdict = self.check("  log_.term_at(99);\n" + RIGHT)
         self.assertIn("CHECK failed", claims.message(verdict.failed.message))
         self.assertFalse(claims.is_wrong_answer(verdict.failed.message))
-        # `fault` is the learner's line that has crashed. The event "end" is the process's death.
+        # The event "end" is the process's death.
         self.assertTrue(verdict.failed.fault.endswith("his name.cc:6"), verdict.failed.fault)
         self.assertEqual("end", traces.read(self.checker.trace)[-1]["event"])
 
@@ -231,7 +227,6 @@ class VerdictsTest(unittest.TestCase):
                 self.assertRegex(verdict.failed.message, pattern)
 
     def test_the_question_has_one_right_answer(self):
-        # After a solution, the learner sees a wrong `change` of it, and picks its symptom.
         question = questions.ask(self.checker, turn=0)
         self.assertEqual(3, len(question.symptoms))
         self.assertEqual(EXERCISE.symptom, question.symptoms[question.right - 1])
@@ -240,6 +235,5 @@ class VerdictsTest(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    # Takes the kit's path from the arguments. A build with a sanitizer is skipped, for this reason.
     KITS = given_kits.take("the limits leave no room for a sanitizer's memory")
     unittest.main()

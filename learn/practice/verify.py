@@ -1,9 +1,4 @@
-"""./practice verify: checks many exercises and prints a table, for teachers and for CI.
-
-`mine` is the learner's directory. Bazel builds the kits, and a Workbench (`bench`) compiles the
-learner's code and links it with them. An exercise is done if it passes its own tests (Checker), and
-then the other tests of the Raft core and the simulator (RegressionSuites).
-"""
+"""./practice verify: checks many exercises and prints a table, for teachers and for CI."""
 import argparse
 import dataclasses
 import pathlib
@@ -60,12 +55,11 @@ def verify(course: Course, mine: Mine, arguments: list[str],
             table.add(exercise.stage, f"{exercise.id} {exercise.title}", report="")
         elif table:
             details = verdict.failed.message if verdict.failed else verdict.message
-            # plain() removes control characters, which XML forbids.
+            # XML forbids control characters.
             table.add(exercise.stage, f"{exercise.id} {exercise.title}", limits.plain(details),
                       f"{_STATE_LABELS[verdict.state]}{': ' if reason else ''}{reason}")
     if table:
         table.write()
-    # blame() returns a warning if the course's own files have been edited, which may be the cause.
     if done < len(chosen) and (blame := course.blame(*{one.stage for one in chosen})):
         print(blame, file=sys.stderr)
     print(f"{done} of {len(chosen)} done")
@@ -86,14 +80,13 @@ def _verdict(course: Course, mine: Mine, exercise: Exercise, bazel: Bazel,
             return Verdict("missing")
         checker = Checker(course, exercise,
                           bazel.build(exercise.stage, exercise.id), bench)
-        with bench.alone():  # a lock against a second ./practice
+        with bench.alone():
             verdict = checker.check(file)
         if verdict.state == "done":
             core = bazel.build(exercise.stage, "core")
             with bench.alone():
                 verdict = dataclasses.replace(RegressionSuites(checker).check(core),
                                               unjudged=verdict.unjudged)
-        # `written` is the learner's code that was checked.
         if verdict.state == "done":
             Progress(mine).mark_done(exercise, checker.written)
         elif verdict.state == "failed":
@@ -113,5 +106,4 @@ def _reason(exercise: Exercise, verdict: Verdict) -> str:
     if verdict.state in ("compiler", "broken"):
         return re.sub(".*error: ", "", claims.errors(verdict.message)[0],
                       flags=re.IGNORECASE)
-    # `unjudged` has the tests that the simulated kernel could not judge, each with the reason.
     return next((f"on real sockets only. {why}" for why in verdict.unjudged.values()), "")

@@ -2,10 +2,6 @@
 
 A *course function* is one that the course also has, so the learner's version replaces it. Any other
 function is a *helper* that the learner has added.
-
-A function's `key` is its signature in a normal form, and earlier.today() maps the key of an earlier
-release to the current one. A function `is_hidden` if it is in an unnamed namespace. Its owner is
-its class.
 """
 import pathlib
 import re
@@ -40,7 +36,6 @@ def courses_functions(course: Course, exercise: Exercise,
                       text: str) -> list[functions.Function]:
     """Returns the text's course functions: those that the course's file has or had, and any other
     member of that file's classes, which the course may have renamed."""
-    # The signatures in the course's own file. GONE has the keys of those that have moved out of it.
     shipped = course.shipped(exercise.stage, exercise.file)
     keys = {functions.key_of(name) for name in shipped} | earlier.GONE
     owners = {functions.owner_of(name) for name in shipped} - {""}
