@@ -8,14 +8,12 @@ load("//tools:tree.bzl", "ALL_CODE", "ALL_PAGES", "code_in", "package_files", "p
 
 package(default_visibility = ["//:__subpackages__"])
 
-# Declares :all_code and :all_pages (Markdown). The files named here are data, and count as code.
+# The files named here are data, and count as code.
 package_files(no_pages = ["missions/*.md", "watch/*.md"])
 
-# Exports the .cc files, so that each stage can compile them, and declares :headers.
 shared_sources()
 
-# The engine's sources that don't depend on the stage, and so are compiled only once. layer()
-# declares a library of the .h and .cc files with these names.
+# The engine's sources that don't depend on the stage, and so are compiled only once.
 layer(
     name = "parts",
     testonly = True,
@@ -66,9 +64,6 @@ python_test(
     data = [":sources"],
 )
 
-# pages_in() lists folders' Markdown files, and code_in() all others. A practice_playground is
-# the engine as a kit, into which a learner's functions are linked. A plain ./check leaves out tests
-# that are "thorough". needs_stage(N) makes a test "manual" in the git tags of stages before N.
 python_test(
     name = "main_test",
     size = "medium",
@@ -80,7 +75,7 @@ python_test(
     tags = ["local", "thorough"] + needs_stage(6),
 )
 
-_STAGES = stages_with("peers")  # those with more than one node: 2 to 8
+_STAGES = stages_with("peers")
 
 python_test(
     name = "missions_test",
@@ -121,6 +116,6 @@ python_test(
     size = "large",
     args = _ENGINES,
     data = code_in(["book", "learn"]) + ["//" + path.replace("/", ":") for path in _ENGINES],
-    reads_tree = True,  # It runs in the real source tree, outside the sandbox.
+    reads_tree = True,
     tags = ["manual"],
 )

@@ -1,6 +1,4 @@
-// Checks and carries out the playground's commands: see actions.h. A Mistake is
-// the reason why a command is rejected. An Action is a parsed command, and
-// `command` is its text. subject(1) returns "Node 1".
+// Checks and carries out the playground's commands: see actions.h.
 #include "learn/playground/actions.h"
 
 #include "common/check.h"
@@ -64,8 +62,7 @@ std::optional<Mistake> mistake_in_change(const Action& action,
 // --- Effects ----------------------------------------------------------------
 
 #if RAFT_HAS_ELECTIONS
-// Makes the node's election timer run out. role_story() collects the sentences
-// about elections that the report will show.
+// Makes the node's election timer run out.
 void nominate(NodeId id, Cluster& cluster) {
   constexpr std::uint64_t kTimeoutMs = 300;
   // A real timeout takes time, in which the voters stop trusting a silent
@@ -87,7 +84,7 @@ void nominate(NodeId id, Cluster& cluster) {
 #endif
 
 // A client reads or writes at `node`: the one that the command names, or else
-// the leader. It is null if there is neither. fail() gives the client an error.
+// the leader. It is null if there is neither.
 void use_store(const Action& action,
                const std::string& command,
                const NodeView* node,
@@ -115,7 +112,6 @@ void change_members(const Action& action,
     members.insert(id);
     if (view.find(id) == nullptr) cluster.restart(id);
   }
-  // ask() runs the function on the node's server, unless the node is down.
   const bool is_asked = cluster.ask(leader->id, [&](SimServer& server) {
     cluster.clients().change_members(command, server, members);
   });

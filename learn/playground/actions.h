@@ -1,5 +1,4 @@
-// Checks and carries out the playground's commands on a simulated cluster. An
-// Action is a parsed command: see language.h.
+// Checks and carries out the playground's commands on a simulated cluster.
 //
 // A command that only injects a fault (kill, cut, hang, delay) takes no
 // simulated time, so several of them happen at the same moment. After each
@@ -18,9 +17,8 @@
 
 namespace raft::playground {
 
-// Returns a Mistake, the reason why the action is impossible now, or
-// std::nullopt if it is possible. `view` is the nodes' state after the previous
-// command.
+// Returns why the action is impossible now, or std::nullopt if it is possible.
+// `view` is the nodes' state after the previous command.
 std::optional<Mistake> mistake_in(const Action& action,
                                   const Cluster& cluster,
                                   const ClusterView& view);

@@ -1,8 +1,4 @@
-"""Builds the playground's engine, a C++ program, with the functions that a learner has written.
-
-Bazel builds the course's objects once, as a "kit". The learner's functions are then compiled and
-linked with that kit. `builds` is the queue of background builds, and `mine` is the learner's
-folder, whose subfolder `mine.build` has the generated files."""
+"""Builds the playground's engine with the functions that a learner has written."""
 import concurrent.futures
 import pathlib
 
@@ -18,7 +14,6 @@ _POLL_SECONDS = 0.05
 
 def prepare(builds: Builds, stage: str) -> concurrent.futures.Future[Kits]:
     """Queues the Bazel build of the stage's kit, and returns its future."""
-    # other() queues any function, once for each key.
     return builds.other(f"{stage}:playground", lambda: builds.kits(stage, "playground"))
 
 
@@ -27,14 +22,14 @@ def build(builds: Builds, mine: Mine, terminal: Terminal, exercises: list[Exerci
     """Builds `program`, and shows the progress. Returns the exercises whose functions it contains.
     The directory of `program` must have the stage's name."""
     kits = prepare(builds, program.parent.name)
-    builds.put_first([kits])  # Cancels the other builds, because the learner waits for this one.
+    builds.put_first([kits])
     try:
         while concurrent.futures.wait([kits], _POLL_SECONDS).not_done:
             terminal.status(f"Building: {builds.progress}")
         terminal.status("Compiling your functions")
         return link(builds.bench, mine, kits.result(), exercises, program)
     except BuildError as error:
-        builds.forget()  # Clears the cached failure, so that the next attempt builds again.
+        builds.forget()  # The next attempt builds again.
         raise Failure(f"the playground does not build:\n{error}") from None
     finally:
         terminal.status("")

@@ -1,5 +1,5 @@
 // Finds stale reads and duplicate writes in the playground's reports: see
-// client_guarantees.h. A "breach" is a violation of a guarantee.
+// client_guarantees.h.
 #include "learn/playground/client_guarantees.h"
 
 #include "learn/playground/english.h"
@@ -20,8 +20,8 @@ std::string ClientGuarantees::breach_in(const Action& action,
   const std::size_t now = moves_.size();
   moves_.push_back({action});
   for (const Answer& answer : report.answers) {
-    // `age` says how many moves ago the request was made. A larger one than
-    // `now` means that it was made before these checks began.
+    // An `age` above `now` means that the request was made before these checks
+    // began.
     if (answer.age > now) continue;
     Move& move = moves_[now - answer.age];
     move.answer = answer;
@@ -74,7 +74,6 @@ bool ClientGuarantees::is_surely_applied(std::size_t write) const {
 bool ClientGuarantees::may_follow(std::size_t write,
                                   std::size_t earlier) const {
   const Move& move = moves_[write];
-  // kFailed means that the request surely had no effect.
   if (move.answer.outcome == Outcome::kFailed) return false;
   return !move.done_at || *move.done_at >= earlier;
 }

@@ -1,6 +1,4 @@
-// The playground's simulated clients: see clients.h. An Ending (writes.h) is
-// the result of a request, in words for the learner. `command` is the text that
-// the learner has typed, and named({1}) is "node 1".
+// The playground's simulated clients: see clients.h.
 #include "learn/playground/clients.h"
 
 #include <utility>

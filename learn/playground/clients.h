@@ -52,7 +52,7 @@ class Clients {
   };
 
   ClientId add(Client client);
-  // Answers a waiting client. An Ending is an outcome and its text.
+  // Answers a waiting client.
   void end(ClientId id, const Ending& ending);
 
   ClientId last_id_ = 0;

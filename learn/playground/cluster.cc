@@ -1,12 +1,4 @@
-// The playground's simulated cluster from stage 3 on: see cluster.h. A "story"
-// is the sentences that describe the effects of a command.
-//
-// A "step" is one call into one node's code, which may be a learner's and may
-// crash this process. A dry run finds such steps in advance (crashes.h), and
-// take_step() then kills the simulated node instead. begin_engine_work() marks
-// code whose crash would be no node's fault.
-//
-// `nodes`, `schedule`, start() and run() are inherited: see live_cluster.h.
+// The playground's simulated cluster from stage 3 on: see cluster.h.
 #include "learn/playground/cluster.h"
 
 #include <algorithm>
@@ -170,8 +162,6 @@ std::unique_ptr<SimServer> Cluster::make_server(NodeId id) {
   return std::make_unique<SimServer>(std::move(spec), disk_of(setup_, id));
 }
 
-// Returns how the message travels, or std::nullopt if it is lost at once. The
-// Trip's `receipt` is called when the message arrives.
 std::optional<LiveCluster::Trip> Cluster::trip_of(Letter& letter) {
   const SimServer& sender = *nodes.at(letter.from).server;
   Election* election = role_story_.note_sent(letter, sender.node());
@@ -235,7 +225,6 @@ void Cluster::before_run(SimServer& server) {
 void Cluster::after_iteration(SimServer& server, const SimServer::Done& done) {
   const NodeId id = server.id();
   if (!server.is_running()) {
-    // end() says why the server has stopped itself.
     return end_with_story(id, "stopped", stop_sentence(server.end()));
   }
   for (const ClientAnswer& answer : done.answers) {

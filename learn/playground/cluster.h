@@ -31,9 +31,7 @@ class Cluster : private LiveCluster {
   explicit Cluster(Action setup) : setup_(std::move(setup)) {}
 
   // Each command begins and ends with these two calls, and all calls below must
-  // come between them. A "step" is one call into a node's code, which may be a
-  // learner's. `crashes` has the steps that crashed the process in a dry run,
-  // and `watcher` is called before each step: see crashes.h.
+  // come between them. crashes.h explains the arguments.
   void begin_command(Crashes crashes, StepWatcher watcher);
   Report end_command();
 
@@ -75,8 +73,7 @@ class Cluster : private LiveCluster {
   RoleStory& role_story() { return role_story_; }
 
  private:
-  // live_cluster.h documents these overrides. trip_of() decides how a message
-  // travels.
+  // live_cluster.h documents these overrides.
   std::unique_ptr<SimServer> make_server(NodeId id) override;
   std::optional<Trip> trip_of(Letter& letter) override;
   void boot(SimServer& server) override;

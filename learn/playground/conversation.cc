@@ -8,8 +8,7 @@ std::string Conversation::answer(std::string_view line) {
   for (const std::string& command : commands_in(line)) {
     const Report report = run(command);
     reports += (reports.empty() ? "" : ",") + json_of(report);
-    if (!report.mistake.empty()) break;  // The command was rejected.
-    // A mission may respond with commands of its own, the "forced moves".
+    if (!report.mistake.empty()) break;
     while (!playground_.forced_move().empty()) {
       const Report forced = run(playground_.forced_move());
       reports += "," + json_of(forced);
@@ -19,12 +18,9 @@ std::string Conversation::answer(std::string_view line) {
   return "[" + reports + "]";
 }
 
-// Runs a command, although a learner's function may crash this process. The
-// command is a numbered sequence of steps, in each of which one node's code
-// runs. rehearse() tries it on a copy of the process, and returns a Death if
-// the copy crashes or hangs: in which step, and how. In a step that `crashes`
-// lists, the engine kills the simulated node instead of running its code. So
-// this rehearses until the copy survives, and then runs the command for real.
+// Runs a command, although a learner's function may crash this process. It
+// rehearses the command until the copy survives, and then runs it for real: see
+// crashes.h.
 Report Conversation::run(const std::string& command) {
   Crashes crashes;
   const auto work = [&] { playground_.run(command, crashes); };

@@ -24,8 +24,6 @@ class Conversation {
  private:
   Report run(const std::string& command);
 
-  // note_step() tells a rehearsal which node's turn has begun, so that a crash
-  // can be blamed on that node.
   Playground playground_{note_step};
 };
 

@@ -1,15 +1,11 @@
 // Lets a simulated node crash, as a learner's faulty function may make it do:
-// see crashes.h. A step is one turn of one node's code within a command.
-// crashes_ has the steps that crashed in an earlier dry run, each with its
-// message. watcher_ is told of each step that is about to run, so that a new
-// crash can be blamed on it.
+// see crashes.h.
 #include "learn/playground/crashes.h"
 
 #include <string_view>
 
 namespace raft::playground {
 
-// Begins the next step. Returns its message if it is known to crash.
 std::optional<std::string> Steps::take() {
   const auto crash = crashes_.find(++last_);
   if (crash != crashes_.end()) return crash->second;
@@ -17,7 +13,6 @@ std::optional<std::string> Steps::take() {
   return std::nullopt;
 }
 
-// Returns the message for a crash, given the last line of standard error.
 std::string crash_after(const std::string& last_line) {
   std::string_view text = last_line;
   // The standard library's messages, and those of CHECK(), begin with a long

@@ -1,11 +1,5 @@
-// Judges the playground's missions for the stages that have elections. A
-// mission is a puzzle that the learner solves with commands: missions/NAME.md
-// states its goal and rules, and mission.h describes the base class.
-//
-// A Mission is constructed with the verbs that the player may use.
-// rule_against() returns why a move is forbidden, or "". After each move,
-// judge() returns won(), lost() or open(), each with a text for the player.
-// subject({1, 2}, "lead") returns "Nodes 1 and 2 lead".
+// Judges the playground's missions for the stages that have elections.
+// missions/NAME.md states each one's goal and rules.
 #include <algorithm>
 #include <map>
 
@@ -78,8 +72,7 @@ class LostWrite : public Mission {
       if (answer.command.starts_with("put") && !moves_since_ok_) {
         moves_since_ok_ = 0;
       }
-      // A read that began before the ok may return the old value. An answer's
-      // `age` is how many moves ago its request was made.
+      // A read that began before the ok may return the old value.
       const bool is_later = moves_since_ok_ && answer.age < *moves_since_ok_;
       if (is_later && answer.command.starts_with("get") &&
           answer.text == "red") {
@@ -200,7 +193,6 @@ class NewMachines : public Mission {
  public:
   NewMachines() : Mission({Verb::kAdd, Verb::kRemove}) {}
 
-  // Returns the command that the mission itself issues next, or "".
   std::string forced_move() const override { return forced_move_; }
 
  private:

@@ -1,8 +1,4 @@
-// Describes an election in the playground in sentences, its "story": see
-// election.h. `news` has the events that no earlier story has described.
-//
-// The helpers of english.h write nodes into a sentence: named({1, 2}) is "nodes
-// 1 and 2", subject(1) is "Node 1", and subject({1}, "vote") is "Node 1 votes".
+// Describes an election in the playground in sentences: see election.h.
 #include "learn/playground/election.h"
 
 namespace raft::playground {

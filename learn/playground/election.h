@@ -1,5 +1,5 @@
 // Records one node's attempt to become the leader, so that the playground can
-// describe it in sentences (the "story" of a command).
+// describe it in sentences.
 #pragma once
 
 #include <map>

@@ -15,20 +15,19 @@ from learn.practice.course import Failure
 class Entry(TypedDict):
     index: int
     term: int
-    kind: str  # "put", "delete", "cas" or "no-op"; "joint" or "new" for a configuration
+    kind: str
     key: str
     value: str
-    client: str  # whose session has this write, or ""
+    client: str
     serial: int
-    is_stored: bool  # on the node's disk, and not only in its memory
+    is_stored: bool
     is_committed: bool
 
 
 class Session(TypedDict):
-    """A client's latest write, as a store remembers it."""
     client: str
     serial: int
-    index: int  # of the entry that has executed it
+    index: int
     result: str
 
 
@@ -45,7 +44,7 @@ class Node(TypedDict):
     store: dict[str, str]
     sessions: list[Session]
     members: list[int]
-    new_members: list[int]  # during joint consensus
+    new_members: list[int]
     is_disk_hung: bool
 
 
@@ -60,28 +59,26 @@ class Cluster(TypedDict):
 
 
 class Answer(TypedDict):
-    """The result of a client's request, of a change of members, or of a "show"."""
     command: str
-    is_late: bool  # whether an earlier command has made the request
+    is_late: bool
     outcome: str
     text: str
 
 
 class Verdict(TypedDict):
-    """Says whether the goal, such as a mission's, is reached."""
     state: str  # "open", "won" or "lost"; "none" without a goal
     text: str
 
 
 class Report(TypedDict):
     command: str
-    mistake: str  # why the command is rejected, or ""
+    mistake: str
     story: list[dict[str, str]]  # sentences, each under the key "text"
     answers: list[Answer]
     help: list[dict[str, str]]  # each with the keys "form" and "meaning"
     cluster: Cluster
     verdict: Verdict
-    is_forced: bool  # whether a mission has issued the command, and not the learner
+    is_forced: bool
 
 
 class Engine:

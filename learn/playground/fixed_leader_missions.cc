@@ -1,10 +1,5 @@
 // Judges the playground's missions for the stages in which node 1 always leads.
-// A mission is a puzzle that the learner solves with commands: missions/NAME.md
-// states its goal and rules, and mission.h describes the base class.
-//
-// Its constructor takes the permitted commands. rule_against() returns the rule
-// that a command would break, or "". After each command, judge() returns won(),
-// lost(), or open() if the mission is still undecided.
+// missions/NAME.md states each one's goal and rules.
 #include <algorithm>
 
 #include "learn/playground/english.h"
@@ -27,7 +22,6 @@ class TwoOwners : public Mission {
  private:
   std::string rule_against(const Action& action,
                            const ClusterView&) const override {
-    // `expected` is empty if the cas expects an absent key.
     if (action.verb == Verb::kCas &&
         (action.key != "lock" || action.expected)) {
       return "The only write here is: cas lock absent NAME";
@@ -122,7 +116,6 @@ class Ahead : public Mission {
                  ? lost("No follower has red, and your kill is used up.")
                  : open("No follower has red in its store.");
     }
-    // For example, "Node 2 serves red".
     const std::string text = subject(with_red, "serve") + " red";
     if (!leader.is_running) return open(text + ". The leader does not run.");
     if (!leader.store.empty()) return open(text + ", and so does the leader.");

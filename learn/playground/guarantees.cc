@@ -1,5 +1,5 @@
 // Combines the playground's three checkers of Raft's guarantees into one Judge:
-// see guarantees.h. A "breach" is a violation of a guarantee.
+// see guarantees.h.
 #include "learn/playground/guarantees.h"
 
 #include "learn/playground/client_guarantees.h"
@@ -12,13 +12,11 @@ namespace {
 class Guarantees : public Judge {
  public:
   Verdict verdict_after(const Action& action, const Report& report) override {
-    // `action` is the player's parsed command. "cluster" starts a new cluster.
     if (action.verb == Verb::kCluster) *this = {};
     if (breach_.empty()) breach_ = logs_.breach_in(action, report.cluster);
     if (breach_.empty()) breach_ = clients_.breach_in(action, before_, report);
     if (breach_.empty()) breach_ = progress_.breach_in(action, before_, report);
     before_ = report.cluster;
-    // As in a mission, the player's attempt is undecided (kOpen) or has failed.
     return {breach_.empty() ? Standing::kOpen : Standing::kLost, breach_};
   }
 

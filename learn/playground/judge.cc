@@ -1,6 +1,5 @@
 // Creates the Judge of a mission, or of Raft's guarantees, by name: see
-// judge.h. A Judge gives a verdict after each command in the playground. Each
-// function below makes the Judge of the mission in missions/NAME.md.
+// judge.h.
 #include "learn/playground/judge.h"
 
 #include "learn/playground/guarantees.h"
@@ -9,8 +8,8 @@
 
 namespace raft::playground {
 
-// kStage, the stage's number, is a constant, so the compiler drops the missions
-// of other stages. That keeps the engine small for a web page.
+// kStage is a constant, so the compiler drops the missions of other stages.
+// That keeps the engine small for a web page.
 std::unique_ptr<Judge> judge_named(const std::string& name) {
   if (name == "guarantees") return guarantees();
   if (kStage == 2 && name == "two-owners") return two_owners();

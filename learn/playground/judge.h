@@ -2,10 +2,6 @@
 // and returns a verdict after each: on the goal of a mission, or on Raft's
 // guarantees. It sees only the actions and their reports, so its verdict rests
 // on nothing that the player can't see.
-//
-// An Action is a parsed command, and its Verb is its first word. A Report has
-// the command's results, and a ClusterView the nodes' state. A Verdict says
-// whether the attempt is won, lost or still open.
 #pragma once
 
 #include <memory>

@@ -31,8 +31,7 @@ UP, LEFT, BACKSPACE = "\x1b[A", "\x1b[D", "\x7f"
 
 class KeysTest(unittest.TestCase):
     def setUp(self):
-        """Gives ./practice a `bazel` that does nothing, because the objects that it needs (the
-        "kits") are already built."""
+        """Gives ./practice a `bazel` that does nothing, because the kits are already built."""
         self.home = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         (self.home / "bazel").write_text("#!/bin/sh\n")
         (self.home / "bazel").chmod(0o755)
@@ -170,7 +169,6 @@ class KeysTest(unittest.TestCase):
         self.start("mission", mission.name)
         for line in mission.solution:
             self.wait_for("Also: ")  # The mission's screen lists its extra commands there.
-            # A step of the course is "ticked" once it is done.
             self.assertFalse(Progress(self.mine).is_ticked(mission.step))
             self.type_line(line)
         self.wait_for("You have won")
@@ -181,7 +179,6 @@ class KeysTest(unittest.TestCase):
 
     def test_after_a_failed_check_w_shows_the_function_and_quit_leads_back(self):
         exercise = COURSE.get("2.1")
-        # One of the exercise's known wrong answers, selected by a part of its name.
         wrong = next(one for one in mistakes.of(COURSE, exercise) if "holds its own" in one.name)
         self.mine.file(exercise).parent.mkdir(parents=True)
         self.mine.file(exercise).write_text(mistakes.file_with(exercise, wrong.bodies))

@@ -1,9 +1,4 @@
 // The parser and the help of the playground's commands: see language.h.
-//
-// Words is the tokenizer. Its skip() consumes a word if it comes next. name(),
-// any() and number() consume any such word; their text describes it for an
-// error. After the first error, further results are meaningless, so parse()
-// checks only once.
 #include "learn/playground/language.h"
 
 #include <algorithm>
@@ -21,9 +16,7 @@ constexpr std::uint64_t kGivenTermMax = 99;  // in a log given to "cluster"
 // The chapters do this to real servers, but the playground has no such command.
 constexpr char kFreeze[] = "freeze";
 
-// In the order of the help, which must fit 24 lines of 80 columns. A row is the
-// verb, its form, its meaning, an example, and the first stage that has it, by
-// default 2.
+// In the order of the help, which must fit 24 lines of 80 columns.
 // clang-format off
 constexpr Usage kUsages[] = {
     {Verb::kPut, "put KEY VALUE [at N]",
@@ -112,7 +105,6 @@ Mistake unknown_command(const std::string& word, int stage) {
   std::vector<std::string> names;
   for (const Usage& usage : usages_in(stage)) names.push_back(name_of(usage));
   const std::string text = "There is no command \"" + word + "\". ";
-  // guess() finds the command for a synonym or a typo.
   names.emplace_back(kFreeze);
   const std::string name = guess(word, names);
   if (name == kFreeze) {

@@ -1,8 +1,5 @@
 // The playground reads each form of its commands, and says what is wrong with
 // any other text.
-//
-// Random::below(n) returns a number in [0, n), and happens(n) is true in n of
-// 1000 cases. for_each_seed(n, test) runs the test with n seeds.
 #include "learn/playground/language.h"
 
 #include <algorithm>
@@ -93,7 +90,6 @@ class Sampler {
       sample.text += " " + action.value;
     }
     if (action.verb != Verb::kGet && random_.happens(500)) {
-      // "as NAME SERIAL" makes it a write of that client's session.
       action.client = name();
       action.serial = 1 + random_.below(99);
       sample.text +=
@@ -148,7 +144,6 @@ class Sampler {
     Sample sample{"cluster ", {.verb = Verb::kCluster}};
     sample.action.logs.resize(1 + random_.below(kNodesMax));
     sample.text += std::to_string(sample.action.logs.size());
-    // With timers, elections begin by themselves.
     sample.action.has_timers = random_.happens(500);
     if (sample.action.has_timers) sample.text += " with timers";
     return sample;
@@ -159,7 +154,6 @@ class Sampler {
     Sample sample{"cluster", {.verb = Verb::kCluster}};
     std::uint64_t term = 0;
     sample.action.logs.resize(1 + random_.below(kNodesMax));
-    // "[1 2:blue]" is a no-op of term 1, and a put of "blue" in term 2.
     for (GivenLog& log : sample.action.logs) {
       sample.text += " [";
       log.resize(random_.below(4));

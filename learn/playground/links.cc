@@ -1,6 +1,4 @@
-// The cut and slow links of the playground's network: see links.h. A Link is a
-// pair of sender and receiver. breaks_ counts how often each has broken, so
-// that a message that is on its way at that time can be dropped.
+// The cut and slow links of the playground's network: see links.h.
 #include "learn/playground/links.h"
 
 namespace raft::playground {

@@ -1,5 +1,4 @@
 // The state of the playground's network: which links are cut, and which slow.
-// A Link is one direction between two nodes: a pair of sender and receiver.
 #pragma once
 
 #include <cstdint>
@@ -29,8 +28,7 @@ class Links {
   std::uint64_t delay_ms_of(Link link) const;
   bool is_any_slow() const;  // whether any delay is above the default, 1 ms
 
-  // Adds the cuts and delays between the view's nodes to the view, which is
-  // the cluster's state as the learner sees it.
+  // Adds the cuts and delays between the view's nodes to the view.
   void add_to(ClusterView& view) const;
 
  private:

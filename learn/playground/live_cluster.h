@@ -5,7 +5,7 @@
 //
 // A subclass creates the servers, and provides their network and their clients.
 // There are two subclasses: the web site's (book/live/) and the playground's
-// (cluster.h). A Letter is a message together with its sender and receiver.
+// (cluster.h).
 //
 // Not thread-safe.
 #pragma once
@@ -81,7 +81,6 @@ class LiveCluster {
       receipt(letter, /*is_read=*/true);
       server.push(letter);
     }
-    // `done` is the output of one iteration of the server's event loop.
     run_until_idle(server, node.is_disk_held, [&](SimServer::Done done) {
       for (Letter& letter : done.messages) send(letter);
       after_iteration(server, done);
@@ -112,8 +111,7 @@ class LiveCluster {
   virtual void before_run(SimServer&) = 0;
   virtual void after_iteration(SimServer&, const SimServer::Done&) = 0;
 
-  // Ticks the node's clock now, and again after each kSimTick (10 ms). The
-  // first argument of schedule.at() is a delay.
+  // Ticks the node's clock now, and again after each kSimTick.
   void keep_ticking(Node& node) {
     schedule.at(kSimTick, [this, &node] { keep_ticking(node); });
     tick(*node.server);

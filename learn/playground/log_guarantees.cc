@@ -1,9 +1,5 @@
 // Checks the safety properties of Figure 3 on the playground's reports: see
-// log_guarantees.h. A "breach" is a violation of one of them.
-//
-// A View is a plain copy of the state of an entry, a node or the cluster after
-// an Action, which is a parsed command. named({1, 2}) is "nodes 1 and 2", and
-// counted(2, "node") is "2 nodes".
+// log_guarantees.h.
 #include "learn/playground/log_guarantees.h"
 
 #include <algorithm>
@@ -54,9 +50,7 @@ std::string LogGuarantees::breach_by_leader(const NodeView& leader) {
            " have both led term " + text_of(leader.term) + ".";
   }
   for (const auto& [index, commit] : commits_) {
-    // commits_ has each committed entry, with the first node that was seen to
-    // commit it, and that node's term then. It binds no leader of an earlier
-    // term.
+    // A commit binds no leader of an earlier term.
     if (leader.term < commit.term || may_have(leader, commit.entry)) continue;
     return "Leader Completeness is broken: " + named({leader.id}) +
            " has led without the entry that " + named({commit.node}) +

@@ -1,6 +1,4 @@
-// Describes the changes to the nodes' logs in sentences, the "story" of a
-// playground command: see log_story.h. subject({1, 2}, "store") returns
-// "Nodes 1 and 2 store".
+// Describes the changes to the nodes' logs in sentences: see log_story.h.
 #include "learn/playground/log_story.h"
 
 #include <algorithm>
@@ -29,9 +27,7 @@ void add_to(std::vector<Group>& groups, NodeId id, std::vector<Entry> entries) {
 }
 
 // Returns the entries of `disk`, beginning with the first that `other` lacks.
-// Skips the entries that a snapshot replaces on either disk. A Durable is a
-// disk's content: all `entries` from index 1, of which a snapshot replaces
-// those up to `base`.
+// Skips the entries that a snapshot replaces on either disk.
 std::vector<Entry> only_on(const Durable& disk, const Durable& other) {
   std::vector<Entry> entries;
   const Index base = std::max(disk.base.index, other.base.index);
@@ -157,7 +153,6 @@ Story LogStory::take(const std::vector<const SimServer*>& servers) {
   std::vector<Group> stored;
   for (const SimServer* server : in_order_of(writers_, servers)) {
     const NodeId id = server->id();
-    // `installs` counts the snapshots that the server has got from a leader.
     const Told now{server->durable(), server->installs()};
     const Told before = std::exchange(told_[id], now);
     if (now.disk.base.index > before.disk.base.index) {

@@ -34,7 +34,7 @@ class LogStory {
  private:
   // The state of a server that earlier sentences have already described.
   struct Told {
-    Durable disk = {};  // its log, and the end of its snapshot
+    Durable disk = {};
     std::uint64_t installs = 0;  // the number of snapshots from a leader
   };
 

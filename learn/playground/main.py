@@ -13,8 +13,7 @@ from learn.practice.terminal import Terminal
 
 
 def main(mine: Mine, terminal: Terminal, words: list[str]) -> int:
-    """`mine` is the learner's folder, and `words` are the arguments after "playground"."""
-    # The stages with "peers" are those that have more than one node.
+    """`words` are the arguments after "playground"."""
     features = runpy.run_path(str(mine.course.root / "tools/stages.bzl"))
     stages = {name: stage for stage in features["stages_with"]("peers")
               for name in (stage, _number(stage))}
@@ -32,8 +31,6 @@ def main(mine: Mine, terminal: Terminal, words: list[str]) -> int:
         program, functions_phrase = building.with_finished(builds, mine, terminal, stage)
     terminal.show([terminal.paint("bold", f"Playground · Stage {_number(stage)}"), "",
                    *terminal.wrap(_welcome(functions_phrase, has_elections)), ""])
-    # The engine is the C++ process that simulates the cluster. What the learner's functions print
-    # goes to output.txt. The Screen takes the learner's commands, and shows their effects.
     with Engine(program, program.with_name("output.txt")) as engine:
         screen = Screen(terminal, engine)
         screen.run("cluster 3")

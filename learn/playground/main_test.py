@@ -3,9 +3,6 @@
 its engine.
 
 main_test.py stage6_election/practice_playground.json
-
-The argument names the engine's kit. The screen prints a story, the sentences on what each command
-has caused, and below it a table of the nodes. Mine is the learner's folder of solutions.
 """
 import contextlib
 import io
@@ -114,7 +111,7 @@ class PlaygroundTest(unittest.TestCase):
 
     def test_a_new_table_replaces_the_old_one_but_not_the_story(self):
         self.start()
-        self.terminal.clears = True  # The terminal can move its cursor, and erase text.
+        self.terminal.clears = True
         below_the_story = self.shown("cluster 3").count("\n") - 1
 
         shown = self.shown("kill 1")
@@ -159,6 +156,5 @@ class PlaygroundTest(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    # The path in the first argument. The text is the reason to skip this test under a sanitizer.
     KITS = given_kits.take("a kit is linked without a sanitizer's library")
     unittest.main()

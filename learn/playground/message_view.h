@@ -46,7 +46,6 @@ MessageView view_of_content(const Content& message) {
   }
 }
 
-// `envelope` has a message, its sender and its receiver.
 MessageView message_view_of(const auto& envelope) {
   MessageView view =
       std::visit([](const auto& message) { return view_of_content(message); },

@@ -1,7 +1,4 @@
-// The rules that all missions of the playground share: see mission.h. A Verb is
-// the first word of a command, and a Mistake the reason to reject a command.
-// Each mission supplies its `verbs_`, rule_against() and judge(). "Lost" means
-// that the player's attempt has failed.
+// The rules that all missions of the playground share: see mission.h.
 #include "learn/playground/mission.h"
 
 namespace raft::playground {

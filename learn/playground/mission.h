@@ -18,8 +18,7 @@ namespace raft::playground {
 
 class Mission : public Judge {
  public:
-  // These implement Judge. A Verb is the first word of a command. objection()
-  // returns why the player may not give a command, or nothing if it is allowed.
+  // These implement Judge.
   bool permits(Verb verb) const final;
   std::optional<Mistake> objection(const Action& action,
                                    const ClusterView& view) const final;
@@ -29,7 +28,6 @@ class Mission : public Judge {
   // Permits `verbs`, and always "get", "wait", "show", "undo" and "help".
   explicit Mission(std::set<Verb> verbs) : verbs_(std::move(verbs)) {}
 
-  // A verdict is open while the attempt is neither won nor lost.
   static Verdict open(std::string text) {
     return {Standing::kOpen, std::move(text)};
   }

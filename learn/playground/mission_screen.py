@@ -1,10 +1,4 @@
-"""Shows a mission in a terminal: the playground's screen, with the goal and the verdict below it.
-
-A mission is a puzzle that the learner solves with the playground's commands: see missions.py.
-
-The engine is the simulated cluster's process. It returns a report for each command, whose "mistake"
-says why the command was rejected, or is empty. _draw() prints lines that stay, and then lines that
-its next call erases."""
+"""Shows a mission in a terminal: the playground's screen, with the goal and verdict below it."""
 from collections.abc import Callable
 
 from learn.playground import transcript
@@ -38,7 +32,7 @@ class MissionScreen(Screen):
     def begin(self, functions_phrase: str) -> None:
         """Sets the mission up, and shows its task. `functions_phrase` names the learner's functions
         in the engine: "your 6.4, 6.5"."""
-        for line in self._mission.opening:  # the commands that set it up
+        for line in self._mission.opening:
             report = self._engine.run(line)[-1]
             if report["mistake"]:
                 raise Failure(f"the mission can't be set up with {functions_phrase}: "
@@ -86,7 +80,7 @@ class MissionScreen(Screen):
         return ["    The cluster is as it was at the start."]
 
     def _below(self, table: Table) -> list[str]:
-        """Returns the lines below the table of the nodes. The lesson is the text after a win."""
+        """Returns the lines below the table of the nodes."""
         has_lesson = self._verdict["state"] == "won" and self._verdict["text"]
         # The window has no room for both the lesson and the legend.
         legend = [] if has_lesson else table.legend()

@@ -1,14 +1,8 @@
 #!/usr/bin/env python3
-"""Tests the playground's missions, which are puzzles that the learner solves with commands: the
-engine's verdicts must be fair, and each screen must fit the window.
+"""Tests the playground's missions: the engine's verdicts must be fair, and each screen must fit the
+window.
 
 It runs in a directory that has STAGE/playground for stages 2 to 8. SEED=N varies the random plays.
-
-engine.run(line) returns a report for each command of the line. It has the "cluster" afterwards,
-the clients' "answers", a "story" in sentences, and the "verdict": "open", "won" or "lost". A
-"mistake" says why the command was refused. A report "is_forced" if the mission itself has issued
-the command, such as a machine's failure. "as alice 1" puts a write into Alice's session, with the
-serial number 1. missions/NAME.md has each mission's goal and rules.
 """
 import contextlib
 import io
@@ -307,7 +301,7 @@ class MissionsTest(unittest.TestCase):
                 "remove 1"]
         for stage in range(2, 9):
             with self.engine(stage) as engine:
-                engine.run(scripts.JUDGE)  # From now on, the verdict is on Raft's guarantees.
+                engine.run(scripts.JUDGE)
                 for play in range(16):
                     size = rng.choice([3, 3, 4, 5])
                     lines = [random_command(rng, size) for _ in range(25)]

@@ -1,12 +1,4 @@
 // The playground's simulated cluster for stage 2: see naive_cluster.h.
-// A "story" is the sentences that describe the effects of a command. An Ending
-// is the outcome of a client's request.
-//
-// A command runs as numbered "steps", in each of which one node's code runs. A
-// learner's faulty function may crash there. An earlier dry run has found such
-// steps (Crashes), so take_step() kills that node instead. During the dry run,
-// a StepWatcher notes which step runs. begin_engine_work() tells it that none
-// does, so that a crash in the simulator's own code is blamed on no node.
 #include "learn/playground/naive_cluster.h"
 
 #include <utility>
@@ -22,7 +14,6 @@ constexpr std::uint64_t kCallTimeoutMs = 500;  // as in peers/transport.cc
 }  // namespace
 
 Cluster::Cluster(const Action& setup) {
-  // The command "cluster" has an element of `logs` for each node.
   for (NodeId id = 1; id <= setup.logs.size(); ++id) members_.push_back(id);
 }
 
@@ -74,7 +65,7 @@ void Cluster::wait(std::uint64_t ms) {
 Ending Cluster::write(const Action& action,
                       const std::string& command,
                       NodeId id) {
-  const std::string node = named({id});  // "node 2"; subject() has "Node 2"
+  const std::string node = named({id});
   const auto index = nodes_.at(id).core->propose(encode(command_of(action)));
   if (!index) return {Outcome::kFailed, node + " is not the leader"};
   progress_ = {.index = *index};

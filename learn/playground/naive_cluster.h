@@ -23,10 +23,7 @@ namespace raft::playground {
 
 class Cluster {
  public:
-  // cluster.h documents these functions. An Action is a parsed command, and
-  // `command` its text. use_store() is a client's read or write at a node, and
-  // fail() rejects one. `crashes` lists the steps (see take_step()) in which a
-  // learner's function is known to crash, and `watcher` is called before each.
+  // cluster.h documents these functions.
   explicit Cluster(const Action& setup);
   void begin_command(Crashes crashes, StepWatcher watcher);
   Report end_command();
@@ -64,7 +61,6 @@ class Cluster {
     Turns responses = {};  // the followers' turns with a response
   };
 
-  // An Ending is the outcome of a client's request. call() is one RPC.
   Ending write(const Action& action, const std::string& command, NodeId id);
   void call(const Envelope& request, const std::string& write);
   void describe_followers(const Progress& progress);
@@ -74,8 +70,8 @@ class Cluster {
   void deliver_result(const Envelope& result);
   std::optional<ApplyStatus> apply(NodeId id, const Output& output);
 
-  // Call this before a node's code runs, which counts as one step. Returns
-  // false if the node is down, or crashes in this step: see crashes.h.
+  // Call this before a node's code runs. Returns false if the node is down, or
+  // crashes in this step: see crashes.h.
   bool take_step(NodeId id);
   // Kills the node. `role` is what the table shows for it from then on.
   void end(NodeId id, const std::string& role);

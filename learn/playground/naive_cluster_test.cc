@@ -1,8 +1,5 @@
 // The playground's engine runs stage 2's core and store as its servers do, with
 // all that goes wrong without a log.
-//
-// run() takes commands as a learner types them, and returns the output of the
-// last one. "->" precedes the response to the client.
 #include "learn/playground/playground_fixture.h"
 
 namespace raft::naive_cluster_test {
@@ -78,8 +75,7 @@ TEST(a_request_is_lost_when_its_link_breaks_under_it) {
 TEST(a_known_crash_takes_down_one_node) {
   run("cluster 3");
 
-  // A command runs as numbered steps, each on one node. The second argument
-  // says that step 3, which is node 2's, crashed in an earlier dry run.
+  // Step 3 is node 2's.
   report = playground.run("put color red", {{3, "crashes: a test."}});
 
   ASSERT_EQUAL("crashed", node(2).role);

@@ -1,5 +1,4 @@
-// The notes below the playground's table: see notes.h. subject(1) is "Node 1",
-// and entries_named(2, 3) is "entries 2 and 3".
+// The notes below the playground's table: see notes.h.
 #include "learn/playground/notes.h"
 
 #include <set>

@@ -1,11 +1,5 @@
 // Runs the playground's commands, and keeps their history for "undo": see
-// playground.h. A Judge (judge.h) checks each move against a goal, such as a
-// mission's. It may restrict the commands, and issue its own: "forced" moves.
-//
-// A Step is one run of one node's code within a command. `crashes` are the
-// steps in which a learner's function is known to crash the process, so the
-// simulated node is killed instead. The watcher is told each step before it
-// runs, or kNoStep for the engine's own work: see crashes.h.
+// playground.h.
 #include "learn/playground/playground.h"
 
 #include <utility>

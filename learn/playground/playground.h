@@ -7,11 +7,6 @@
 //
 // The same commands always give the same reports, so "undo" is a replay. The
 // engine does no I/O and reads no clock. Not thread-safe.
-//
-// A Step, here, is one run of one node's code within a command. A learner's
-// faulty function may crash the real process in it. The caller finds such steps
-// with a dry run, and passes them as Crashes, so that only the simulated node
-// dies. A Judge checks each move against a goal, such as a mission's.
 #pragma once
 
 #include <memory>

@@ -15,15 +15,16 @@ struct PlaygroundFixture : Test {
   Playground playground;
   Report report;  // of the last command
 
-  // Runs the commands of the line, and returns the output of the last command.
-  // Asserts that all earlier commands are valid.
+  // Runs the commands of the line, and returns the output of the last command:
+  // its story, and after "->" the responses to clients. Asserts that all
+  // earlier commands are valid.
   std::string run(const std::string& line) {
     report = {};
     for (const std::string& command : commands_in(line)) {
       ASSERT_EQUAL("", report.mistake);
       report = playground.run(command);
     }
-    std::string output = report.mistake;  // why the command is rejected, or ""
+    std::string output = report.mistake;
     for (const std::string& sentence : report.story) output += sentence + "\n";
     for (const Answer& answer : report.answers) {
       const bool is_for_earlier_command = answer.age > 0;

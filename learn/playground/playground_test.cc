@@ -26,12 +26,6 @@ const std::string kWithLeader =
 // The index of the first put.
 const std::string kFirstIndex = RAFT_HAS_ELECTIONS ? "2" : "1";
 
-// In a test, run(line) runs the line's commands, and returns the last one's
-// output: its "story", which are sentences on what has happened, and after "->"
-// the responses to clients. `report` is that command's whole result, and
-// node(id) a node in it. The command "nominate N" makes node N start an
-// election, and "cluster [1 2:blue] [1]" gives each node a log: these are the
-// entries' terms, with optional values.
 using Fixture = PlaygroundFixture;
 
 TEST(a_put_is_stored_committed_and_acknowledged) {
@@ -199,8 +193,6 @@ TEST(undo_returns_to_the_cluster_before) {
 TEST(a_known_crash_takes_down_one_node_also_in_a_replay) {
   run(kWithLeader);
 
-  // The second argument says that step 1 of the command is known to crash. A
-  // step is one run of one node's code.
   report = playground.run("put color red", {{1, "crashes: a test."}});
 
   ASSERT_EQUAL(Sentences{"Node 1 crashes: a test."}, report.story);
@@ -520,8 +512,7 @@ std::optional<std::uint64_t> term_at(const NodeView& node,
   return entry->term;
 }
 
-// Checks that the report's story (its sentences) agrees with the change of one
-// node's view.
+// Checks that the report's story agrees with the change of one node's view.
 void check_story(const NodeView& old_node,
                  const NodeView& new_node,
                  const Report& report) {

@@ -1,9 +1,4 @@
-// Checks liveness on the playground's reports. A "breach" is a violation of a
-// guarantee. An Action is a parsed command, a View is a copy of a node's or the
-// cluster's state, and named({1}) is "node 1".
-//
-// Liveness has no deadline, so this checks only a "plain" cluster: one in which
-// the simulated second after each command is enough to carry it out.
+// Checks liveness on the playground's reports: see progress_guarantees.h.
 #include "learn/playground/progress_guarantees.h"
 
 #include <algorithm>
@@ -16,8 +11,6 @@ namespace {
 
 bool keeps_it_plain(const Action& action) {
   const Verb verb = action.verb;
-  // has_timers is set by "cluster 3 with timers", whose nodes start elections
-  // by themselves, at any time.
   return !action.has_timers && verb != Verb::kDelay &&
          verb != Verb::kHangDisk && verb != Verb::kWipe && verb != Verb::kAdd &&
          verb != Verb::kRemove;
@@ -62,8 +55,6 @@ std::string breach_by_request(const Action& action,
                               const ClusterView& before,
                               const Report& report) {
   const NodeView* leader = before.leader();
-  // The addressee is the node that the command names with "at N", or else the
-  // leader.
   const bool must_answer = leader != nullptr &&
                            before.addressee_of(action) == leader &&
                            has_latest_term(*leader, before) &&
@@ -72,8 +63,8 @@ std::string breach_by_request(const Action& action,
   // serial numbers, and client_guarantees.cc checks their retries.
   if (!must_answer || !action.client.empty()) return "";
   for (const Answer& answer : report.answers) {
-    // `age` is how many commands ago the request was made. Above 0, this is a
-    // late answer to an earlier command, whose conditions were different.
+    // A late answer belongs to an earlier command, whose conditions were
+    // different.
     if (answer.age > 0 || answer.outcome == Outcome::kDone) continue;
     return "Availability is broken: " + named({leader->id}) +
            " led and could reach a majority, yet it did not carry out \"" +
@@ -113,7 +104,6 @@ std::string ProgressGuarantees::breach_in(const Action& action,
                                           const Report& report) {
   is_plain_ = is_plain_ && keeps_it_plain(action);
   if (!is_plain_) return "";
-  // "nominate N" fires the election timeout of node N.
   if (action.verb == Verb::kNominate) {
     return breach_by_election(
         *before.find(action.nodes[0]), before, report.cluster);

@@ -8,9 +8,8 @@
       …
     ```
 
-The number is the stage. A line with one command is followed by its "story": the sentences that
-describe its effects. A line with several commands is only set-up, and has no story. A comment
-follows two spaces and a "#".
+The number is the stage. A line with one command is followed by its story. A line with several
+commands is only set-up, and has no story. A comment follows two spaces and a "#".
 """
 import dataclasses
 import re
@@ -80,7 +79,6 @@ def play(engine: Engine, script: list[str], before: Take | None = None) -> Take:
     for line in script:
         if len(f"> {line}") > _WIDTH:
             raise Failure(f"this line is too long for a terminal: {line}")
-        # There is a report for each command. Its "mistake" says why the command was rejected.
         reports = engine.run(line)
         if not reports or reports[-1]["mistake"]:
             raise Failure(f"{line}: {reports[-1]['mistake'] if reports else 'this is no command'}")

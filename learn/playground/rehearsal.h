@@ -1,7 +1,5 @@
-// A rehearsal is a dry run: it runs code where a crash does no harm. All nodes
-// of the playground share a process, which a learner's faulty function could
-// crash. So each command is rehearsed, to find the Step that would: a command's
-// steps are numbered, and each runs the code of one node. See crashes.h.
+// A rehearsal is a dry run: it runs code where a crash does no harm. crashes.h
+// explains why each command is rehearsed.
 //
 // rehearsal_process.cc implements these functions for a native program, and
 // book/live/playground/ for a web page.

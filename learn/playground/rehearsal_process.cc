@@ -1,8 +1,5 @@
-// Implements rehearsal.h with fork(). A rehearsal is a dry run of a playground
-// command, which finds out whether a learner's function crashes or hangs. It
-// happens in a child process, which is ended if one of its steps does not
-// finish. A Step is one run of one node's code, and kNoStep is the engine's own
-// work between them.
+// Implements rehearsal.h with fork(). A rehearsal happens in a child process,
+// which is ended if one of its steps does not finish.
 #include <array>
 #include <atomic>
 #include <csignal>
@@ -93,7 +90,7 @@ std::string last_line_of(int descriptor) {
 }
 
 // Returns the words that follow the node's name in the report. `status` is from
-// waitpid(). crash_after() takes the reason from the last line of stderr.
+// waitpid().
 std::string describe_death(int status, const std::string& last_line) {
   if (WIFEXITED(status)) {
     const bool is_loop = WEXITSTATUS(status) == kLoopStatus;

@@ -1,6 +1,5 @@
 // Looks up nodes in the playground's reports, and writes reports as JSON: see
-// report.h. A Report is the result of one typed command. Its `mistake` says why
-// the command was rejected, and its `story` what has happened, in sentences.
+// report.h.
 #include "learn/playground/report.h"
 
 #include <algorithm>
@@ -13,7 +12,7 @@ namespace {
 // In the order of Outcome.
 constexpr const char* kOutcomes[] = {"done", "waiting", "failed", "unknown"};
 
-// In the order of Standing, the state of a player's attempt at a goal.
+// In the order of Standing.
 constexpr const char* kStandings[] = {"none", "open", "won", "lost"};
 
 // In the order of Fate.
@@ -35,7 +34,7 @@ JsonWriter entry_object(const EntryView& entry) {
       .add("value", entry.value)
       .add("client", entry.client)
       .add("serial", entry.serial)
-      .add("is_stored", entry.is_stored)  // on the node's disk
+      .add("is_stored", entry.is_stored)
       .add("is_committed", entry.is_committed);
 }
 
@@ -98,7 +97,7 @@ JsonWriter cluster_object(const ClusterView& cluster) {
 JsonWriter answer_object(const Answer& answer) {
   return JsonWriter()
       .add("command", answer.command)
-      .add("is_late", answer.age > 0)  // it answers an earlier command
+      .add("is_late", answer.age > 0)
       .add("outcome", kOutcomes[static_cast<int>(answer.outcome)])
       .add("text", answer.text);
 }
@@ -154,7 +153,6 @@ const NodeView* ClusterView::leader() const {
   return latest;
 }
 
-// A command names the node for its request with "at N".
 const NodeView* ClusterView::addressee_of(const Action& action) const {
   return action.nodes.empty() ? leader() : find(action.nodes[0]);
 }
@@ -169,7 +167,7 @@ std::string json_of(const Report& report) {
       .add_objects("help", objects_of(report.help, usage_object))
       .add_json("cluster", cluster_object(report.cluster).text())
       .add_json("verdict", verdict_object(report.verdict).text())
-      .add("is_forced", report.is_forced)  // a mission has issued the command
+      .add("is_forced", report.is_forced)
       .add("moves", report.moves)
       .text();
 }

@@ -88,7 +88,7 @@ struct ClusterView {
 };
 
 enum class Outcome {
-  kDone,
+  kDone,  // the store has decided, even if the key was absent
   kWaiting,  // a later report may have another answer to this command
   kFailed,  // surely without any effect
   kUnknown,  // it may have taken effect, or may still

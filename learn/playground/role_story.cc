@@ -1,10 +1,4 @@
-// Describes elections and changes of role in sentences, the "story" of a
-// playground command: see role_story.h. A Letter is a message between nodes.
-//
-// An Election is one node's attempt to be elected, and its `news` are the
-// events that no story has described yet. A node's `own` election is its latest
-// attempt, and `answered` is the one whose request it read last. An episode is
-// a part of the story: an election or a sentence.
+// Describes elections and changes of role in sentences: see role_story.h.
 #include "learn/playground/role_story.h"
 
 #include <algorithm>
@@ -32,7 +26,6 @@ void RoleStory::note_run(NodeId id, const RaftNode& node) {
   const bool is_leader = node.role() == Role::kLeader;
   const bool has_new_term = term > std::exchange(observed.term, term);
   const bool was_leader = std::exchange(observed.is_leader, is_leader);
-  // A ballot is a node's current term and vote.
   if (has_new_term && is_candidate(node) && ballot_of(node).voted_for == id) {
     begin({.candidate = id, .term = term, .starts_term = true}, node);
   } else if (is_leader && !was_leader) {
@@ -67,8 +60,6 @@ Election* RoleStory::note_sent(const Letter& letter, const RaftNode& sender) {
   }
   Election* election = observed.answered;
   if (election == nullptr || election->candidate != letter.to) return nullptr;
-  // In stage 8, a voter may first check that the candidate is no second process
-  // with the same node id.
   if (is_identity_check(letter)) {
     identity_checked_.insert(election);
     observed.objection = "it must first check who is asking";

@@ -1,5 +1,5 @@
-// Describes in sentences (the "story" of a playground command) which nodes have
-// stood for election, stepped down or died, in the order of these events.
+// Describes in sentences which nodes have stood for election, stepped down or
+// died, in the order of these events.
 //
 // The story follows from the nodes' states and from their messages, and not
 // from the rules of Raft. So it is also true if a learner's function is faulty.
@@ -51,8 +51,8 @@ class RoleStory {
   bool has_tried(NodeId id) const;
 
   // If the node's last attempt is a pre-vote, and a voter has reacted by
-  // checking the node's identity (a defence of stage 8 against two processes
-  // with one node id), removes the attempt from the story and returns true.
+  // checking the node's identity (see votes.h), removes the attempt from the
+  // story and returns true.
   bool forget_attempt_with_identity_check(NodeId id);
 
   // Returns the sentences for all events since the last call.

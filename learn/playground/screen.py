@@ -1,5 +1,5 @@
-"""The playground in a terminal. Commands and their "stories" (the sentences that describe their
-effects) scroll by, and one table of the nodes stays below them.
+"""The playground in a terminal. Commands and their stories scroll by, and one table of the nodes
+stays below them.
 
 If the input or the output is not a terminal, nothing is erased, and a table follows each line.
 """
@@ -90,7 +90,6 @@ class Screen:
 
     def _show_reports(self, reports: list[Report]) -> None:
         terminal = self._terminal
-        # `clears` says whether the terminal can erase lines.
         if not reports and not terminal.clears:
             return
         permanent = [text for report in reports

@@ -4,11 +4,8 @@ exercise, and must find nothing wrong with the course's own functions. The key w
 offered only with a script that shows harm.
 
 scripts_test.py stage2_naive_repl/practice_playground.json [unittest's options]
-That file describes a "kit": a stage's prebuilt objects. The other stages' folders have theirs.
 
-A script is a list of commands. A mistake is a known wrong solution of an exercise, and
-scripts.STARTER names the starting code as one. A WatchScreen runs the script's first line at once,
-and the next one for each empty line that is typed. `mine` is a learner's folder mine/.
+The argument names stage 2's kit. The other stages' folders have theirs.
 """
 import contextlib
 import io
@@ -39,7 +36,7 @@ class ScriptsTest(unittest.TestCase):
     def setUp(self):
         self.enterContext(mock.patch.dict(os.environ, COLUMNS="80", LINES="24"))
         self.mine = Mine(pathlib.Path(self.enterContext(tempfile.TemporaryDirectory())), COURSE)
-        self.bench = kits.Workbench(COURSE, self.mine.build)  # runs the compiler and the linker
+        self.bench = kits.Workbench(COURSE, self.mine.build)
         self.terminal = Terminal()
         self.terminal.is_ascii = self.terminal.has_colours = self.terminal.clears = False
 
@@ -159,6 +156,5 @@ for _exercise in EXERCISES:
             lambda self, exercise=_exercise: self.check_exercise(exercise))
 
 if __name__ == "__main__":
-    # Takes the first argument. The text says why the test is skipped under a sanitizer.
     KITS = given_kits.take("a kit is linked without a sanitizer's library")
     unittest.main()

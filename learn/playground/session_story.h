@@ -1,7 +1,6 @@
-// Describes in sentences (the "story" of a playground command) what the stores
-// have done with their clients' sessions: which entries they have skipped as
-// retries, and which sessions they have evicted. In a stage without sessions,
-// there is nothing to tell.
+// Describes in sentences what the stores have done with their clients'
+// sessions: which entries they have skipped as retries, and which sessions they
+// have evicted. In a stage without sessions, there is nothing to tell.
 #pragma once
 
 #include <map>

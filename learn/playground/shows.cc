@@ -19,7 +19,7 @@ std::string leaders_in(const ClusterView& view) {
   for (const NodeView& node : view.nodes) {
     if (node.role == "leader") ids.insert(node.id);
   }
-  return ids.empty() ? "nobody" : named(ids);  // such as "nodes 1 and 2"
+  return ids.empty() ? "nobody" : named(ids);
 }
 
 // Returns "[snapshot 2:no-op 2:red]", or "[red blue]" in a stage without
@@ -58,7 +58,6 @@ std::string set_of(const std::set<NodeId>& ids) {
   return "[" + joined(words) + "]";
 }
 
-// A node has `new_members` during joint consensus, and needs both majorities.
 std::string members_of(const NodeView& node) {
   if (node.new_members.empty()) return "only " + set_of(node.members);
   return "both " + set_of(node.members) + " and " + set_of(node.new_members);
@@ -80,7 +79,6 @@ Answer answer_to_show(const Action& action,
   if (action.fact == Fact::kLeaders) {
     return {.command = command, .text = leaders_in(view)};
   }
-  // The node that the command names with "at N", or else the leader, if any.
   const NodeView* node = view.addressee_of(action);
   const bool is_on_disk =
       action.fact == Fact::kLog || action.fact == Fact::kTerm;
@@ -88,7 +86,6 @@ Answer answer_to_show(const Action& action,
     return {.command = command,
             .text = fact_of(*node, action.fact, view.has_elections)};
   }
-  // kNoLeader and is_down() are phrases, such as "node 1 does not run".
   return {
       .command = command,
       .outcome = Outcome::kFailed,

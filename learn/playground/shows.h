@@ -6,7 +6,6 @@
 
 namespace raft::playground {
 
-// `action` is the parsed `command`, and `view` is the cluster's state.
 // REQUIRES: the action is a "show", and the node that it names exists.
 Answer answer_to_show(const Action& action,
                       const std::string& command,

@@ -13,8 +13,8 @@ def playground_suites():
         name = "playground_lib",
         srcs = _FOR_ALL_STAGES + ["naive_cluster.cc"],
         until = 2,
-        rule = combined_library,  # compiles its files as one unit
-        deps = ["//learn/playground:parts"],  # the code that is the same for all stages
+        rule = combined_library,
+        deps = ["//learn/playground:parts"],
     )
     _each_stage(
         name = "playground_lib",
@@ -55,7 +55,7 @@ def playground_suites():
             suite("naive_cluster_test", since = 2, until = 2),
             suite("playground_test", since = 3),
         ],
-        tags = ["thorough"],  # ./check leaves it out, except in CI.
+        tags = ["thorough"],
         deps = [":playground_lib"],
     )
 

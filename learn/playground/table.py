@@ -173,7 +173,7 @@ class Table:
         return columns
 
     def _entry(self, node: Node, index: int, has_one_key: bool) -> Cell:
-        """Returns the cell for a log index. node["log"] begins after the node's snapshot."""
+        """Returns the cell for a log index."""
         position = index - node["snapshot_index"] - 1
         if position < 0:
             return Cell("snapshot", "dim", "[]") if position == -1 else Cell("·", "dim")

@@ -1,9 +1,6 @@
 #!/usr/bin/env python3
 """Tests that table.py and transcript.py show a playground report in a window of any width, with and
-without colour.
-
-Table(cluster, width) draws the nodes, for a width in columns. rows() returns the table and the
-injected faults, and lines() adds the legend. A report's "story" is its effects, in sentences."""
+without colour."""
 import random
 import re
 import unittest
@@ -154,7 +151,6 @@ class TableTest(unittest.TestCase):
 
 class TranscriptTest(unittest.TestCase):
     def lines(self, width):
-        # A late answer belongs to an earlier command than the report's own.
         answers = [{"command": "put a b", "is_late": True, "outcome": "done", "text": "ok"}]
         report = {"command": "restart 2", "mistake": "", "help": [], "answers": answers,
                   "is_forced": False,

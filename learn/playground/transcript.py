@@ -1,9 +1,4 @@
-"""Formats a report of the playground in two columns: the command, and the "story" of its
-effects.
-
-A Report is the result of one command, and an Answer the response to a client. paint(colour, text)
-colours a text.
-"""
+"""Formats a report of the playground in two columns: the command, and the story of its effects."""
 import textwrap
 
 from learn.playground.engine import Answer, Report

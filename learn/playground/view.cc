@@ -30,7 +30,6 @@ void add_volatile_state(const SimServer& server,
   const RaftNode& node = server.node();
   view.role = role_of(node);
   view.term = node.current_term();
-  // A ballot is a node's term and vote.
   view.vote = ballot_of(node).voted_for;
   view.commit_index = node.commit_index();
   for (const std::string& key : keys) {

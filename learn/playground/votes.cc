@@ -1,4 +1,4 @@
-// Reads votes from messages (Letters), and explains refusals: see votes.h.
+// Reads votes from messages, and explains refusals: see votes.h.
 #include "learn/playground/votes.h"
 
 #include "learn/playground/english.h"
@@ -70,7 +70,7 @@ std::string objection_to(const VoteRequest& request,
     if (voter.role() == Role::kLeader) return "it still leads";
     if (hears_leader) return "it still hears its leader";
   }
-  const auto [term, vote] = ballot_of(voter);  // currentTerm and votedFor
+  const auto [term, vote] = ballot_of(voter);
   if (term > request.term) return "it is already in term " + text_of(term);
   const bool has_voted = term == request.term && !request.is_pre_vote &&
                          vote != kNoNode && vote != candidate;

@@ -1,7 +1,6 @@
-// Reads vote requests and their results from messages (Letters), in the same
-// way for all stages, so that the playground can describe elections. A stage
-// without elections has no such messages. A Letter is a Raft message in
-// transit, with its sender and receiver.
+// Reads vote requests and their results from messages, in the same way for all
+// stages, so that the playground can describe elections. A stage without
+// elections has no such messages.
 #pragma once
 
 #include <optional>

@@ -28,8 +28,7 @@ for (const line of readFileSync(0, "utf-8").trimEnd().split("\\n")) console.log(
 """
 
 # In stages 3 to 7, these scripts crash nodes: by a failed CHECK, and by fatal(). Stage 2 has no log
-# that could contradict its leader, and stage 8 notices a lost disk. "wipe" erases a node's disk,
-# and "nominate" makes it start an election.
+# that could contradict its leader, and stage 8 notices a lost disk.
 CRASHES = ["cluster 3; put a 1; wipe 1; put a 2; undo; put a 3",
            "cluster 3; cut 3; nominate 1; cut 1; wipe 2; heal 2 3; nominate 3; heal"]
 

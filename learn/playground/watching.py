@@ -1,9 +1,6 @@
 """The key w of ./practice: after an exercise's check has failed, the learner can watch the faulty
 function do harm in the playground. The scripts (scripts.py) first run unseen, and the key is
-offered only if one of them shows harm: a broken guarantee, or a crashed node.
-
-The engine is the simulated cluster's process. It returns a report for each command, whose "mistake"
-says why the command was rejected, or is empty. `mine` is the learner's folder."""
+offered only if one of them shows harm: a broken guarantee, or a crashed node."""
 import contextlib
 import pathlib
 
@@ -40,7 +37,7 @@ class Watching:
             return
         # Since the search, the program may have been linked for another exercise of the stage.
         building.build(builds, self._mine, terminal, [exercise], program)
-        terminal.restore()  # to its original settings, until resume()
+        terminal.restore()
         try:
             with (Engine(program, program.with_name("output.txt")) as engine,
                   contextlib.suppress(KeyboardInterrupt)):
@@ -53,7 +50,7 @@ class Watching:
     def _script_for(self, builds: Builds, exercise: Exercise) -> Script | None:
         """Returns a script that shows the harm of the saved function. The first call after a save
         starts the search for one in the background. Until that has succeeded, this returns None."""
-        saved = stamp(self._mine.file(exercise))  # It changes with each save.
+        saved = stamp(self._mine.file(exercise))
         search = builds.other(f"watch {exercise.id} {saved}",
                               lambda: self._search(builds, exercise))
         return search.result() if search.done() and not search.exception() else None

@@ -64,15 +64,12 @@ void Words::expect_end() {
   if (!is_at_end()) reject(words_[next_], "the end of the command");
 }
 
-// Consumes and returns the next word. Here and below, `what` describes the
-// expected word for the error message, such as "a key".
 std::string Words::any(const std::string& what) {
   if (!is_at_end()) return words_[next_++];
   fail("Expected " + what + " after \"" + words_.back() + "\".");
   return "";
 }
 
-// Consumes a word that is valid as a key or a value.
 std::string Words::name(const std::string& what) {
   std::string word = any(what);
   if (word.size() > kNameBytesMax ||

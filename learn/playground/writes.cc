@@ -1,10 +1,5 @@
 // Converts the playground's writes to commands of the store, and their results
 // to text: see writes.h.
-//
-// An Action is a parsed command of the playground. An Ending is a request's
-// outcome and a text for the learner. kDone means that the store has decided,
-// even if the key was absent; kFailed that the request surely had no effect;
-// and kUnknown that it may have had one.
 #include "learn/playground/writes.h"
 
 namespace raft::playground {

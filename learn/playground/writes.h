@@ -17,7 +17,6 @@ struct Ending {
   std::string text = {};
 };
 
-// An Action is a parsed command of the playground.
 // REQUIRES: the action is a "put", a "delete" or a "cas".
 Command command_of(const Action& action);
 
