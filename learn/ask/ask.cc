@@ -1,11 +1,4 @@
-// Answers each type of question: see ask.h. A story is a sequence of terms that
-// demonstrates an answer, and the core is the stage's own RaftNode.
-//
-// A log (Terms) is the list of its entries' terms. A Question's `leads` maps
-// each current leader to its term, and `after` is a server that is assumed to
-// lead first. narrate() returns a "Yes." with a story put into words.
-// history_of() searches for a past that leads to the question's logs, and in
-// which a server has applied the question's entry, if it names one.
+// Answers each type of question: see ask.h.
 #include "learn/ask/ask.h"
 
 #include <algorithm>
@@ -46,7 +39,6 @@ Answer about_server(const Question& question, NodeId id) {
 // which follows the terms that `search` has explored.
 void add_leaders(Search search, Term term, std::vector<Story>& leaders) {
   const std::size_t first = search.size();
-  // With `is_last`, only the logs with which a server can win are explored.
   search.play({.term = term, .is_last = true});
   for (std::size_t state = first; state < search.size(); ++state)
     leaders.push_back(search.story(state));
@@ -54,10 +46,6 @@ void add_leaders(Search search, Term term, std::vector<Story>& leaders) {
 
 // Returns stories of the next few leaders. It tries whatever the core lets them
 // do, so it soon reaches its limits, and may miss a leader.
-//
-// The search also tracks whether the entry at the index `applied` has been
-// applied: 0 tracks no entry, and kAnyEntry all. Search::play() explores one
-// more term, and appends the states in which that term can end.
 std::vector<Story> next_leaders(const Question& question,
                                 const ProgressListener& listener,
                                 Index applied = 0) {
@@ -115,7 +103,6 @@ std::string why_always(const Question& question, bool is_there) {
   if (holders.size() == logs.size())
     return "All servers have it, and no leader deletes it (§5.3).";
   const bool is_majority = AskedCore(logs.size()).wins(holders.size());
-  // have() returns "S1 has it", or "S1 and S2 have it".
   return (is_there ? "" : "Only ") + have(holders, "it") +
          (is_majority ? ", a majority" : "") +
          ". No candidate wins an election " + (is_there ? "without" : "with") +

@@ -36,7 +36,6 @@ struct Answer {
   std::string text() const;  // the whole answer, for a terminal
 };
 
-// Both call `listener` with progress messages during a long search.
 Answer answer_to(const std::string& question,
                  const ProgressListener& listener = {});
 Answer answer_to(const Question& question,

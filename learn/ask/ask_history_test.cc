@@ -11,10 +11,6 @@
 
 namespace raft::ask_history_test {
 
-// A log is a list of Terms, one for each entry, and Logs has a log for each
-// server. A Search collects the states that logs can reach: its play() explores
-// one more term, and step(i) returns state i with that term's leader.
-
 using Entries = std::set<std::pair<Index, Term>>;
 
 constexpr std::size_t kServers = 3;
@@ -34,7 +30,6 @@ void play(std::vector<std::size_t> entries, std::map<Logs, Entries>& all) {
     for (; entries.back() <= most; ++entries.back()) play(entries, all);
     return;
   }
-  // It begins with empty logs, and tracks for all entries if they are applied.
   Search search(Logs(kServers), {.applied = kAnyEntry});
   for (Term term = 1; term <= entries.size(); ++term) {
     const std::size_t count = entries[term - 1];
@@ -77,7 +72,6 @@ Terms log_of_number(std::size_t number) {
 TEST(short_cuts_miss_no_history) {
   constexpr std::size_t kLogs = 12;  // the values of log_of_number(): 2 * 3 * 2
   for (std::size_t number = 1; number < kLogs * kLogs * kLogs; ++number) {
-    // kArise asks: can these logs arise?
     Question question{.logs = {log_of_number(number % kLogs),
                                log_of_number(number / kLogs % kLogs),
                                log_of_number(number / kLogs / kLogs)},
@@ -101,7 +95,6 @@ TEST(fate_of_an_entry_agrees_with_four_more_terms_played_out) {
     Search search(logs);
     for (const Term term : {kTerms + 1, kTerms + 2, kTerms + 3})
       search.play({.term = term});
-    // Of the last term, only the possible logs of its leader matter.
     search.play({.term = kTerms + 4, .is_last = true});
     std::set<Terms> leaders;  // the logs of all possible later leaders
     for (std::size_t i = 1; i < search.size(); ++i) {

@@ -20,8 +20,8 @@ constexpr const char* kAbout =
     "\"Who can "
     "lead?\"\nWith --exam, it prints exam sheets as HTML.\n\n";
 
-// The third field is the first stage with the option. RAFT_STAGE names the
-// stage that is being compiled, so every stage has all of these.
+// RAFT_STAGE is the stage that is being compiled, so every stage has all of
+// these options.
 const std::vector<OptionSpec> kOptions = {
     {"quiz", "Asks you some questions, and judges your answers.", RAFT_STAGE},
     {"exam QUESTIONS", "Questions on each sheet, up to 100.", RAFT_STAGE},
@@ -48,7 +48,6 @@ Result<std::string> run(const Options& options) {
     if (hold_quiz(seed, std::cin, std::cout)) return "";
     return failure("the quiz has ended early");
   }
-  // The arguments are the option's name, its default, minimum and maximum.
   const auto count = options.number("exam", 0, 1, 100);
   const auto seed = options.number("seed", kFirstSheet, 1, kLastSheet);
   const auto students = options.number("students", 1, 1, 500);
@@ -87,6 +86,5 @@ int main(int argc, char** argv) {
     std::fputs(text->c_str(), stdout);
   else
     std::fprintf(stderr, "error: %s\n", text.error().message.c_str());
-  // end_output() returns its argument, unless writing to stdout has failed.
   return text ? end_output(0) : 2;
 }

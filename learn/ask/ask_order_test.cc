@@ -15,8 +15,7 @@ namespace raft::ask_order_test {
 constexpr Term kLeadersMax = 2;
 
 // Messages come in any order, late, twice or never, while servers stand for
-// election, crash and restart, also while they write. The base class,
-// Elections, is a cluster in which nothing happens unless the test says so.
+// election, crash and restart, also while they write.
 class RandomCluster : public Elections {
  public:
   // With a `message_bytes_max` of 0, an AppendEntries has at most one entry.
@@ -27,7 +26,6 @@ class RandomCluster : public Elections {
   void step() {
     const NodeId id = 1 + random_below(size());
     const std::size_t roll = random_below(60);
-    // A server is "held" while its disk finishes no write.
     const bool can_stand = role(id) != Role::kLeader && !is_held(id);
     if (roll < 2 && can_stand) return campaign(id);
     if (roll == 2) return restart(id);

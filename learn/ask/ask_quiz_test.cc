@@ -1,10 +1,4 @@
 // The quiz: its questions stay the same, can be answered, and can't be guessed.
-//
-// quiz(level, seed, edition) generates a question. A level is a type of
-// question, and an edition is a version of the generator. Seeds up to kOldSeeds
-// always belong to the first edition, which has only kOldLevels levels. In a
-// Quiz, `right` has the correct choices, `answer.asked` is the question as
-// data, and `answer.parts` has an answer for each server or entry.
 #include <algorithm>
 #include <map>
 #include <sstream>
@@ -23,7 +17,7 @@ constexpr unsigned kArise = 5, kSafe = 6, kMembers = 10, kPartitions = 12,
                    kCommitIndex = 13;
 
 // Returns the correct choices of the levels 1 to `levels`, each level ended by
-// "|". A choice such as "2/3" is entry 2 of term 3.
+// "|".
 std::string right_answers(unsigned levels, unsigned seed, unsigned edition) {
   std::string all;
   for (unsigned level = 1; level <= levels; ++level) {
@@ -76,8 +70,7 @@ TEST(a_seed_asks_the_same_forever) {
       right_answers(kLevels, kOldSeeds + 42, 3));
 }
 
-// A sheet is a printed exam. Those from kFirstSheet on have the third edition.
-// Both of these sheets begin with the same seed.
+// The two sheets of this test begin with the same seed.
 TEST(a_sheet_has_the_edition_of_its_number) {
   for (const auto& [sheet, edition] :
        {std::pair(1'000'001U, 2U), {kFirstSheet, 3U}}) {

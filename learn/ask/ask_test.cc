@@ -1,8 +1,7 @@
 // Questions of exams, lectures and forums, and their answers.
 //
-// A question begins with the servers' logs, as the terms of their entries: in
-// "S1: 1 1 4", entry 3 of server S1 has term 4. The figures and the sections at
-// the ends of tests' names are those of the Raft paper.
+// The figures and the sections at the ends of tests' names are those of the
+// Raft paper.
 #include "learn/ask/ask.h"
 
 #include <iterator>
@@ -186,7 +185,6 @@ TEST(a_server_that_is_down_may_come_back) {
          logs + "Can entry 2 be lost?");
   CPPUNIT_ASSERT(answer_to(logs + "Can these logs arise?").answer == "Yes.");
   const Answer answer = answer_to(logs + "Can S3 win?");
-  // `parts` has an answer for each server that the question is about.
   CPPUNIT_ASSERT_EQUAL(std::string("S3 is down."), answer.parts[0].why);
   // S1 is not reached, so the list of entries that disappear is empty.
   const std::string up = "S1: 1 2  S2: 1  S3: 1  S1 is down. ";
@@ -409,7 +407,6 @@ TEST(every_standard_wording_is_parsed_and_an_extra_word_is_rejected) {
       if (said == "after") asked.after = 3;
       if (said == "leads" || asked.asks == Asks::kLeaderCommitsEntry)
         asked.leads = {{1, 4}};
-      // {index, term}, where 0 matches any.
       for (const EntryId entry : {EntryId{}, {2, 1}, {0, 2}}) {
         if (is_about_entries(asked.asks)) asked.entry = entry;
         if (entry.index > 0 && asked.asks == Asks::kLead) asked.server = 2;

@@ -1,10 +1,5 @@
 // Generates the quiz questions of earlier editions. Old links depend on the
-// exact sequence of random numbers here: see earlier_editions.h. A rule of
-// thumb is a way to guess an answer without understanding Raft.
-//
-// A level is a Kind of question. `drawn` is a question drawn at random, and
-// `is_old` selects the first edition. Logs have a trick if some server can lead
-// without an entry that a majority has, as in Fig. 8 (c).
+// exact sequence of random numbers here: see earlier_editions.h.
 #include "learn/ask/earlier_editions.h"
 
 #include <algorithm>
@@ -56,7 +51,7 @@ std::vector<Choices> guesses(const Question& drawn, bool is_old) {
   return all;
 }
 
-// Returns random logs and conditions. `is_old` selects the first edition.
+// Returns random logs and conditions.
 Question random_earlier_question(const Kind& kind,
                                  bool is_old,
                                  bool has_trick,
@@ -75,7 +70,6 @@ Question random_earlier_question(const Kind& kind,
 }  // namespace
 
 Quiz earlier_quiz(unsigned level, unsigned seed) {
-  // kOldLevels is the number of levels in the first edition.
   std::mt19937 random(seed * kOldLevels + level);
   const Kind& kind = kKinds[level - 1];
   const bool is_old = seed <= kOldSeeds;

@@ -8,7 +8,7 @@
 namespace raft {
 
 // Returns a question of the first edition for seeds up to kOldSeeds, and
-// otherwise of the second edition. `level` selects the kind of question.
+// otherwise of the second edition.
 Quiz earlier_quiz(unsigned level, unsigned seed);
 
 }  // namespace raft

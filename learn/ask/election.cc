@@ -1,9 +1,4 @@
-// Decides and explains elections and commits: see election.h. A story is a
-// sequence of terms that demonstrates an answer.
-//
-// A log is given as Terms, the terms of its entries. AskedCore(n) asks the
-// stage's real RaftNode what it does in a cluster of n servers. In a Question,
-// `apart` is one side of a partition, and `leads` maps each leader to its term.
+// Decides and explains elections and commits: see election.h.
 #include "learn/ask/election.h"
 
 #include <algorithm>
@@ -72,7 +67,6 @@ Answer election(const Question& question, NodeId candidate, bool is_in_story) {
       rejecters[reason_against(log, logs[id - 1])].insert(id);
     }
   }
-  // During a membership change, `members` has the old set and the new one.
   const auto groups =
       question.members.empty() ? std::vector{all} : question.members;
   const bool is_member = std::ranges::any_of(
@@ -112,7 +106,6 @@ Answer election(const Question& question, NodeId candidate, bool is_in_story) {
 }
 
 Answer narrate(Question question, Story story) {
-  // `begin` has the logs before the first step.
   Answer answer{.answer = "Yes.", .begin = question.logs};
   std::size_t applied = 0;
   for (StoryStep& step : story) {

@@ -1,7 +1,5 @@
 // Decides who can win an election and what a leader can commit, and explains
-// each result in English. A Question (question.h) has the servers' Logs, each a
-// list of its entries' terms. A Story is a sequence of terms, with one step for
-// each, that demonstrates an answer.
+// each result in English.
 #pragma once
 
 #include <set>
@@ -22,7 +20,7 @@ Answer election(const Question& question,
 Answer narrate(Question question, Story story);
 
 // Answers whether `leader` can commit a new entry. REQUIRES: it is in
-// question.leads, the current leaders.
+// question.leads.
 Answer can_commit_new_entry(const Question& question, NodeId leader);
 
 // Answers whether the question's only leader can commit the question's entry

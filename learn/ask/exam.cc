@@ -1,9 +1,4 @@
 // Formats questions of the quiz as printable HTML sheets: see exam.h.
-//
-// A "level" is here one kind of question, not a puzzle. An "edition" is a
-// version of the question generator. A sheet's number selects its edition, so
-// that a printed sheet keeps its questions. kOldSeeds and kOldLevels are the
-// highest seed and level of the first edition; kEdition is the current, third.
 #include "learn/ask/exam.h"
 
 #include <algorithm>
@@ -60,7 +55,7 @@ std::string table_of(const Question& drawn) {
 
 // Returns the HTML of a question's logs and choices, or of its answer.
 std::string text_of(const Quiz& quiz, bool is_answer) {
-  const auto words_of = [](std::string choice) {  // "2/3" is entry 2 of term 3.
+  const auto words_of = [](std::string choice) {
     const std::size_t slash = choice.find('/');
     return slash == std::string::npos
                ? choice
@@ -85,7 +80,7 @@ std::string text_of(const Exam& exam, const ProgressListener& listener) {
   std::string text = kHead;
   for (unsigned i = 0; i < exam.students; ++i) {
     const unsigned sheet = exam.seed + i;
-    const bool is_old = sheet <= kOldSeeds / kSeedsPerSheet;  // first edition
+    const bool is_old = sheet <= kOldSeeds / kSeedsPerSheet;
     const bool is_current = sheet >= kFirstSheet;
     const unsigned seed =
         kSeedsPerSheet * (is_current ? sheet - kThirdEditionOffset : sheet);

@@ -1,11 +1,5 @@
 // Searches for a history of terms that leads to a question's logs: see
-// history.h. A story is such a history, and a TermSpec describes one term to
-// search (search.h).
-//
-// A log is the list of its entries' terms (Terms). Besides the servers' logs, a
-// Question may name servers that lead now, each with its term (`leads`), and an
-// `entry` that must have been applied (index 0 for none). narrate() returns a
-// "Yes." with a story, and a sentence for each of its terms.
+// history.h.
 #include "learn/ask/history.h"
 
 #include <algorithm>
@@ -24,8 +18,7 @@ constexpr std::size_t kAllStates = SIZE_MAX;
 
 // Returns the terms to search: those that the logs and the leaders reveal. A
 // leader may also have replicated older entries, and left none of its own. So
-// two optional terms follow each known one. A known term's spec has the number
-// of `entries` that its leader appends, and the `log` with which it is elected.
+// two optional terms follow each known one.
 std::vector<TermSpec> terms_to_search(const Question& question) {
   std::map<Term, TermSpec> all;
   const auto add = [&](Term term, const Terms& log) {
@@ -75,8 +68,6 @@ std::vector<Terms> needed_after(Term term,
 std::string why_not_elected(const Question& question, const TermSpec& spec) {
   if (!spec.log) return "";
   const Logs& logs = question.logs;
-  // core.votes(voter, candidate) asks the real RaftNode about two logs, and
-  // core.wins(n) whether n votes are a majority.
   const AskedCore core(logs.size());
   // The servers that refuse their vote, and those that still lead an earlier
   // term, and so can't have taken part.
@@ -176,11 +167,9 @@ Answer find_history(const Question& question,
          .listener = listener});
     for (const TermSpec& spec : specs) {
       const std::size_t before = search.size();
-      // Explores one more term. size() is the number of states found so far.
       search.play(spec, states_max);
       if (search.has_given_up()) return {.error = kTakesTooLong};
       if (search.size() == before && !spec.is_optional) break;
-      // find() returns size() if no state has these logs.
       const std::size_t found = search.find(logs, applied_prefix);
       if (found == search.size() || spec.term < last) continue;
       Story story = search.story(found);

@@ -11,7 +11,6 @@ namespace raft {
 
 // Answers whether the question's logs can arise. If the question names an
 // entry, a server must also have applied that entry in the same history.
-// `listener` gets progress messages during a long search.
 Answer history_of(const Question& question,
                   const ProgressListener& listener = {});
 

@@ -11,8 +11,7 @@ namespace {
 struct Text {
   const char* one = "";  // the question about one server or entry
   const char* all = "";  // the question about all of them
-  // The conditions that may precede it: a change of the "members", a partition
-  // ("cut"), a server that "leads" now, or "after" a server has led.
+  // The conditions that may precede it, named as for allows_condition().
   const char* conditions = "";
   const char* yes = "";  // the predicate of an entry whose answer is yes
   const char* no = "";

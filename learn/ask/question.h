@@ -41,7 +41,7 @@ inline bool is_about_entries(Asks asks) {
 
 // The fields from `down` to `after` are the question's conditions.
 struct Question {
-  Logs logs = {};  // of S1, S2 and so on, each as the terms of its entries
+  Logs logs = {};
   std::set<NodeId> down = {};
   std::set<NodeId> apart = {};  // one side of a network partition, if any
   // The old and the new members during a membership change. A leader needs a

@@ -1,16 +1,5 @@
 // Generates and grades the questions of the quiz's current edition: see quiz.h.
-// It prefers questions that defeat the rules of thumb, which are ways to guess
-// an answer without understanding Raft (rules_of_thumb.h).
-//
-// A Kind describes the questions of one level, and its `asks` is their type:
-//
-//   kLead         Who can lead next?
-//   kWhatIf       What if this server leads?
-//   kSafe         Is an entry safe from being overwritten?
-//   kCommittable  Can an entry still be committed?
-//   kApplied      Could a server already have applied an entry?
-//   kCommitIndex  What is a server's highest possible commit index?
-//   kArise        Can these logs arise?
+// It prefers questions that defeat the rules of thumb (rules_of_thumb.h).
 #include "learn/ask/quiz.h"
 
 #include <algorithm>
@@ -74,8 +63,7 @@ Question random_question(Kind kind, std::mt19937& random) {
   // The logs result from simulating this many terms.
   if (kind.asks == Asks::kArise) kind.terms = 6;
   // Random logs seldom show the cases in which counting replicas misleads. So a
-  // quarter of the questions is forced to have each of two such cases. With the
-  // "trick", a server can lead without an entry that a majority has (Fig. 8).
+  // quarter of the questions is forced to have each of two such cases.
   const auto special_case = is_slow(kind) ? 1 + random() % 4 : 0;
   const bool has_trick = special_case == 1, is_stale = special_case == 2;
   Question drawn{.asks = kind.asks};
@@ -117,8 +105,7 @@ Candidate random_candidate(const Kind& kind, std::mt19937& random) {
                                ? random_disputed_question(kind, random)
                                : random_question(kind, random);
     if (drawn.asks == Asks::kArise && !is_close_call(drawn.logs)) continue;
-    // `members` is set during a membership change, which needs a configuration
-    // entry. An empty log has none.
+    // A membership change needs a configuration entry. An empty log has none.
     if (!drawn.members.empty() && std::ranges::count(drawn.logs, Terms()) > 0)
       continue;
     Candidate candidate{.quiz = make_quiz(kind, drawn)};
@@ -198,8 +185,7 @@ Verdict judge(const Quiz& quiz, const Choices& chosen) {
   verdict.mistakes = static_cast<std::size_t>(others - parts.begin());
   verdict.is_right = are_same(chosen, quiz.right);
   if (verdict.mistakes > 0) {
-    // Demonstrates the first mistake: `story` is a sequence of terms, which
-    // starts from the logs `begin`.
+    // Demonstrates the first mistake.
     verdict.answer.begin = parts[0].begin;
     verdict.answer.story = parts[0].story;
   }

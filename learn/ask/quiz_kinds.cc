@@ -1,6 +1,5 @@
 // Generates random logs and conditions for each kind of quiz question: see
-// quiz_kinds.h. `drawn` is a question drawn at random, and a log (Terms) is the
-// list of its entries' terms.
+// quiz_kinds.h.
 #include "learn/ask/quiz_kinds.h"
 
 #include <algorithm>
@@ -38,7 +37,7 @@ constexpr std::pair<Asks, const char*> kHints[] = {
 // Simulates kind.terms terms, and returns the logs: see random_logs().
 Logs play(const Kind& kind, std::mt19937& random) {
   const bool must_win = kind.asks != Asks::kArise;
-  AskedCore core(kind.servers);  // decides with the stage's own RaftNode
+  AskedCore core(kind.servers);
   Logs logs(kind.servers);
   for (Term term = 1; term <= kind.terms; ++term) {
     Terms& leader = logs[random() % kind.servers];
@@ -52,7 +51,6 @@ Logs play(const Kind& kind, std::mt19937& random) {
     for (Terms& log : logs) {
       const bool is_reached = reaches_all || random() % (must_win ? 2 : 4) == 0;
       if (&log == &leader || !is_reached) continue;
-      // The follower's log after each step of the replication, in order.
       const std::vector<FollowerState> follower_states =
           core.follower_states(leader, log);
       log = follower_states[reaches_all ? follower_states.size() - 1
@@ -83,8 +81,6 @@ std::string choice_of(const EntryId& entry) {
 
 // Makes the server with the best log the leader of the last term. For
 // kWhoCommits, it also adds a partition, and perhaps a stale leader behind it.
-// `leads` maps each leader to its term, and `apart` is the partition's far
-// side.
 void add_leaders(Question& drawn, std::mt19937& random) {
   const Logs& logs = drawn.logs;
   const NodeId leader = most_up_to_date(logs);
@@ -140,7 +136,6 @@ Quiz make_quiz(const Kind& kind, const Question& drawn) {
       quiz.choices.push_back(std::to_string(i));
     quiz.right = {given.substr(0, given.size() - 1)};
   } else {
-    // An answer has a part for each server or entry that it is about.
     for (const Answer& part : quiz.answer.parts) {
       quiz.choices.push_back(choice_of(part));
       if (part.is_yes()) quiz.right.push_back(choice_of(part));

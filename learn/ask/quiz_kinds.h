@@ -1,11 +1,6 @@
 // The kinds of questions in the quiz, and the steps with which all editions
 // generate one. Links and printed sheets depend on the exact order in which
 // these functions use random numbers.
-//
-// An edition is a version of the generator. The quiz has one level for each
-// kind. `drawn` is a question drawn at random. Asks, in question.h, is the type
-// of a question: kLead is "Who can lead next?", and kArise "Can these logs
-// arise?".
 #pragma once
 
 #include <random>
@@ -63,8 +58,7 @@ Quiz make_quiz(const Kind& kind, const Question& drawn);
 // among its choices.
 bool is_valid_quiz(const Quiz& quiz);
 
-// Returns the choice that a part of an answer is about: "S1", or "2/3" for
-// entry 2 of term 3.
+// Returns the choice that a part of an answer is about: "S1" or "2/3".
 std::string choice_of(const Answer& part);
 Choices choices_of(const std::vector<EntryId>& entries);
 

@@ -1,10 +1,6 @@
 // Implements read_question() of question.h. It normalizes the words (words.h),
 // removes the conditions, such as "S1 is down", and compares the rest with the
 // standard wording of each type of question.
-//
-// In normalized words, "S" stands for one or more servers, "E" for an entry,
-// "#" for a number, and "." for the end of a sentence. The enum Asks lists the
-// types of questions, and text_of() returns a question's standard wording.
 #include <algorithm>
 #include <tuple>
 #include <utility>
@@ -82,7 +78,6 @@ std::string Reader::read(const std::string& text) {
   const bool is_future = asks == Asks::kCommittable;
   const bool is_past = asks == Asks::kApplied || asks == Asks::kAcknowledged ||
                        asks == Asks::kLeaderCommitsEntry;
-  // The first word of the text that is in the list, or "".
   const std::string word = first_of(is_future ? "now yet already point"
                                     : is_past ? "still"
                                               : "",
@@ -163,10 +158,7 @@ bool Reader::take_phrase(const std::string& phrase) {
   return false;
 }
 
-// Reads one condition. Returns false if there is none left. The conditions are
-// the servers that are `down`, one side of a partition (`apart`), the old and
-// new `members`, the term that a server `leads`, and a server that leads first,
-// `after` which the question applies.
+// Reads one condition. Returns false if there is none left.
 bool Reader::take_condition() {
   auto& [logs, down, apart, members, leads, after, asks, server, entry] =
       question_;
@@ -244,7 +236,6 @@ std::string Reader::check() {
       }
     }
     if (word == "E") entry = {word.number, word.term};
-    // kLast stands for the last entry of the server's log.
     if (entry.index == kLast)
       entry.index = std::max<Index>(1, logs[server - 1].size());
   }

@@ -1,6 +1,5 @@
 // Ways to guess the answer to a quiz question without understanding Raft: see
-// rules_of_thumb.h. `drawn` is the randomly generated question. A "rule" is one
-// way to guess, and its Choices are the boxes that it would tick.
+// rules_of_thumb.h.
 #include "learn/ask/rules_of_thumb.h"
 
 #include <algorithm>
@@ -80,7 +79,6 @@ std::vector<Choices> rules_on_candidates(const Question& drawn) {
 // fact.
 std::vector<Choices> rules_on_leaders(const Question& drawn) {
   const Logs& logs = drawn.logs;
-  // `apart` is one side of the partition, and `leads` has each leader's term.
   const bool is_larger_apart = 2 * drawn.apart.size() > logs.size();
   Choices larger;
   std::size_t larger_log = 0, smaller_log = 0;
@@ -108,8 +106,8 @@ std::vector<Choices> rules_on_leaders(const Question& drawn) {
 std::vector<Choices> rules_on_entries(const Question& drawn) {
   const Logs& logs = drawn.logs;
   Question asked = drawn;
-  // entries() lists the entries that a question is about. A question for a
-  // server's commit index is treated like "Which of its entries are safe?".
+  // A question for a server's commit index is treated like "Which of its
+  // entries are safe?".
   if (drawn.asks == Asks::kCommitIndex) asked.asks = Asks::kSafe;
   const std::vector<EntryId> entries = asked.entries();
   std::vector<Choices> all;

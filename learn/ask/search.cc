@@ -1,10 +1,5 @@
 // Explores every state that some logs can reach, term by term. search.h
 // explains why that is exhaustive.
-//
-// A log is the list of its entries' terms (Terms). Each distinct log has a
-// 16-bit Number, its position in logs_, so a State is a string of Numbers. A
-// TermSpec constrains one term. core_ asks the real RaftNode who gets a vote,
-// how a follower's log changes, and what a leader commits.
 #include "learn/ask/search.h"
 
 #include <algorithm>
@@ -34,10 +29,6 @@ Search::Search(const Logs& logs, SearchOptions options)
   add(std::move(first));
 }
 
-// Explores one more term from each state in [begin_, size()). Stops early after
-// adding `states_max` states. If the spec has a `log`, only a server with that
-// log may lead. If it `is_last`, it only matters which logs can lead, so one
-// outcome for each is enough.
 void Search::play(const TermSpec& spec, std::size_t states_max) {
   const std::size_t begin = begin_, end = size();
   states_max_ = end + std::min(states_max, SIZE_MAX - end);
@@ -106,8 +97,7 @@ bool Search::votes(Number voter, Number candidate) {
   return vote->second;
 }
 
-// True if state.leader gets a majority, without the servers that are absent:
-// `spec.absent` has the logs of those that take no part in this term.
+// True if state.leader gets a majority, without the servers that are absent.
 bool Search::can_lead(const State& state, const TermSpec& spec) {
   const Number candidate = state.logs[state.leader - 1];
   std::size_t count = 1;
@@ -128,8 +118,6 @@ void Search::lead(State state, const TermSpec& spec) {
   Terms log = logs_[state.logs[state.leader - 1]];
   log.insert(log.end(), spec.entries, spec.term);
   const Number leader = state.logs[state.leader - 1] = number_of(log);
-  // `match` has the leader's match_index for each server whose outcome is
-  // chosen.
   state.match.assign(state.logs.size(), kUndecided);
   std::vector<State> open = {std::move(state)};
   while (!open.empty() && !is_over()) {
@@ -137,8 +125,6 @@ void Search::lead(State state, const TermSpec& spec) {
     open.pop_back();
     const NodeId id = next_undecided(state);
     if (id == kNoNode) {
-      // `options_.applied` is the index of the entry whose commit the search
-      // tracks, or 0 for none.
       if (options_.applied > 0 && spec.commits && !spec.is_last)
         state.applied = applied(state, leader);
       add(std::move(state));
@@ -213,7 +199,6 @@ const std::vector<Search::Option>& Search::options_of(Number leader,
   for (const FollowerState& copy : follower_states) {
     const Number number = number_of(copy.log);
     const Index match = options_.applied > 0 ? copy.match_index : 0;
-    // is_kept, if set, says which logs are worth reaching.
     if (!options_.is_kept || options_.is_kept(copy.log) || number == follower)
       options.push_back({number, static_cast<Number>(match)});
   }

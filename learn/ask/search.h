@@ -9,9 +9,6 @@
 // So a state is the servers' logs between two terms. States that differ only in
 // which server has which log count as one. The stage's own RaftNode decides
 // what can happen in a term: see asked_core.h.
-//
-// A log is the list of its entries' terms (Terms), and Logs has one for each
-// server.
 #pragma once
 
 #include <functional>

@@ -1,7 +1,5 @@
 // Suggests a valid question in place of one that was not understood: see
-// suggest.h. Among the Words of a question, "S" stands for servers, "E" for
-// entries, and "#" for a number. Asks is the type of a question, and `read` is
-// the part of a question that was understood.
+// suggest.h.
 #include "learn/ask/suggest.h"
 
 #include <algorithm>
@@ -74,7 +72,6 @@ EntryId entry_in(const Words& words, const Terms& log) {
   for (std::size_t at = 0; at < words.size(); ++at) {
     const Word& word = words[at];
     const bool is_term = word == "#" && at > 0 && words[at - 1] == "term";
-    // The number kLast stands for the last entry of a log.
     if (entry.index == 0 && !is_term)
       entry.index = word.number == kLast ? log.size() : word.number;
     if (entry.term == 0) entry.term = is_term ? word.number : word.term;
@@ -130,8 +127,7 @@ bool is_topic(const Word& word) {
 
 std::vector<Question> suggestions(const Words& words, const Question& read) {
   // Each guess comes with all conditions, with only the servers that are down,
-  // and with none. `apart` is a partition, `leads` has the current leaders, and
-  // `after` is the server in "After S3 has led, ...".
+  // and with none.
   std::vector<Question> all;
   for (const Question& plain :
        {subject_of(words, read), subject_of({}, read)}) {

@@ -9,17 +9,15 @@
 
 namespace raft {
 
-// Returns the type of question that the words suggest. The default is kLead:
-// "Who can lead next?"
+// Returns the type of question that the words suggest; kLead by default.
 Asks topic_of(const Words& words);
 
 // True if the word names a topic, as "leader" and "commit" do.
 bool is_topic(const Word& word);
 
-// `read` is the part of the question that was understood. Returns questions of
-// its type, `read.asks`, about the same logs, best guess first. The best guess
-// has the server or entry that the words name, and the conditions in `read`,
-// such as which servers are down. Some questions may be invalid.
+// Returns questions of the type `understood.asks` about the same logs, best
+// guess first. The best guess has the server or entry that the words name, and
+// the conditions in `understood`. Some questions may be invalid.
 std::vector<Question> suggestions(const Words& words, const Question& read);
 
 }  // namespace raft

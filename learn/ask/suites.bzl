@@ -46,7 +46,6 @@ def ask_suites():
         name = "ask_suites_test",
         folder = "//learn/ask",
         of = "raft",
-        # :paper_helpers has the clusters that the tests of //tests/paper drive by hand.
         deps = [":ask_lib", ":paper_helpers"],
         suites = [
             suite("ask_test", since = 6, until = 6),
@@ -58,8 +57,5 @@ def ask_suites():
 
 # Only stage 6 gets these targets, because a question describes a log by its terms alone. From stage
 # 7 on, logs begin with a snapshot, and from stage 8 on they contain configurations.
-#
-# `of = "raft"` lets a target use only the stage's raft/ folder. A combined_library compiles all its
-# sources as one file.
 def _each_stage(**kwargs):
     each_stage(folder = "//learn/ask", of = "raft", since = 6, until = 6, **kwargs)

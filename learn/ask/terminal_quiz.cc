@@ -12,9 +12,8 @@
 namespace raft {
 namespace {
 
-// A level of the quiz is a kind of question. These ask who can lead (twice),
-// which entries are safe, which ones a leader may commit, and which may have
-// been applied.
+// These levels ask who can lead (twice), which entries are safe, which ones a
+// leader may commit, and which may have been applied.
 constexpr unsigned kAskedLevels[] = {1, 4, 6, 11, 8};
 
 void write_wrapped(const std::string& text, std::ostream& output) {
@@ -98,7 +97,6 @@ std::string explanation_of(const Verdict& verdict, const Quiz& quiz) {
                                       : "Not quite. The answer is" +
                                             listed(quiz.right) + ".\n";
   if (!verdict.answer.why.empty()) text += verdict.answer.why + "\n";
-  // Each part explains the answer for one server or entry.
   for (const Answer& part : verdict.answer.parts) {
     text += "- " + part.line() + "\n";
   }

@@ -1,6 +1,4 @@
-// Splits a question into logs and normalized words. words.h explains the
-// placeholders: "S" for servers, "E" for entries, and "#" for a number. A Word
-// keeps their values in `servers`, `number` and `term`.
+// Splits a question into logs and normalized words: see words.h.
 #include "learn/ask/words.h"
 
 #include <algorithm>
@@ -123,7 +121,7 @@ constexpr std::pair<const char*, const char*> kSynonyms[] = {
 // inherits the values of the old ones, and a new "E" those of all old words.
 void replace(Words& words, const std::string& from, const std::string& to) {
   for (std::size_t at = 0; at < words.size();) {
-    const Words old = take(words, at, from);  // removes them, if they match
+    const Words old = take(words, at, from);
     if (old.empty()) {
       ++at;
       continue;
@@ -143,7 +141,7 @@ void replace(Words& words, const std::string& from, const std::string& to) {
           made.number += one.number;
         }
         made.term += one.term;
-        if (one == "last") made.number = kLast;  // the log's last index
+        if (one == "last") made.number = kLast;
       }
       place = words.insert(place, std::move(made));
     }
