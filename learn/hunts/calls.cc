@@ -1,5 +1,5 @@
-// Records the last calls of a learner's test, and makes up wrong results to
-// find out whether that test can fail at all: see calls.h and trial.h.
+// Records the last calls of a learner's test, and makes up wrong results: see
+// calls.h.
 #include "learn/hunts/calls.h"
 
 #include <deque>
@@ -25,7 +25,6 @@ void note(const std::string& text) {
   static std::deque<std::string> recent_calls;
   recent_calls.push_back(text);
   if (recent_calls.size() > kCallsShownMax) recent_calls.pop_front();
-  // picture() holds the function whose text is printed when the test fails.
   picture() = [] {
     std::string lines = "The test's last calls:\n";
     for (const std::string& call : recent_calls) lines += "  " + call + "\n";
@@ -48,7 +47,6 @@ void add_value(const std::string& value) {
 std::optional<std::string> observed(const std::optional<std::string>& truth,
                                     Moment moment,
                                     const std::string& key) {
-  // Outside the "lie" mode, there is no `liar`. below(n) is random in [0, n).
   std::optional<Random> liar = liar_for(moment, std::hash<std::string>()(key));
   if (!liar || liar->below(2) == 0) return truth;
   const auto skipped =

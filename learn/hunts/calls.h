@@ -1,7 +1,6 @@
 // Records the calls that a learner's test makes to the API of hunt A, B or C,
 // so that a failure can show the last few. Also makes up wrong string results
-// for the "lie" mode, which finds out whether a test can fail at all: see
-// trial.h. Not thread-safe.
+// for the "lie" mode of trial.h. Not thread-safe.
 #pragma once
 
 #include <optional>
@@ -23,9 +22,7 @@ std::string literal(const std::optional<std::string>& value);
 void add_value(const std::string& value);
 
 // Returns `truth`, except in the "lie" mode, where it may return a random other
-// value. The same `moment` and `key` always give the same result. A Moment
-// identifies the time between two events of the test, so a query that is
-// repeated in that time gets the same lie.
+// value. The same `moment` and `key` always give the same result.
 std::optional<std::string> observed(const std::optional<std::string>& truth,
                                     Moment moment,
                                     const std::string& key);

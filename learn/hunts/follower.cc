@@ -1,11 +1,5 @@
 // Implements the class Follower of hunt.h: a single Raft node, to which a
 // learner's test sends requests that it makes up.
-//
-// Nodes (nodes.h) simulates the node and its network. Its `waiting` has the
-// messages that the node has sent, and a failed test prints its `remark`.
-// observed() returns its first argument, except in a run that gives the test
-// random false results, to see whether it can fail. There, the same query gets
-// the same result within one "moment": see trial.h.
 #include <optional>
 
 #include "learn/hunts/nodes.h"
@@ -94,7 +88,6 @@ bool Follower::accepts(const Append& request) {
       .leader_id = request.leader_id,
       .prev_log_index = request.prev_log_index,
       .prev_log_term = request.prev_log_term,
-      // Makes entries with these terms, from this index on.
       .entries = entries_of(request.prev_log_index + 1, request.entries),
       .leader_commit = request.leader_commit};
   return is_request_approved(

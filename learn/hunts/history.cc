@@ -93,8 +93,7 @@ History random_history(Random& random, std::size_t size) {
   return history;
 }
 
-// Parses one line of the output of for_the_exam() in recordings.py. Each
-// operation is four words, such as "1 a 0 3". The value "-" is an absent key.
+// Parses one line of the output of for_the_exam() in recordings.py.
 History parse_history(const std::string& line) {
   std::istringstream words(line);
   History history;

@@ -12,8 +12,8 @@ the code under test, and fail on each core with a bug. A hunt has these fields:
     hints     hints for the whole hunt, offered until a bug is found. In each list of hints,
               the first can be understood alone, and the last says what to write
     right     the correct cores on which the tests must pass, besides the course's own
-    settles   True if the tests use Cluster::settle(), which delivers messages until none is
-              left. They must then also pass if leaders announce their commits at once
+    settles   True if the tests use Cluster::settle(). They must then also pass if leaders
+              announce their commits at once
     bugs      the faulty cores on which the tests must fail, each with its own hints
     added     the bugs that were added after the hunt's release. Each maps to a phrase that
               only the older task has. For a file with that phrase, the bug is optional

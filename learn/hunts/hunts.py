@@ -40,11 +40,7 @@ _KEYS = ("h hint", "s solution", "e editor", "n next", "b back", "q quit")
 def main(mine: Mine, words: list[str], home: pathlib.Path) -> int:
     """Runs the command in `words`, and returns its exit status. File names are printed relative to
     `home`. A hunt is judged only once here: in a terminal, learn/path/walk.py runs the interactive
-    Session instead.
-
-    `mine` is the learner's folder mine/, a git repository of its own. A Work is that folder for
-    hunts: begin() returns a hunt's file, and creates it if necessary, and `build` is a directory
-    for generated files. Progress records a hunt under `hunt.exercise`."""
+    Session instead."""
     work, terminal = Work(mine), Terminal()
     if {"-h", "--help", "help"} & set(words):
         terminal.write(__doc__)
@@ -97,10 +93,9 @@ def _first_open(work: Work) -> Hunt:
 
 def verdict_on(work: Work, kits: Kits, hunt: Hunt,
                environment: dict[str, str] | None = None) -> Verdict:
-    """Judges the learner's file, saves the result as progress, and returns the verdict. `kits`
-    holds the prebuilt objects of each core, with which the file is linked."""
+    """Judges the learner's file, saves the result as progress, and returns the verdict."""
     file, bench = work.begin(hunt), Workbench(work.course, work.build)
-    with bench.alone():  # A Workbench compiles and links. This locks out a second ./practice.
+    with bench.alone():
         try:
             text = Source.read(file).text
             recorded = _recordings(work) if hunt is _CHECKER_HUNT else {}
@@ -118,7 +113,6 @@ def verdict_on(work: Work, kits: Kits, hunt: Hunt,
     else:
         work.progress.mark_wrong(hunt.exercise, text)
         work.commit(f"Hunt {hunt.label}")
-    # blame() warns if the learner has changed the course's own files, and is otherwise empty.
     if not verdict.is_done and (blame := work.course.blame(hunt.stage)):
         return dataclasses.replace(verdict, text=f"{verdict.text}\n\n{blame}")
     return verdict
@@ -195,7 +189,7 @@ class Session:
         self.judge(self.kits)
         page = self.page()
         self.terminal.show([page.title, *page.body, ""])
-        if bug := self.verdict.hidden:  # the first bug that is not found
+        if bug := self.verdict.hidden:
             number = f" {self.hunt.bugs.index(bug) + 1}" if self.verdict.found else " [BUG]"
             self.terminal.write(f"  For hints: ./practice hunt {self.hunt.label} hint{number}\n")
         return 0 if self.verdict.is_done else 1

@@ -1,8 +1,7 @@
 #!/usr/bin/env python3
 """Checks that the random runs of hunt 7 refute false invariants of Raft, and accept true ones.
 
-In that hunt, the learner writes a function check() that sees the states of the nodes. A "core" is a
-version of the Raft code: the course's, another correct one, or one with a bug."""
+In that hunt, the learner writes a function check() that sees the states of the nodes."""
 import pathlib
 import tempfile
 import unittest
@@ -13,7 +12,7 @@ from learn.practice import kits
 from learn.practice.course import Course
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-HUNT = get("7")  # `HUNT.right` has its other correct cores, and `HUNT.bugs` its faulty ones.
+HUNT = get("7")
 
 # A check() that asserts one claim, which the environment variable CLAIM selects. All claims are in
 # one program, so that it is compiled only once.
@@ -148,7 +147,6 @@ class InvariantsTest(unittest.TestCase):
         source.write_text(SOURCE.replace("CASES", "\n".join(
             f"case {number}: CPPUNIT_ASSERT({claim}); break;"
             for number, claim in enumerate(CLAIMS.values()))))
-        # One kit, a set of prebuilt objects, for each core. Its suites[0] is the core's name.
         cores = kits.load_kits(
             pathlib.Path(f"{STAGE}/practice_hunt_{HUNT.name}.json").resolve(), STAGE)
         compiler = kits.Workbench(Course(ROOT), work)
@@ -158,9 +156,7 @@ class InvariantsTest(unittest.TestCase):
             for kit in cores.kits}
 
     def trial(self, claim, core="course", mode="find", first_seed=1):
-        """Checks a claim on random runs of a core. The result has the output as `said`, and
-        `is_assertion` if the claim was refuted. The mode "run" also shrinks a failing run to a few
-        steps; "find" does not."""
+        """Checks a claim on random runs of a core."""
         program = self.programs[core]
         program.environment = {"CLAIM": str(list(CLAIMS).index(claim)),
                                "HUNT_FIRST_SEED": str(first_seed)}

@@ -1,13 +1,9 @@
 """Judges the tests that a learner has written in a hunt, and words the verdict.
 
-The tests are linked with several "cores": versions of the code under test, some correct and some
-with one bug. A test is valid if it passes on each correct core. A valid test finds a bug if one of
-the learner's own assertions fails on the core with that bug. Some hunts also have an "exam": a test
+The tests are linked with each of the hunt's cores (see hunts.bzl), and with "course", the course's
+own code. A test is valid if it passes on each correct core. A valid test finds a bug if one of the
+learner's own assertions fails on the core with that bug. Some hunts also have an "exam": a test
 that the course provides for a function that the learner writes.
-
-A Trial is the result of one test on one core; `said` is its output. The core "course" is the
-course's own code. say() fills in a template of sentences.py, in which a hunt's `subject` is the
-word for the code under test, such as "store". A Workbench runs the compiler and the linker.
 
 The web site has the same steps in book/hunt/page/hunt_judge.js, so change both. That file has no
 optional bugs, because none of the site's hunts has any.
@@ -55,7 +51,6 @@ def judge(bench: Workbench, kits: Kits, hunt: Hunt, source: pathlib.Path,
         compiled = pathlib.Path(scratch, "tests.o")
         try:
             bench.compile(kits, source, compiled)
-            # Each kit has one core, whose name it keeps in `suites`.
             programs = dict(zip((kit.suites[0] for kit in kits.kits), pool.map(
                 lambda kit: Program(bench, kits, kit, source, compiled, environment),
                 kits.kits)))
@@ -93,8 +88,7 @@ class _Judge:
         return self.judge_tests([name for name in names if name not in exams], exam_trials)
 
     def run(self, cores: list[str], names: list[str], mode: str = "run") -> list[list[Trial]]:
-        """Runs the named tests on each core in parallel. Returns a list of trials for each core.
-        The mode "find" is like "run", but hunt 7 spends no time on minimizing a failure."""
+        """Runs the named tests on each core in parallel. Returns a list of trials for each core."""
         return list(self.pool.map(lambda core: self.programs[core].run(names, mode), cores))
 
     def judge_tests(self, names: list[str], exam_trials: list[list[Trial]]) -> Verdict:
@@ -130,11 +124,8 @@ class _Judge:
         core, and an objection to each invalid test."""
         valid, failed = _partition(self.course.run(names), lambda trial: trial.has_passed)
         objections = [_why_invalid(trial, self.hunt.subject) for trial in failed]
-        # `right` maps each other correct core to a phrase on how it differs from the course's.
         right, passed = self.hunt.right, [trial.name for trial in valid]
         others = list(zip(right.values(), self.run(list(right), passed)))
-        # Tests that deliver all messages with Cluster::settle() must also pass if a leader
-        # announces each commit at once, and not with its next heartbeat.
         if self.hunt.settles:
             others.append((say("announcing"), self.course.run(passed, "announce")))
         for difference, trials in others:
@@ -162,7 +153,6 @@ class _Judge:
 def _why_invalid(trial: Trial, subject: str) -> str:
     """Returns the objection to a test that does not pass on the course's core."""
     fields = _fields_of(trial, _STEP_LINES_MAX)
-    # EXHAUSTED maps the message of an exceeded limit to a phrase such as "uses up its memory".
     for symptom, fate in EXHAUSTED.items():
         if symptom in trial.said and not trial.is_assertion:
             return say("too_slow", subject=subject, fate=fate, **fields)
@@ -191,10 +181,7 @@ def _checksum_objections(trials_by_bug: list[list[Trial]]) -> dict[str, str]:
 
 def _report_on_bug(subject: str, number: int, bug: Bug, trials: list[Trial],
                    exams: list[Trial]) -> str:
-    """Returns the verdict's paragraph on one bug. `trials` and `exams` ran on its core.
-
-    `bug.place` is where its rule is stated, such as "§5.2". `bug.shipped` is a sentence that names
-    a real project with the same bug, or is empty."""
+    """Returns the verdict's paragraph on one bug. `trials` and `exams` ran on its core."""
     finds, crashes = _partition([trial for trial in trials if not trial.has_passed],
                                 lambda trial: trial.is_assertion)
     if finds:
@@ -233,6 +220,5 @@ def _output_of(trial: Trial, lines_max: int = _LINES_MAX) -> str:
 
 
 def _indented(lines: list[str]) -> str:
-    # short() joins the lines, and truncates long ones.
     text: str = claims.short(["  " + line for line in lines if line.strip()])
     return text

@@ -1,11 +1,5 @@
 // Implements the KvCluster of hunt B. The file is compiled for stage 2 and for
-// stage 3. calls::note() records each call of the learner's test, for the
-// report of a failure.
-//
-// To find out whether a test can fail at all, it also runs in a "lie" mode:
-// see trial.h. Only then does liar_for() return a random generator, and may
-// calls::observed() replace a result, with a value from calls::add_value().
-// Within one Moment, the time between two events, a query gets the same lie.
+// stage 3.
 #include "learn/hunts/kv_cluster.h"
 
 #include <array>
@@ -21,7 +15,7 @@
 namespace raft::hunt {
 namespace {
 
-using calls::literal;  // formats a value as C++ source
+using calls::literal;
 
 constexpr NodeId kLeaderId = 1;
 constexpr NodeId kNodes = 3;
@@ -51,7 +45,7 @@ struct KvNode {
   std::vector<Envelope> messages_of(const Output& output) {
     if (!output.write) return {};
     for (const Entry& entry : output.write->entries) disk.push_back(entry);
-    core->written();  // tells the RaftNode that the write is durable
+    core->written();
     return output.write->messages;
   }
 #else

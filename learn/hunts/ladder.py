@@ -1,7 +1,6 @@
 """Loads the sequence of hunts from hunts.bzl, and manages the learner's file for each hunt.
 
-In a hunt, the learner writes tests. They must pass on each correct "core", which is a version of
-the code under test, and fail on each core with a bug. docs/testing.md describes the hunts."""
+docs/testing.md describes the hunts."""
 import dataclasses
 import pathlib
 import re
@@ -41,9 +40,7 @@ class Hunt:
     hints: list[str]
     right: dict[str, str]  # for each other correct core, how it differs from the course's
     bugs: list[Bug]
-    # whether the tests use Cluster::settle(), which delivers all messages. They must then also pass
-    # if a leader tells its followers of each commit at once.
-    settles: bool
+    settles: bool  # see hunts.bzl
     # for each bug added after a release, a phrase that only the older task has
     added: dict[str, str]
 
@@ -77,7 +74,7 @@ def _load(hunt: dict[str, Any], cores: list[dict[str, Any]]) -> Hunt:
     """Converts a row of hunts.bzl. `cores` are the rows of tests/sim/mutants.bzl."""
     stage = hunt.get("stage", STAGE)
     stage_number = int(stage[len("stage")])
-    # The rule of each core that this stage has. STAGE_CORES are whole stages that serve as a bug.
+    # The rule of each core that this stage has.
     rules = _TABLE["STAGE_CORES"] | {core["name"]: core["rule"] for core in cores
                                      if core["since"] <= stage_number <= core["until"]}
     shipped = {core: f"The same bug was reported in {project}:\n  https://github.com/{report}"

@@ -1,9 +1,5 @@
 #!/usr/bin/env python3
-"""Tests ladder.py and the subcommands of `./practice hunt` that need no build.
-
-The "ladder" is the sequence of hunts. `work` is the learner's folder, and work.begin(hunt) returns
-the hunt's file there, which it creates with the text `hunt.start`. `hunt.exercise` is the key under
-which the hunt's progress is stored."""
+"""Tests ladder.py and the subcommands of `./practice hunt` that need no build."""
 import contextlib
 import io
 import pathlib
@@ -98,8 +94,8 @@ class LadderTest(unittest.TestCase):
 
     def test_a_hint_is_about_a_bug_that_still_hides(self):
         def hints_after(verdict, keys=""):
-            """Returns the hints on the screen after a verdict and these keys; "h" asks for a hint.
-            A verdict has the number of bugs `found`, and the first one that is still `hidden`."""
+            """Returns the hints on the screen after a verdict and these keys; "h" asks for a
+            hint."""
             with mock.patch.object(hunts, "verdict_on", return_value=verdict):
                 session.judge(None)
             for key in keys:
@@ -124,7 +120,6 @@ class LadderTest(unittest.TestCase):
 
     def test_an_added_bug_is_optional_only_for_an_older_file(self):
         for hunt in FIRST, SECOND:
-            # `added` has each bug that a later release added, with a phrase of the older task.
             (phrase,) = hunt.added.values()
             self.work.begin(hunt)
             self.assertEqual([], self.work.optional_bugs(hunt, hunt.start))

@@ -1,9 +1,4 @@
 // The nodes and the network that a learner's test drives: see nodes.h.
-//
-// The base class HandDriven runs the RaftNodes and their disks. Its process()
-// carries out a node's output, and calls apply() and send() below. `moment`
-// names the period between two events: to check that a test can fail, the hunt
-// also feeds it random results, and these stay the same within one moment.
 #include "learn/hunts/nodes.h"
 
 #include <algorithm>
@@ -20,7 +15,6 @@ constexpr NodeId kNodesMax = 9;
 
 HandDriven::Spec spec_for(NodeId size) {
   require(1 <= size && size <= kNodesMax, "A cluster has 1 to 9 nodes.");
-  // `is_led` would make node 1 the leader from the start.
   return {.logs = std::vector<Log>(size), .is_led = false};
 }
 
@@ -46,7 +40,6 @@ Nodes::Nodes(NodeId size, const Follower::Start& start, NodeId shown)
                            .entries = entries_of(/*first=*/1, log)};
     restart(id);
   }
-  // A test that fails prints the result of this function.
   picture() = [this] { return draw(); };
 }
 
@@ -124,7 +117,7 @@ std::string Nodes::draw() {
   for (const auto& [link, messages] : links) {
     text += link + "  " + messages + "\n";
   }
-  return text + remark;  // A Follower's remark describes its last request.
+  return text + remark;
 }
 
 RaftNode Nodes::start(NodeId id, const Disk& disk, const NodeSpec& spec) {
@@ -146,7 +139,6 @@ void Nodes::send(Envelope envelope) {
 }
 
 bool Nodes::is_cut_off(const Envelope& envelope) const {
-  // `side` has the nodes on one side of the partition, if there is one.
   return side.contains(envelope.from) != side.contains(envelope.to);
 }
 

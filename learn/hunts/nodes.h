@@ -57,13 +57,9 @@ class Nodes final : public HandDriven {
   // For each read, by its number: the entries that were applied when it was
   // answered, if it has been.
   std::vector<std::optional<Log>> answers;
-  std::string remark;  // draw() appends this text
-  // Names the period since the last event. To check that a test can fail, the
-  // hunt also feeds it random results, and these stay the same within one
-  // Moment.
+  std::string remark;  // describes a Follower's last request, for draw()
   Moment moment = new_moment();
-  // If set, it is called with a node's id after each Output of that node: a
-  // batch of its RaftNode's writes, messages and committed entries.
+  // If set, it is called with a node's id after each Output of that node.
   std::function<void(NodeId)> on_output;
 
  private:

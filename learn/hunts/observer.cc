@@ -1,8 +1,5 @@
 // Copies, prints and falsifies node states for a learner's test: see
-// observer.h. To find out whether a test can fail at all, it also runs in a
-// "lie" mode, in which it gets random wrong results. A Moment is the time
-// between two actions of the test, and `question` numbers a query. Within one
-// Moment, the same query gets the same lie.
+// observer.h.
 #include "learn/hunts/observer.h"
 
 #include <array>
@@ -39,7 +36,6 @@ Log lie_about(Log log) {
 
 }  // namespace
 
-// A Log lists the terms of its entries.
 std::string text_of(const Log& log) {
   std::string text;
   for (Term term : log) {

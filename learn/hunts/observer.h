@@ -1,9 +1,8 @@
 // Copies a node's state for a learner's test, and formats it for the output of
 // a failed test.
 //
-// To find out whether a test can fail at all, it is also run in a "lie" mode,
-// in which it gets random results: see trial.h. So every result that a test
-// reads passes through observed().
+// Every result that a test reads passes through observed(), so that the "lie"
+// mode of trial.h can falsify it.
 #pragma once
 
 #include <cstdint>
@@ -25,9 +24,7 @@ NodeState state_of(NodeId id, const RaftNode& node, NodeId size);
 std::string describe(const NodeState& state);
 
 // Each returns `truth`, except in the "lie" mode, where it may return a random
-// value. A Moment is the time between two actions of the test, and `question`
-// distinguishes the queries within it: the same query gets the same result. A
-// Log lists the terms of its entries.
+// value. `moment` and `question` are as for liar_for().
 bool observed(bool truth, Moment moment, std::uint64_t question = 0);
 NodeState observed(NodeState truth, Moment moment);
 std::optional<Log> observed(const std::optional<Log>& truth,

@@ -1,5 +1,4 @@
-// Performs the steps of a Run, and describes each step in a line of text. A
-// step is one event in a simulated cluster, such as a timeout or a delivery.
+// Performs the steps of a Run, and describes each step in a line of text.
 #include "learn/hunts/random_run.h"
 
 #include <algorithm>
@@ -47,8 +46,6 @@ std::string arrival_of(const Envelope& envelope) {
 }
 
 // Returns a copy of the message that the step delivers, if the network has it.
-// `nodes.waiting` has all messages so far, the oldest first. The step passes
-// over the `skipped` latest ones of its kind on its link.
 std::optional<Envelope> selected_message(const Step& step, const Nodes& nodes) {
   const bool is_response = step.kind == Step::Kind::kResponse;
   std::size_t passed = 0;

@@ -14,8 +14,6 @@ import socket
 import time
 from typing import Any
 
-# An Operation is (key, kind, value, invoked, returned). `returned` is a time, or None for a put
-# whose outcome is unknown. ABSENT is the value of a get that finds no key.
 from learn.hunts.recordings import ABSENT, Operation
 from learn.practice.course import Failure
 

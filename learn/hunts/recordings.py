@@ -28,7 +28,7 @@ class Operation:
     kind: str  # "put" or "get"
     value: str
     invoked: int
-    returned: int | None
+    returned: int | None  # None for a put whose outcome is unknown
 
 
 def text_of(operations: list[Operation]) -> str:
@@ -84,7 +84,8 @@ def for_the_exam(recordings: dict[str, pathlib.Path]) -> str:
 
 def _ranked(history: list[Operation]) -> str:
     """Returns the history as one line, with each time replaced by its rank: 0, 1, 2 and so on. At
-    equal times, an invocation ranks before a return, so the two operations overlap."""
+    equal times, an invocation ranks before a return, so the two operations overlap. Each operation
+    becomes four words: IS_PUT VALUE INVOKED RETURNED."""
     history = sorted(history, key=lambda op: op.invoked)
     moments = sorted((time, is_end, at) for at, op in enumerate(history)
                      for is_end, time in enumerate([op.invoked, op.returned])

@@ -1,11 +1,5 @@
 #!/usr/bin/env python3
-"""Tests that recordings.py reads the files that it writes, also after an editor has saved them.
-
-A recording lists what a cluster's clients saw, for a linearizability checker. Each line is
-"KEY KIND VALUE INVOKED RETURNED". "-" is an absent key, and "?" a put without a response.
-for_the_exam() converts recordings to the input of the program that tests a learner's checker: a
-name, and then a line for each key, with "IS_PUT VALUE INVOKED RETURNED" for each operation.
-"""
+"""Tests that recordings.py reads the files that it writes, also after an editor has saved them."""
 import pathlib
 import random
 import tempfile

@@ -4,12 +4,10 @@
 //
 //   program                    prints the name of each test
 //   program run NAME...        runs these tests, each in a child process
-//   program find NAME...       as run, but hunt 7 does not shorten the
-//                              simulator's run that has failed
+//   program find NAME...       as run, but hunt 7 does not shrink a failure
 //   program announce NAME...   as run, but leaders announce commits at once:
 //                              see cluster.cc
-//   program lie NAME...        as run, but the nodes give random wrong results,
-//                              to find out whether a test can fail at all
+//   program lie NAME...        as run, but with random results: see trial.h
 //
 // Nothing catches an exception. So when a test fails, the stack trace still has
 // the learner's lines, and the nodes still exist and can be printed.
@@ -56,8 +54,7 @@ void print_stack_trace(int signal) {
   std::raise(signal);
 }
 
-// Handles an uncaught exception. end_test() prints its text and the nodes'
-// states, and aborts.
+// Handles an uncaught exception.
 [[noreturn]] void report_exception() {
   try {
     if (std::current_exception()) throw;

@@ -1,9 +1,4 @@
-// Implements the SessionCluster of hunt C. calls::note() records each method
-// that a test calls, for the report of a failure.
-//
-// To find out whether a test can fail at all, it also runs in the "lie" mode of
-// trial.h. Only then does liar_for() return a random number generator, and
-// calls::observed() a false value, such as one given to calls::add_value().
+// Implements the SessionCluster of hunt C.
 #include "learn/hunts/session_cluster.h"
 
 #include <array>
@@ -109,8 +104,7 @@ struct SessionCluster::Nodes {
   std::deque<Envelope> network = {};
   TimePoint now = {};
   Response response = {};  // to the latest call()
-  // Is renewed by each write and restart. Until then, a repeated query gets the
-  // same lie.
+  // Each write and each restart begins a new Moment.
   Moment moment = new_moment();
 };
 

@@ -1,11 +1,6 @@
 // The test of hunt 7. It passes the node states of random runs (random_run.h)
 // to the learner's check(). If check() fails, the run is shrunk: steps are
 // removed as long as it still fails. Then the remaining steps are printed.
-//
-// A step is one event, such as a timeout or a message's arrival. The seed
-// determines the steps (draw_steps) and the number of nodes (size_of).
-// `trial_mode` is kRun on correct Raft code, and kFind on faulty code. In kLie,
-// observed() falsifies the states, to find out whether check() can fail at all.
 #include <algorithm>
 #include <array>
 #include <csignal>
@@ -136,8 +131,7 @@ void remove_pairs(NodeId size, Steps& steps) {
   }
 }
 
-// Reduces a kCall, which delivers a request and its response, to the request if
-// the failure does not need the response.
+// Reduces a kCall to its request if the failure does not need the response.
 void remove_responses(NodeId size, Steps& steps) {
   for (std::size_t i = 0; i < steps.size(); ++i) {
     if (steps[i].kind != Step::Kind::kCall) continue;
@@ -179,7 +173,6 @@ void replay(std::uint64_t seed, const Steps& steps) {
       std::to_string(seed).c_str(),
       std::to_string(size_of(seed)).c_str());
   const auto check_shown = [](const NodeState& node) {
-    // A failed assertion prints the result of the function in picture().
     picture() = [node] { return describe_in_full(node); };
     check(node);
   };

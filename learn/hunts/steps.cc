@@ -1,7 +1,6 @@
 // The course's test for hunt 8. It generates random steps until they violate a
 // safety property of Raft, and checks the result of the learner's shrink() on
-// them. A Step is one call of a Cluster's function: see steps.h. A Log is a
-// list of terms.
+// them.
 #include "learn/hunts/steps.h"
 
 #include <algorithm>
@@ -58,7 +57,7 @@ std::string take_step(Cluster& cluster, const Step& step) {
     case Step::Kind::kTimeOut:
       cluster.time_out(step.node);
       return "time_out(" + node + ")";
-    case Step::Kind::kCall:  // delivers its messages, and their responses
+    case Step::Kind::kCall:
       cluster.call(step.node, step.other);
       return "call(" + node + ", " + other + ")";
     case Step::Kind::kCampaign:

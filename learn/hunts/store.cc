@@ -1,11 +1,4 @@
-// Implements the KvStore of hunt A, a wrapper around stage 0's store. To find
-// out whether a learner's test can fail at all, the test is also run with
-// random results. Only then does liar_for() return a random number generator,
-// and may calls::observed() replace the true value: see trial.h.
-//
-// A Moment numbers the time between two changes of the store. It seeds the
-// random results, so that repeating a query repeats its result. calls::note()
-// records a call for the report of a failed test.
+// Implements the KvStore of hunt A, a wrapper around stage 0's store.
 #include "learn/hunts/store.h"
 
 #include <array>
@@ -16,7 +9,7 @@
 namespace raft::hunt {
 namespace {
 
-using calls::literal;  // formats a value as C++ source
+using calls::literal;
 
 constexpr std::array kStatuses = {"kDone", "kNotFound", "kConflict"};
 
@@ -50,7 +43,7 @@ ApplyResult KvStore::apply(const Command& command) {
   const std::lock_guard lock(calls_mutex);
   ApplyResult result = store_.apply(command);
   calls::note("apply(" + text_of(command) + ") returns " + text_of(result));
-  calls::add_value(command.value);  // observed() may return it from now on.
+  calls::add_value(command.value);
   const Moment moment = new_moment();
   result.value = calls::observed(result.value, moment, command.key);
   std::optional<Random> liar = liar_for(moment, /*question=*/0);

@@ -1,7 +1,6 @@
 """Declares the targets of the hunts (./practice hunt) in the package of the stage that they test.
 
-A learner's tests are linked with several "cores": correct and faulty versions of the stage's code,
-which hunts.bzl lists. //tests:suites.bzl calls hunt_suites() for each stage."""
+hunts.bzl lists the hunts and their cores. //tests:suites.bzl calls hunt_suites() for each stage."""
 
 load("//learn/hunts:hunts.bzl", "HUNTS", "LEVEL_BUGS", "STAGE", "STAGE_CORES")
 load("//learn/practice:kit.bzl", "practice_variants")
@@ -50,8 +49,7 @@ def hunt_suites():
 
 def _hunts(library, solutions_need = [], tags = []):
     """Declares the hunts of this stage, which all link `library`. `solutions_need` lists further
-    libraries for the course's solutions. A hunt's "right" and "bugs" name its cores: the other
-    correct ones, and the faulty ones."""
+    libraries for the course's solutions."""
     here = "stage%d_" % stage_number()
     hunts = [hunt for hunt in HUNTS if hunt.get("stage", STAGE).startswith(here)]
     for hunt in hunts:
@@ -71,8 +69,7 @@ def _hunts(library, solutions_need = [], tags = []):
     )
 
 def _variants(name, cores, libraries):
-    """Declares a kit (a prebuilt program that lacks only the learner's tests) with the course's
-    core, and one with each of `cores`."""
+    """Declares a kit with the course's core, and one with each of `cores`."""
     variants = {"course": libraries + [_RUNNER]}
     for core in cores:
         # Such a core is an earlier stage's unchanged code, and is named after its package.

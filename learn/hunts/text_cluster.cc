@@ -43,10 +43,6 @@ bool is_changing([[maybe_unused]] const RaftNode& node) {
 
 }  // namespace
 
-// Compactions is the tests' hand-driven cluster whose nodes take snapshots.
-// Messages wait "on the wire" until they are delivered or dropped. process(id)
-// performs a node's pending output, state(id) is the text of the commands that
-// it has applied, and stored_base(id) the last entry of its stored snapshot.
 class TextCluster::Nodes final : public Compactions {
  public:
   // The base class starts all nodes as members. So restart them with start()
@@ -56,7 +52,6 @@ class TextCluster::Nodes final : public Compactions {
                          RAFT_HAS_MEMBERS ? kNodesMax : first_members)}),
         first_members_(first_members) {
     for (NodeId id = 1; id <= size(); ++id) restart(id);
-    // end_test(), which fails the test, prints the text of picture().
     picture() = [this] { return draw(); };
   }
   ~Nodes() { picture() = nullptr; }
@@ -113,10 +108,8 @@ class TextCluster::Nodes final : public Compactions {
     });
   }
 
-  // These two return `truth`, except in the "lie" mode, whose random results
-  // show whether a test can fail at all. A Moment is the time between two
-  // actions of the test, within which a `question` keeps its result.
-  // observed_result() ends an action, so it begins a new Moment.
+  // These two return `truth`, except in the "lie" mode of trial.h.
+  // observed_result() ends an action of the test, so it begins a new Moment.
   bool observed_result(bool truth) {
     moment = new_moment();
     std::optional<Random> liar = liar_for(moment, /*question=*/0);
@@ -124,7 +117,7 @@ class TextCluster::Nodes final : public Compactions {
   }
   std::string observed_text(const std::string& truth,
                             const std::string& question) {
-    calls::add_value(truth);  // Later lies may use this value.
+    calls::add_value(truth);
     return calls::observed(truth, moment, question).value_or("");
   }
 

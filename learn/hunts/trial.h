@@ -17,8 +17,7 @@
 
 namespace raft::hunt {
 
-// kRun is the normal mode. In kFind, hunt 7 does not shrink a failing random
-// run. In kAnnounce, leaders announce each commit at once.
+// runner.cc describes these modes.
 enum class TrialMode { kRun, kFind, kAnnounce, kLie };
 inline TrialMode trial_mode = TrialMode::kRun;
 inline std::uint64_t liars_seed = 0;  // seeds the lies of this trial

@@ -1,9 +1,5 @@
-"""Links a learner's tests of a hunt with one core, runs them, and parses the output of runner.cc.
-
-A "core" is a correct or a faulty version of the code under test. A "kit" holds the objects that
-Bazel has built for one core, so that only the learner's file needs to be compiled. A Workbench runs
-the compiler and the linker. limits.run() runs a program under resource limits. Its result has the
-`output` (stdout), the `errors` (stderr), and the `reason` if a limit has ended the program."""
+"""Links a learner's tests of a hunt with one core, runs them, and parses the output of
+runner.cc."""
 import dataclasses
 import pathlib
 import re
@@ -45,8 +41,7 @@ class Program:
         self.source = source
         self.environment = environment
         self.path = compiled.with_name(f"core{kits.kits.index(kit)}")
-        # link() adds an object only if the kit has the source file that is its key. Every kit has
-        # runner.cc, so the learner's object is always linked.
+        # Every kit has runner.cc, so the learner's object is always linked.
         bench.link(kits, kit, {"runner.cc": compiled}, self.path)
 
     def tests(self) -> list[str] | Trial:

@@ -1,20 +1,9 @@
 #!/usr/bin/env python3
-"""Tests the verdicts of `./practice hunt`, in which a learner's tests must find the bugs of faulty
-"cores" (versions of the code under test). A hunt's starting file must leave it open, its solution
+"""Tests the verdicts of `./practice hunt`. A hunt's starting file must leave it open, its solution
 must complete it, and each typical mistake must get the right explanation.
 
-A hunt's label is a letter or a number, and `start` is the text of its starting file. The C++ here
-is a learner's: hunt.h has its API for hunts 1 to 8, store.h for A, kv_cluster.h for B,
-session_cluster.h for C, and text_cluster.h for D and E. Some of it omits the fields' names:
-
-    Follower({term, log, voted_for})     a log lists the terms of its entries
-    grants({term, candidate_id, last_log_index, last_log_term})     a RequestVote
-    accepts({term, leader_id, prev_log_index, prev_log_term})       an AppendEntries
-    Put{client, sequence number, key, value}
-
-In a verdict, a bug "hides" if no test finds it. A test is "not valid" if it fails on the course's
-core, and "too strict" if it fails only on another correct one.
-"""
+The C++ here is a learner's: hunt.h has its API for hunts 1 to 8, store.h for A, kv_cluster.h for B,
+session_cluster.h for C, and text_cluster.h for D and E."""
 import json
 import pathlib
 import subprocess
@@ -55,7 +44,6 @@ class VerdictsTest(unittest.TestCase):
     def setUp(self):
         scratch = tempfile.TemporaryDirectory()
         self.addCleanup(scratch.cleanup)
-        # The learner's folder mine/, with the hunts' files and the saved progress.
         self.work = ladder.Work(Mine(pathlib.Path(scratch.name).resolve(), Course(ROOT)))
         self.work.prepare()
 
@@ -63,7 +51,6 @@ class VerdictsTest(unittest.TestCase):
         """Judges `text` as the learner's file. The verdict must match each regular expression."""
         hunt = hunt_of(label)
         self.work.begin(hunt).write_bytes(text.encode())
-        # Bazel's list of the kits, the prebuilt cores with which the file is linked.
         table = pathlib.Path(f"{hunt.stage}/practice_hunt_{hunt.name}.json").resolve()
         verdict = hunts.verdict_on(self.work, kits.load_kits(table, hunt.stage), hunt, environment)
         self.assertEqual(is_done, verdict.is_done, verdict.text)
@@ -446,7 +433,6 @@ class VerdictsTest(unittest.TestCase):
             }"""), "^Too slow: endless", "Node 1 does not win", "impossible crashes(?s:.*)CHECK failed")
 
     def test_shrinkers(self):
-        # In hunt 8, the learner writes a function that removes needless steps from a failing run.
         one_pass = """for (std::size_t i = 0; i < steps.size();) {
               Steps fewer = steps;
               fewer.erase(fewer.begin() + i);
@@ -460,7 +446,6 @@ class VerdictsTest(unittest.TestCase):
             self.expect(8, with_body(8, "  return steps;", body), told)
 
     def test_checkers(self):
-        # In hunt 9, the learner writes a linearizability checker.
         right = hunt_of(9).solution
         for wrong, told in [
                 (with_body(9, "  return true;", "return false;"), "returns false, but"),
@@ -474,7 +459,6 @@ class VerdictsTest(unittest.TestCase):
     def test_the_learners_checker_judges_the_learners_recordings(self):
         self.work.recordings.mkdir(parents=True)
         file = self.work.recordings / "run.txt"
-        # Key, kind, value, start and end time. "-" is an absent key, and "?" a missing response.
         file.write_text("k put a 0 10\nk get - 20 30\nl put a 0 ?\nl get - 20 30\n")
         self.expect(9, hunt_of(9).solution, r"stage5_rpc: [1-9]\d* of", "stage6_election: 0 of",
                     "your run.txt: 1 of 2 histories", r"put a  \[-\]\n *get -      \[-\]", is_done=True)
