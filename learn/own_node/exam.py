@@ -76,9 +76,8 @@ def main(words: List[str]) -> int:
     junit = Verdicts(pathlib.Path(options.junit), "raft") if options.junit else None
     directory = pathlib.Path(tempfile.mkdtemp())
     numbers = itertools.count()
-    command = split(options.command)  # It may have been given as one quoted word.
+    command = split(options.command)
     if options.kind:
-        # The tables of that page list the tests, which it calls "steps".
         verdicts = Examiner(options.kind, command).examine(read("docs/own_network.md"), again,
                                                            options.seed)
     else:
@@ -176,7 +175,7 @@ if __name__ == "__main__":
         import resource  # Windows lacks this module.
         # A program that crashes must not leave core dumps.
         resource.setrlimit(resource.RLIMIT_CORE, (0, resource.getrlimit(resource.RLIMIT_CORE)[1]))
-        guard()  # A watchdog kills the learner's processes when this one ends.
+        guard()
         for number in signal.SIGINT, signal.SIGTERM, signal.SIGHUP:
             if signal.getsignal(number) != signal.SIG_IGN:  # nohup ignores SIGHUP.
                 signal.signal(number, stop)

@@ -1,8 +1,5 @@
 """Tests the examiner of Raft nodes: a correct node passes, and a broken one gets a report that
-names the rule.
-
-The examiner tests a learner's node, a program that reads an event from each line of its input and
-prints an answer to it: see docs/own_node.md. pack.pack() writes the examiner as a single file."""
+names the rule."""
 import json
 import os
 import pathlib
@@ -142,9 +139,9 @@ class ExamTest(unittest.TestCase):
             wrong = RIGHT.replace("match >= index for", "True for")
             mistakes = []
             for seed in range(20):
-                moves = generate_moves(seed, length=40)  # random things that happen to the node
+                moves = generate_moves(seed, length=40)
                 case = FuzzCase(InThisProcess(RIGHT, directory), seed, moves)
-                self.assertIsNone(case.run())  # run() and replay() return the first mistake.
+                self.assertIsNone(case.run())
                 events = [event for event, _ in case.node.transcript]
                 part = [event for event in events if random.random() < 0.7 or event is events[0]]
                 for told in events, part:
@@ -159,7 +156,6 @@ class AnswerTest(unittest.TestCase):
     """Any output of a program is either parsed, or reported with an explanation."""
 
     def test_any_line_is_an_answer_or_a_mistake(self) -> None:
-        # ANSWER has the type of each field of an answer, and REQUESTS the fields of each RPC.
         rng = random.Random(1)
         values = [None, True, 0, -1, 2.0, 1.5, "x", "\ud800", [], {}, [1], [{}], {"term": 1},
                   [{**dict.fromkeys(fields, 1), "type": kind, "entries": None, "data": None}
@@ -231,7 +227,6 @@ class PackedTest(unittest.TestCase):
                     report = run("raft-exam.pyz", *start.split())
                     self.assertIn("ok  2. RequestVote 2: ", report)
                     self.assertIn("NO  3. State, persistent: ", report)
-            # --again repeats only the failures that the last run has saved in failures/.
             run("raft-exam.pyz", "--again", "--junit", "verdicts.xml", sys.executable, "my_node.py")
             verdicts = pathlib.Path(directory, "verdicts.xml").read_text(encoding="utf-8")
             self.assertIn('tests="1" failures="1"', verdicts)

@@ -1,8 +1,7 @@
 #!/usr/bin/env python3
 """Packs the examiner into one file that needs only Python 3.8: pack.py FILE [ADDRESS]
 
-The examiner (exam.py) is the conformance test for learners' own programs. Its reports quote pages
-of docs/, so those are packed with it.
+The examiner's reports quote pages of docs/, so those are packed with it.
 
 The links in its reports then lead to ADDRESS. That is either the course's web site, or its code on
 GitHub, in which case it ends with /blob/REVISION."""

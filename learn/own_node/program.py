@@ -1,7 +1,6 @@
 """Runs the learner's program as a child process, on Linux, macOS or Windows.
 
-The program may hang, print or allocate without end, or leave other processes behind. NoAnswer
-is the exception for any failure that keeps it from giving a valid response."""
+The program may hang, print or allocate without end, or leave other processes behind."""
 from __future__ import annotations
 
 import contextlib
@@ -67,7 +66,8 @@ class Child:
         return processes.group(self.process.pid) if IS_LINUX and self.process else []
 
     def check_resources(self) -> None:
-        """Raises NoAnswer if the program uses too many processes or too much memory (Linux)."""
+        """Raises NoAnswer if the program uses too many processes or too much memory (Linux). The
+        next check is due at the time `next_check`."""
         self.next_check = time.monotonic() + CHECK_INTERVAL_S
         members, pages = self.group(), 0
         for entry in members:

@@ -1,6 +1,5 @@
 """Helpers for the tests of wire/, the examiner of a learner's TCP servers, clients and relays. They
-read the solutions, and run the examiner on a program. A step is one of the examiner's tests, and
-one row of a table in PAGE."""
+read the solutions, and run the examiner on a program."""
 from learn.own_node import exam
 from learn.own_node.wire.verdicts import Examiner, read_rows
 

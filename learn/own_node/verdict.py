@@ -1,5 +1,5 @@
 """The mistakes and verdicts that the examiners report: raft/ tests a learner's Raft node rule by
-rule, and wire/ tests a server, client or relay step by step. A *step* is one test on sockets."""
+rule, and wire/ tests a server, client or relay step by step."""
 from typing import Any, Dict, List, NamedTuple
 
 Fields = Dict[str, Any]  # a JSON object

@@ -1,10 +1,6 @@
 """Mutation tests of the examiner in wire/: the solutions of docs/own_network.md pass, and each step
 detects a mistake that is inserted into a solution.
 
-The examiner is the conformance test of a learner's server, client or relay. A step is one of its
-cases, and a row in that page's tables. reports() runs steps on a program, and returns the report of
-each one that does not pass.
-
 A mistake is Python text that must fit into a solution's line. So it uses sys.argv as a global list,
 to count events, or to keep something from being freed."""
 import subprocess

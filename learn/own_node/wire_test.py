@@ -1,9 +1,5 @@
 """Tests the examiner in wire/: correct programs pass each step of docs/own_network.md, and the
-command behaves as that page says. wire_mistakes_test.py shows that each step can fail.
-
-A step is one of the examiner's tests, and PAGE is the text of that page. reports() returns the
-steps that a program does not pass. The step "fuzz" plays random conversations with the program,
-each a list of moves. --again repeats only the steps that have a file in failures/."""
+command behaves as that page says. wire_mistakes_test.py shows that each step can fail."""
 import pathlib
 import re
 import subprocess
@@ -87,7 +83,7 @@ class FuzzTest(unittest.TestCase):
         def verdict(source, moves):
             examiner = Examiner("server", [sys.executable, "-c", source])
             return next(examiner.examine(PAGE, {"fuzz": moves}))
-        with unittest.mock.patch.object(fuzz, "SHRINK_S", 1):  # the time limit of shrinking
+        with unittest.mock.patch.object(fuzz, "SHRINK_S", 1):
             moves = verdict(wrong, []).events
             self.assertIn("but got", verdict(wrong, moves).report)
         self.assertEqual("", verdict(correct, moves).report)

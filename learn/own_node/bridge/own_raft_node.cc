@@ -125,7 +125,6 @@ void learn_leadership(RaftNode& node) {
       "leads without the votes of a majority (Candidates 2)");
   node.role_ = Role::kLeader;
   node.set_leader(node.options_.id);
-  // The index of the first entry of its term.
   node.first_own_index_ = node.log_.last_index() + 1;
   for (const NodeId member : node.options_.members) {
     if (member != node.options_.id) node.progress_[member] = {};
@@ -260,7 +259,6 @@ void pass_on(RaftNode& node, NodeId from, const AppendEntries& args) {
       node.log_.matches(args.prev_log_index, args.prev_log_term);
   if (success) store(node, args.entries);
   apply_response(node, answer);
-  // reject() and answer() send the result to the leader.
   if (!success) return node.reject(from, args);
   const Index last_new = args.prev_log_index + args.entries.size();
   node.answer(from,
@@ -309,8 +307,7 @@ void pass_on(RaftNode& node, NodeId from, const auto& message) {
 }  // namespace
 
 // `state` is the server's mirror of the program's persistent state. The program
-// must recover the same. The taken_ fields say what has been handed to the
-// disk, and the durable_ fields what the disk has stored.
+// must recover the same.
 RaftNode::RaftNode(RaftOptions options, PersistentState state)
     : options_(std::move(options)),
       quorum_(options_.members),

@@ -85,8 +85,8 @@ int main(int argc, char** argv) {
     become_stage_server(arguments);
   }
   if (own != id && !is_all) become_stage_server(arguments);
-  raft::set_up_any_stage(options);  // logging and so on, as a stage's main()
-  raft::check_addresses(options);  // exits if one of its ports is taken
+  raft::set_up_any_stage(options);
+  raft::check_addresses(options);
   // The program keeps its files in this directory, and the server keeps its
   // mirror of the program's state in a subdirectory.
   const auto directory =
@@ -104,6 +104,6 @@ int main(int argc, char** argv) {
   }).detach();
   raft::Server server(options);
   raft::Api api(server, options.client_address);
-  raft::announce(options);  // reports that the node has started
+  raft::announce(options);
   while (true) pause();
 }

@@ -1,12 +1,7 @@
 """Drives the node under test, and simulates the other nodes of its cluster.
 
 A conversation is a sequence of events that the node gets, with its responses. The judge (judge.py)
-checks every response, and keeps a model of the node's state: its id (`number`), term, role and log.
-rules.py and fuzz.py build their test cases on this class.
-
-Events and responses are JSON objects (Fields), and an Entry is a pair of a term and a command. A
-Mistake or a Diagnosis has a `rule`, a name in the table of docs/own_node.md such as "repair", and a
-`hint`, which completes the sentence "Perhaps your node ..."."""
+checks every response. rules.py and fuzz.py build their test cases on this class."""
 from __future__ import annotations
 
 import contextlib
@@ -58,7 +53,6 @@ class Peer:
         if request["type"] == "append_entries":
             answer["success"] = is_current and self.log.matches(request["prev_log_index"],
                                                                 request["prev_log_term"])
-        # Stores an accepted request's entries or snapshot, and builds the result event.
         result = self.log.store({**request, "to": self.number}, answer)
         if request["type"] != "request_vote" and is_current and answer.get("success", True):
             self.commit_index = max(self.commit_index, min(
@@ -136,8 +130,7 @@ class Conversation:
         self.reads: Dict[int, int] = {}
 
     def start(self, file_blocks_max: int = 0) -> None:
-        """Starts the node, or kills and restarts it. `file_blocks_max`, unless 0, limits the size
-        of its files."""
+        """Starts the node, or kills and restarts it."""
         memory = self.node.start(file_blocks_max)
         # The last event of the transcript is "start", and `memory` is the state that was recovered.
         self.judge.check(self.node.transcript[-1][0], memory)
@@ -175,7 +168,7 @@ class Conversation:
             judge.enter_term(max(judge.term, event["term"]))
         else:
             judge.check(event, parse_answer(json.dumps({"term": judge.term, "success": True})))
-        # `durable_index` is how many entries must survive a crash. The event's entries need not.
+        # The event's entries need not survive the crash.
         judge.log.durable_index = min(durable, judge.log.durable_index)
         try:
             self.start()

@@ -1,10 +1,6 @@
 """Tests a Raft node against each rule in the table of docs/own_node.md, and reports verdicts.
 
-The caller decides how the node runs: exam.py starts processes, and the tests run it in-process.
-
-An event is a JSON object (Fields) that the node reads. STEPS has the script of each rule's test.
-The node is also fuzzed after each rule in MOVES_AFTER_RULE. A Verdict is (claim, name, report,
-events): the report is empty if the rule holds, and otherwise the events reproduce the failure."""
+The caller decides how the node runs: exam.py starts processes, and the tests run it in-process."""
 from __future__ import annotations
 
 import itertools
@@ -104,7 +100,7 @@ def explain(node: Node, mistake: Mistake, rule: Optional[Rule]) -> str:
     lines = [format_transcript(node), "", f"    {shorten(str(mistake))}.", ""]
     if mistake.hint:
         lines.append(f"Perhaps your node {mistake.hint}.")
-    if isinstance(mistake, NoAnswer):  # The program has exited, hangs, or breaks the protocol.
+    if isinstance(mistake, NoAnswer):
         lines.append("docs/own_node.md says what a node reads and prints.")
     elif rule:
         lines += [f"Without this rule: {rule.cause}", f"The course does it here: {rule.code}"]
@@ -124,6 +120,6 @@ def format_transcript(node: Node) -> str:
 
 
 def shorten(line: str) -> str:
-    line = plain(line)  # Escapes unprintable characters.
+    line = plain(line)
     return line if len(line) <= CHARACTERS_MAX else (
         f"{line[:CHARACTERS_MAX]}… ({len(line)} characters)")

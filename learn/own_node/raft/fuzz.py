@@ -2,17 +2,7 @@
 
 A test case is a list of moves, such as "a peer campaigns" or "the node crashes". Each move has its
 own seed, and the simulated peers always follow Figure 2. So any sublist of a test case is also a
-valid test case, which lets shrink() minimize a failure.
-
-A rule is a row of the table in docs/own_node.md; they are tested in that order. Fields is a JSON
-object. From the base class Conversation:
-
-    judge        checks each response, raises Mistake, and tracks the node's term, role and log
-    start()      starts the node, or kills and restarts it
-    tell()       sends the node an event
-    exchange()   delivers requests and results between the node and these peers, until none is left
-    converge()   as exchange(), with ticks, and requires that a leader commits its log
-"""
+valid test case, which lets shrink() minimize a failure."""
 from __future__ import annotations
 
 import concurrent.futures

@@ -2,26 +2,7 @@
 
 KnownNode (known_node.py) models the node's state and checks its results of RPCs. This subclass adds
 the checks of the node's own RPCs, timers, commit index and reads. Names such as "late_leader" are
-rules in the table of docs/own_node.md.
-
-expect(is_right, rule, expected, hint) raises a Mistake unless `is_right`. An empty rule means the
-one under test, and the hint completes "Perhaps your node ...". A Diagnosis has the last three.
-
-These fields of the model are the least obvious:
-
-    number, now, steps    the node's id; the ticks so far; the events so far
-    ticks_min, ticks_max  the range of its election timeout
-    shown_term            the latest term that it has revealed, and so may not forget
-    commit_allowed        the highest commit index that it may report
-    commit_due            the commit index that it must report soon
-    commit_awaited        commit_due at the tick `awaited_since`
-    timer_reset_tick      when it last had to reset its election timer; "maybe": was allowed to
-    others                what it can know of its peers: the ticks of the last request `sent` to
-                          each and of the last result (`answered`), and the read `rounds` of its
-                          requests as the leader. "late" votes and indexes are from other terms
-    earlier_others        the same, from the last time that it led
-    log.noops             how many no-ops it may have appended without sending them yet
-"""
+rules in the table of docs/own_node.md."""
 from __future__ import annotations
 
 import json
@@ -148,12 +129,10 @@ class Judge(KnownNode):
                    "does not reset its election timer when it hears its leader, votes or campaigns")
             self.enter_term(term)
         self.shown_term = term
-        # second_vote_rule names the rule that another vote in this term would break.
         self.voted_for, self.second_vote_rule = self.number, "one_vote"
         if self.has_leader:
             return
         self.role = "candidate"
-        # `created` has the entries that the node has appended as the leader.
         self.earlier_others = self.others if self.others.created else self.earlier_others
         self.others = Followers(self.peers, self.now, NEVER)
         self.others.votes = {self.number}
@@ -281,10 +260,9 @@ class Judge(KnownNode):
 
     def check_read(self, read: int) -> None:
         """Checks that the node may serve the read with this id (§8)."""
-        # `since` is the number of the event with which the read arrived.
         rule, wanted, since = "late_read", f'no {read} in "reads": ', self.reads.get(read)
         expect(since, rule, wanted + "nobody has asked")
-        if read in self.earned_reads:  # A majority had confirmed it before the node's term ended.
+        if read in self.earned_reads:
             return
         expect(self.role == "leader", rule, wanted + "it does not lead", "keeps old reads")
         nodes = self.confirmed_by(since or 0)

@@ -2,10 +2,7 @@
 
 Raft leaves some choices to a node, such as when to delete entries that conflict with its leader's
 log. So the model has a lower and an upper bound on the log's length. Names such as "conflict" are
-rules in the table of docs/own_node.md.
-
-An `event` is a JSON object that the examiner gives the node, such as a message. An entry is a pair
-of its term and its command, which is "" for a no-op."""
+rules in the table of docs/own_node.md."""
 from __future__ import annotations
 
 from typing import Dict, NamedTuple, Tuple
@@ -25,17 +22,13 @@ class Diagnosis(NamedTuple):
 
 
 def expect(is_right: object, rule: str, expected: str, hint: str = "") -> None:
-    """Raises a Mistake unless `is_right` is true. `rule` names the rule that is broken, and `hint`
-    completes the sentence "Perhaps your node ..."."""
+    """Raises a Mistake unless `is_right` is true."""
     if not is_right:
         raise Mistake(f"expected {expected}", rule, hint)
 
 
 class KnownLog(Log):
-    """`entries` is the longest log that the node may have, apart from unseen no-ops.
-
-    From Log it inherits matches(index, term), the consistency check; store(), which applies an RPC
-    as a correct follower would; and remember(), which loads the log that a node has recovered."""
+    """`entries` is the longest log that the node may have, apart from unseen no-ops."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -138,7 +131,8 @@ class KnownLog(Log):
         """Applies an AppendEntries or InstallSnapshot that the node has accepted.
 
         The message covers the entries in (prev, end], and `answer` is the node's response. Returns
-        that response as an event for the sender."""
+        that response as an event for the sender. From now on, the entries up to `end` must be
+        durable."""
         if "data" in event:  # an InstallSnapshot
             rule, self.keep_rule = "other_history", "same_history"
         else:

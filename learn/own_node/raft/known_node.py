@@ -4,16 +4,7 @@ Where the paper leaves no choice, the model checks the response. Where the node 
 as when to write to disk, the model follows the response. Judge (judge.py) calls the method on_TYPE
 for each event. Names such as "one_vote" are rules in the table of docs/own_node.md.
 
-An `event` is a JSON object (Fields) that the node is given, and `answer` is its response. A
-method for an RPC returns the RPC's result, as an event for its sender.
-
-expect(is_right, rule, expected, hint) reports a mistake unless `is_right`. A `rule` of "" means the
-rule that is being tested, and `hint` completes the sentence "Perhaps your node ...".
-
-A node need not delete conflicting entries at once, and may append no-ops that nobody has seen yet.
-So the model of its log (KnownLog) has bounds: it has at least `length_min` entries, and at most its
-`entries` and `noops` further no-ops. shortest_last() and longest_last() return the last term and
-index of these two logs."""
+The method for an RPC returns the RPC's result, as an event for its sender."""
 from __future__ import annotations
 
 from typing import Dict, List, NamedTuple, Sequence, Set, Tuple
@@ -50,8 +41,7 @@ class Followers:
         # For each peer, the latest step such that it has responded to a request sent at or after
         # it.
         self.confirmed = dict.fromkeys(peers, 0)
-        # A leader confirms reads with a counter in its AppendEntries, which the results repeat: the
-        # read_round. For each peer and round, the step at which the node first sent it there.
+        # For each peer and read_round, the step at which the node first sent that round to it.
         self.rounds: Dict[Tuple[int, int], int] = {}
         # By index, the step at which the leader's new entry appeared.
         self.created: Dict[int, int] = {}
@@ -74,10 +64,10 @@ def peers_with(values: Dict[int, int], at_least: int) -> Set[int]:
 
 class KnownNode:
     def __init__(self, number: int, nodes: Sequence[int], election_ticks: Sequence[int]) -> None:
-        self.number = number  # its node id
+        self.number = number
         self.peers = [node for node in nodes if node != number]
         self.size = len(nodes)
-        self.ticks_min, self.ticks_max = election_ticks
+        self.ticks_min, self.ticks_max = election_ticks  # the range of its election timeout
         self.now = 0    # in ticks
         self.steps = 0  # in events
         self.term = 0
@@ -125,7 +115,7 @@ class KnownNode:
         expect(self.shown_term <= term <= self.term, "vote_after_a_crash", f'"term": {self.term}',
                "keeps its term in memory only, writes it only with a vote, or does not append it "
                "to its newest file")
-        self.log.restart(memory)  # checks the recovered log, and adopts it
+        self.log.restart(memory)
         if term < self.term:
             self.voted_for = self.votes.get(term, 0)
         self.term = term
@@ -211,7 +201,6 @@ class KnownNode:
                 self.timer_reset_tick = self.now
             self.timer_maybe_reset_tick = self.now
             self.voted_for, self.second_vote_rule = candidate, "one_vote"
-        # store() applies an RPC to the log as a correct node would, and builds its result.
         return self.log.store({**event, "to": self.number}, answer)
 
     def on_append_entries(self, event: Fields, answer: Fields) -> Fields:
@@ -228,7 +217,6 @@ class KnownNode:
         self.follow(self.now)
         if not success:
             return self.log.store(event, answer)
-        # accept() is like store(), and records that the entries up to `end` must now be durable.
         result = self.log.accept(event, answer, prev, end)
         self.agree(end, min(event["leader_commit"], end))
         return result
@@ -333,5 +321,4 @@ class KnownNode:
 
     def on_snapshot(self, event: Fields, _answer: Fields) -> None:
         self.log.snapshot_index = max(self.log.snapshot_index, event["last_included_index"])
-        # A node that drops the entries after this index breaks the rule `keep_rule`.
         self.log.accepted_index, self.log.keep_rule = event["last_included_index"], "same_history"

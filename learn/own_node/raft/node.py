@@ -1,11 +1,7 @@
 """The protocol of the node under test: it reads a JSON event, and prints a JSON response.
 
 docs/own_node.md defines the fields. All access to processes, files and clocks is behind the
-interface Program, so that tests can run a node in-process.
-
-Fields is a JSON object. Mistake(text, rule, hint) reports an error of the node: `rule` names the
-broken rule, or is "" for the one under test, and `hint` completes the sentence "Perhaps your node
-...". NoAnswer is the Mistake of giving no valid response."""
+interface Program, so that tests can run a node in-process."""
 from __future__ import annotations
 
 import json
@@ -13,7 +9,7 @@ from typing import Any, Dict, Iterable, List, Protocol, Tuple
 
 from learn.own_node.verdict import Fields, Mistake, NoAnswer
 
-Entry = Tuple[int, str]  # term and command
+Entry = Tuple[int, str]  # term and command; a no-op's command is ""
 
 # The timeouts of the course's own nodes, in ticks of 10 ms.
 ELECTION_TICKS = 15, 30

@@ -20,10 +20,7 @@ POLL_S = 0.1
 
 
 class Process(Child):
-    """Implements node.Program with a child process.
-
-    The base class provides spawn(), and check_resources(), which raises NoAnswer if the program
-    uses too much memory or too many processes. That check is due again at the time `next_check`."""
+    """Implements node.Program with a child process."""
     # All instances share these. The time limit shrinks each time that it expires, but read()
     # always allows several times as long as the slowest response so far.
     time_limit_s = float(ANSWER_S)
@@ -35,8 +32,6 @@ class Process(Child):
         directory.mkdir()
 
     def start(self, file_blocks_max: int = 0) -> None:
-        """`file_blocks_max`, unless 0, limits the size of the program's files, in blocks of 512
-        bytes. That interrupts a longer write, as a crash would."""
         words, errors = self.command, None
         if file_blocks_max and os.name != "nt":
             words = ["sh", "-c", f'ulimit -f {file_blocks_max}; exec "$@"', "sh", *words]

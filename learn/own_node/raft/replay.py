@@ -1,8 +1,5 @@
 """Replays the events of a saved failure, from the examiner or a real cluster, and checks the node's
-responses.
-
-An event is a JSON object (Fields) that the node reads. A Conversation sends events to the node. Its
-Judge keeps a model of the node's state, and raises Mistake if a response breaks a rule."""
+responses."""
 from __future__ import annotations
 
 from typing import Callable, List, NamedTuple, Optional
@@ -55,7 +52,6 @@ def is_possible(event: Fields, judge: Judge) -> bool:
                 event["data"] == judge.log.snapshot(index)["data"])
     if event["type"] in ("append_entries", "install_snapshot"):
         prev = event.get("prev_log_index", 0)
-        # A snapshot's "data" lists the entries that it replaces. An entry is (term, command).
         sent_entries = entries_of(event) if "data" in event else [
             (entry["term"], entry["command"]) for entry in event["entries"]]
         if event["term"] == judge.term and judge.role == "leader":
@@ -67,8 +63,7 @@ def is_possible(event: Fields, judge: Judge) -> bool:
         return prev > committed or judge.log.matches(prev, event.get("prev_log_term", 0))
     if "_result" not in event["type"] or event["term"] != judge.term:
         return True
-    # A result needs its request. `sent` has the tick of the node's last request to each peer, and
-    # `rounds` each pair of a peer and a read_round that the node has sent to that peer.
+    # A result needs its request.
     if event["type"] == "request_vote_result":
         return judge.others.sent[event["from"]] != NEVER
     return (event["match_index"] <= len(own_entries) and

@@ -1,18 +1,7 @@
 """Scripted test cases for the rules in docs/own_node.md.
 
 A script only leads the node into the situation that its rule is about. The judge (judge.py) checks
-the responses, and tracks the node's term, its log, and the time `now` in ticks.
-
-The scripts also use these methods of the base class Conversation:
-
-    start          starts the node, or kills and restarts it
-    tick N         advances its clock
-    command, read  sends it a client's command, or a read
-    exchange IDS   delivers requests and results between it and these peers, until none is left
-    converge IDS   as exchange, with ticks, and requires that a leader commits its log
-
-tell() sends the node an event. interrupt() tears the write that an event causes, and restarts it.
-"""
+the responses."""
 from __future__ import annotations
 
 import contextlib
@@ -29,7 +18,7 @@ LONG_BYTES = 1_000_000
 # The script of each rule, in the order of docs/own_node.md. A rule without a script is left to
 # the other scripts and to fuzz.py. The node under test is node 1 of five.
 #
-# Commas separate the steps. A step is a method of ScriptedTest, and its arguments:
+# Commas separate the steps. A step is a method of ScriptedTest or Conversation, and its arguments:
 #
 #   2:1         the index 2 and the term 1 of an entry
 #   +1, +0, -1  a term, relative to the node's current term
@@ -170,7 +159,6 @@ class ScriptedTest(Conversation):
         first = [self.campaign() for _ in range(8)]
         self.start()
         second = [self.campaign() for _ in first]
-        # The arguments: a condition, the rule, what was expected, and "Perhaps your node ...".
         expect(len({*first, *second}) > 5, "random_timeouts",
                f"timeouts from all of {ELECTION_TICKS}, and not {first + second}",
                'draws its timeout once, or from a part of "election_ticks" only')
@@ -194,8 +182,7 @@ class ScriptedTest(Conversation):
     def get_results(self, term: int, index: int, read_round: int = 0, snapshot: int = 0) -> None:
         """Sends the node results in which nodes 3 and 4 acknowledge the entries up to `index`.
 
-        `read_round` echoes the counter by which a leader matches results to its reads. With
-        `snapshot`, these are results of InstallSnapshot."""
+        With `snapshot`, these are results of InstallSnapshot."""
         for follower in 3, 4:
             fields = {} if snapshot else {"success": True, "read_round": read_round}
             self.tell({"type": f"{'install_snapshot' if snapshot else 'append_entries'}_result",

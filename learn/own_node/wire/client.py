@@ -1,27 +1,6 @@
 """The steps that test a learner's client: one method for each row in docs/own_network.md.
 
-The fake server (scripted_server.py) is slow, dies or freezes at the worst moment. Before each
-check, a step sets `hint`, which completes the sentence "Perhaps your client ..." if the check
-fails.
-
-A call is one request that the client reads from stdin, with all its tries. The steps use these
-methods of ScriptedServer:
-
-  start(hint, timeout_ms)  starts the server and the client, and makes one successful call
-  call(*actions, put=V)    makes a put of V, or else a get. The server meets each try with the next
-                           action, by default respond. expect() checks what the client prints
-  plan(), tell(), follow() the parts of call(): prepare it, write to stdin, and serve until it ends
-  respond(connection, n)   sends the pending response, or its slice [:n]
-  cut_short(end, n)        returns an action that sends such a slice, and then calls `end`
-  succeed()                makes gets until one gets its response
-  hang_up(end), die()      end all connections; die() also stops listening, until listen()
-  after(seconds, *calls)   schedules functions, which run while the server serves a call
-  in_time(f, *outcomes)    checks that the call f() has such an outcome, at about SHORT_MS
-  program.settle()         waits until the client has handled its input, and sleeps
-  program.check_sleeps()   fails if the client busy-waits
-
-ENDS are the two ways to end a connection: close and reset. LARGE is a value of 1 MiB, and found(V)
-is the response to a get that finds V."""
+The fake server (scripted_server.py) is slow, dies or freezes at the worst moment."""
 from __future__ import annotations
 
 import socket

@@ -1,11 +1,6 @@
 """The examiner's end of a TCP connection, the protocol's lines, and a trace of the traffic.
 
-docs/own_network.md defines the protocol. "The program" is the learner's program under test.
-
-A step is one test of that program. It raises Mistake to fail, and Skip if it can't be judged.
-Fields is a JSON object. program.wait(expected, attempt) repeats attempt() until it succeeds, and
-raises Mistake if the program exits or takes too long. program.settle() waits until the program has
-handled its input, and sleeps."""
+docs/own_network.md defines the protocol. "The program" is the learner's program under test."""
 from __future__ import annotations
 
 import collections
@@ -74,7 +69,6 @@ def difference(expected: Fields, line: bytes) -> str:
 
 def show(data: bytes | bytearray, size: int = 0) -> str:
     """Returns `data` as one short line. `size` is the full size, if `data` is only a prefix."""
-    # plain() escapes unprintable characters.
     text = plain(data[:ROW_BYTES_MAX].decode("utf-8", "backslashreplace")).replace("\n", "\\n")
     return text if len(text) <= 84 else f"{text[:60]}... ({size or len(data):,} bytes)"
 
@@ -124,7 +118,7 @@ class Connection:
 
     def __init__(self, sock: socket.socket, name: str, program: Program, trace: Trace) -> None:
         self.sock, self.name, self.program, self.trace = sock, name, program, trace
-        self.unread = bytearray()
+        self.unread = bytearray()  # the bytes that have arrived, and that nobody has taken yet
         self.is_over = False  # Nothing more will arrive.
         self.is_broken = False  # Nothing more can be sent. After a FIN, it still can.
         # The longest idle time so far tells whether the program's idle timeout may have expired.

@@ -2,12 +2,7 @@
 
 A test case is a list of moves, such as "send" or "reset". Each move has its own seed, which chooses
 its connection, its sizes, and where its data is split. So any sublist of a test case is also a
-valid test case.
-
-A Step is one test of the learner's program, `self.program`. Its start(hint) starts that program; if
-the test fails, `hint` completes the sentence "Perhaps your server ..." (or client, or relay). The
-"picture" in a hint is the report's trace of the traffic. program.settle() waits until the program
-has handled its input. ENDS has the two ways to end a connection: close and reset."""
+valid test case."""
 from __future__ import annotations
 
 import dataclasses
@@ -132,9 +127,7 @@ class ServerFuzz(Fuzz, ServerStep):
 
 
 class ClientFuzz(Fuzz, ClientStep):
-    """Plays the server. call(*actions) has the client make a get, or with `put` a put. Each Action
-    is the server's reaction to one try. expect() checks what the client prints: the RESPONSE, or
-    that the outcome is UNKNOWN. `pending` has each connection's unsent response."""
+    """Plays the server."""
     moves = "get get get put put put lose_get lose_put lose_put hang_up"
     length = 16
 
@@ -175,9 +168,7 @@ class ClientFuzz(Fuzz, ClientStep):
 
 
 class RelayFuzz(Fuzz, RelayStep):
-    """Plays the clients and the server on both sides of a relay, which forwards their bytes. A Link
-    is one connection through it: a pair of streams, `up` to the server and `down`. check() verifies
-    that the bytes sent at a stream's `source` have arrived at its `sink`."""
+    """Plays the clients and the server on both sides of a relay, which forwards their bytes."""
     moves = "send " * 10 + "pause pause pause read read read half_close reset"
     length = 80
 

@@ -2,9 +2,7 @@
 
 No verdict may depend on how busy the machine is. So the time limits count the time that the program
 sleeps and the CPU time that it uses, but not the time that it waits for a core. Only Linux shows
-the difference, in /proc. Other systems have only a wall-clock limit.
-
-The examiner is the conformance test of docs/own_network.md, and a *step* is one of its cases."""
+the difference, in /proc. Other systems have only a wall-clock limit."""
 from __future__ import annotations
 
 import collections
@@ -42,10 +40,7 @@ class Skip(Exception):
 
 
 class Program(Child):
-    """The program under test. `sleep_limit_s` is the time that it may sleep in one wait().
-
-    The base class provides spawn(); group(), the directories in /proc of the program's processes;
-    and check_resources(), which limits their memory and number, and is due at `next_check`."""
+    """The program under test. `sleep_limit_s` is the time that it may sleep in one wait()."""
     processes_max = 1000  # A relay may fork for each connection.
 
     def __init__(self, command: List[str], sleep_limit_s: float) -> None:

@@ -1,27 +1,6 @@
 """The steps that test a learner's relay: one method for each row in docs/own_network.md.
 
-The examiner acts as both sides: the clients A, B, C, and the server's connections a, b, c. Before
-each check, a step sets `hint`, which completes the sentence "Perhaps your relay ..." if the check
-fails.
-
-`program` is the relay's process. Its settle() waits until the relay has handled its input and
-sleeps, and wait(expected, attempt) repeats `attempt` until it succeeds. A Connection collects the
-received bytes in `unread`, which drain() adds to, and `is_over` once no more can arrive. Its
-record() adds a line to the trace that a failure's report shows.
-
-These methods come from step.py:
-
-  listen()           starts the examiner's server, at `own_port`
-  launch(port)       starts the relay in front of that port, and returns the first client
-  connect(), burst() return a new client, or four that connect at once
-  accept("a")        returns the server's next connection, if any, named from the letter "a" on
-  check_sockets(n)   fails if the relay keeps more than n sockets open
-  check_leaks(f)     repeats f, counting in `cycles`, and fails if the relay keeps growing
-  check_stalls(c, f) fails if Nagle's algorithm and the delayed ACKs of the connection c slow f down
-  keep_busy(uses)    calls each function of `uses` repeatedly for IDLE_S, with its key as the hint
-  crash(c)           kills the relay, which leaves its end of the connection c in TIME_WAIT
-
-needs_linux() marks the step as skipped on other systems."""
+The examiner acts as both sides: the clients A, B, C, and the server's connections a, b, c."""
 from __future__ import annotations
 
 import os
@@ -50,8 +29,7 @@ class Stream:
         self.source.send(data, self.sink.drain)
 
     def flood(self, bytes_max: int = UNREAD_MIB * MIB) -> int:
-        """Sends without reading at the sink, until the relay stops reading. Returns the size.
-        The default limit is more than Linux buffers for a peer that does not read."""
+        """Sends without reading at the sink, until the relay stops reading. Returns the size."""
         self.sink.record("", "does not read yet")
         sent = self.source.flood(BLOCK, bytes_max)
         self.pending += (BLOCK * (sent // len(BLOCK) + 1))[:sent]
@@ -273,7 +251,7 @@ class RelayStep(ListenerStep):
         self.hint = ("does not expect that a write fails with ECONNRESET or EPIPE. In C and C++, "
                      "ignore the signal SIGPIPE")
         for direction in 0, 1:
-            for end in Connection.reset, Connection.break_pipe:  # The latter: a FIN, then a reset.
+            for end in Connection.reset, Connection.break_pipe:
                 stream = self.link()[direction]
                 stream.flood()
                 end(stream.sink)
@@ -297,7 +275,7 @@ class RelayStep(ListenerStep):
                    "other one, and wake a thread that is blocked on it with shutdown()")
         before = self.program.sockets()
         for direction in 0, 1:
-            for end in ENDS:  # a close and a reset
+            for end in ENDS:
                 for _ in range(3):
                     self.link().exchange()[direction].finish(end)
                 self.check_sockets(before + 2)
@@ -367,7 +345,6 @@ class RelayStep(ListenerStep):
                    "moves in either direction")
         grace = ("closes a connection some time after the client's half-close. After that FIN, the "
                  "server may still send for as long as it likes")
-        # NOT_RENEWED is the hint for an idle timer that traffic does not restart.
         uses: Uses = {NOT_RENEWED: both_ways, one_way: one_way_each, grace: streaming.down.trickle}
         self.keep_busy(uses)
         self.hint = "has a timeout of less than 5 s on a socket, perhaps left over from connect()"

@@ -1,14 +1,7 @@
 """A fake server for testing a learner's client (docs/own_network.md).
 
 A call is one request that the client gets on stdin, with all its tries. For each try, a script says
-whether the server responds, stalls, closes the connection or dies.
-
-The base class Step is one test. Its `program` is the learner's client, and `trace` the record of
-the traffic for a report. A `hint` completes the sentence "Perhaps your client ...". A TimingMistake
-counts only if a second run also fails. program.settle() waits until the client has handled its
-input. program.wait(expected, attempt, sleep limit, CPU limit) repeats `attempt` until it is true.
-It fails if the client meanwhile sleeps, or computes, for more seconds than these limits.
-"""
+whether the server responds, stalls, closes the connection or dies."""
 from __future__ import annotations
 
 import contextlib
@@ -55,6 +48,7 @@ class Call:
     took_s: float = 0
 
     def expect(self, *outcomes: str) -> Call:
+        """Checks that the client has printed one of `outcomes`."""
         if self.outcome not in outcomes:
             raise TimingMistake(f"expected {outcomes[0]} on stdout, but got {self.outcome}")
         return self
@@ -77,7 +71,6 @@ class Call:
 class ScriptedServer(Step):
     """Gives the client a request, serves it by a script, and checks what the client prints."""
     kind = "client"
-    # The TCP segment size and the receive buffer of the server's sockets.
     # A put of 1 MiB must overflow the client's send buffer, or no write is short. Linux sizes that
     # buffer in segments, so small segments keep it small. If segments arrive out of order, which
     # happens even on loopback, Linux enlarges the buffer up to 30 times. With these values, even
@@ -122,6 +115,7 @@ class ScriptedServer(Step):
         return self.calls[key]
 
     def tell(self, text: bytes) -> None:
+        """Writes to the client's stdin."""
         self.trace.record(text, "in", "->")
         self.told_at = time.monotonic()
         self.program.tell(text)
@@ -182,12 +176,12 @@ class ScriptedServer(Step):
         pause_s = 0.0002 if time.monotonic() < self.told_at + 0.002 else 0.002
         for sock in select.select([self.listener, *alive], [], [], pause_s)[0]:
             if sock is self.listener:
-                self.accept("A")  # The trace names the connections A, B, C and so on.
+                self.accept("A")
                 if len(alive) > 100:
                     raise Mistake("it opens one connection after the other, and closes none")
                 continue
             connection = alive[sock]
-            connection.drain()  # Appends to `unread`, and sets `is_over` at the stream's end.
+            connection.drain()
             while b"\n" in connection.unread and not connection.is_over:
                 self.receive(connection, current)
             if connection.is_over:
@@ -199,7 +193,7 @@ class ScriptedServer(Step):
         line, call = connection.line(), current
         with contextlib.suppress(ValueError, LookupError, TypeError):
             call = self.calls[json.loads(line)["key"]]
-        compare(line, call.request)  # Raises Mistake unless the line has these fields.
+        compare(line, call.request)
         call.tries.append(time.monotonic())
         call.check_at_most_once()
         if call.responses > 1:  # One response may have been too late for a timeout per try.

@@ -1,20 +1,6 @@
 """The steps that test a learner's server: one method for each row in docs/own_network.md.
 
-The examiner acts as clients that are awkward, but keep the protocol. Before each check, a step sets
-`hint`, which completes the sentence "Perhaps your server ..." if the check fails.
-
-put() and get() return a request's bytes, and found() the expected response. LARGE is a value of
-1 MiB, and UNREAD_MIB such values are more than the kernel buffers. These helpers are inherited, or
-belong to `program`, the learner's process, or to a Connection:
-
-    launch()       starts the server, and returns the first connection to it
-    burst()        opens four connections at once
-    settle()       waits until the server has handled its input, and sleeps
-    record()       adds a line to the report of a failure
-    drain()        reads what has arrived. send() calls it when the server takes no more bytes
-    flood()        repeats some bytes until the server stops reading, and returns how many it sent
-    needs_linux()  skips the test on other systems; its argument says what only Linux allows
-"""
+The examiner acts as clients that are awkward, but keep the protocol."""
 from __future__ import annotations
 
 import itertools
@@ -27,8 +13,6 @@ from learn.own_node.wire.step import (FLOOD_BYTES, IDLE_S, NOT_RENEWED, UNREAD_M
                                       Uses, needs_linux)
 from learn.own_node.wire.words import BAD_LINES, NEAR_MISSES, WORDS
 
-# keep_busy() uses some connections every TICK_S, for IDLE_S seconds. That is less than
-# the shortest permitted idle timeout, 5 s, and twice IDLE_S is more.
 # A client that reads 1 MiB every TICK_S needs more than twice IDLE_S for this many MiB.
 BUSY_MIB = 30
 
@@ -43,7 +27,7 @@ def ask(client: Connection, requests: bytes, *responses: Fields) -> Connection:
 
 class ServerStep(ListenerStep):
     kind = "server"
-    growth_cycles = 2200  # check_leaks() tolerates growth for this many repetitions, as of a pool.
+    growth_cycles = 2200
 
     def start(self, hint: str, value: str = "") -> Connection:
         """Starts the server, sets `hint`, and returns a client. Puts `value`, if any, under "k"."""
@@ -135,13 +119,13 @@ class ServerStep(ListenerStep):
         ask(client, b'{"op":"get","key":"k\n', {})  # A simple parser may take it for a get.
         self.hint = ("searches the line for a word, or takes a key or a value for the name of a "
                      "field. Keys and values are only data, and op is exactly get or put")
-        for line in NEAR_MISSES:  # invalid lines that resemble a request
+        for line in NEAR_MISSES:
             ask(client, line + b"\n", BAD_REQUEST)
         self.hint = "discards the rest of its buffer after a bad line, or applies a part of one"
         ask(client, b"hello\n" + get("k"), BAD_REQUEST, NOT_FOUND)
         self.hint = ("gives a meaning to some values, or ends a line at a character other than "
                      "\\n. A value is only data, even if it looks like a word of the protocol")
-        for value in WORDS:  # texts that a careless parser takes for more than data
+        for value in WORDS:
             ask(ask(client, put("k", value), OK), get("k"), found(value))
         self.hint = ("gives a meaning to some keys, or takes two keys for the same one. A key is "
                      "only data, even if it looks like a word of the protocol")
@@ -290,10 +274,10 @@ class ServerStep(ListenerStep):
                    "write, inside a line, and after a line that is too long", LARGE)
         before = self.program.sockets()
         for last_bytes in b"", get("k")[:9], get("k") * UNREAD_MIB, LARGE.encode() * 3:
-            for end in ENDS:  # close and reset
+            for end in ENDS:
                 for _ in range(3):
                     end(ask(ask(self.connect(), get("size"), NOT_FOUND), last_bytes))
-                self.check_sockets(before + 2)  # at most so many may be open
+                self.check_sockets(before + 2)
 
     def thread_leak(self) -> None:
         def end_after(last_bytes: bytes) -> None:
@@ -305,7 +289,6 @@ class ServerStep(ListenerStep):
                 self.visit().close()
 
         def leave_early() -> None:
-            # The client closes before the server can respond.
             self.leave_early(get("k") * 3)
             if self.cycles % 4 == 3:  # More connections would not fit into the server's backlog.
                 self.visit().close()
@@ -354,7 +337,6 @@ class ServerStep(ListenerStep):
         reader, reads = ask(self.connect(), get("large") * BUSY_MIB), itertools.count(1)
         only_lines = "restarts its idle timer only for a whole line. Any byte counts"
         only_reads = "restarts its idle timer only when it reads. Bytes that it writes count, too"
-        # The key of each function is the hint for its failure.
         uses: Uses = {NOT_RENEWED: lambda: ask(busy, get("k"), found("v")),
                       only_lines: lambda: writer.send(b"x"), only_reads: read_on}
         self.keep_busy(uses)
@@ -384,6 +366,5 @@ class ServerStep(ListenerStep):
         self.check_stalls(client, lambda: ask(client, get("k") * 2, found("v"), found("v")))
 
     def restart(self) -> None:
-        # Kills the server while a client is connected, so that its port is in TIME_WAIT.
         self.crash(self.start("does not respond to a put", "v"))
         ask(self.launch(), put("k", "v"), OK)

@@ -1,12 +1,4 @@
-"""The base classes of the steps for servers, clients and relays: sockets, checks and the report.
-
-A step is one test of the learner's program, and one row of a table in docs/own_network.md. The
-"examiner" is this tester. A failed check raises Mistake, or TimingMistake if timing may be the
-cause; that counts only if a second run also fails.
-
-program.settle() waits until the program has handled its input and sleeps. program.wait(expected,
-attempt) repeats `attempt` until its result is true. Its limits count the time that the program
-sleeps (`slept_s` is the total) and its CPU time, so a busy machine fails no step."""
+"""The base classes of the steps for servers, clients and relays: sockets, checks and the report."""
 from __future__ import annotations
 
 import collections
@@ -32,6 +24,7 @@ CYCLES_S = 2.0  # A batch of cycles stops early once the program has slept this 
 UNREAD_MIB = 12  # more than Linux buffers for a peer that does not read
 FLOOD_BYTES = 96 * MIB  # more than Linux buffers on both sides of a program
 STALL_S = 0.03  # Linux delays an ACK for 40 ms or more.
+# The hint for an idle timer that traffic does not restart.
 NOT_RENEWED = ("has a timer that runs from the start of a connection. Restart it whenever a byte "
                "moves: only a connection that is silent for 5 s may be closed")
 
@@ -40,6 +33,7 @@ Uses = Dict[str, Callable[[], object]]
 
 
 def needs_linux(what: str) -> None:
+    """Skips the step outside Linux. `what` completes "only on Linux can the examiner ..."."""
     if not IS_LINUX:
         raise Skip(f"only on Linux can the examiner {what}")
 
@@ -48,7 +42,7 @@ class Step:
     """One run of one step, with a new process of the program.
 
     A subclass has a method for each step, and sets `hint` before each check. A hint completes the
-    sentence "Perhaps your server ..."."""
+    sentence "Perhaps your server ...", or client, or relay."""
     kind = ""  # "server", "client" or "relay"
     growth_cycles = 1400  # A thread pool may keep growing for this many cycles.
     # These sizes resemble a real network. With loopback's large segments, a write seldom blocks.
@@ -94,6 +88,7 @@ class Step:
         self.trace.record("the server listens")
 
     def accept(self, first_letter: str) -> Optional[Connection]:
+        """Returns the next connection, or None if none arrives within POLL_S."""
         assert self.listener
         with contextlib.suppress(socket.timeout, ConnectionError):
             return self.adopt(self.listener.accept()[0], first_letter, "<-")
@@ -108,6 +103,7 @@ class Step:
     # --- Checks ---
 
     def check_sockets(self, sockets_max: int) -> None:
+        """Raises Mistake if the program keeps more than `sockets_max` sockets open."""
         def has_closed_them() -> bool:
             self.program.settle()
             return self.program.sockets() <= sockets_max

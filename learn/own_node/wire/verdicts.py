@@ -1,11 +1,7 @@
 """Runs the steps that docs/own_network.md lists, and reports a verdict for each.
 
-A step is one test of a learner's server, client or relay. Its name in the page's table is the name
-of its method, in the class that KINDS has for the program.
-
-The step "fuzz" plays random test cases. Each is a list of moves: JSON objects (Fields) with an
-action such as "send", and a seed for its details. shrink() removes moves while the case still
-fails. A Verdict(claim, name, report, moves) with an empty report is a pass."""
+A step's name in the page's table is the name of its method, in the class that KINDS has for the
+program."""
 from __future__ import annotations
 
 import posixpath
@@ -80,7 +76,6 @@ class Examiner:
                 else:
                     getattr(step, name)()
             except Mistake as mistake:
-                # `played` counts the moves that have begun.
                 return Failure(step.explain(mistake), moves[:step.played],
                                not isinstance(mistake, TimingMistake))
         return None

@@ -31,7 +31,7 @@ NEAR_MISSES = [b"get", b"put k v", b'{"ok":true}', b'{"key":"get"}', b'{"op":"x"
                b'{"op":"put","value":"key"}', b'{"op":"gets","key":"k"}', b'{"op":"","key":"k"}',
                b'{"op":"GET","key":"k"}', b'{"op":"output","key":"k","value":"v"}', b"%s%s%n"]
 
-# Additional fields in a response, which a client must tolerate. Fields is a JSON object.
+# Additional fields in a response, which a client must tolerate.
 EXTRA_FIELDS: List[Fields] = [{"message": "unknown"}, {"message": "not_executed"},
                               {"note": "error", "cached": False}, {"op": "put", "key": "value"},
                               {"message": "not_found}", "index": 7, "leader": None},
