@@ -43,8 +43,10 @@ Result<std::string> run(const Options& options) {
                      kAbout + what_can_be_asked());
   }
   if (options.has("quiz")) {
-    // Seeds up to kOldSeeds would give the questions of the first release.
-    const unsigned seed = kOldSeeds + 1 + std::random_device()() % kOldSeeds;
+    // Seeds up to kFirstEditionSeeds would give the questions of the first
+    // release.
+    const unsigned seed =
+        kFirstEditionSeeds + 1 + std::random_device()() % kFirstEditionSeeds;
     if (hold_quiz(seed, std::cin, std::cout)) return "";
     return failure("the quiz has ended early");
   }

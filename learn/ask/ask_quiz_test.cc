@@ -34,7 +34,7 @@ TEST(a_terminal_quiz_asks_again_after_a_typo_and_counts_the_right_answers) {
   // hold_quiz() asks the levels 1, 4, 6, 11 and 8, and returns false if the
   // input ends early. The first four get right answers, and the last a wrong
   // one.
-  const unsigned seed = kOldSeeds + 1;
+  const unsigned seed = kFirstEditionSeeds + 1;
   std::string typed = "\nS9\n";
   for (const unsigned level : {1U, 4U, 6U, 11U}) {
     const Choices right = quiz(level, seed).right;
@@ -58,16 +58,16 @@ TEST(a_seed_asks_the_same_forever) {
   CPPUNIT_ASSERT_EQUAL(
       std::string("S2 S3 | S1 S3 S4 S5 | 2/2 | S3 | No | 1/1 2/1 3/2 | "
                   "1/1 2/1 3/3 4/3 4/4 5/4 | 1/1 2/1 | No | S2 S3 S4 | "),
-      right_answers(kOldLevels, 42, kEdition));
+      right_answers(kFirstEditionLevels, 42, kEdition));
   CPPUNIT_ASSERT_EQUAL(
       std::string(
           "| S3 S4 S5 | 1/1 2/1 | S1 S2 | Yes | 1/1 2/3 3/3 4/4 | "
           "1/1 2/1 3/3 3/4 4/3 | 1/1 2/2 | Yes | S1 S2 S3 S5 | | | 3 | "),
-      right_answers(kLevels, kOldSeeds + 42, 2));
+      right_answers(kLevels, kFirstEditionSeeds + 42, 2));
   CPPUNIT_ASSERT_EQUAL(
       std::string("S1 S2 S3 | S1 S4 | 3/2 4/2 4/3 | S2 S4 | Yes | | 1/1 2/3 "
                   "3/4 4/4 | 1/1 2/1 3/2 4/3 5/3 | Yes | S1 S3 S4 | | | 1 | "),
-      right_answers(kLevels, kOldSeeds + 42, 3));
+      right_answers(kLevels, kFirstEditionSeeds + 42, 3));
 }
 
 // The two sheets of this test begin with the same seed.
@@ -86,7 +86,7 @@ TEST(a_sheet_has_the_edition_of_its_number) {
 TEST(a_question_on_partitions_can_arise_and_has_choices) {
   for (unsigned seed = 1; seed <= 40; ++seed) {
     const Quiz asked =
-        quiz(kPartitions, kOldSeeds + seed, seed % 8 > 0 ? 2 : 3);
+        quiz(kPartitions, kFirstEditionSeeds + seed, seed % 8 > 0 ? 2 : 3);
     CPPUNIT_ASSERT(asked.answer.answer.ends_with("can commit a new entry."));
     CPPUNIT_ASSERT_EQUAL(asked.answer.asked.leads.size(), asked.choices.size());
   }
@@ -94,14 +94,15 @@ TEST(a_question_on_partitions_can_arise_and_has_choices) {
 
 TEST(no_log_is_empty_while_the_members_change) {
   for (unsigned seed = 1; seed <= 20; ++seed) {
-    for (const Terms& log : quiz(kMembers, kOldSeeds + seed).answer.asked.logs)
+    for (const Terms& log :
+         quiz(kMembers, kFirstEditionSeeds + seed).answer.asked.logs)
       CPPUNIT_ASSERT(!log.empty());
   }
 }
 
 TEST(each_mistake_has_its_reason) {
   for (const unsigned level : {3U, 4U, kSafe, 11U}) {
-    const Quiz asked = quiz(level, kOldSeeds + 1);
+    const Quiz asked = quiz(level, kFirstEditionSeeds + 1);
 
     const Verdict none = judge(asked, {}), all = judge(asked, asked.choices);
 
@@ -159,7 +160,8 @@ TEST(no_rule_of_thumb_wins_more_than_three_questions_of_five) {
        {std::pair(kArise, 50U), {kSafe, 20U}}) {
     std::map<std::string, unsigned> wins;
     for (unsigned seed = 1; seed <= questions; ++seed) {
-      for (const std::string& rule : winners_of(quiz(level, kOldSeeds + seed)))
+      for (const std::string& rule :
+           winners_of(quiz(level, kFirstEditionSeeds + seed)))
         ++wins[rule];
     }
     for (const auto& [rule, count] : wins)

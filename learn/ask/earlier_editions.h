@@ -7,8 +7,8 @@
 
 namespace raft {
 
-// Returns a question of the first edition for seeds up to kOldSeeds, and
-// otherwise of the second edition.
+// Returns a question of the first edition for seeds up to kFirstEditionSeeds,
+// and otherwise of the second edition.
 Quiz earlier_quiz(unsigned level, unsigned seed);
 
 }  // namespace raft

@@ -36,16 +36,17 @@ constexpr unsigned kThirdEditionOffset = 4'000'000;
 constexpr unsigned kSeedsPerSheet = 1000;
 
 // Returns the question's logs as an HTML table.
-std::string table_of(const Question& drawn) {
+std::string table_of(const Question& question) {
   std::size_t longest = 0;
-  for (const Terms& log : drawn.logs) longest = std::max(longest, log.size());
+  for (const Terms& log : question.logs)
+    longest = std::max(longest, log.size());
   std::string table = "<table><tr><th></th>";
   for (std::size_t index = 1; index <= longest; ++index)
     table += "<th>" + std::to_string(index) + "</th>";
   table += "</tr>\n";
-  for (std::size_t i = 0; i < drawn.logs.size(); ++i) {
+  for (std::size_t i = 0; i < question.logs.size(); ++i) {
     table += "<tr><th>" + name_of(i + 1) + "</th>";
-    for (Term term : drawn.logs[i]) {
+    for (Term term : question.logs[i]) {
       table += "<td>" + std::to_string(term) + "</td>";
     }
     table += "</tr>\n";
@@ -80,7 +81,7 @@ std::string text_of(const Exam& exam, const ProgressListener& listener) {
   std::string text = kHead;
   for (unsigned i = 0; i < exam.students; ++i) {
     const unsigned sheet = exam.seed + i;
-    const bool is_old = sheet <= kOldSeeds / kSeedsPerSheet;
+    const bool is_first_edition = sheet <= kFirstEditionSeeds / kSeedsPerSheet;
     const bool is_current = sheet >= kFirstSheet;
     const unsigned seed =
         kSeedsPerSheet * (is_current ? sheet - kThirdEditionOffset : sheet);
@@ -88,10 +89,12 @@ std::string text_of(const Exam& exam, const ProgressListener& listener) {
     if (exam.has_answers)
       text += ": answers</h1>\n";
     else
-      text += kSheet + std::string(is_old ? "" : ", possibly none") + ".</p>\n";
+      text += kSheet + std::string(is_first_edition ? "" : ", possibly none") +
+              ".</p>\n";
     for (unsigned number = 0; number < exam.questions; ++number) {
-      const unsigned level = is_old ? 1 + number * kOldLevels / exam.questions
-                                    : kLevelsInOrder[number % kLevels];
+      const unsigned level =
+          is_first_edition ? 1 + number * kFirstEditionLevels / exam.questions
+                           : kLevelsInOrder[number % kLevels];
       const Quiz one = quiz(level, seed + number, is_current ? kEdition : 2);
       text += "<div><b>" + std::to_string(number + 1) + ". " + one.question +
               "</b>\n<i>" + one.hint + "</i>" + text_of(one, exam.has_answers) +

@@ -66,33 +66,33 @@ Question random_question(Kind kind, std::mt19937& random) {
   // quarter of the questions is forced to have each of two such cases.
   const auto special_case = is_slow(kind) ? 1 + random() % 4 : 0;
   const bool has_trick = special_case == 1, is_stale = special_case == 2;
-  Question drawn{.asks = kind.asks};
+  Question question{.asks = kind.asks};
   do {
-    drawn.logs = random_logs(kind, has_trick, random);
-  } while (is_stale && !has_stale_entry(drawn.logs));
+    question.logs = random_logs(kind, has_trick, random);
+  } while (is_stale && !has_stale_entry(question.logs));
   // Usually few servers are down, and sometimes too many for a quorum. Chapter
   // 6 is on elections; chapter 8's kLead is about a membership change instead.
   std::size_t down = 0;
   if (kind.asks == Asks::kLead && kind.chapter == 6)
     down = kind.down / 2 + std::min({random() % 3, random() % 3});
   if (kind.asks == Asks::kWhatIf) down = random() % 2;
-  add_conditions(drawn, kind, down, random);
+  add_conditions(question, kind, down, random);
   // `apart` is the side of a network partition that the question's text names.
   // It should be either side equally often.
-  if (!drawn.apart.empty() && random() % 2 == 0) {
+  if (!question.apart.empty() && random() % 2 == 0) {
     for (NodeId id = 1; id <= kind.servers; ++id) {
-      if (drawn.apart.erase(id) == 0) drawn.apart.insert(id);
+      if (question.apart.erase(id) == 0) question.apart.insert(id);
     }
   }
-  return drawn;
+  return question;
 }
 
 // Generates two questions, and returns the one on which the rules of thumb
 // disagree more.
 Question random_disputed_question(const Kind& kind, std::mt19937& random) {
-  std::vector<Question> drawn(2);
-  for (Question& one : drawn) one = random_question(kind, random);
-  return std::ranges::max(drawn, {}, [](const Question& one) {
+  std::vector<Question> questions(2);
+  for (Question& one : questions) one = random_question(kind, random);
+  return std::ranges::max(questions, {}, [](const Question& one) {
     const std::vector<Choices> answers = rules_of_thumb(one);
     return std::set(answers.begin(), answers.end()).size();
   });
@@ -101,17 +101,19 @@ Question random_disputed_question(const Kind& kind, std::mt19937& random) {
 // Returns a valid question with at least two choices.
 Candidate random_candidate(const Kind& kind, std::mt19937& random) {
   for (;;) {
-    const Question drawn = is_slow(kind)
-                               ? random_disputed_question(kind, random)
-                               : random_question(kind, random);
-    if (drawn.asks == Asks::kArise && !is_close_call(drawn.logs)) continue;
-    // A membership change needs a configuration entry. An empty log has none.
-    if (!drawn.members.empty() && std::ranges::count(drawn.logs, Terms()) > 0)
+    const Question question = is_slow(kind)
+                                  ? random_disputed_question(kind, random)
+                                  : random_question(kind, random);
+    if (question.asks == Asks::kArise && !is_close_call(question.logs))
       continue;
-    Candidate candidate{.quiz = make_quiz(kind, drawn)};
+    // A membership change needs a configuration entry. An empty log has none.
+    if (!question.members.empty() &&
+        std::ranges::count(question.logs, Terms()) > 0)
+      continue;
+    Candidate candidate{.quiz = make_quiz(kind, question)};
     if (!is_valid_quiz(candidate.quiz) || candidate.quiz.choices.size() < 2)
       continue;
-    const std::vector<Choices> answers = rules_of_thumb(drawn);
+    const std::vector<Choices> answers = rules_of_thumb(question);
     for (std::size_t rule = 0; rule < answers.size(); ++rule) {
       if (are_same(answers[rule], candidate.quiz.right))
         candidate.winners.push_back(rule);
@@ -156,7 +158,8 @@ bool is_claimed(const Answer& part, const Quiz& quiz, const Choices& chosen) {
 }  // namespace
 
 Quiz quiz(unsigned level, unsigned seed, unsigned edition) {
-  if (edition < kEdition || seed <= kOldSeeds) return earlier_quiz(level, seed);
+  if (edition < kEdition || seed <= kFirstEditionSeeds)
+    return earlier_quiz(level, seed);
   // The C++ standard specifies mt19937's output, but not that of its
   // distributions. So the quiz uses %, and is the same on every platform.
   std::mt19937 random(seed * kLevels + level);

@@ -16,9 +16,9 @@ constexpr unsigned kLevels = 13;
 // the generator makes a new edition, and earlier_editions.h keeps the old ones.
 constexpr unsigned kEdition = 3;
 
-// Seeds up to kOldSeeds always belong to the first edition, which has only
-// kOldLevels levels.
-constexpr unsigned kOldLevels = 10, kOldSeeds = 1'000'000'999;
+// Seeds up to kFirstEditionSeeds always belong to the first edition, which has
+// only kFirstEditionLevels levels.
+constexpr unsigned kFirstEditionLevels = 10, kFirstEditionSeeds = 1'000'000'999;
 
 // A choice is a server ("S1"), an entry ("2/3" is entry 2 of term 3), "Yes",
 // "No", or a commit index ("2").

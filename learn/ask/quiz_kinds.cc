@@ -63,10 +63,10 @@ Logs play(const Kind& kind, std::mt19937& random) {
 
 // True if some server can win without an entry that a majority has.
 bool is_tricky(const Logs& logs) {
-  const Question drawn{.logs = logs};
+  const Question question{.logs = logs};
   for (NodeId id = 1; id <= logs.size(); ++id) {
-    if (!election(drawn, id).is_yes()) continue;
-    for (const EntryId& entry : drawn.entries()) {
+    if (!election(question, id).is_yes()) continue;
+    for (const EntryId& entry : question.entries()) {
       const std::set<NodeId> holders = holders_of(entry, logs);
       if (2 * holders.size() > logs.size() && !holders.contains(id))
         return true;
@@ -81,16 +81,17 @@ std::string choice_of(const EntryId& entry) {
 
 // Makes the server with the best log the leader of the last term. For
 // kWhoCommits, it also adds a partition, and perhaps a stale leader behind it.
-void add_leaders(Question& drawn, std::mt19937& random) {
-  const Logs& logs = drawn.logs;
+void add_leaders(Question& question, std::mt19937& random) {
+  const Logs& logs = question.logs;
   const NodeId leader = most_up_to_date(logs);
-  drawn.leads = {{leader, last_term(logs)}};
-  if (drawn.asks == Asks::kLeaderCommitsEntry) return;
+  question.leads = {{leader, last_term(logs)}};
+  if (question.asks == Asks::kLeaderCommitsEntry) return;
   const NodeId old = leader % logs.size() + 1;
   const Term term = std::max<Term>(1, last_term(logs[old - 1]));
-  if (term < last_term(logs)) drawn.leads[old] = term;
+  if (term < last_term(logs)) question.leads[old] = term;
   for (NodeId id = 1; id <= logs.size(); ++id) {
-    if (id == old || (id != leader && random() % 2 > 0)) drawn.apart.insert(id);
+    if (id == old || (id != leader && random() % 2 > 0))
+      question.apart.insert(id);
   }
 }
 
@@ -103,24 +104,24 @@ Logs random_logs(const Kind& kind, bool has_trick, std::mt19937& random) {
   }
 }
 
-void add_conditions(Question& drawn,
+void add_conditions(Question& question,
                     const Kind& kind,
                     std::size_t down,
                     std::mt19937& random) {
-  while (drawn.down.size() < down)
-    drawn.down.insert(1 + random() % kind.servers);
+  while (question.down.size() < down)
+    question.down.insert(1 + random() % kind.servers);
   if (kind.asks == Asks::kWhatIf || kind.asks == Asks::kCommitIndex)
-    drawn.server = 1 + random() % kind.servers;
+    question.server = 1 + random() % kind.servers;
   if (kind.asks == Asks::kLeaderCommitsEntry || kind.asks == Asks::kWhoCommits)
-    add_leaders(drawn, random);
+    add_leaders(question, random);
   // Chapter 8 asks about a membership change: the old members, then the new.
-  if (kind.chapter == 8) drawn.members = {{1, 2, 3}, {3, 4, 5}};
+  if (kind.chapter == 8) question.members = {{1, 2, 3}, {3, 4, 5}};
 }
 
-Quiz make_quiz(const Kind& kind, const Question& drawn) {
+Quiz make_quiz(const Kind& kind, const Question& question) {
   Quiz quiz{.chapter = kind.chapter,
-            .question = text_of(drawn),
-            .answer = answer_to(drawn)};
+            .question = text_of(question),
+            .answer = answer_to(question)};
   if (kind.asks == Asks::kWhatIf) quiz.question += " Which entries disappear?";
   if (kind.asks == Asks::kApplied)
     quiz.question += " Only these can be in a snapshot.";
@@ -132,7 +133,7 @@ Quiz make_quiz(const Kind& kind, const Question& drawn) {
     quiz.choices = {"Yes", "No"};
     quiz.right = {given.substr(0, given.size() - 1)};  // without the full stop
   } else if (kind.asks == Asks::kCommitIndex) {
-    for (Index i = 0; i <= drawn.logs[drawn.server - 1].size(); ++i)
+    for (Index i = 0; i <= question.logs[question.server - 1].size(); ++i)
       quiz.choices.push_back(std::to_string(i));
     quiz.right = {given.substr(0, given.size() - 1)};
   } else {

@@ -46,13 +46,13 @@ Logs random_logs(const Kind& kind, bool has_trick, std::mt19937& random);
 
 // Adds the random details that the kind needs: `down` servers that are down,
 // the server that is asked about, the leaders, a partition, and the members.
-void add_conditions(Question& drawn,
+void add_conditions(Question& question,
                     const Kind& kind,
                     std::size_t down,
                     std::mt19937& random);
 
 // Returns the quiz for a question: its text, choices and correct answer.
-Quiz make_quiz(const Kind& kind, const Question& drawn);
+Quiz make_quiz(const Kind& kind, const Question& question);
 
 // True if the quiz can be asked: its situation can arise, and its answer is
 // among its choices.

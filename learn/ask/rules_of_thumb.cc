@@ -61,13 +61,13 @@ std::vector<std::set<NodeId>> best_servers(const Logs& logs,
 
 // Guesses who can lead: nobody, or the servers that have the best logs and are
 // up.
-std::vector<Choices> rules_on_candidates(const Question& drawn) {
+std::vector<Choices> rules_on_candidates(const Question& question) {
   std::vector<Choices> all = {{}};
-  for (const std::set<NodeId>& left_out : {drawn.down, {}}) {
-    for (const std::set<NodeId>& best : best_servers(drawn.logs, left_out)) {
+  for (const std::set<NodeId>& left_out : {question.down, {}}) {
+    for (const std::set<NodeId>& best : best_servers(question.logs, left_out)) {
       Choices& names = all.emplace_back();
       for (NodeId id : best) {
-        if (!drawn.down.contains(id)) names.push_back(name_of(id));
+        if (!question.down.contains(id)) names.push_back(name_of(id));
       }
     }
   }
@@ -77,19 +77,19 @@ std::vector<Choices> rules_on_candidates(const Question& drawn) {
 // Guesses who can commit: nobody, the latest leader, or the leader on the
 // larger side of the partition, either always or depending on an irrelevant
 // fact.
-std::vector<Choices> rules_on_leaders(const Question& drawn) {
-  const Logs& logs = drawn.logs;
-  const bool is_larger_apart = 2 * drawn.apart.size() > logs.size();
+std::vector<Choices> rules_on_leaders(const Question& question) {
+  const Logs& logs = question.logs;
+  const bool is_larger_apart = 2 * question.apart.size() > logs.size();
   Choices larger;
   std::size_t larger_log = 0, smaller_log = 0;
-  for (const auto& [leader, term] : drawn.leads) {
-    const bool is_larger = drawn.apart.contains(leader) == is_larger_apart;
+  for (const auto& [leader, term] : question.leads) {
+    const bool is_larger = question.apart.contains(leader) == is_larger_apart;
     if (is_larger) larger.push_back(name_of(leader));
     std::size_t& log_size = is_larger ? larger_log : smaller_log;
     log_size = logs[leader - 1].size();
   }
   const bool is_alone =
-      drawn.apart.size() == 1 || drawn.apart.size() + 1 == logs.size();
+      question.apart.size() == 1 || question.apart.size() + 1 == logs.size();
   std::vector<Choices> all = {{}, {name_of(most_up_to_date(logs))}, larger};
   for (const bool is_true : {is_larger_apart,
                              is_alone,
@@ -103,21 +103,21 @@ std::vector<Choices> rules_on_leaders(const Question& drawn) {
 
 // Guesses which entries stay: those on enough servers, the early ones, or those
 // in the best logs.
-std::vector<Choices> rules_on_entries(const Question& drawn) {
-  const Logs& logs = drawn.logs;
-  Question asked = drawn;
+std::vector<Choices> rules_on_entries(const Question& question) {
+  const Logs& logs = question.logs;
+  Question asked = question;
   // A question for a server's commit index is treated like "Which of its
   // entries are safe?".
-  if (drawn.asks == Asks::kCommitIndex) asked.asks = Asks::kSafe;
+  if (question.asks == Asks::kCommitIndex) asked.asks = Asks::kSafe;
   const std::vector<EntryId> entries = asked.entries();
   std::vector<Choices> all;
   const auto add = [&](const auto& stays) {
     std::vector<EntryId> chosen = entries;
     std::erase_if(chosen, [&](const EntryId& entry) {
       // kWhatIf asks which entries are lost, and the others which stay.
-      return stays(entry) == (drawn.asks == Asks::kWhatIf);
+      return stays(entry) == (question.asks == Asks::kWhatIf);
     });
-    all.push_back(drawn.asks == Asks::kCommitIndex
+    all.push_back(question.asks == Asks::kCommitIndex
                       ? Choices{std::to_string(chosen.size())}
                       : choices_of(chosen));
   };
@@ -138,7 +138,7 @@ std::vector<Choices> rules_on_entries(const Question& drawn) {
     add([&](const EntryId& entry) { return entry.term <= count; });
   }
   std::vector<std::set<NodeId>> groups = best_servers(logs, {});
-  if (drawn.server != kNoNode) groups.push_back({drawn.server});
+  if (question.server != kNoNode) groups.push_back({question.server});
   for (const std::set<NodeId>& group : groups) {
     add([&](const EntryId& entry) {
       return std::ranges::any_of(
@@ -191,11 +191,11 @@ std::vector<Choices> rules_on_logs(const Logs& logs) {
 
 }  // namespace
 
-std::vector<Choices> rules_of_thumb(const Question& drawn) {
-  if (drawn.asks == Asks::kLead) return rules_on_candidates(drawn);
-  if (drawn.asks == Asks::kWhoCommits) return rules_on_leaders(drawn);
-  if (drawn.asks == Asks::kArise) return rules_on_logs(drawn.logs);
-  return rules_on_entries(drawn);
+std::vector<Choices> rules_of_thumb(const Question& question) {
+  if (question.asks == Asks::kLead) return rules_on_candidates(question);
+  if (question.asks == Asks::kWhoCommits) return rules_on_leaders(question);
+  if (question.asks == Asks::kArise) return rules_on_logs(question.logs);
+  return rules_on_entries(question);
 }
 
 }  // namespace raft

@@ -11,6 +11,6 @@ namespace raft {
 // Returns, for each rule of thumb, the choices that it would tick. All
 // questions of one level have the same rules, in the same order. The quiz uses
 // them to avoid questions that are easy to guess.
-std::vector<Choices> rules_of_thumb(const Question& drawn);
+std::vector<Choices> rules_of_thumb(const Question& question);
 
 }  // namespace raft

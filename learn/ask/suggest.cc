@@ -81,14 +81,14 @@ EntryId entry_in(const Words& words, const Terms& log) {
 
 // Returns a question about the server or entry that the words name, without
 // conditions.
-Question subject_of(const Words& words, const Question& read) {
-  const Logs& logs = read.logs;
-  Question question{.logs = logs, .asks = read.asks};
+Question subject_of(const Words& words, const Question& understood) {
+  const Logs& logs = understood.logs;
+  Question question{.logs = logs, .asks = understood.asks};
   NodeId server =
-      read.asks == Asks::kVote ? candidate_in(words) : server_in(words);
+      understood.asks == Asks::kVote ? candidate_in(words) : server_in(words);
   if (server > logs.size()) server = kNoNode;
   // Without a candidate, "Who can lead?" helps: it lists the voters of each.
-  if (read.asks == Asks::kVote && server == kNoNode)
+  if (understood.asks == Asks::kVote && server == kNoNode)
     question.asks = Asks::kLead;
   const NodeId some_server = server != kNoNode ? server : most_up_to_date(logs);
   const Terms& log = logs[some_server - 1];
@@ -125,19 +125,20 @@ bool is_topic(const Word& word) {
   });
 }
 
-std::vector<Question> suggestions(const Words& words, const Question& read) {
+std::vector<Question> suggestions(const Words& words,
+                                  const Question& understood) {
   // Each guess comes with all conditions, with only the servers that are down,
   // and with none.
   std::vector<Question> all;
   for (const Question& plain :
-       {subject_of(words, read), subject_of({}, read)}) {
+       {subject_of(words, understood), subject_of({}, understood)}) {
     Question with_down = plain;
-    with_down.down = read.down;
+    with_down.down = understood.down;
     Question with_all = with_down;
-    with_all.apart = read.apart;
-    with_all.members = read.members;
-    with_all.after = read.after;
-    if (!read.leads.empty()) with_all.leads = read.leads;
+    with_all.apart = understood.apart;
+    with_all.members = understood.members;
+    with_all.after = understood.after;
+    if (!understood.leads.empty()) with_all.leads = understood.leads;
     all.insert(all.end(), {with_all, with_down, plain});
   }
   return all;

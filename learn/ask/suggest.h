@@ -18,6 +18,7 @@ bool is_topic(const Word& word);
 // Returns questions of the type `understood.asks` about the same logs, best
 // guess first. The best guess has the server or entry that the words name, and
 // the conditions in `understood`. Some questions may be invalid.
-std::vector<Question> suggestions(const Words& words, const Question& read);
+std::vector<Question> suggestions(const Words& words,
+                                  const Question& understood);
 
 }  // namespace raft
