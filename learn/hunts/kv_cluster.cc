@@ -142,7 +142,7 @@ bool KvCluster::put(const std::string& key, const std::string& value) {
   calls::note("put(" + literal(key) + ", " + literal(value) + ") returns " +
               (is_acknowledged ? "true" : "false"));
   calls::add_value(value);
-  std::optional<Random> liar = liar_for(nodes_->moment, /*question=*/0);
+  std::optional<Random> liar = liar_for(nodes_->moment, /*query=*/0);
   return liar ? liar->below(2) == 0 : is_acknowledged;
 }
 

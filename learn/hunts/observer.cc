@@ -15,8 +15,8 @@ std::optional<Random> liar;
 
 // Seeds `liar` for this query. Returns false unless the test runs in the "lie"
 // mode.
-bool prepare_lie(Moment moment, std::uint64_t question) {
-  liar = liar_for(moment, question);
+bool prepare_lie(Moment moment, std::uint64_t query) {
+  liar = liar_for(moment, query);
   return liar.has_value();
 }
 
@@ -79,8 +79,8 @@ std::string describe(const NodeState& state) {
          std::to_string(state.commit_index) + "  log " + log + "\n";
 }
 
-bool observed(bool truth, Moment moment, std::uint64_t question) {
-  if (!prepare_lie(moment, question)) return truth;
+bool observed(bool truth, Moment moment, std::uint64_t query) {
+  if (!prepare_lie(moment, query)) return truth;
   return liar->below(2) == 0 ? truth : !truth;
 }
 
@@ -99,8 +99,8 @@ NodeState observed(NodeState truth, Moment moment) {
 
 std::optional<Log> observed(const std::optional<Log>& truth,
                             Moment moment,
-                            std::uint64_t question) {
-  if (!prepare_lie(moment, question)) return truth;
+                            std::uint64_t query) {
+  if (!prepare_lie(moment, query)) return truth;
   if (liar->below(3) == 0) return std::nullopt;
   return lie_about(truth.value_or(Log()));
 }

@@ -24,11 +24,11 @@ NodeState state_of(NodeId id, const RaftNode& node, NodeId size);
 std::string describe(const NodeState& state);
 
 // Each returns `truth`, except in the "lie" mode, where it may return a random
-// value. `moment` and `question` are as for liar_for().
-bool observed(bool truth, Moment moment, std::uint64_t question = 0);
+// value. `moment` and `query` are as for liar_for().
+bool observed(bool truth, Moment moment, std::uint64_t query = 0);
 NodeState observed(NodeState truth, Moment moment);
 std::optional<Log> observed(const std::optional<Log>& truth,
                             Moment moment,
-                            std::uint64_t question);
+                            std::uint64_t query);
 
 }  // namespace raft::hunt

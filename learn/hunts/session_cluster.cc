@@ -122,7 +122,7 @@ Response SessionCluster::call(NodeId id, const Put& put) {
   nodes_->settle();
   calls::note("call" + arguments_of(id, put) + " returns " +
               kResponses.at(static_cast<std::size_t>(response)));
-  std::optional<Random> liar = liar_for(nodes_->moment, /*question=*/0);
+  std::optional<Random> liar = liar_for(nodes_->moment, /*query=*/0);
   if (!liar || liar->below(2) == 0) return response;
   return static_cast<Response>(liar->below(kResponses.size()));
 }

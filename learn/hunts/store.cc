@@ -46,7 +46,7 @@ ApplyResult KvStore::apply(const Command& command) {
   calls::add_value(command.value);
   const Moment moment = new_moment();
   result.value = calls::observed(result.value, moment, command.key);
-  std::optional<Random> liar = liar_for(moment, /*question=*/0);
+  std::optional<Random> liar = liar_for(moment, /*query=*/0);
   if (liar && liar->below(2) == 0) {
     result.status = static_cast<ApplyStatus>(liar->below(kStatuses.size()));
   }
@@ -65,7 +65,7 @@ std::size_t KvStore::size() const {
   const std::lock_guard lock(calls_mutex);
   const std::size_t size = store_.size();
   calls::note("size() returns " + std::to_string(size));
-  std::optional<Random> liar = liar_for(Moment{moment_}, /*question=*/0);
+  std::optional<Random> liar = liar_for(Moment{moment_}, /*query=*/0);
   return liar && liar->below(2) == 0 ? liar->below(2 * size + 4) : size;
 }
 

@@ -112,13 +112,13 @@ class TextCluster::Nodes final : public Compactions {
   // observed_result() ends an action of the test, so it begins a new Moment.
   bool observed_result(bool truth) {
     moment = new_moment();
-    std::optional<Random> liar = liar_for(moment, /*question=*/0);
+    std::optional<Random> liar = liar_for(moment, /*query=*/0);
     return liar && liar->below(2) == 0 ? !truth : truth;
   }
   std::string observed_text(const std::string& truth,
-                            const std::string& question) {
+                            const std::string& query) {
     calls::add_value(truth);
-    return calls::observed(truth, moment, question).value_or("");
+    return calls::observed(truth, moment, query).value_or("");
   }
 
   std::string draw() {

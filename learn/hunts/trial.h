@@ -32,10 +32,10 @@ inline Moment new_moment() {
 }
 
 // Returns the random number generator for one lie, or std::nullopt outside the
-// "lie" mode. `question` distinguishes the queries within one Moment.
-inline std::optional<Random> liar_for(Moment moment, std::uint64_t question) {
+// "lie" mode. `query` distinguishes the queries within one Moment.
+inline std::optional<Random> liar_for(Moment moment, std::uint64_t query) {
   if (trial_mode != TrialMode::kLie) return std::nullopt;
-  return Random({liars_seed, static_cast<std::uint64_t>(moment), question});
+  return Random({liars_seed, static_cast<std::uint64_t>(moment), query});
 }
 
 // Holds the function that describes the nodes when a test fails. It is empty
