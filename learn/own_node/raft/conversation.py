@@ -21,8 +21,8 @@ EXCHANGE_ROUNDS_MAX = 200
 class Peer:
     """A simulated node of the same cluster, which follows Figure 2."""
 
-    def __init__(self, number: int) -> None:
-        self.number = number
+    def __init__(self, node_id: int) -> None:
+        self.id = node_id
         self.term = self.voted_for = self.commit_index = 0
         self.log = Log()
         self.leads = False
@@ -53,7 +53,7 @@ class Peer:
         if request["type"] == "append_entries":
             answer["success"] = is_current and self.log.matches(request["prev_log_index"],
                                                                 request["prev_log_term"])
-        result = self.log.store({**request, "to": self.number}, answer)
+        result = self.log.store({**request, "to": self.id}, answer)
         if request["type"] != "request_vote" and is_current and answer.get("success", True):
             self.commit_index = max(self.commit_index, min(
                 request.get("leader_commit", result["match_index"]), result["match_index"]))
@@ -63,13 +63,13 @@ class Peer:
 
     def campaign(self, term: int) -> Fields:
         """Becomes a candidate in `term`, and returns its RequestVote."""
-        self.term, self.voted_for, self.leads = term, self.number, False
-        self.votes, self.match_index = {self.number}, {}
+        self.term, self.voted_for, self.leads = term, self.id, False
+        self.votes, self.match_index = {self.id}, {}
         return self.vote_request(term)
 
     def vote_request(self, term: int) -> Fields:
         last_term, last_index = self.last_term_and_index()
-        return request_vote(self.number, term, (last_index, last_term))
+        return request_vote(self.id, term, (last_index, last_term))
 
     def handle_result(self, result: Fields, is_majority: Callable[[Set[int]], bool]) -> None:
         """Counts a vote or a replica. The peer may become the leader, or commit entries."""
@@ -86,18 +86,18 @@ class Peer:
             for index in range(self.commit_index + 1, result["match_index"] + 1):
                 replicas = {peer for peer, match in self.match_index.items() if match >= index}
                 is_of_this_term = self.log.entries[index - 1][0] == self.term
-                if is_of_this_term and is_majority({self.number, *replicas}):
+                if is_of_this_term and is_majority({self.id, *replicas}):
                     self.commit_index = index
 
     def append_entries(self, prev: int, end: int) -> Fields:
         """Returns an AppendEntries with the entries in (prev, end]."""
         entries = self.log.entries
-        return append_entries(self.number, self.term, (prev, entries[prev - 1][0] if prev else 0),
+        return append_entries(self.id, self.term, (prev, entries[prev - 1][0] if prev else 0),
                               entries[prev:end], self.commit_index)
 
     def install_snapshot(self, index: int) -> Fields:
-        return {**self.log.snapshot(index), "type": "install_snapshot", "from": self.number,
-                "term": self.term, "leader_id": self.number,
+        return {**self.log.snapshot(index), "type": "install_snapshot", "from": self.id,
+                "term": self.term, "leader_id": self.id,
                 "last_included_term": self.log.entries[index - 1][0]}
 
 
@@ -138,7 +138,7 @@ class Conversation:
     def tell(self, event: Fields) -> Fields:
         """Sends an event, and checks the response. Returns the result of an RPC, else {}."""
         answer = self.node.tell(event)
-        me = self.judge.number
+        me = self.judge.id
         self.requests += [{**request, "from": me, "candidate_id": me, "leader_id": me}
                           for request in answer["send"]]
         return self.judge.check(event, answer)
@@ -235,7 +235,7 @@ class Conversation:
         for peer in followers:
             if peer.log.entries != entries:
                 rule, hint = self.why_behind(len(peer.log.entries))
-                return Diagnosis(rule, f"at node {peer.number} the {len(entries)} entries of this "
+                return Diagnosis(rule, f"at node {peer.id} the {len(entries)} entries of this "
                                  f"leader. It has {len(peer.log.entries)}, or others", hint)
         if judge.commit_index < len(entries) or not judge.has_committed_in_term():
             if judge.log.term_at(len(entries)) == judge.term:
@@ -248,10 +248,10 @@ class Conversation:
             if peer.commit_index < len(entries):
                 return Diagnosis(
                     "commit_by_majority",
-                    f'in append_entries to node {peer.number} "leader_commit": {len(entries)}',
+                    f'in append_entries to node {peer.id} "leader_commit": {len(entries)}',
                     "sends it only together with entries")
         for read, term in self.reads.items():
-            if term == judge.term and read not in judge.confirmed_reads:
+            if term == judge.term and read not in judge.served_reads:
                 return Diagnosis("late_read", f'{read} in "reads"',
                                  "forgets reads that it can't serve yet")
         return None

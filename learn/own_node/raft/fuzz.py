@@ -105,7 +105,7 @@ class FuzzCase(Conversation):
         """Lets `peer` ask other peers for their votes. Returns its RequestVote."""
         request = peer.campaign(max(peer.term + 1, self.judge.term + self.rng.choice([0, 0, 1])))
         for voter in voters:
-            if voter != peer.number:
+            if voter != peer.id:
                 result = self.peers[voter].handle_request(request)
                 peer.handle_result(result, self.judge.is_majority)
         return request

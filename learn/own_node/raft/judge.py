@@ -99,7 +99,7 @@ class Judge(KnownNode):
 
     def check_candidate(self, request: Fields) -> None:
         """Checks a RequestVote. A candidate may repeat it, or send it after the election."""
-        if request["term"] != self.term or self.voted_for != self.number:
+        if request["term"] != self.term or self.voted_for != self.id:
             self.campaign(request["term"])
         if self.role != "candidate":
             return
@@ -122,20 +122,20 @@ class Judge(KnownNode):
                    "no request_vote: it leads", "runs its election timer while it leads")
             waited = self.now - self.timer_reset_tick
             expect(self.may_campaign(),
-                   "other_winner" if self.has_leader and self.voted_for == self.number else
+                   "other_winner" if self.has_leader and self.voted_for == self.id else
                    "heartbeats_count",
                    f"no request_vote yet: {waited} ticks ago it heard its leader, "
                    f"voted, campaigned or started, and its timeout is at least {self.ticks_min}",
                    "does not reset its election timer when it hears its leader, votes or campaigns")
             self.enter_term(term)
         self.shown_term = term
-        self.voted_for, self.second_vote_rule = self.number, "one_vote"
+        self.voted_for, self.second_vote_rule = self.id, "one_vote"
         if self.has_leader:
             return
         self.role = "candidate"
         self.earlier_others = self.others if self.others.created else self.earlier_others
         self.others = Followers(self.peers, self.now, NEVER)
-        self.others.votes = {self.number}
+        self.others.votes = {self.id}
         self.timer_reset_tick = self.now
 
     def check_entries(self, request: Fields) -> None:
@@ -164,7 +164,7 @@ class Judge(KnownNode):
         self.log.kept_snapshot = self.log.sent_snapshot
         # A leader that no majority has responded to for a timeout may step down (diss. §6.2).
         if self.role == "leader" and not self.is_majority(
-                {self.number, *peers_with(self.others.answered, self.now - self.ticks_min + 1)}):
+                {self.id, *peers_with(self.others.answered, self.now - self.ticks_min + 1)}):
             self.may_step_down = True
 
     def check_time(self) -> None:
@@ -227,7 +227,7 @@ class Judge(KnownNode):
         if index > self.commit_index and self.role == "leader":
             replicas = peers_with(self.others.match_index, index)
             expect(index <= self.commit_allowed,
-                   *self.why_no_commit(index, {self.number, *replicas}))
+                   *self.why_no_commit(index, {self.id, *replicas}))
             if not self.is_majority(replicas):
                 # The leader has counted its own replica, so that must be durable.
                 counted = min(index, len(self.log.entries))
@@ -273,4 +273,4 @@ class Judge(KnownNode):
         expect(self.has_committed_in_term(), rule,
                wanted + "it has committed no entry of its term yet",
                "does not wait for its no-op: until that commits, its commit index may be stale")
-        self.confirmed_reads.add(read)
+        self.served_reads.add(read)

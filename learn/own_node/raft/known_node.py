@@ -63,9 +63,9 @@ def peers_with(values: Dict[int, int], at_least: int) -> Set[int]:
 
 
 class KnownNode:
-    def __init__(self, number: int, nodes: Sequence[int], election_ticks: Sequence[int]) -> None:
-        self.number = number
-        self.peers = [node for node in nodes if node != number]
+    def __init__(self, node_id: int, nodes: Sequence[int], election_ticks: Sequence[int]) -> None:
+        self.id = node_id
+        self.peers = [node for node in nodes if node != node_id]
         self.size = len(nodes)
         self.ticks_min, self.ticks_max = election_ticks  # the range of its election timeout
         self.now = 0    # in ticks
@@ -86,7 +86,7 @@ class KnownNode:
         self.reads: Dict[int, int] = {}  # for the id of each read, the step at which it arrived
         # The reads that a majority had confirmed when its term ended. It may serve them later.
         self.earned_reads: Set[int] = set()
-        self.confirmed_reads = {0}  # the ids of the reads that it has served
+        self.served_reads = {0}  # by their ids
         self.reset_volatile_state()
 
     def reset_volatile_state(self) -> None:
@@ -174,7 +174,7 @@ class KnownNode:
                 hint = "has no file with its vote. Write it before you respond, and with a snapshot"
             elif rule == "vote_after_a_defeat":
                 hint = "forgets its vote when it hears its leader. Only a later term is a reason"
-            elif self.voted_for == self.number:
+            elif self.voted_for == self.id:
                 rule = "candidacy" if self.role == "candidate" else "vote_after_a_defeat"
                 hint = "forgets its vote for itself. Only a later term is a reason"
             expect(granted is False, rule, '"vote_granted": false: in this term it has voted for '
@@ -201,13 +201,13 @@ class KnownNode:
                 self.timer_reset_tick = self.now
             self.timer_maybe_reset_tick = self.now
             self.voted_for, self.second_vote_rule = candidate, "one_vote"
-        return self.log.store({**event, "to": self.number}, answer)
+        return self.log.store({**event, "to": self.id}, answer)
 
     def on_append_entries(self, event: Fields, answer: Fields) -> Fields:
         success = answer.get("success")
         expect(success is not None, "", '"success"')
         prev, end = event["prev_log_index"], event["prev_log_index"] + len(event["entries"])
-        event = {**event, "to": self.number}
+        event = {**event, "to": self.id}
         self.leader_commit = max(self.leader_commit, event["leader_commit"])
         if event["term"] < self.term:
             expect(success is False, "late_leader", f'"success": false: its term is {self.term}',
@@ -229,7 +229,7 @@ class KnownNode:
 
     def on_install_snapshot(self, event: Fields, answer: Fields) -> Fields:
         index = event["last_included_index"]
-        event = {**event, "to": self.number}
+        event = {**event, "to": self.id}
         if event["term"] < self.term:
             return self.log.store(event, answer)
         self.follow(self.now)
@@ -249,12 +249,12 @@ class KnownNode:
         if event["vote_granted"] and event["term"] != self.term:
             self.others.late_votes.add(event["from"])
         elif event["vote_granted"] and self.role != "leader":
-            self.others.votes |= {self.number, event["from"]}
+            self.others.votes |= {self.id, event["from"]}
             self.count_votes("candidate")
 
     def count_votes(self, role: str) -> None:
         """Makes the node the leader if it is in `role`, has campaigned, and has a majority."""
-        is_candidate = self.role == role and self.voted_for == self.number and not self.has_leader
+        is_candidate = self.role == role and self.voted_for == self.id and not self.has_leader
         # A node that has lost its own entries of a term in a crash may not lead that term again.
         if is_candidate and self.is_majority(self.others.votes) and self.log.lost_term != self.term:
             self.role, self.may_step_down = "leader", False
@@ -276,7 +276,7 @@ class KnownNode:
         leaders), or 0 if that is not above commit_due."""
         for index in range(len(self.log.entries), self.commit_due, -1):
             if self.log.term_at(index) == self.term and self.is_majority(
-                    {self.number, *peers_with(self.others.match_index, index)}):
+                    {self.id, *peers_with(self.others.match_index, index)}):
                 return index
         return 0
 
@@ -287,7 +287,7 @@ class KnownNode:
     def confirmed_by(self, since: int) -> Set[int]:
         """Returns the node and the peers that have responded to a request of step `since` or
         later."""
-        return {self.number, *peers_with(self.others.confirmed, since)}
+        return {self.id, *peers_with(self.others.confirmed, since)}
 
     def is_majority(self, nodes: Set[int]) -> bool:
         return 2 * len(nodes) > self.size

@@ -50,12 +50,12 @@ class Program(Protocol):
 class Node:
     """The node under test. It may be killed and restarted, and keeps only its files."""
 
-    def __init__(self, program: Program, number: int = 1, size: int = 5,
+    def __init__(self, program: Program, node_id: int = 1, size: int = 5,
                  election_ticks: Tuple[int, int] = ELECTION_TICKS,
                  heartbeat_ticks: int = HEARTBEAT_TICKS, seed: int = 0) -> None:
         self.program = program
         self.first_event: Fields = {
-            "type": "start", "id": number, "nodes": [*range(1, size + 1)],
+            "type": "start", "id": node_id, "nodes": [*range(1, size + 1)],
             "directory": program.directory, "restart": False,
             "election_ticks": election_ticks, "heartbeat_ticks": heartbeat_ticks, "seed": seed}
         self.transcript: List[Tuple[Fields, str]] = []  # each event, and its response
