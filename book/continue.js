@@ -1,5 +1,5 @@
 // The page that imports progress from a link made in another browser: see learn/web/carry.js.
-import {bring as mergeIntoStorage, carriedBy as progressInLink} from "./carry.js";
+import {mergeIntoStorage, progressInLink} from "./carry.js";
 import {STEPS} from "./steps.js";  // Each step's URL, by its id.
 
 const $ = (id) => document.getElementById(id);

@@ -1,13 +1,12 @@
 // Reads the visitor's progress from localStorage, where the levels, the editors and path.js store
 // it.
 import {namesAfter} from "./carry.js";
-import {isDone, isFinished, isPassed, movesOf, parsed, pass} from "./path.js";
+import {isDone, isFinished, isPassed, movesOf, parsed, recordStep} from "./path.js";
 import {FORMERLY} from "./steps.js";
 
-// Carries the progress of a renamed reading step over to its present name. A step isPassed() once
-// the visitor has left it, finished or skipped; pass() records that, and "passed" means finished.
+// Carries the progress of a renamed reading step over to its present name.
 for (const [name, step] of Object.entries(FORMERLY)) {
-  if (isPassed(name)) pass(step, isFinished(name) ? "passed" : "skipped");
+  if (isPassed(name)) recordStep(step, isFinished(name) ? "passed" : "skipped");
 }
 
 /** A step's marker looks like a log entry. Draws those of finished steps as committed. */

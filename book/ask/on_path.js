@@ -1,7 +1,7 @@
 // Shows the quiz as a step of the course, with its heading and its "Next" link. Any five answers
 // finish the step.
 import {$, tag} from "../live/dom.js";
-import {isFinished, nextLink, pass as markFinished} from "../live/path.js";
+import {isFinished, nextLink, recordStep} from "../live/path.js";
 // book/programs.py generates STEP. Its `place` says where the quiz is in the course. `next`
 // describes the "Next" link: `from` is the quiz's own step id, and `note` a sentence to show.
 import {STEP} from "./rules.js";
@@ -20,7 +20,7 @@ function draw() {
 }
 
 export function countAnswer() {
-  if (++answers === ANSWERS) markFinished(STEP.next.from);
+  if (++answers === ANSWERS) recordStep(STEP.next.from);
   draw();
 }
 

@@ -9,7 +9,7 @@
 //   written  the code that the visitor has written for each exercise or hunt: the present `text`,
 //            whether it `isDone`, and the text that has `passed`; but not its `former` versions
 import {pack, unpack} from "./packed.js";
-import {asObject, parsed, pass, store, stored} from "./path.js";
+import {asObject, parsed, recordStep, store, stored} from "./path.js";
 
 const LEVELS_KEY = "raft-levels";
 
@@ -40,7 +40,7 @@ export async function carryLink(top, next) {
 }
 
 /** Returns the progress in a link's hash. Rejects if the link is damaged. */
-export async function carriedBy(hash) {
+export async function progressInLink(hash) {
   const {next, levels, wins, steps, written} = JSON.parse(await unpack(hash.slice(1)));
   return {next, levels: asObject(levels), wins: asObject(wins), steps: asObject(steps),
     written: asObject(written)};
@@ -52,7 +52,7 @@ const asText = (value) => typeof value === "string" ? value : undefined;
  * Merges imported progress into this browser's. Of a level's two games, the one with the better
  * win stays. Returns false if the browser can't store the result.
  */
-export function bring({levels, wins, steps, written}) {
+export function mergeIntoStorage({levels, wins, steps, written}) {
   const localLevels = parsed(LEVELS_KEY), bestMoves = (game) => game?.best || Infinity;
   for (const [id, game] of Object.entries(levels)) {
     if (!Object.hasOwn(localLevels, id) || bestMoves(game) < bestMoves(localLevels[id])) {
@@ -62,7 +62,9 @@ export function bring({levels, wins, steps, written}) {
   for (const [id, win] of Object.entries(wins)) {
     if (stored(`win ${id}`) === null) store(`win ${id}`, JSON.stringify(win));
   }
-  for (const [step, how] of Object.entries(steps)) pass(step, how === "passed" ? how : "skipped");
+  for (const [step, how] of Object.entries(steps)) {
+    recordStep(step, how === "passed" ? how : "skipped");
+  }
   const areStored = Object.entries(written).map(([id, work]) => {
     const local = parsed(`write ${id}`), text = asText(work?.text) ?? local.text;
     // The imported text wins, unless the exercise is already done here. The editor offers the other

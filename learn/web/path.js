@@ -57,7 +57,7 @@ export function isDone({step, level, editor}) {
  * Records that the visitor has left a step. `how` is "skipped" if the step is not finished. A step
  * that was finished before stays finished.
  */
-export function pass(step, how = "passed") {
+export function recordStep(step, how = "passed") {
   if (!isFinished(step)) store(`path ${step}`, how);
 }
 
@@ -77,9 +77,9 @@ export function hasBegun() {
   }
 }
 
-/** Records that the visitor follows a link that onWay() has returned. `how` is as for pass(). */
+/** Records that the visitor follows a link of onWay(). `how` is as for recordStep(). */
 export function follow({from, to}, how = "passed") {
-  pass(from, how);
+  recordStep(from, how);
   if (to) reach(to);
 }
 

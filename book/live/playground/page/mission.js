@@ -1,8 +1,6 @@
 // Shows a mission: its task, hints and solution, and the lesson after a win.
-// pass(id) saves a step as finished; `next.from` is this step. onWay() picks the "Next" link for
-// the visitor's route, and placeOf() is "Step 5 of 20".
 import {$, button, tag} from "./dom.js";
-import {isFinished, nextLink, onWay, pass, placeOf} from "./path.js";
+import {isFinished, nextLink, onWay, placeOf, recordStep} from "./path.js";
 import {copyOnClick} from "./share.js";
 
 const counted = (moves) => `${moves} move${moves === 1 ? "" : "s"}`;
@@ -84,7 +82,7 @@ export class Mission {
     const url = new URL(`?mission=${name}&beat=${moves}`, location.href);
     onward.firstChild.after(" ", challenge);
     copyOnClick(challenge, () => `I won “${title}” in ${counted(moves)}. Can you? ${url}`);
-    pass(next.from);
+    recordStep(next.from);
     this.#drawNext();
   }
 
