@@ -6,7 +6,7 @@ import re
 from book import cards, markup
 from book.map import map_html
 from learn.path import site, table
-from learn.path.predictions import OPENING as QUESTION_OPENING  # "**Predict.**"
+from learn.path.predictions import QUESTION_OPENING
 from learn.path.steps import Step
 
 _TERMINAL_HEADING = "\n## On your machine\n"

@@ -89,9 +89,9 @@ class AgreementTest(unittest.TestCase):
                     visitor.browser.click("#run")
                     expected = self.in_terminal(label, text)
                     # Only the terminal adds a note about course files that were changed locally.
-                    blame = self.work.course.blame(ladder.get(label).stage)
+                    warning = self.work.course.warning_if_changed(ladder.get(label).stage)
                     self.assertEqual(
-                        without_tool_messages(expected.text.removesuffix(blame).rstrip()),
+                        without_tool_messages(expected.text.removesuffix(warning).rstrip()),
                         without_tool_messages(visitor.verdict()))
                     self.assertEqual(expected.is_done, visitor.sees("#verdict.good"))
             print(f"hunt {label}: {len(texts)} files", flush=True)

@@ -95,7 +95,7 @@ def verdict_on(work: Work, kits: Kits, hunt: Hunt,
                environment: dict[str, str] | None = None) -> Verdict:
     """Judges the learner's file, saves the result as progress, and returns the verdict."""
     file, bench = work.begin(hunt), Workbench(work.course, work.build)
-    with bench.alone():
+    with bench.locked():
         try:
             text = Source.read(file).text
             recorded = _recordings(work) if hunt is _CHECKER_HUNT else {}
@@ -113,8 +113,8 @@ def verdict_on(work: Work, kits: Kits, hunt: Hunt,
     else:
         work.progress.mark_wrong(hunt.exercise, text)
         work.commit(f"Hunt {hunt.label}")
-    if not verdict.is_done and (blame := work.course.blame(hunt.stage)):
-        return dataclasses.replace(verdict, text=f"{verdict.text}\n\n{blame}")
+    if not verdict.is_done and (warning := work.course.warning_if_changed(hunt.stage)):
+        return dataclasses.replace(verdict, text=f"{verdict.text}\n\n{warning}")
     return verdict
 
 
@@ -140,7 +140,7 @@ def _record(work: Work, terminal: Terminal, words: list[str], home: pathlib.Path
     write_atomically(work.recordings / name, recordings.text_of(operations).encode())
     shown_path = relative(work.recordings / name, home)
     terminal.write(f"{len(operations)} operations are in {shown_path}\n")
-    terminal.clears = False  # The verdict must not erase that line.
+    terminal.can_clear = False  # The verdict must not erase that line.
     return Session(work, terminal, home, _CHECKER_HUNT).judge_once()
 
 

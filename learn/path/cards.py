@@ -82,7 +82,7 @@ class Card:
             if key == "\n":
                 self._start()
                 if self.step.kind not in ("level", "finale"):  # A level and the finale must be won.
-                    self.progress.tick(self.step.id)
+                    self.progress.mark_step_done(self.step.id)
                 # Don't clear the screen, because the command may have printed an error.
                 self.terminal.write(f"\n\n{self._score()}  n next   Enter again   q quit\n")
             elif key == "l":
@@ -96,7 +96,7 @@ class Card:
     def _score(self) -> str:
         """Returns a line for each level, which says whether it is won."""
         return "".join(
-            f"  {one}: {'won' if self.progress.is_ticked(one.id) else 'not won yet'}\n"
+            f"  {one}: {'won' if self.progress.is_step_done(one.id) else 'not won yet'}\n"
             for one in self.steps if one.kind == "level")
 
     def _run_command(self) -> None:
@@ -110,7 +110,7 @@ class Card:
                                  env=os.environ | {"LEVELS_WON": won.name}).wait()
             finally:
                 for number in set(won.read().split()):
-                    self.progress.tick(f"level-{number}")
+                    self.progress.mark_step_done(f"level-{number}")
 
     def _start(self) -> None:
         self.terminal.restore()  # The command gets the terminal's original settings.

@@ -97,7 +97,7 @@ class Finale:
                       f"{len(skipped)} of its exercises. The first of them is "
                       f"{_names([skipped[0]])}: `./practice {skipped[0].id}`.", "yellow")
             return True
-        self.progress.tick(STEP)
+        self.progress.mark_step_done(STEP)
         self._say("✓ The finale is done.", "green")
         if self.terminal.is_interactive:
             with contextlib.suppress(EOFError):

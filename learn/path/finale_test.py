@@ -69,7 +69,7 @@ class FinaleTest(unittest.TestCase):
         # Only a finale that is done suggests Patroni as the next thing to try.
         self.assertEqual(
             (outcome != "failed", is_done, is_done, is_done),
-            (result, self.progress.is_ticked(finale.STEP), "The finale is done" in printed,
+            (result, self.progress.is_step_done(finale.STEP), "The finale is done" in printed,
              "Patroni" in printed), printed)
         for pattern in patterns:
             self.assertRegex(printed, pattern)

@@ -59,12 +59,12 @@ def read(file: pathlib.Path) -> Saved:
 def import_saved(saved: Saved, mine: Mine, path: list[Step]) -> list[str]:
     """Imports the saved progress and code. Returns a report for the learner."""
     progress, work = Progress(mine), ladder.Work(mine)
-    ticked = [step for step in path if (
+    done_steps = [step for step in path if (
         step.name in saved.levels if step.kind == "level"
         else step.kind not in ("exercise", "hunt") and step.id in saved.steps)]
-    for step in ticked:
-        progress.tick(step.id)
-    lines = [f"Levels and other steps that are done: {len(ticked)}."]
+    for step in done_steps:
+        progress.mark_step_done(step.id)
+    lines = [f"Levels and other steps that are done: {len(done_steps)}."]
     hunts = {hunt.exercise.id: hunt for hunt in ladder.HUNTS}
     for exercise in mine.course.exercises + [hunt.exercise for hunt in hunts.values()]:
         if not (text := saved.texts.get(exercise.id, "").replace("\r\n", "\n")).strip():

@@ -54,7 +54,7 @@ def prepare(builds: Builds, step: Step, work: pathlib.Path) -> list[_Programs]:
     found = []
     for one in step.stretch.predictions if step.stretch else ():
         name = f"{step.id}-{one.start}"
-        found.append(builds.other(name, functools.partial(
+        found.append(builds.submit(name, functools.partial(
             runs.build, builds.bench, builds.kits, one, work / name)))
     return found
 
@@ -114,7 +114,7 @@ class Lesson:
         except _StepLeft as left:
             key: str = left.args[0]
         if key == "n" and not self.predictions:
-            self.progress.tick(self.step.id)
+            self.progress.mark_step_done(self.step.id)
         return key
 
     def _show_text_and_questions(self) -> None:
@@ -125,7 +125,7 @@ class Lesson:
             self._read("\n".join(lines[at:prediction.start - first]))
             verdicts += self._ask(prediction, number)
             if verdicts == len(self.predictions):
-                self.progress.tick(self.step.id)
+                self.progress.mark_step_done(self.step.id)
             at = prediction.end - first
             self.rows = self.terminal.height  # Wait for a key, so that the answer stays visible.
         self._read("\n".join(lines[at:]))
@@ -167,7 +167,7 @@ class Lesson:
         except (BuildError, Failure, OSError) as problem:
             self.builds.forget()  # A repetition builds again.
             self._say([*terminal.wrap(f"No verdict: {problem}", 0), "",
-                       *terminal.wrap(self.builds.course.blame("stage*"), 0),
+                       *terminal.wrap(self.builds.course.warning_if_changed("stage*"), 0),
                        "The step stays open. At its end, r repeats it."])
             return False
         finally:
@@ -254,7 +254,7 @@ class Lesson:
             actions = {name[0]: action for name, action in self.actions.items()}
             key = terminal.wait_for((*keys, *LEAVING, *actions))
             # Erase the prompt, if the terminal understands escape codes.
-            terminal.write(f"\r\x1b[{len(lines)}A\x1b[J" if terminal.clears else "\n")
+            terminal.write(f"\r\x1b[{len(lines)}A\x1b[J" if terminal.can_clear else "\n")
             if key in LEAVING:
                 raise _StepLeft(key)
             if key in keys:

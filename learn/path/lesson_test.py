@@ -69,7 +69,7 @@ class LessonTest(unittest.TestCase):
         (home / "playground").symlink_to(ENGINE)
         built = concurrent.futures.Future()
         built.set_result([home / "playground"])
-        builds = mock.Mock(course=site.COURSE, other=lambda *_: built)
+        builds = mock.Mock(course=site.COURSE, submit=lambda *_: built)
         self.progress = Progress(Mine(home, site.COURSE))
         stretch = dataclasses.replace(STEP.stretch, start=0, text=page,
                                       predictions=tuple(predictions.find(page)))
@@ -95,7 +95,7 @@ class LessonTest(unittest.TestCase):
         self.assertRegex(before, r"1 leader 1 1 \[1 no-op\].* only stored .*Who leads\? .*Your pre")
         self.assertNotIn("down", before)
         self.assertRegex(after, r"> kill 1 .*→ nobody .*\* 1 down .*A surprise")
-        self.assertTrue(self.progress.is_ticked(STEP.id))
+        self.assertTrue(self.progress.is_step_done(STEP.id))
 
     def test_a_reason_follows_its_whole_option(self):
         self.assertIn("1 `node 2`: the survivor. No. One of two is no majority. 2 `nobody` Yes.",
@@ -112,7 +112,7 @@ class LessonTest(unittest.TestCase):
         after = self.run_lesson("2q", page=PAGE.replace("*  1   down  ", "*  1   leader"))[1]
 
         self.assertIn("No verdict: this run differs from the chapter's", after)
-        self.assertFalse(self.progress.is_ticked(STEP.id))
+        self.assertFalse(self.progress.is_step_done(STEP.id))
 
 
 if __name__ == "__main__":

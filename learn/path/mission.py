@@ -23,7 +23,7 @@ def main(mine: Mine, terminal: Terminal, words: list[str]) -> int:
              if one.stage < len(course.stages)}
     if not words:
         for name, one in known.items():
-            mark = "\u2713" if progress.is_ticked(one.step) else " "
+            mark = "\u2713" if progress.is_step_done(one.step) else " "
             terminal.write(f"  {mark} {name:17}stage {one.stage}   {one.title}\n")
         terminal.write("\n./practice mission NAME begins one.\n")
         return 0
@@ -55,7 +55,7 @@ def _play(mission: Mission, builds: Builds, progress: Progress, terminal: Termin
     stage = builds.course.stages[mission.stage]
     program, whose = building.with_finished(builds, progress.mine, terminal, stage)
     with Engine(program, program.with_name("output.txt")) as engine:
-        screen = MissionScreen(terminal, engine, mission, lambda: progress.tick(mission.step),
-                               is_on_path)
+        screen = MissionScreen(terminal, engine, mission,
+                               lambda: progress.mark_step_done(mission.step), is_on_path)
         screen.begin(whose)
         return screen.interact()

@@ -56,7 +56,7 @@ class Opening:
 
     def run(self) -> str:
         """Returns "n" for chapter 0, EVENING, or "q" if the learner quits."""
-        key = "n" if self._progress.is_ticked(self._step.id) else self._run_cluster()
+        key = "n" if self._progress.is_step_done(self._step.id) else self._run_cluster()
         while key != "q":
             self._show("Where do you want to begin?", _ENTRANCES,
                        ["Enter chapter 0", f"{EVENING} the evening", "b back", "q quit"])
@@ -86,7 +86,7 @@ class Opening:
                 screen.begin(str(self._step))
                 key = screen.interact()
                 if screen.has_survived:
-                    self._progress.tick(self._step.id)
+                    self._progress.mark_step_done(self._step.id)
                 return key
         except Failure as failure:  # The learner can continue without the cluster.
             terminal.write("\n".join(["", *terminal.wrap(f"No cluster: {failure}"), "",

@@ -50,7 +50,7 @@ class OpeningTest(unittest.TestCase):
         self.assertRegex(shown, r"Node (\d) leads\. .*> put color blue .*→ ok .*> kill \1 .*"
                                 r"> wait 1s .*> get color .*→ blue .*has survived.*Where do you")
         self.assertEqual("n", result)
-        self.assertTrue(self.progress.is_ticked(STEP.id))
+        self.assertTrue(self.progress.is_step_done(STEP.id))
 
     def test_the_suggestions_lead_out_of_the_learners_own_experiments(self):
         for own in ("kill 1 2 3", "put color red; wipe 1 2 3", "cut 1; cut 2", "nonsense",
@@ -71,7 +71,7 @@ class OpeningTest(unittest.TestCase):
 
         self.assertNotIn("has survived", shown)
         self.assertEqual(opening.EVENING, result)
-        self.assertFalse(self.progress.is_ticked(STEP.id))
+        self.assertFalse(self.progress.is_step_done(STEP.id))
 
 
 if __name__ == "__main__":

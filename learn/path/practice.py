@@ -38,7 +38,7 @@ from learn.path import finale, importing, mission, returning, steps
 from learn.path.steps import Step
 from learn.path.table import NETWORKS, SUBJECTS, TESTING, WHOLE_COURSE
 from learn.path.walk import Walk
-from learn.playground import main as playground
+from learn.playground import playground
 from learn.practice import breaking, play, verify
 from learn.practice.course import Course, Exercise, Failure
 from learn.practice.mine import Mine, write_atomically

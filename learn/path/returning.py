@@ -26,10 +26,10 @@ def place_for(mine: Mine, path: list[Step], name: str) -> str:
     is_in_detour = name in names and path[names.index(name)].subject == table.NETWORKS
     if not is_in_detour or not _are_news_due(mine):
         return name
-    is_ticked = progress.Progress(mine).is_ticked
+    is_step_done = progress.Progress(mine).is_step_done
     lessons = [one for one in path[:names.index(name)] if one.name.startswith("chapter-")]
     # Names such as "chapter-3b" sort in the order of the course.
-    last_begun = max((one.name for one in lessons if is_ticked(one.id)), default="")
+    last_begun = max((one.name for one in lessons if is_step_done(one.id)), default="")
     return next((one.id for one in lessons if one.name > last_begun), name)
 
 

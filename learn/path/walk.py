@@ -52,7 +52,7 @@ class Walk:
             return self.progress.state(self.course.get(step.name))
         if step.kind == "hunt":
             return self.hunts.progress.state(ladder.get(step.name).exercise)
-        return State.DONE if self.progress.is_ticked(step.id) else State.OPEN
+        return State.DONE if self.progress.is_step_done(step.id) else State.OPEN
 
     def first_open(self, start: int = 0) -> Step | None:
         """Returns the first open step from index `start` on, wrapping around; None if none is."""

@@ -14,7 +14,7 @@ _POLL_SECONDS = 0.05
 
 def prepare(builds: Builds, stage: str) -> concurrent.futures.Future[Kits]:
     """Queues the Bazel build of the stage's kit, and returns its future."""
-    return builds.other(f"{stage}:playground", lambda: builds.kits(stage, "playground"))
+    return builds.submit(f"{stage}:playground", lambda: builds.kits(stage, "playground"))
 
 
 def build(builds: Builds, mine: Mine, terminal: Terminal, exercises: list[Exercise],
@@ -43,7 +43,7 @@ def link(compiler: Workbench, mine: Mine, kits: Kits, exercises: list[Exercise],
     used = [exercise for exercise in exercises if kit.has_source(exercise.file)]
     program.parent.mkdir(parents=True, exist_ok=True)
     # This locks only the program's directory, so an exercise can be checked meanwhile.
-    with Workbench(mine.course, program.parent).alone():
+    with Workbench(mine.course, program.parent).locked():
         objects = play.compile_functions(compiler, mine, kits, used, program.parent)
         compiler.link(kits, kit, objects, program)
     return used

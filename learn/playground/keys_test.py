@@ -169,13 +169,13 @@ class KeysTest(unittest.TestCase):
         self.start("mission", mission.name)
         for line in mission.solution:
             self.wait_for("Also: ")  # The mission's screen lists its extra commands there.
-            self.assertFalse(Progress(self.mine).is_ticked(mission.step))
+            self.assertFalse(Progress(self.mine).is_step_done(mission.step))
             self.type_line(line)
         self.wait_for("You have won")
         self.type_line("quit")
 
         self.assertEqual(0, self.process.wait())
-        self.assertTrue(Progress(self.mine).is_ticked(mission.step))
+        self.assertTrue(Progress(self.mine).is_step_done(mission.step))
 
     def test_after_a_failed_check_w_shows_the_function_and_quit_leads_back(self):
         exercise = COURSE.get("2.1")

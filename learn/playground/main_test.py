@@ -50,7 +50,7 @@ class PlaygroundTest(unittest.TestCase):
         self.mine = Mine(pathlib.Path(self.enterContext(tempfile.TemporaryDirectory())), COURSE)
         self.output = self.mine.build / "output.txt"
         self.terminal = Terminal()
-        self.terminal.is_ascii = self.terminal.has_colours = self.terminal.clears = False
+        self.terminal.is_ascii = self.terminal.has_colours = self.terminal.can_clear = False
 
     def start(self, number="", body=""):
         """Starts an engine in which `body` is the learner's function of exercise `number`."""
@@ -111,7 +111,7 @@ class PlaygroundTest(unittest.TestCase):
 
     def test_a_new_table_replaces_the_old_one_but_not_the_story(self):
         self.start()
-        self.terminal.clears = True
+        self.terminal.can_clear = True
         below_the_story = self.shown("cluster 3").count("\n") - 1
 
         shown = self.shown("kill 1")

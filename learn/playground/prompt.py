@@ -39,7 +39,7 @@ def read_line(terminal: Terminal, redraw: Callable[[], None]) -> str:
                 terminal.write("\n")
                 raise
             begun = ""
-            terminal.write("\r\x1b[J" if terminal.clears else "\n")
+            terminal.write("\r\x1b[J" if terminal.can_clear else "\n")
         except _Suspended as suspended:
             begun = suspended.begun
             os.kill(os.getpid(), signal.SIGTSTP)  # This returns when the process continues.

@@ -90,7 +90,7 @@ class Screen:
 
     def _show_reports(self, reports: list[Report]) -> None:
         terminal = self._terminal
-        if not reports and not terminal.clears:
+        if not reports and not terminal.can_clear:
             return
         permanent = [text for report in reports
                 for text in transcript.lines_of(report, terminal.width, terminal.paint)]
@@ -124,7 +124,7 @@ class Screen:
         """Erases the previous call's `temporary` lines, and prints both lists."""
         erase = f"\r\x1b[{self._rows_to_erase}A\x1b[J" if self._rows_to_erase else ""
         self._terminal.write(erase + "".join(f"{text}\n" for text in permanent + temporary))
-        self._rows_to_erase = len(temporary) if self._terminal.clears else 0
+        self._rows_to_erase = len(temporary) if self._terminal.can_clear else 0
 
     def _read_line(self) -> str:
         """Returns the next line, or "quit" at the end of the input."""
@@ -132,7 +132,7 @@ class Screen:
             # An editor may have begun a script's file with a byte order mark.
             return (sys.stdin.readline() or "quit").removeprefix("\ufeff")
         line = prompt.read_line(self._terminal, self._redraw)
-        if self._terminal.clears:
+        if self._terminal.can_clear:
             columns = shutil.get_terminal_size().columns
             self._rows_to_erase += sum(1 + len(row.expandtabs()) // columns
                                        for row in (transcript.PROMPT + line).split("\n"))

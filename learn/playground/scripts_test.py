@@ -38,7 +38,7 @@ class ScriptsTest(unittest.TestCase):
         self.mine = Mine(pathlib.Path(self.enterContext(tempfile.TemporaryDirectory())), COURSE)
         self.bench = kits.Workbench(COURSE, self.mine.build)
         self.terminal = Terminal()
-        self.terminal.is_ascii = self.terminal.has_colours = self.terminal.clears = False
+        self.terminal.is_ascii = self.terminal.has_colours = self.terminal.can_clear = False
 
     def save(self, exercise, mistake):
         """Writes the learner's file, with this known mistake."""
@@ -106,7 +106,7 @@ class ScriptsTest(unittest.TestCase):
         builds.kits = lambda stage, name: kits_of(stage)  # in place of Bazel
         playground = watching.Watching(self.mine, self.terminal)
         playground.shows_harm(builds, exercise)  # This starts the search.
-        builds.other("after the search", lambda: None).result()  # Builds run one after the other.
+        builds.submit("after the search", lambda: None).result()  # Builds run one after the other.
         if not playground.shows_harm(builds, exercise):
             return None
         with (mock.patch("sys.stdin", io.StringIO("\n" * 20)),

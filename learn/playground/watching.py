@@ -51,8 +51,8 @@ class Watching:
         """Returns a script that shows the harm of the saved function. The first call after a save
         starts the search for one in the background. Until that has succeeded, this returns None."""
         saved = stamp(self._mine.file(exercise))
-        search = builds.other(f"watch {exercise.id} {saved}",
-                              lambda: self._search(builds, exercise))
+        search = builds.submit(f"watch {exercise.id} {saved}",
+                               lambda: self._search(builds, exercise))
         return search.result() if search.done() and not search.exception() else None
 
     def _search(self, builds: Builds, exercise: Exercise) -> Script | None:

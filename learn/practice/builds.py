@@ -34,7 +34,7 @@ class Builds:
         self._is_closed = threading.Event()
         self._stops = 0  # counts the calls of _stop()
         # kits(stage, name) builds the Bazel target practice_NAME, and caches the result. It blocks,
-        # so it is meant for the functions that are passed to other().
+        # so it is meant for the functions that are passed to submit().
         self.kits = functools.cache(self._build)
 
     def exercise(self, exercise: Exercise) -> _KitsFuture:
@@ -98,9 +98,9 @@ class Builds:
         self.bench.stop()
 
     def _get(self, stage: str, name: str, file: str = "") -> _KitsFuture:
-        return self.other(f"{stage}:{name}", lambda: self._build(stage, name, file))
+        return self.submit(f"{stage}:{name}", lambda: self._build(stage, name, file))
 
-    def other(self, key: str, build: Callable[[], _Built]) -> concurrent.futures.Future[_Built]:
+    def submit(self, key: str, build: Callable[[], _Built]) -> concurrent.futures.Future[_Built]:
         """Queues a call of `build`, unless `key` is already queued or built. Returns its future."""
         if key not in self._futures:
             self._futures[key] = self._worker.submit(lambda: self._run_build(key, build))

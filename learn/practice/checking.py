@@ -96,7 +96,7 @@ class Check:
         try:
             kits = self.builds.exercise(self.exercise).result()
             checker = Checker(self.course, self.exercise, kits, self._bench)
-            with self._bench.alone():  # Locks out any other ./practice.
+            with self._bench.locked():
                 yield from self._judge(checker, with_question)
                 editor.write_compile_commands(self.mine, self._bench, kits)
         except (BuildError, Failure, OSError) as problem:
@@ -142,7 +142,7 @@ class Check:
         """Wraps a copy of the verdict, because the terminal's thread will read it."""
         is_fine = verdict.state in ("done", "passed", "unwritten")
         return CheckUpdate(dataclasses.replace(verdict, seconds=time.monotonic() - self._began),
-                    note="" if is_fine else self.course.blame(self.exercise.stage))
+                    note="" if is_fine else self.course.warning_if_changed(self.exercise.stage))
 
     def _check_regressions(self, checker: Checker, own: Verdict) -> Verdict:
         """Runs the regression suites. `own` is the verdict of the exercise's own tests."""

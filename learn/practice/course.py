@@ -185,7 +185,7 @@ class Course:
         directory = self.root / stage
         return next(directory.glob(f"**/{file}"), directory / file)
 
-    def blame(self, *stages: str) -> str:
+    def warning_if_changed(self, *stages: str) -> str:
         """Returns a warning to add to a failure if files of these stages, or shared files, differ
         from git's HEAD. Returns "" if none does."""
         changed = subprocess.run(

@@ -152,17 +152,18 @@ class CourseTest(unittest.TestCase):
     def test_a_failure_names_the_changed_files_with_the_command_that_restores_them(self):
         with tempfile.TemporaryDirectory() as folder:
             course = fake_course.make(pathlib.Path(folder))
-            self.assertEqual("", course.blame("stage0_small"))  # It is not a repository yet.
+            # It is not a repository yet.
+            self.assertEqual("", course.warning_if_changed("stage0_small"))
             subprocess.run("git init -q && git add . && git -c user.name=a -c user.email=a commit "
                            "-qm a && echo >>stage0_small/raft/node.h && git add . && "
                            "rm stage0_small/raft/node.cc", shell=True, cwd=folder, check=True)
-            self.assertEqual("", course.blame("stage1_other"))
+            self.assertEqual("", course.warning_if_changed("stage1_other"))
 
-            command = course.blame("stage0_small").split("\n")[-1]
+            command = course.warning_if_changed("stage0_small").split("\n")[-1]
             subprocess.run(command, shell=True, cwd=folder, check=True)
 
             self.assertRegex(command, "node.cc .*node.h$")
-            self.assertEqual("", course.blame("stage0_small"))
+            self.assertEqual("", course.warning_if_changed("stage0_small"))
 
     def test_an_exercise_is_hashable(self):
         self.assertEqual(len(COURSE.exercises), len({*COURSE.exercises}))

@@ -140,7 +140,7 @@ class Workbench:
         self._running: set[subprocess.Popen[str]] = set()
 
     @contextlib.contextmanager
-    def alone(self) -> Iterator[None]:
+    def locked(self) -> Iterator[None]:
         """Holds a lock on `work`, so that a second ./practice can't run a check meanwhile."""
         with open(self.work / "lock", "w", encoding="ascii") as file:
             while True:

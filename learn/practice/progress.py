@@ -63,11 +63,11 @@ class Progress:
         """Deletes all notes on the exercise, so that the learner can start over."""
         self._change(exercise.id, lambda notes: set())
 
-    def is_ticked(self, step: str) -> bool:
-        """Whether tick() has marked the step as done."""
+    def is_step_done(self, step: str) -> bool:
+        """Whether mark_step_done() was called for the step."""
         return _UNJUDGED in self._read()[step]
 
-    def tick(self, step: str) -> None:
+    def mark_step_done(self, step: str) -> None:
         """Marks a step without code as done, such as a level that is won or a page that is read."""
         self._change(step, lambda notes: {_UNJUDGED})
 

@@ -26,7 +26,7 @@ class _Window(Terminal):
 
     def __init__(self) -> None:
         super().__init__()
-        self.is_interactive = self.clears = True
+        self.is_interactive = self.can_clear = True
         self.has_colours = self.is_ascii = False
         self.place = "step 100 of 200"
         self.visible: list[str] = []

@@ -46,7 +46,7 @@ class Terminal:
     def __init__(self) -> None:
         self.is_interactive = sys.stdin.isatty() and sys.stdout.isatty()
         is_smart = os.environ.get("TERM", "dumb") != "dumb"
-        self.clears = self.is_interactive and is_smart  # Whether show() clears the screen.
+        self.can_clear = self.is_interactive and is_smart  # Whether show() clears the screen.
         self.has_colours = (sys.stdout.isatty() and is_smart
                             and not os.environ.get("NO_COLOR"))
         self.is_ascii = "utf" not in (sys.stdout.encoding or "").lower()
@@ -115,7 +115,7 @@ class Terminal:
 
     def confirm(self, question: str) -> bool:
         """Asks a question in the status line, and returns whether the answer is yes."""
-        self.write(f"\r\x1b[2K  {question} y/n " if self.clears else f"\n  {question} y/n ")
+        self.write(f"\r\x1b[2K  {question} y/n " if self.can_clear else f"\n  {question} y/n ")
         return self.wait_for("ynq\n \x1b") == "y"
 
     def drop_keys(self) -> None:
@@ -171,12 +171,12 @@ class Terminal:
 
     def show(self, lines: list[str]) -> None:
         """Clears the screen, if that is possible, and shows the lines as a new page."""
-        begin = "\x1b[H\x1b[2J" if self.clears else "\n"
+        begin = "\x1b[H\x1b[2J" if self.can_clear else "\n"
         self.write(begin + "\n".join([self.with_place(lines[0]), *lines[1:]]) + "\n")
 
     def status(self, text: str) -> None:
         """Replaces the status line at the bottom of the page."""
-        if self.clears and text != self._status:
+        if self.can_clear and text != self._status:
             self.write(f"\r\x1b[2K{text[:self.width]}")
             self._status = text
 

@@ -60,8 +60,9 @@ def verify(course: Course, mine: Mine, arguments: list[str],
                       f"{_STATE_LABELS[verdict.state]}{': ' if reason else ''}{reason}")
     if table:
         table.write()
-    if done < len(chosen) and (blame := course.blame(*{one.stage for one in chosen})):
-        print(blame, file=sys.stderr)
+    stages = {one.stage for one in chosen}
+    if done < len(chosen) and (warning := course.warning_if_changed(*stages)):
+        print(warning, file=sys.stderr)
     print(f"{done} of {len(chosen)} done")
     return 0 if done == len(chosen) else 1
 
@@ -80,11 +81,11 @@ def _verdict(course: Course, mine: Mine, exercise: Exercise, bazel: Bazel,
             return Verdict("missing")
         checker = Checker(course, exercise,
                           bazel.build(exercise.stage, exercise.id), bench)
-        with bench.alone():
+        with bench.locked():
             verdict = checker.check(file)
         if verdict.state == "done":
             core = bazel.build(exercise.stage, "core")
-            with bench.alone():
+            with bench.locked():
                 verdict = dataclasses.replace(RegressionSuites(checker).check(core),
                                               unjudged=verdict.unjudged)
         if verdict.state == "done":
