@@ -1,13 +1,9 @@
 // Encodes a game as a link, and saves the player's progress in localStorage. Later releases must
 // still read both formats.
 //
-// A link ends with "#amnesia", or with a game: "#amnesia/t1.t3.d12-3k9f". Each move is the
-// letter of its verb and the rest of its text. The last four characters are a checksum. If a
-// level's rules have changed, "v2" before the moves names their edition (version).
-//
-// A move's text is a verb, and then node ids or a client's letter: "timeout 1", or "deliver 1 2"
-// for the oldest message from node 1 to node 2. A further number picks a later message. "amnesia"
-// is a level's id.
+// A link ends with a level's id, "#amnesia", or with a game: "#amnesia/t1.t3.d12-3k9f". Each move
+// is the letter of its verb and the rest of its text (see game.js). The last four characters are a
+// checksum. If a level's rules have changed, "v2" before the moves names their edition (version).
 const LETTERS = {deliver: "d", drop: "x", copy: "c", write: "w", retry: "y", read: "r", timeout: "t",
   heartbeat: "h", snapshot: "s", store: "f", restart: "p", crash: "k", run: "g"};
 const VERBS = Object.fromEntries(Object.entries(LETTERS).map(([verb, letter]) => [letter, verb]));

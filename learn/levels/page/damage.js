@@ -1,11 +1,11 @@
 // Shows the damage that a win causes, by playing on until a client is harmed. It tries a few
 // scenarios that a real cluster could go through, and picks the one with the worst outcome.
-// `s` is a state of game.js. `s.won` has the goal that it meets, `s.past.calls` the clients'
-// requests, and `s.past.applied[1]` the first node that applied x = 1.
 import {outcomesOf, winText} from "./effects.js";
 import {leaderOf, listed, playText} from "./game.js";
 import {GOALS, holds} from "./goals.js";
 import {nodesText} from "./words.js";
+
+/** @typedef {import("./state.js").State} State */
 
 // A scenario is a list of steps. A step is [a sentence, its moves as text]. `side` lists the
 // nodes that the leader can reach. "beat" delivers its heartbeats to them; "clear" loses messages.
@@ -22,6 +22,7 @@ const read = (id, leader, side) =>
 
 // Yields scenarios in which two leaders of one term use the same followers in turn. The
 // followers restart in between, which makes them forget who leads.
+/** @param {State} s */
 function* twoLeaderScenarios({nodes, won: {ids}}) {
   const side = nodes.map(({id}) => id).filter((id) => !ids.includes(id));
   if (ids.some((id) => nodes[id - 1].role !== "leader")) return;
@@ -36,6 +37,7 @@ function* twoLeaderScenarios({nodes, won: {ids}}) {
 }
 
 // Yields scenarios in which the new leader serves a read, perhaps after a follower has.
+/** @param {State} s */
 function* newLeaderScenarios(s) {
   const {id} = leaderOf(s), others = s.nodes.map((node) => node.id).filter((other) => other !== id);
   for (const side of [...others.map((other) => [other]), others]) {
@@ -45,10 +47,12 @@ function* newLeaderScenarios(s) {
   }
 }
 
+/** @param {State} before @param {State} s */
 const erasuresOf = (before, s) => s.nodes.filter((node, i) => holds(before.nodes[i], "1") && !holds(node, "1"))
   .map(({id}) => `Node ${id} deletes x = 1 from its log.`);
 
 // Plays a scenario. Returns its steps with their sentences (`told`), and the last state (`end`).
+/** @param {State} start */
 function playScenario(start, steps) {
   let s = start;
   const told = steps.map(([sentence, moves]) => {
@@ -60,18 +64,20 @@ function playScenario(start, steps) {
 }
 
 // The kinds of harm, worst first. Each function returns a sentence if the state shows its harm.
+/** @type {((s: State) => any)[]} */
 const HARMS = [
   (s) => GOALS.stale(s) && winText({...GOALS.stale(s), goal: "stale"}),
   ({past: {applied, calls}}) => applied[1] && calls.some(({reads, status, x}) => reads && status === "done" && !x) &&
     `Node ${applied[1].id} had committed and applied x = 1. Now the write is lost: client C reads no value.`,
   ({nodes}) => 2 * nodes.filter(({role}) => role !== "down").length < nodes.length &&
     "No majority of the nodes is left, so no client can be served.",
-  (s) => GOALS.stopped(s) && "The cluster has lost a node.",  // A node has aborted.
+  (s) => GOALS.stopped(s) && "The cluster has lost a node.",
 ];
 
 /**
  * Returns the worst scenario as {told, end, harm}: see playScenario(); `harm` is a sentence.
  * Returns null if the win itself is the harm, or if no scenario does any.
+ * @param {State} s
  */
 export function damageAfter(s) {
   const {goal} = s.won;

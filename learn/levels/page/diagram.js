@@ -1,8 +1,5 @@
 // Draws a space-time diagram of a game: a line for each node, and time goes down. An arrow
-// leads from the move that sent a message to the move that delivered it.
-//
-// A step is a row. A state's `count` is the number of moves so far, and a packet is `born` at the
-// count of its sending. `past.calls` are the clients' requests, and `x` is a node's stored value.
+// leads from the move that sent a message to the move that delivered it. A step is a row.
 import {draw} from "./dom.js";
 import {termClass} from "./logs.js";
 import {callText, messageText} from "./words.js";
@@ -13,6 +10,7 @@ const NOTES = {timeout: "timeout", heartbeat: "heartbeats", restart: "restart", 
 
 /**
  * `run` has a state for each step, repeated if its move was not possible. The board shows `now`.
+ * @param {import("./state.js").State[]} run
  */
 export function drawDiagram(box, run, now) {
   const {nodes, level} = run[0], hasClients = run.at(-1).past.calls.length > 0;

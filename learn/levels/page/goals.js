@@ -1,16 +1,15 @@
-// Decides when a level is won. A goal takes a game's state `s`, and returns the facts that meet it,
+// Decides when a level is won. A goal takes a game's state, and returns the facts that meet it,
 // or a falsy value.
-//
-// `x` is a value of the store's only key. s.left counts the moves left, by verb; "run" lets the
-// cluster run freely. s.past has the clients' requests (`calls`, each with its node `at`, and the
-// values then known to be `outdated`), the term in which each value was first `applied`, and each
-// term's `leaders`. savedIn() lists the acknowledged values. A move's `packet` is its message.
 import {savedIn} from "./past.js";
 
+/** @typedef {import("./state.js").State} State */
+
 export const isSameEntry = (a, b) => a?.term === b?.term && a?.x === b?.x;
+/** Whether the node's log has an entry that writes the value `x`. */
 export const holds = (node, x) => node.log.some((entry) => entry.x === x);
 
 // Finds a leader that lacks one of the values, although its term is not before the value's commit.
+/** @param {State} s */
 function lacking(s, values) {
   for (const x of values) {
     const leader = s.nodes.find((node) => node.role === "leader" && node.term >= s.past.applied[x].term &&
@@ -20,6 +19,7 @@ function lacking(s, values) {
   return null;
 }
 
+/** @type {Object<string, (s: State) => any>} */
 export const GOALS = {
   behind(s) {
     const node = s.move.verb === "run" && savedIn(s.past).length && s.nodes.find(({x}) => !x);
@@ -57,10 +57,12 @@ export const mayLead = ({role}) => role !== "follower" && role !== "down";
 
 // Whether a leader could still lack a write. A node keeps its log while it campaigns or leads, so
 // once no timeout is left, a present leader or candidate must lack one.
+/** @param {State} s */
 const hasLeaderWithout = ({left, nodes, past}) => left.timeout > 0 || nodes.some((node) => mayLead(node) &&
   (left.write > 0 || past.calls.some(({x}) => !holds(node, x))));
 
 // By goal, a condition that holds in every state on the way to it. The search prunes other states.
+/** @type {Object<string, (s: State) => any>} */
 const NEEDS = {
   // Two nodes must have won the same term, or still be able to: as candidates, or after a timeout.
   leaders({left, nodes, past}) {
@@ -76,9 +78,17 @@ const NEEDS = {
   undone: hasLeaderWithout,
 };
 
+/**
+ * Whether no goal of the level can be met any more, judging only by NEEDS.
+ * @param {State} s
+ */
 export const isHopeless = (s) => s.level.goals.every((goal) => NEEDS[goal] && !NEEDS[goal](s));
 
-/** Returns the facts of the first goal of the level that is met, and its name; or else null. */
+/**
+ * Returns the facts of the first goal of the level that is met, and its name as `goal`; or else
+ * null. The facts name their nodes as `ids`, `id`, or `at` for a read.
+ * @param {State} s
+ */
 export function winOf(s) {
   for (const goal of s.level.goals) {
     const facts = GOALS[goal](s);

@@ -1,15 +1,16 @@
 // Draws the nodes' logs as a table: a row for each node, and a column for each index.
-// `s` is the game's state, and `before` the previous one. An entry's `x` is the value it writes.
-// `durable` is a node's last index on disk. The class "unseen" is for screen readers only.
 import {tag} from "./dom.js";
 import {isSameEntry} from "./goals.js";
 import {entryText} from "./words.js";
+
+/** @typedef {import("./state.js").State} State */
 
 const COLUMNS_MIN = 4;
 
 /** Returns the CSS class that colors a term. Levels before stage 6 use one color for all. */
 export const termClass = (level, term) => `t${level.stage >= 6 && term ? term % 6 : 0}`;
 
+/** @param {State} s @param {import("./state.js").Node} node */
 function drawEntry({level, before}, {id, commit, durable, is_writing}, entry, cell) {
   const old = before?.nodes[id - 1], {index} = entry;
   const state = index <= commit ? "committed" : is_writing && index > durable ? "in-memory" : "";
@@ -22,7 +23,10 @@ function drawEntry({level, before}, {id, commit, durable, is_writing}, entry, ce
   tag("span", state && `, ${state}`, "unseen", cell);
 }
 
-/** A win highlights the entries of the nodes `ids` at `index`, or the value that they `lost`. */
+/**
+ * A win highlights the entries of the nodes `ids` at `index`, or the value that they `lost`.
+ * @param {State} s
+ */
 export function drawLogs(box, s, {ids, index = 0, lost = ""}) {
   const lacks = ({id}) => Boolean(lost) && ids.includes(id);  // It gets a "lost" cell at its end.
   const columns = Math.max(COLUMNS_MIN, ...s.nodes.map((node) => node.log.length + +lacks(node)));

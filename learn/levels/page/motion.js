@@ -3,16 +3,14 @@
 //
 // Only inert copies, the "ghosts", fly. Each real button is in its place at once, so the player
 // never waits for an animation.
-//
-// `s` is a state of game.js. Its `flight` has the waiting messages, each in a "packet", and
-// `past.calls` the requests of the clients A, B and C. `ring` is the element with the nodes, and
-// `traffic.earlier` has the packets' places before the move.
-// The "stamp" announces a win, and "proof" arrows point from it to nodes.
 import {tag} from "./dom.js";
 import {play, receiverOf} from "./game.js";
 import {isSameEntry} from "./goals.js";
 import {middleOf} from "./traffic.js";
 import {buttonText, entryText, messageText, colorClassOf} from "./words.js";
+
+/** @typedef {import("./state.js").State} State */
+/** @typedef {import("./board.js").Board} Board */
 
 const HOP_MS = 340;  // The flight time of one message.
 const HOPS_MAX = 4;  // A longer chain of messages is played faster.
@@ -39,6 +37,7 @@ const fadeIn = (element, delay) =>
 const wordsOf = (message) => ({text: messageText(message), colorClass: colorClassOf(message)});
 
 // Returns the messages that the move has both sent and delivered, by playing it again.
+/** @param {State} s */
 function passedIn({before, move, flight}) {
   const sent = [];
   function step(node, ...input) {
@@ -51,6 +50,7 @@ function passedIn({before, move, flight}) {
 }
 
 // Returns a trip for each message that arrived during the move. `hop` counts the trips before it.
+/** @param {State} s */
 function tripsOf(s) {
   const {before, move: {verb, id, packet}} = s, hops = {};
   const call = s.past.calls.find((one, i) => one !== before.past.calls[i]);
@@ -71,6 +71,7 @@ function tripsOf(s) {
 }
 
 // Animates the trips. Returns when each node or client gets its last message, in ms.
+/** @param {Board} board */
 function showTrips({s, ring, traffic}) {
   const trips = tripsOf(s), {verb, id, packet} = s.move, arrivals = {};
   const duration = HOP_MS * Math.min(1, HOPS_MAX / Math.max(1, ...trips.map(({hop}) => hop + 1)));
@@ -101,6 +102,7 @@ function showNew({ring, traffic}, endOf, arrivals) {
   }
 }
 
+/** @param {Board} board */
 function showChanges({s, ring, logs}, arrivals) {
   for (const end of [...s.nodes.map(({id}) => id), ..."ABC"]) {
     for (const one of ring.parentNode.querySelectorAll(`.at-${end} .changed`)) {
@@ -116,7 +118,10 @@ function showChanges({s, ring, logs}, arrivals) {
   }
 }
 
-/** Shows the move that has led to the board's state. */
+/**
+ * Shows the move that has led to the board's state.
+ * @param {Board} board
+ */
 export function showMove(board) {
   if (isStill.matches) return;
   const arrivals = showTrips(board), delay = Math.max(0, ...Object.values(arrivals)) + HOP_MS;
@@ -128,7 +133,10 @@ export function showMove(board) {
   }
 }
 
-/** Shows that a move was taken back: its message returns from its receiver. */
+/**
+ * Shows that a move was taken back: its message returns from its receiver.
+ * @param {Board} board
+ */
 export function showUndo(board) {
   if (!isStill.matches) showNew(board, (message) => receiverOf(board.s, message), {});
 }

@@ -1,25 +1,26 @@
-// Explains why a tap does nothing, and why a game can't be won any more (a dead end). The
-// functions get `s`, a state of game.js.
-//
-// s.left counts the moves left, by verb; each verb has a button ("card"), and "run" delivers all
-// messages. s.flight has the waiting messages, and s.past.calls the requests: client A writes
-// x = 1, B x = 2, and C reads. A node's `x` is its applied value; holds() searches its log.
-// s.past.applied[x] is set once a node has applied the value x. Only stage 8 nodes have `members`.
-// pathTo() lists the states so far. isHopeless(): a precondition of the goal fails.
+// Explains why a tap does nothing, and why a game can't be won any more (a dead end).
 import {stepOf, whyNoVote} from "./effects.js";
 import {leaderOf, pathTo, play, unanswered} from "./game.js";
 import {holds, isHopeless, mayLead} from "./goals.js";
 import {savedIn} from "./past.js";
 import {budgetOf, capital, moveText, nodesText, nounOf} from "./words.js";
 
+/** @typedef {import("./state.js").State} State */
+
 const idsOf = (nodes) => nodes.map(({id}) => id);
+/** @param {State} s */
 const waiting = (s) => s.flight.map(({message}) => message);
 const isCandidate = ({role}) => role === "candidate";
+/** @param {import("./state.js").Node} node */
 const lastTerm = ({log}) => log.at(-1)?.term ?? 0;
+/** @param {State} s */
 const isSaved = (s, x) => savedIn(s.past).includes(x);
 const hasKind = (messages, kind) => messages.some((message) => message.kind === kind);
 
-/** Says why a move is not possible. A tap on a card has no `id`, and one on a node no `verb`. */
+/**
+ * Says why a move is not possible. A tap on a card has no `id`, and one on a node no `verb`.
+ * @param {State} s
+ */
 export function refusalOf(s, {verb, id = ["timeout", "snapshot"].includes(verb) ? 1 : 0}) {
   const node = s.nodes[id - 1];
   if (s.won) return "This game is won. Undo takes your last move back.";
@@ -51,16 +52,19 @@ export function refusalOf(s, {verb, id = ["timeout", "snapshot"].includes(verb) 
 // value. ../tests/sentences_test.mjs compares the reasons with the exhaustive search.
 
 // For each waiting RequestVote ("ask") of a candidate: the voter, `old`, and the response, `sent`.
+/** @param {State} s */
 const responsesTo = (s, {id}) => s.flight
   .filter(({message: {kind, from}}) => kind === "ask" && from === id)
   .map((packet) => stepOf(play(s, {verb: "deliver", packet})));
 
+/** @param {State} s */
 const getsNoVote = (s, node) => isCandidate(node) && !node.members &&
   ![...waiting(s), ...responsesTo(s, node).flatMap(({sent}) => sent)]
     .some(({to, vote_granted}) => to === node.id && vote_granted);
 
 // The reason that the election which the goal needs can't succeed. It does not apply while a
 // timeout is left, or while a restart or a snapshot could change a voter's answer.
+/** @param {State} s */
 function noElection(s) {
   const {timeout, restart, snapshot} = s.left;
   if (timeout || restart || snapshot || hasKind(waiting(s), "snapshot")) return false;
@@ -77,28 +81,35 @@ function noElection(s) {
     : " No “yes” is on its way, or will be."}`;
 }
 
+/** @param {State} s */
 const nobodyWithout = (s) => isHopeless(s) &&
   "No timeout is left, and no node without x = 1 leads or campaigns.";
 
+/** @param {State} s */
 const nobodyWith = (s) => !s.left.timeout && !s.past.applied[1] &&
   !s.nodes.some((node) => mayLead(node) && holds(node, "1")) &&
   "No timeout is left, and no node with x = 1 leads or campaigns. So no leader will spread it.";
 
+/** @param {State} s */
 const inEveryLog = (s) => !s.left.restart && !("snapshot" in s.left) &&
   s.nodes.every((node) => holds(node, "1")) && "Every log has x = 1, so no leader can lack it.";
 
+/** @param {State} s */
 const inNoLog = (s) => !s.nodes.some((node) => holds(node, "1")) &&
   "No log has x = 1 any more: a leader has replaced it.";
 
+/** @param {State} s */
 const outvoted = ({nodes: [first, ...others]}) => !mayLead(first) &&
   others.every((node) => !holds(node, "1") && lastTerm(node) > lastTerm(first)) &&
   "Only node 1 has x = 1, and it gets no vote: both other logs end in a later term.";
 
+/** @param {State} s */
 const noRetry = (s) => "retry" in s.left && isSaved(s, "1") &&
   s.nodes.every(({x}) => x !== "1" || s.left.write) &&
   "Client A has heard “saved”, so it won’t retry. Nothing else can bring x = 1 back after 2.";
 
 // The reasons for each goal of goals.js. The first that applies is shown.
+/** @type {Object<string, ((s: State) => any)[]>} */
 const REASONS = {
   behind: [
     ({nodes}) => nodes.slice(1).every(({x}) => x) &&
@@ -202,22 +213,30 @@ const REASONS = {
 
 // By goal, the reason that the thing which the goal needs is gone: the last copy of x = 1, the
 // client's need to retry, or the last free vote in a level without timeouts.
+/** @type {Object<string, (s: State) => any>} */
 const FINAL_LOSSES = {
   kept: inNoLog,
   stale: noRetry,
   leaders: (s) => !("timeout" in s.left) && noElection(s),
 };
 
-/** Whether `s` is a dead end whose consequence has happened, so that playing on shows no more. */
+/**
+ * Whether `s` is a dead end whose consequence has happened, so that playing on shows no more.
+ * @param {State} s
+ */
 export const isFinalLoss = (s) => Boolean(FINAL_LOSSES[s.level.goals[0]]?.(s));
 
-/** Returns a sentence on why no moves win from `s`, or a falsy value if no reason applies. */
+/**
+ * Returns a sentence on why no moves win from `s`, or a falsy value if no reason applies.
+ * @param {State} s
+ */
 export const reasonOf = (s) =>
   REASONS[s.level.goals[0]].reduce((found, reason) => found || reason(s), false);
 
 /**
  * Explains the dead end `s`, whose last winnable position was after `back` moves. If no reason
  * applies, it names the fatal move, and what every win needs.
+ * @param {State} s
  */
 export function deadEndOf(s, back) {
   const {before, move} = pathTo(s)[back + 1];

@@ -1,16 +1,17 @@
 // The history of a game, which the goals need and no node remembers. It is immutable: each
 // function returns a new one.
-//
-//   calls     the clients' writes and reads, numbered from 1. `x` is the value written or read
-//   seen      the values that a client has saved or read; null is the empty store
-//   outdated  the values that clients know to be overwritten
-//   applied   for each value, the node that applied it first, and its term then
-//   leaders   for each term, the nodes that have led it
+
+/** @typedef {import("./state.js").Past} Past */
+
+/** @type {Past} */
 export const NO_PAST = {calls: [], seen: [null], outdated: [], applied: {}, leaders: []};
 
 const union = (a, b) => [...new Set([...a, ...b])].sort();
 
-/** Adds a call, or marks a retry. A call keeps the `seen` and `outdated` of its first attempt. */
+/**
+ * Adds a call, or marks a retry. A call keeps the `seen` and `outdated` of its first attempt.
+ * @param {Past} past
+ */
 export function withCall(past, number, fields) {
   const calls = [...past.calls], {seen, outdated} = past;
   calls[number - 1] = {seen, outdated, ...calls[number - 1], ...fields, status: "waits"};
@@ -19,6 +20,7 @@ export function withCall(past, number, fields) {
 
 // Adds a response. Each value is written only once, so when a call succeeds with a value, every
 // other value that clients had seen before the call began is outdated.
+/** @param {Past} past */
 export function withResponse(past, {call: number, done, x}) {
   const calls = [...past.calls], old = calls[number - 1];
   if (old.status === "done") return past;
@@ -28,7 +30,10 @@ export function withResponse(past, {call: number, done, x}) {
     outdated: union(past.outdated, call.seen.filter((value) => value !== call.x))};
 }
 
-/** Notes a node's new state: the first application of its value, and its leadership. */
+/**
+ * Notes a node's new state: the first application of its value, and its leadership.
+ * @param {Past} past
+ */
 export function withNode(past, {id, role, term, x}) {
   if (x && !past.applied[x]) past = {...past, applied: {...past.applied, [x]: {id, term}}};
   if (role !== "leader" || !term || past.leaders[term]?.includes(id)) return past;
@@ -37,5 +42,8 @@ export function withNode(past, {id, role, term, x}) {
   return {...past, leaders};
 }
 
-/** Returns the values whose writers have heard “saved”. */
+/**
+ * Returns the values whose writers have heard “saved”.
+ * @param {Past} past
+ */
 export const savedIn = (past) => past.calls.filter(({reads, status}) => !reads && status === "done").map(({x}) => x);

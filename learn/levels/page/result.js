@@ -1,9 +1,5 @@
 // Draws the page after a win: the damage, the lesson, the replay on the correct code, and the
 // "leads": links to a real project's report of the bug, the paper, the chapter and the exercises.
-//
-// `won` is the final state, after `count` moves; won.won is the goal met. A level has a bug
-// (`mutant`, described by `flaw`), or a later stage that fixes it (`fixed_in`). If it sets `holds`,
-// the player can't move messages between nodes. The damage is what clients suffer if play goes on.
 import {asTest} from "./as_test.js";
 import {Board} from "./board.js";
 import {damageAfter} from "./damage.js";
@@ -14,6 +10,9 @@ import {correctCoreOf} from "./game.js";
 import {factsOf, replay} from "./replay.js";
 import {fetchCore} from "./servers.js";
 
+/** @typedef {import("./state.js").State} State */
+
+/** @param {State} won */
 function drawDamage(won) {
   const damage = damageAfter(won);
   $("damage").hidden = !damage;
@@ -23,6 +22,7 @@ function drawDamage(won) {
   new Board($("damaged")).draw({...damage.end, flight: [], before: null});  // no messages
 }
 
+/** @param {State} won @param {ReturnType<typeof replay>} runs */
 function drawReplay({level, count}, runs) {
   const {wrong, right, first} = runs, hasLogs = !level.fixed_in;
   const boards = {wrong: new Board($("wrong"), {hasLogs}), right: new Board($("right"), {hasLogs})};
@@ -32,7 +32,9 @@ function drawReplay({level, count}, runs) {
     const remark = step !== first ? "" : step ? ": here the two runs first differ" : ": the two runs already differ";
     $("step").textContent = (step > count ? "Afterwards" : step ? `Move ${step} of ${count}` : "The start") + remark;
     for (const side of ["wrong", "right"]) {
-      const s = runs[side][step], isSkipped = s === runs[side][step - 1];
+      /** @type {State} */
+      const s = runs[side][step];
+      const isSkipped = s === runs[side][step - 1];
       $(`${side}-said`).textContent = !step ? "" : isSkipped ? "This move is not possible here." : reportOf(s).join(" ");
       boards[side].draw(s);
       s.nodes.forEach((_, i) => $(side).querySelector(`.node.at-${i + 1}`).classList.toggle("differs",
@@ -47,6 +49,7 @@ function drawReplay({level, count}, runs) {
   $("wrong").dataset.name = $("wrong-name").textContent = level.mutant ? "With the bug" : `Stage ${level.stage}`;
   $("right").dataset.name = $("right-name").textContent = level.mutant ? "The correct code" : `Stage ${level.fixed_in}`;
   // If the runs differ from the start, the replay opens where a client first notices that.
+  /** @param {State} s */
   const heard = ({past}) => `${past.calls.map(({status}) => status)}`;
   show(Math.max(0, first || wrong.findIndex((s, step) => heard(s) !== heard(right[step]))));
 }
@@ -58,6 +61,7 @@ function drawLead(words, {name, href}) {
   else tag("code", name, "", item);
 }
 
+/** @param {State} won */
 function drawLeads(won, {rule, code, paper, dissertation, report, chapter, exercise, hunt}) {
   const {level} = won;
   $("leads").replaceChildren();
@@ -80,7 +84,10 @@ function drawLeads(won, {rule, code, paper, dissertation, report, chapter, exerc
   $("test").textContent = asTest(won);
 }
 
-/** Fills the result's sections. `leads` is the level's entry in leads.json. */
+/**
+ * Fills the result's sections. `leads` is the level's entry in leads.json.
+ * @param {State} won
+ */
 export async function drawResult(won, leads) {
   const {level} = won, hasReplay = Boolean(level.mutant ?? level.fixed_in);
   const runs = hasReplay && replay(won, await fetchCore(correctCoreOf(level)));

@@ -1,12 +1,15 @@
 // An exhaustive search over the moves of game.js. The page uses it for hints, and to detect dead
 // ends, from which no moves win. The tests use it to prove each level's claims.
-// A state `s` has the waiting messages in `flight`, the clients' and leaders' history in `past`,
-// and the remaining moves of each verb in `left`. Equal nodes, or messages, have the same `key`.
 import {begin, movesFrom, play, playAll, textsTo} from "./game.js";
 import {isHopeless} from "./goals.js";
 import {serversOf} from "./servers.js";
 
-/** Returns a level's first state, with servers that merge equal states: see servers.js. */
+/** @typedef {import("./state.js").State} State */
+
+/**
+ * Returns a level's first state, with servers that merge equal states: see servers.js.
+ * @returns {State}
+ */
 export function beginSearch(level, core) {
   const start = begin(level, serversOf(level, core));
   start.servers.merge();
@@ -15,11 +18,13 @@ export function beginSearch(level, core) {
 
 // Losing a message equals never delivering it, unless a client can retry or the cluster can run.
 const isLossUseful = (level) => "retry" in level.moves || "run" in level.moves;
+/** @param {State} s */
 export const usefulMoves = (s) => movesFrom(s).filter((move) => isLossUseful(s.level) || move.verb !== "drop");
 
 const pastKeys = new Map(), keyOfPast = new WeakMap();
 
 // Returns a key that identifies a position. It includes the messages only if isLossUseful().
+/** @param {State} s */
 function keyOf({level, nodes, left, past, flight}) {
   if (!keyOfPast.has(past)) {
     // Ignores which node took a call (`at`), or applied a value first (`id`).
@@ -34,6 +39,7 @@ function keyOf({level, nodes, left, past, flight}) {
 
 // Whether a message can never change anything: a result of an earlier term, or a “no” of the
 // present or an earlier term. Terms only grow. An old “yes” counts, because a level's bug uses it.
+/** @param {State} s */
 function isIrrelevant({nodes}, {kind, to, term, vote_granted}) {
   if (kind === "vote") return !vote_granted && term <= nodes[to - 1].term;
   return kind === "result" && term < nodes[to - 1].term;
@@ -49,6 +55,8 @@ function isPartOf(few, many) {
 /**
  * Returns the state after a shortest win, by breadth-first search, or null if there is none. It
  * skips a position that equals an earlier one except that it lacks some messages.
+ * @param {State} start
+ * @returns {State}
  */
 export function shortestWin(start) {
   const flights = new Map();
@@ -58,7 +66,7 @@ export function shortestWin(start) {
       for (const move of usefulMoves(before)) {
         const s = play(before, move);
         if (s.won) return s;
-        if (isHopeless(s)) continue;  // No goal can be met from here.
+        if (isHopeless(s)) continue;
         const key = keyOf(s);
         const flight = s.flight.filter(({message}) => !isIrrelevant(s, message))
           .map(({message}) => message.key).sort((a, b) => a - b);

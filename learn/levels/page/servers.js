@@ -52,7 +52,6 @@ function kindOf(message) {
 }
 
 export function serversOf(level, core) {
-  // The first `founders` nodes are members at the start. `slow_disk` is a node's id.
   const {size = 3, founders = size, message_bytes = 1 << 20, slow_disk} = level;
   // `alike` has the nodes by their state. `key` numbers the nodes' states, and the messages.
   const messages = new Map(), alike = new Map();

@@ -2,10 +2,10 @@
 //
 // A message takes the free place nearest to the middle of its path, and keeps it. If the ring is
 // full, the message is placed below, and the ring scrolls.
-//
-// `s` is a state of game.js. A "packet" wraps a waiting message.
 import {draw, tag} from "./dom.js";
 import {receiverOf} from "./game.js";
+
+/** @typedef {import("./state.js").State} State */
 
 const GAP = 3;  // the least distance between two boxes, in pixels
 
@@ -68,9 +68,11 @@ export class Traffic {
   /**
    * `ends` maps nodes and clients to their elements, and `messages` maps packets to theirs.
    * After a win, `stamp` has the `element` that announces it, and the `ids` of nodes to point at.
+   * @param {State} s
    */
   show(s, ends, messages, stamp) {
     if (s !== this.s) this.earlier = this.places;
+    /** @type {State} */
     this.s = s;
     this.ends = ends;
     this.messages = messages;

@@ -1,6 +1,5 @@
 // A Web Worker that runs search.js, so that the page never blocks. It answers only the latest
-// question, {level, moves}: with the `next` move of a shortest win, or in a dead end with `back`,
-// the number of moves before the fatal one.
+// question, {level, moves}, with the advice of adviserOf().
 import {coreOf} from "./game.js";
 import {adviserOf} from "./search.js";
 import {fetchCore} from "./servers.js";
