@@ -5,10 +5,8 @@ load("//tools:python.bzl", "python_test")
 load("//tools:stages.bzl", "needs_stage")
 load("//tools:tree.bzl", "ALL_PAGES", "code_in", "package_files")
 
-# Declares :all_code and :all_pages, this package's files, for tests that read the source tree.
 package_files()
 
-# needs_stage(8) leaves a test out of //... in the git tags of earlier stages.
 python_test(
     name = "table_test",
     data = code_in(["learn", "tests/sim"]) + ALL_PAGES,

@@ -16,8 +16,7 @@ from learn.web.builder import (COURSE, ROOT, SERVER, STAGES, Builder, Object, co
 HERE = pathlib.Path(__file__).resolve().parent
 LEVELS = json.loads((HERE / "page/levels.json").read_text(encoding="utf-8"))
 
-# An element of levels.json. It is played on the code of `stage`, with the bug `mutant` if it has
-# one. `fixed_in` is the later stage that removes a flaw of the stage itself.
+# An element of levels.json. README.md lists its fields.
 Level = dict[str, Any]
 
 
@@ -49,8 +48,7 @@ def build(builder: Builder, out: pathlib.Path, levels: list[Level]) -> dict[str,
                    for one in LEVELS if one["stage"] == number and "mutant" in one}
         mutated = sorted({one.path for one in mutants.values()})
         if stage not in shared:
-            # core_of() lists the sources that need no thread, socket or file. A stage with a log
-            # also gets the simulator's server. servers.cc reads private members, hence the flag.
+            # servers.cc reads private members, hence the flag.
             sources = core_of(stage) + (files(SERVER) if stage in COURSE["LOG_STAGES"] else [])
             shared[stage] = builder.compile(f"levels/{stage}.o", stage, [
                 *(one for one in sources if one not in mutated), "learn/levels/servers.cc"],

@@ -1,9 +1,5 @@
 // Tests page/address.js: links and saved progress survive a round trip, damage is detected, and
 // the links of earlier releases still work.
-//
-// addressOf() encodes a game as a link's fragment, and gameIn() decodes it. keep(level, moves,
-// isWon) saves a game; `best` is the fewest moves of a win. A level gets a new "edition" when its
-// rules change. LEVELS has those of ALL_LEVELS that were built for this test run.
 import assert from "node:assert/strict";
 import {it} from "node:test";
 import {readFileSync} from "node:fs";

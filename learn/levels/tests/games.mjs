@@ -1,8 +1,5 @@
 // Helpers that play games for the levels' tests, which run in the directory of a built page:
-// see levels_test.sh. A "core" is the WebAssembly of a stage or of a mutant.
-//
-// `s` is a state of game.js, after `count` moves; `won` is set if it meets the level's goal. A win
-// is such a state. pathTo(s) returns the states up to `s`, and textsTo(s) the moves as text.
+// see levels_test.sh. A win is a state that meets the level's goal.
 import {existsSync, readFileSync} from "node:fs";
 import {begin, coreOf, correctCoreOf, movesFrom, pathTo, play, playAll, textsTo} from "./game.js";
 import {beginSearch, shortestWin} from "./search.js";

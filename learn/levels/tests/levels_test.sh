@@ -3,8 +3,6 @@
 # With NIGHTLY=1, they play more games, and the printed C++ tests are compiled.
 set -euo pipefail
 tests=$(dirname "$(realpath "${BASH_SOURCE[0]}")")
-# setup.sh sets $tree, the repository's root. Its skip_without skips the test if
-# one of the named packages is missing.
 # shellcheck source=tools/setup.sh
 source "$tests/../../../tools/setup.sh"
 skip_without "${browser_packages[@]}"

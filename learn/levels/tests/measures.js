@@ -2,13 +2,11 @@
 // and returns the layout's `faults`, and the `places` of the controls as [name, x, y, w, h].
 for (const animation of document.getAnimations()) animation.finish();
 const all = (selector) => [...document.querySelectorAll(selector)];
-// A ghost is a copy of an element, which exists only for an animation.
 for (const ghost of all(".ghost")) ghost.remove();
 const boxOf = (element) => element.getBoundingClientRect();
 const nameOf = (element) => element.ariaLabel ?? element.textContent;
 const faults = [];
 
-// The "stamp" announces a win, the "hand" has the buttons for moves, and the "ring" has the nodes.
 const parts = all("#task, #status, #tools, .node, .client, .message, .stamp, .logs tr, .hand");
 for (const [i, part] of parts.entries()) {
   const a = boxOf(part), frame = boxOf(part.closest(".ring, main, body"));

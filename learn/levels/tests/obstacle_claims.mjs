@@ -1,18 +1,6 @@
-// For each sentence of page/obstacles.js, a predicate that checks it against the state `s`.
+// For each sentence of page/obstacles.js, a predicate that checks it against a State (state.js).
 // sentences_test.mjs runs them. In a sentence, # stands for a number and @ for any text; the
 // predicate gets their values as further arguments.
-//
-// A state has these fields (see page/game.js). Node N is nodes[N - 1].
-//   nodes       each with `x`, its value of the only key; `leader`, the leader that it knows; and
-//               `is_writing`, whether it waits for its slow disk
-//   flight      the waiting messages. The kind "ask" is a RequestVote
-//   past.calls  the clients' requests: A writes x = 1, B writes x = 2, and C `reads`. `at` is the
-//               node that was asked, and `seen` has the values that clients knew before
-//   left        how often each verb may still be used; level.moves has the numbers at the start
-//   move        the move that led here from the state `before`
-//   won         the facts that meet the level's goal, such as the `id` of the node at fault
-//
-// pathTo(s) returns all states of the game up to `s`. The move "run" lets a healthy network run.
 import {movesFrom, pathTo, play, playText} from "./game.js";
 
 const has = ({log}, x = "1") => log.some((entry) => entry.x === x);

@@ -2,12 +2,7 @@
 """Tests the levels in a real browser: page_test.py DIRECTORY, with a page that make.py has built.
 It plays only the levels whose WebAssembly was built.
 
-A link such as "#amnesia" names a level, and may hold a game's moves. A move is a text: "timeout 1",
-or "deliver 1 2" for a message from node 1 to node 2. The player's "hand" has a "card" for each verb
-that may be used only a few times. A background search finds hints, and "dead ends": positions from
-which no win is possible. An "edition" is a version of a level's rules, and a level's "flaw" is a
-sentence about its bug. The button #again is "Start over", and #onward leads on from a win or back
-from a dead end.
+The button #again is "Start over", and #onward leads on from a win or back from a dead end.
 """
 import gzip
 import json
@@ -154,7 +149,6 @@ class LevelsPageTest(headless.PageTest):
             before = after
 
     def test_messages_travel_unless_motion_is_reduced(self):
-        # A ghost is the animated copy of a message.
         flying = """(document.querySelector('.hand .write').click(), document.getAnimations().length &&
             [...document.querySelectorAll('.ghost')].map((one) => one.textContent))"""
         self.visit("")
@@ -291,7 +285,6 @@ class LevelsPageTest(headless.PageTest):
         self.says("It says no: its log ends", "right-said")
         self.assertEqual(2, self.browser.value("document.querySelectorAll('.diagram svg').length"))
         self.says("practice 6.5.*practice hunt 1", "leads")
-        # leads.json has each level's links to further reading, and its rule of the paper.
         rule = json.loads((PAGE / "leads.json").read_bytes())["empty-leader"]["rule"]
         for answer in "is_up_to_date", rule:
             self.assertNotIn(answer, self.browser.value("document.body.innerText"))

@@ -1,8 +1,5 @@
 // Prints as JSON the C++ tests that page/as_test.js generates from each level's solution and from
 // random wins. printed_test.py compiles and runs them.
-//
-// startOn() returns a level's first state, and listed() splits a text into moves. Only a level with
-// a `hunt` can be printed as a test.
 import {asTest} from "./as_test.js";
 import {listed, playAll} from "./game.js";
 import {LEVELS, generateWins, startOn} from "./games.mjs";

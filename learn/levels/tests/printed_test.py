@@ -2,8 +2,8 @@
 """The C++ tests that the levels generate from wins pass on the correct code, and fail on the bug.
 
 It reads the tests from print_tests.mjs on stdin. As the page tells the player to, it adds them to
-the file of the level's hunt (an exercise in writing tests, see learn/hunts). It then links that
-file as ./practice does, with kits: the prebuilt objects of the correct code and of each mutant.
+the file of the level's hunt. It then links that file as ./practice does, with the kits of the
+correct code and of each mutant.
 """
 import json
 import pathlib
@@ -31,7 +31,6 @@ class PrintedTest(unittest.TestCase):
                 work, hunt = pathlib.Path(scratch).resolve(), get(str(LEVELS[name]["hunt"]))
                 source, compiler = work / "tests.cc", kits.Workbench(Course(ROOT), work)
                 numbered = "".join(text.replace("TEST(level_", f"TEST(level_{i}_") for i, text in enumerate(tests))
-                # `hunt.start` is the file that a learner begins the hunt with.
                 source.write_text(hunt.start.replace("}  // namespace", numbered + "}  // namespace"))
                 compiler.compile(cores, source, work / "tests.o")
                 # In the mode "announce", leaders announce each commit at once, which is also
@@ -42,8 +41,6 @@ class PrintedTest(unittest.TestCase):
                                       environment={})
                     trials = program.run([test for test in program.tests() if "::level_" in test], mode)
                     self.assertEqual(len(tests), len(trials))
-                    # A trial is one test's result: `said` is its output, and `is_assertion` means
-                    # that it failed its own assertion, and did not just crash.
                     for trial in trials:
                         self.assertTrue(trial.has_passed if core == "course" else trial.is_assertion,
                                         f"{core}: {trial.said}\n{tests[int(trial.title.split('_')[1])]}")

@@ -1,9 +1,5 @@
 // Checks each level: its solution is a shortest win, random play seldom wins, the correct code
 // can't be beaten, and the search's hints and dead ends are right.
-//
-// A "core" is the WebAssembly of a stage or of a mutant, and open() loads one. `s` is a state of
-// game.js, after `count` moves; `won` is set if it meets the level's goal. pathTo(s) returns the
-// states up to `s`, and textsTo(s) the moves as text. From a dead end, no moves win.
 import assert from "node:assert/strict";
 import {describe, it} from "node:test";
 import {coreOf, correctCoreOf, listed, pathTo, playAll, textsTo} from "./game.js";
@@ -21,7 +17,6 @@ const randomWins = (start, games) =>
 
 for (const level of LEVELS.filter(({solution}) => solution)) {
   describe(level.id, () => {
-    // A level's bug is a mutant, or a flaw of its stage that the stage `fixed_in` no longer has.
     const solution = listed(level.solution), hasBug = Boolean(level.mutant ?? level.fixed_in);
 
     it("is won by its solution, and by no shorter one", async () => {
@@ -39,8 +34,6 @@ for (const level of LEVELS.filter(({solution}) => solution)) {
 
     if (hasBug) it("is not won on the correct code by the moves of a win, or at random", async () => {
       for (const won of await generateWins(level, IS_NIGHTLY ? 10 : 1)) {
-        // `right` has the states on the correct code, and `first` indexes the first that differs.
-        // A node has `stopped` if it has aborted.
         const {right, first} = replay(won, await open(correctCoreOf(level)));
         assert.ok(right.every((s) => !s.won && !s.nodes.some(({stopped}) => stopped)), `${textsTo(won)}`);
         assert.ok(first >= 0, `the replay shows no difference: ${textsTo(won)}`);
@@ -56,8 +49,6 @@ for (const level of LEVELS.filter(({solution}) => solution)) {
 
     // The search merges states and skips hopeless ones. These games do neither.
     it("has no dead end from which the game can be won, and no hint that misleads", async () => {
-      // advise(moves) returns the `next` move of a shortest win. In a dead end, it returns `back`
-      // instead: the number of moves before the fatal one.
       const start = await startOn(level), advise = adviserOf(level, await open(coreOf(level)));
       const wins = randomWins(start, GAMES).slice(0, GAMES / 100);
       for (const s of wins.flatMap((won) => pathTo(won.before))) {

@@ -1,18 +1,6 @@
 // Checks that every sentence that the game derives from a board is true of that board. CLAIMS has
 // a predicate for each sentence. A sentence without a predicate fails the test, and in the nightly
 // run, so does a predicate that no game has used.
-//
-// A state `s` (game.js) has the `nodes`, the waiting messages in `flight`, and the state `before`
-// its `move`. pathTo(s) lists the states so far, and textsTo(s) their moves, such as "deliver 1 2":
-// the oldest message from node 1 to node 2. The move "run" delivers all messages, and a "card" is
-// the button for a kind of move.
-//
-// s.past.calls are the clients' requests: A writes x = 1, B writes x = 2, and C reads, each `at` a
-// node. A node's `x` is its applied value, `snapshot` the last index in its snapshot, and `next`
-// the new members during joint consensus. A message of the kind "ask" is a RequestVote.
-//
-// open() loads a core, the WebAssembly of a level's Raft code. The damage of a win is a scripted
-// continuation that shows its harm to clients. Its replay repeats the moves on the correct code.
 import assert from "node:assert/strict";
 import {it} from "node:test";
 import {damageAfter} from "./damage.js";
@@ -256,8 +244,7 @@ function checkRefusals(s) {
 }
 
 // Checks that a reason for a dead end is true, and appears only if the search, `advise`, finds
-// no win. It then returns `back`, the number of moves before the fatal one. A final loss is a dead
-// end whose consequence already shows on the board.
+// no win.
 function checkDeadEnd(s, advise) {
   const {back} = advise(textsTo(s)), reason = reasonOf(s);
   if (isFinalLoss(s)) assert.ok(reason, `${textsTo(s).join(", ")} is lost without a reason`);
@@ -281,7 +268,6 @@ async function checkWin(won) {
   const {level} = won, damage = damageAfter(won);
   checkGame(won);
   check([winText(won.won)], won);
-  // NEEDS checks the level's sentence `needs`, which says what every win requires.
   assert.ok(NEEDS[level.id](won), `${textsTo(won).join(", ")} wins without: ${level.needs}`);
   for (const {before, after, sentences} of damage?.told ?? []) check(sentences.slice(1), after, before);
   if (damage) check([damage.harm], damage.end);
@@ -363,7 +349,6 @@ for (const level of LEVELS.filter(({id}) => id === "figure-8")) {
   });
 }
 
-// A level whose rules have changed keeps its `earlier` editions, for old links.
 for (const level of LEVELS.filter(({earlier}) => earlier)) {
   it(`${level.id}: in a win of its first edition`, async () => {
     const first = editionOf(level, 1), won = shortestWin(beginSearch(first, await open(coreOf(first))));

@@ -9,9 +9,7 @@ from unittest import mock
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[3]))
 from learn.levels import serve  # noqa: E402 (sys.path must be set first.)
 
-# tools/setup.sh sets these variables. RAFT_BAZEL is how the learner runs Bazel, and so reveals a
-# container. RAFT_PORT_N is the host's port that leads to the container's port N. The levels use
-# port 6999, and the console 7000.
+# serve.py describes these variables, which tools/setup.sh sets.
 CONTAINER = {"RAFT_BAZEL": "docker exec -it raft-course bazel"}
 
 

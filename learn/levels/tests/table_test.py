@@ -1,9 +1,5 @@
 #!/usr/bin/env python3
-"""Checks that levels.json is consistent with the mutants, the hunts, the exercises and the docs.
-
-A mutant is the course's code with one deliberate bug, and a hunt is an exercise in which the
-learner writes tests that find such bugs.
-"""
+"""Checks that levels.json is consistent with the mutants, the hunts, the exercises and the docs."""
 import json
 import pathlib
 import re
