@@ -7,7 +7,7 @@
 // - Cross-origin requests are rejected, and no CORS header allows another
 //   origin to read a response.
 // - Every request, except for the page's own files, must carry the token from
-//   the URL that the launcher (the program that starts the nodes) has printed.
+//   the URL that the launcher has printed.
 //
 // It does no I/O, and any thread may call it.
 #pragma once

@@ -96,7 +96,6 @@ ClientCommands::Finished run_client(const std::vector<std::string>& command,
       Clock::now() - begin);
   std::string& text = output.empty() ? error : output;
   if (text.ends_with('\n')) text.pop_back();
-  // json_excerpt() shortens JSON so that it stays valid.
   return {.output = text.starts_with('{') ? json_excerpt(text)
                                           : text.substr(0, kExcerptBytesMax),
           .status = status->signal == 0 ? status->code : kOutcomeUnknown,
@@ -116,7 +115,6 @@ ClientCommands::~ClientCommands() {
 ApiResult<std::vector<std::string>> ClientCommands::command_line(
     const std::vector<std::string>& given,
     const std::vector<NodeAddress>& servers) const {
-  // refusal() returns an error for the page, with this HTTP status.
   std::vector<std::string> line = {
       client_, "--server", servers_of(servers, stage_)};
   if (!given.empty() && given.front() == "bench") {
@@ -127,7 +125,6 @@ ApiResult<std::vector<std::string>> ClientCommands::command_line(
   }
   std::vector<std::string> words = given;
   add_addresses(words, servers);
-  // Inserts "--" where a key or a value would be taken for an option.
   words = typed_words(stage_, words);
   const auto command = parse_command(stage_, words);
   if (!command) return refusal(400, command.error().message);

@@ -34,8 +34,7 @@ class ClientCommands {
   ~ClientCommands();
 
   // Returns the command line that runs the client command `words`. Fails if the
-  // command is invalid, uses a file, runs a program, or never ends. An
-  // ApiResult holds a value, or else an HTTP status and a message for the page.
+  // command is invalid, uses a file, runs a program, or never ends.
   ApiResult<std::vector<std::string>> command_line(
       const std::vector<std::string>& words,
       const std::vector<NodeAddress>& servers) const;

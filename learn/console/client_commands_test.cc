@@ -26,7 +26,6 @@ const std::vector<NodeAddress> kServers = {
 constexpr char kStage[] = "stage8_membership";
 
 struct Fixture : Test {
-  // Its command_line() rejects a command that the console's page may not run.
   ClientCommands commands_{/*client=*/"client", kStage};
 };
 

@@ -1,9 +1,3 @@
-// Implements ClusterControl: see the header. It is part of the launcher, the
-// process behind ./play that starts the nodes and serves the console's page.
-//
-// `nodes_` has the nodes' processes, and `events_` collects the events for the
-// page. An action returns the equivalent shell command, or refusal(), an error
-// with an HTTP status. has() tells whether the cluster's stage has a feature.
 #include "learn/console/cluster_control.h"
 
 #include <algorithm>
@@ -48,7 +42,6 @@ NodeAddress built_in_address(std::uint64_t base_port, NodeId id) {
 // Returns the error that `ability` needs the first stage that has `feature`.
 tl::unexpected<ApiError> needs_later_stage(const std::string& ability,
                                            const std::string& feature) {
-  // first_with() maps each feature to the number of that stage.
   const std::string stage = std::to_string(first_with().at(feature));
   return refusal(409, ability + " from stage " + stage + " on");
 }
@@ -83,8 +76,6 @@ ClusterControl::ClusterControl(ConsoleOptions options,
 void ClusterControl::launch() {
   events_.add("cluster", wall_clock_us(), JsonWriter().add("size", size_));
   for (const NodeAddress& address : options_.cluster.nodes) {
-    // `nodes_get_join` is the launcher's --join. `first_options`, such as
-    // --restore, are not repeated at a restart.
     Node& node = known_[address.id];
     node = {.address = address,
             .joins = options_.nodes_get_join,
@@ -110,7 +101,7 @@ ApiResult<std::string> ClusterControl::renew(const NewCluster& wanted) {
   }
   nodes_.clear();
   for (const auto& [id, node] : known_) {
-    events_.forget(id);  // only its partial line and its last messages
+    events_.forget(id);
     remove_data(id);
   }
   known_.clear();
@@ -264,7 +255,6 @@ void ClusterControl::deliver_faults(Node& node) {
   node.next_delivery = deadline_in_ms(kPauseMs);
 }
 
-// `history` describes a log and a vote, which the node gets by Raft's own RPCs.
 ApiResult<std::string> ClusterControl::preset_log(NodeId id,
                                                   const JsonObject& history) {
   if (!has("elections")) {
@@ -418,7 +408,6 @@ void ClusterControl::start(Node& node,
   std::vector<std::string> command = command_for(node, election_timeout_ms);
   command.insert(command.end(), more_options.begin(), more_options.end());
   events_.forget(node.address.id);
-  // The node finds the pipe for its events in this environment variable.
   nodes_.start(node.address, command, kTracePipeVariable);
   node.state = State::kRunning;
   node.has_undelivered_faults = has_faults;

@@ -2,9 +2,8 @@
 // pauses, restarts and partitions them. Each action is recorded as an event,
 // and returns the shell command with which a learner could do the same.
 //
-// It is part of the launcher, the process behind ./play. Use it only on the
-// main thread, like LocalNodes, which has the nodes' processes. Nothing here
-// waits for a node to start: is_ready() says when it serves clients.
+// Use it only on the main thread, like LocalNodes. Nothing here waits for a
+// node to start: is_ready() says when it serves clients.
 #pragma once
 
 #include <cstdint>
@@ -57,9 +56,7 @@ class ClusterControl {
   ApiResult<std::string> set_link(NodeId one, NodeId other, bool is_cut);
 
   // Gives a node a log, and then a vote, by sending it Raft's own RPCs.
-  // `history` is {"terms":[1,1,2],"leader":1,"commit":1,"vote":5,"term":7}: the
-  // terms of the entries and their sender, and optionally the commit index, and
-  // the candidate and term of the vote.
+  // preset_log.h describes `history`.
   ApiResult<std::string> preset_log(NodeId id, const JsonObject& history);
 
   // Records which nodes have ended, and sends nodes the faults that they have
@@ -114,7 +111,7 @@ class ClusterControl {
 
   const ConsoleOptions options_;
   LocalNodes& nodes_;
-  TraceMerger& events_;  // collects the events for the page
+  TraceMerger& events_;
   std::uint64_t size_;  // the number of initial nodes, without those that join
   std::uint64_t snapshot_log_bytes_;
   std::map<NodeId, Node> known_;  // all nodes, running or not

@@ -90,8 +90,8 @@ void Console::run_iteration() {
     const auto tasks = tasks_.pop_all(end);
     for (const auto& task : *tasks) task();
   }
-  // Each node writes its trace events into a pipe. Every event before
-  // `begin_us` is already there, so no effect is recorded before its cause.
+  // Every event before `begin_us` is already in its pipe: see
+  // TraceMerger::take_before().
   constexpr std::uint64_t kMarginUs = 1000;
   const std::uint64_t begin_us = wall_clock_us() - kMarginUs;
   for (auto& [id, node] : nodes_.all()) {

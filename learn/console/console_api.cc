@@ -1,6 +1,3 @@
-// Implements the routes that console_api.h lists. refusal(status, message)
-// makes a failed ApiResult. Each action of `control_` returns a `command`: the
-// shell command with which a learner could do the same, for the page to show.
 #include "learn/console/console_api.h"
 
 #include <algorithm>
@@ -159,14 +156,11 @@ bool ConsoleApi::answer_poll(const Poll& poll) {
   constexpr auto kDelay = std::chrono::milliseconds(50);
   constexpr auto kTimeout = std::chrono::seconds(20);
   const auto waited = Clock::now() - poll.since;
-  // Events are numbered, and end() is the next number. A poll beyond it comes
-  // from a page that was opened for an earlier run of this program.
   const bool has_events = recording_.end() != poll.after;
   const bool has_many =
       has_events && (poll.after > recording_.end() ||
                      recording_.end() - poll.after > kManyEvents);
   if (!has_many && waited < (has_events ? kDelay : kTimeout)) return false;
-  // batch.lost counts the wanted events that the recording has already dropped.
   const Recording::Batch batch = recording_.after(poll.after);
   poll.respond(
       console_response(200,

@@ -37,8 +37,6 @@ class ConsoleApi {
   // Queues a function for the main thread. Any thread may call it.
   using Post = std::function<void(std::function<void()>)>;
 
-  // `control` acts on the nodes, and `clients` runs the client program.
-  // `events` collects new events, which later reach `recording`.
   ConsoleApi(ClusterControl& control,
              ClientCommands& clients,
              TraceMerger& events,
@@ -69,7 +67,6 @@ class ConsoleApi {
 
   ApiResult<void> dispatch(const HttpRequest& request, const Respond& respond);
   ApiResult<void> get(const HttpRequest& request, const Respond& respond);
-  // Replaces the cluster with a new one.
   ApiResult<void> renew(const JsonObject& body, const Respond& respond);
   ApiResult<void> run_client(const HttpRequest& request,
                              const Respond& respond);

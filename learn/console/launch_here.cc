@@ -13,8 +13,6 @@ int launch(const ServerOptions& options, int argc, char** argv) {
   page_files(
 #include "learn/console/page_text.inc"
   );
-  // Starts a cluster on this machine, in which each node runs this same
-  // program.
   return run_local_cluster(local_cluster(options, argc, argv));
 }
 

@@ -7,9 +7,7 @@
 
 int main(int argc, char** argv) {
   raft::prepare_stop_signal();
-  // The options of the server that has executed this program.
   auto options = raft::launched_options(argc, argv);
-  // Sets up logging, TLS and so on, as the main() of that server's stage would.
   raft::set_up_any_stage(options);
   // Loads the console's web page now, so that a missing file is fatal before
   // any node starts.

@@ -120,7 +120,6 @@ bool LocalNodes::stop() {
     // That is not a crash.
     const sigset_t early = stop_signals();
     const bool was_early = sigismember(&early, status->signal) == 1;
-    // ExitStatus{} is an exit with status 0.
     if (*status != ExitStatus{} && !was_early) {
       is_clean = false;
       say_on_stderr(node.name() + " " + describe(*status));

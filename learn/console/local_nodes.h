@@ -46,8 +46,7 @@ class LocalNodes {
   ~LocalNodes();
 
   // Starts or restarts the node at `address` by running `command`. With
-  // `pipe_variable`, the node also gets a pipe to this process, and finds its
-  // descriptor in the environment variable of that name.
+  // `pipe_variable`, the node also gets a pipe: see ChildProcess::Spec.
   // REQUIRES: the node is not running.
   Node& start(const NodeAddress& address,
               std::vector<std::string> command,

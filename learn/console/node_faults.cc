@@ -1,9 +1,3 @@
-// `faults` is the JSON text of the faults that are injected at one node:
-//
-//   {"drop_to":[2],"drop_from":[2,3],"loss":0.1,"delay_ms":50}
-//
-// The lists name the peers whose messages are dropped, and "loss" is the
-// probability that a message is lost. Faults::document() returns such a text.
 #include "learn/console/node_faults.h"
 
 #include <algorithm>

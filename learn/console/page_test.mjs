@@ -1,9 +1,5 @@
 // Tests, without a browser, what the console's page derives from events: its notes, the
 // leader of each term, the labels of messages, and its limits on memory.
-//
-// The `recording` holds what is derived: `moments` (the events, each with its display time `d` in
-// the animation), `flights` (the messages), `terms`, and `notes` (sentences about what has
-// happened). `cluster.info` lists the stage's features.
 import assert from "node:assert/strict";
 import {readFileSync} from "node:fs";
 import test from "node:test";
@@ -121,8 +117,7 @@ test("a leader that steps down has seen a later term, or no majority", () => {
 
 test("a vote that is not given has its reason", () => {
   begin();
-  // label() words node 1's refusal at the time 200 ms. `asked` has the request that it got from
-  // node 2, and `ledAt` is when it last heard from its leader.
+  // Node 1 refuses a request of node 2, at the time 200 ms.
   const node = {id: 1, role: "follower", term: 2, vote: 0, ledAt: 0, leader: {term: 2},
     timeout: [300, 600]};
   const answer = (voter, request = {}) => label({node: 1, to: 2, term: 2,
@@ -139,8 +134,6 @@ test("a vote that is not given has its reason", () => {
   assert.equal(answer({ledAt: -200}), "no, your log isn't up-to-date");
 });
 
-// A "place" is the key of a rule in rules.json, such as "Leaders 3". A turning point is an event
-// that gets a note.
 test("a message, an entry and a turning point have a rule of the paper", () => {
   const rules = JSON.parse(readFileSync("page/rules.json", "utf8"));
   const types = ["append_entries", "append_entries_result", "request_vote",
@@ -166,7 +159,6 @@ test("a message, an entry and a turning point have a rule of the paper", () => {
 
 test("a jump shows no heartbeats of the moments before", () => {
   begin();
-  // "again" is a repeated heartbeat.
   const beat = {event: "again", node: 2, from: 1}, seen = [];
   happen(beat);
   time_us += 1e6;

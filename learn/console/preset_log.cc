@@ -9,8 +9,7 @@ namespace {
 
 constexpr char kService[] = "/raft.v1.RaftService/";
 
-// Returns the fields that both RPCs have. kBuiltInClusterId is the id of every
-// local cluster that was started without a cluster file.
+// Returns the fields that both RPCs have.
 JsonWriter request_of(NodeId from, NodeId to, std::uint64_t term) {
   return JsonWriter()
       .add("clusterId", kBuiltInClusterId)
@@ -26,7 +25,7 @@ Result<std::vector<NodeRequest>> preset_log_requests(const NodeAddress& node,
                                                      bool is_transfer) {
   constexpr std::size_t kEntriesMax = 50;
   constexpr std::int64_t kTimeoutMs = 5000;  // a busy disk syncs the entries
-  JsonFields fields(history);  // remembers a missing field, for error() below
+  JsonFields fields(history);
   const NodeId leader = fields.number("leader");
   const auto terms = history.numbers("terms");
   if (!terms) return tl::make_unexpected(terms.error());

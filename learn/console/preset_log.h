@@ -1,5 +1,5 @@
 // Builds the Raft RPCs that give a node a preset log, such as a log of the
-// paper's Fig. 7, for a scene: a scripted demonstration. It does no I/O.
+// paper's Fig. 7, for a scene (see README.md). It does no I/O.
 #pragma once
 
 #include <vector>

@@ -1,5 +1,3 @@
-// Implements Recording, a bounded list of a cluster's events. They are numbered
-// from 0, and `first_` is the number of the oldest one that is still kept.
 #include "learn/console/recording.h"
 
 #include <algorithm>
@@ -27,8 +25,6 @@ void Recording::add(std::vector<std::string> events) {
 }
 
 Recording::Batch Recording::after(std::uint64_t number) const {
-  // A number beyond end() is from an earlier recording, so start over. `lost`
-  // counts the requested events that were already dropped.
   const std::uint64_t start =
       number > end() ? first_ : std::max(number, first_);
   Batch batch{.next = start, .lost = start > number ? start - number : 0};

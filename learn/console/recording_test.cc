@@ -7,8 +7,6 @@ namespace raft::recording_test {
 
 using namespace std::string_literals;
 
-// Events are numbered from 0. after(n) returns a batch of those from n on, with
-// the number to ask for `next`, and how many of them were `lost` (dropped).
 TEST(events_are_told_once_and_in_order) {
   Recording recording;
   CPPUNIT_ASSERT_EQUAL(""s, recording.after(0).events);

@@ -31,7 +31,7 @@ class TraceMerger {
   // the middle of a line.
   void read(NodeId node, std::string_view text);
 
-  // Adds an event of the launcher, the program that starts the nodes.
+  // Adds an event of the launcher itself.
   void add(const char* event, std::uint64_t time_us, const JsonWriter& fields);
 
   // Discards the node's partial line, and the last messages on its links. Call

@@ -1,6 +1,4 @@
 // Tests that TraceMerger orders events, and drops repeated heartbeats.
-// read(node, text) gives it the output of a node's trace pipe, and
-// take_before(time_us) removes and returns the events before that time.
 #include "learn/console/trace_merger.h"
 
 #include "tests/support/test.h"

@@ -4,7 +4,6 @@ load("//tools:tree.bzl", "package_files")
 
 package(default_visibility = ["//:__subpackages__"])
 
-# Declares all files here as targets, for the tests of the whole tree.
 package_files()
 
 filegroup(

@@ -1,8 +1,4 @@
 // The learner's actions: on the selected node and its links, as a client, and on the playback.
-//
-// The picture may show the past: view.at is its time in ms, as is each `d`. look(d) pauses it at d,
-// and view.holds means paused. view.isSaved: it plays a file, without a cluster. recording.last is
-// the newest state, and a flight is a message in transit. run() shows an action's shell command.
 import {call} from "./api.js";
 import {followLive, look, view} from "./clock.js";
 import {$} from "./dom.js";

@@ -1,6 +1,4 @@
 // Draws the panel of the selected node: its role, and the controls that act on it.
-// picked() is that node's id. `recording.last` is the cluster's present state, and `view.state` the
-// one in the picture (the animation). run() performs an action, and shows its command or error.
 import {picked, pick, setFaults} from "./actions.js";
 import {KIND, call} from "./api.js";
 import {view} from "./clock.js";
@@ -30,7 +28,6 @@ export function drawCard() {
   $("present").textContent = present;
   $("who").textContent = `Node ${node.id}, ${role}`;
   $("acts").dataset.node = `Node ${node.id}${view.isLive ? "" : " now"}`;
-  // KIND is the page's word for the nodes.
   $("pid").textContent = KIND === "processes" ? `pid ${node.pid}` : "";
   $("stage-name").textContent = `${info.stage} · `;
   $("size").textContent = `${ids.length} ${KIND}`;
@@ -86,7 +83,7 @@ function changeLink(other) {
 }
 
 function drawFaults(node, ids, cut) {
-  const {can} = cluster.info;  // Whether nodes can `join`, and `faults` can be injected.
+  const {can} = cluster.info;
   $("members").hidden = !can.join;
   $("faults").hidden = !can.faults;
   $("no-faults").hidden = can.faults;

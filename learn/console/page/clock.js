@@ -1,8 +1,5 @@
 // The playback clock: the moment that the picture (the animation) shows, and the cluster's
 // state at that moment. The cluster keeps running while the picture is paused or rewound.
-// A moment of the recording is an event with two times in ms: the real time `t`, and the display
-// time `d`, which is stretched so that messages can be seen. It is stretched further just after
-// a leader is lost: `lost` is that time, or else long ago.
 import {isBusy} from "./questions.js";
 import {CHECKPOINT_STEP, add, countPast, checkpointBefore, realTimeAfter, recording,
   setPace, shownMs} from "./recording.js";
@@ -41,7 +38,6 @@ export function end() {
   const {moments} = recording;
   const last = moments[moments.length - 1];
   if (!last) return 0;
-  // shownMs() converts a span of real time to display time.
   return view.isSaved ? last.d
     : last.d + shownMs(last.t, Math.max(last.t, realNow()), last.lost);
 }
@@ -50,7 +46,6 @@ export function end() {
 export function learn(event) {
   const {moments} = recording;
   const last = moments[moments.length - 1];
-  // The second argument is the picture's lag.
   add(event, view.isLive && !view.catchesUp ? (last?.d || 0) - view.at : 0);
 }
 
@@ -61,7 +56,7 @@ export function go(to) {
   const target = countPast(moments, (moment) => moment.d <= to);
   const isForgotten = first !== null && first !== moments[0];
   if (isForgotten || target < shown || target > shown + 3 * CHECKPOINT_STEP) {
-    const kept = checkpointBefore(target);  // The saved state after `number` moments.
+    const kept = checkpointBefore(target);
     view.state = kept.state;
     shown = kept.number;
   }
@@ -93,7 +88,6 @@ export function advance(passedMs) {
   let to = view.at;
   if (view.isLive) {
     // A picture that lags by over 2.5 s speeds up. Beyond `longest`, it skips ahead.
-    // isBusy() means under heavy load. `recording.last` is the state after all events.
     const longest = isBusy(recording.last, realNow()) ? 1000 : 15000;
     to = behind > longest ? latest - 300
       : Math.min(latest,

@@ -1,8 +1,5 @@
-// The conditions that a scene, a scripted demonstration, can wait for. Its "wait" checks one
-// against the newest state, and its "until" against the state that the animation shows.
-//
-// A note is a notable event, at the time `at.t`, with up to two labels: `flag` and `also`. A
-// node's `last` and `commit` are log indexes. differing() lists nodes with conflicting logs.
+// The conditions that a scene (see ../README.md) can wait for, by name. "wait" checks one
+// against the newest state, and "until" against the state that the picture shows.
 import {hasFailed, isAsking} from "./actions.js";
 import {differing, leadersOf, membersOf} from "./questions.js";
 import {cluster, idsOf} from "./state.js";
@@ -39,7 +36,6 @@ const CONDITIONS = {
   "new members": hasFlag("new members"),
   "a snapshot": hasFlag("snapshot"),
   "gets snapshot": hasFlag("gets snapshot"),
-  // isAsking(): the client still waits. Exit status 1 (no such key, cas mismatch) is no failure.
   "an answer": ({notes}) => !isAsking() && !hasFailed() &&
     notes.some((note) => note.at.event.event === "client"),
   "a refusal": ({notes}) => notes.some(({at: {event}}) =>

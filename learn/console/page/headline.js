@@ -1,9 +1,5 @@
 // Describes the cluster's state in words: the headline above the picture, and each
 // node's status line. Screen readers get these instead of the picture.
-//
-// `cluster.info` has the stage's features. Of a node, `last` is its last index, `changed` when
-// its process last changed, `by` who did that, and `heard` its election timer's last reset.
-// isBusy(): a node has too many events to trace. isCut(): one link is cut; isCutOff(): all are.
 import {cluster, idsOf} from "./state.js";
 import {differing, isBusy, isCut, isCutOff, leadersOf, majorityOf, membersOf}
   from "./questions.js";

@@ -13,7 +13,7 @@ const KEYS = {
   Home: "first", End: "live",
 };
 
-// These actions need a running cluster, so a saved recording (view.isSaved) ignores their keys.
+// These actions need a running cluster, so a saved recording ignores their keys.
 const FOR_A_CLUSTER = /^(kill|pause|cut|restart|put|get|load|live)$/;
 
 const HELP = {
@@ -91,7 +91,7 @@ export function listenToLearner() {
   });
   $("client").addEventListener("submit", (event) => {
     event.preventDefault();
-    client($("line").value);  // Runs the typed line as a command of the stage's client.
+    client($("line").value);
   });
   $("keys-button").addEventListener("click", showKeys);
 }

@@ -1,7 +1,4 @@
 // The page's link to the launcher, which runs the nodes: polls for events, and runs actions.
-//
-// From clock.js: learn() records an event, go() shows a display time in ms, and end() is the latest
-// such time. `view.catchesUp` is true while a newly opened page loads earlier events.
 import {ADVICE, call} from "./api.js";
 import {followLive, go, end, learn, realNow, view} from "./clock.js";
 import {$} from "./dom.js";
@@ -45,7 +42,7 @@ export async function watch() {
     try {
       const news = await call("GET", `events?after=${after}`);
       after = news.next;
-      // The cluster's clock at this poll. Only a cluster inside the page has a `speed` factor.
+      // Only a cluster inside the page has a `speed` factor.
       view.heard = {now: news.now_us / 1000, at: performance.now(),
         speed: news.speed ?? 1};
       for (const event of news.events) learn(event);

@@ -49,8 +49,7 @@ export function drawLogs(state, t, picked) {
     bodyRow(row, columns, shown[0], picked === row.id)));
 }
 
-// Returns how many entries fit beside this many columns of numbers. The widths are in pixels, and
-// `isSmall` means a phone.
+// Returns how many entries fit beside this many columns of numbers. The widths are in pixels.
 function roomFor(numbers) {
   const {isSmall} = layout;
   const others = isSmall ? 40 : 60 + 66 * numbers;
@@ -64,8 +63,8 @@ const numbersOf = (node, names) => names.map((name) =>
   ({committed: node.commit, applied: node.applied,
     snapshot: node.snapshot || "–"})[name]);
 
-// Returns up to `room` indexes, ending at `high`. It skips the entries that only store the results
-// of a user's state machine (ANSWERS): they would fill the table, and the picture shows them.
+// Returns up to `room` indexes, ending at `high`. It skips the ANSWERS entries, which would fill
+// the table, and which the picture already shows.
 function lastEntries(nodes, high, room) {
   const shown = [];
   const isAnswers = (index) => nodes.some(({log}) =>
@@ -88,7 +87,6 @@ function cellsOf(node, leader, shown) {
       const isUnsent = entry.command === undefined && index > node.commit &&
         node.role === "leader";
       cells.push({term: entry.term,
-        // `members` describes a membership change.
         text: entry.members ||
           (isUnsent ? "not sent yet" : readable(entry.command) || "…"),
         isCommitted: index <= node.commit,
@@ -157,7 +155,6 @@ function entryCell(cell, id, isLeader) {
   element.addEventListener("click", () => {
     $("answer").className = "";
     $("answer").textContent = whole;
-    // Shows the paper's rule behind this entry.
     explain(`Node ${id}: ${whole}`, placesOfEntry(isLeader, cell));
   });
   return element;

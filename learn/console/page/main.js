@@ -1,7 +1,5 @@
 // The entry point of the live console's page. The cluster's events are polled (launcher.js),
 // recorded (recording.js), and played back (clock.js) in the picture, an SVG animation.
-// `t` is the cluster's time in ms. `d` and view.at are playback time, which slows messages down.
-// view.holds: paused. view.isSaved: a downloaded page, without a cluster. picked(): selected node.
 import {drawAnswer, pick, picked} from "./actions.js";
 import {call} from "./api.js";
 import {drawCard, listenToFaults} from "./card.js";
@@ -50,13 +48,13 @@ function frame(now) {
 
 // Draws all but the picture. That needs only a few updates a second.
 function drawWords(now, t) {
-  drawWhy();  // the "Why?" button
+  drawWhy();
   drawLogs(view.state, t, picked());
   drawStory(t);
-  if (!view.isSaved) drawCard();  // the selected node
+  if (!view.isSaved) drawCard();
   if (now - drawn.strip > (view.isLive ? 1000 : 100)) {
     drawn.strip = now;
-    drawStrip(t);  // timeline
+    drawStrip(t);
   }
   const [first, second] = trouble || headline(view.state, t);
   write("headline", first);
@@ -119,7 +117,7 @@ function showSaved(saved) {
   for (const id of ["client", "node", "scenes-button", "save", "live"]) {
     $(id).hidden = true;
   }
-  for (const event of saved.events) learn(event);  // records it
+  for (const event of saved.events) learn(event);
   view.catchesUp = false;
   if (saved.scene) {
     document.title = saved.scene.title;
@@ -138,7 +136,7 @@ async function begin() {
     explainMessage(flight);
     choose(flight);
   });
-  listenToEvents(beat);  // animates heartbeats
+  listenToEvents(beat);
   $("pace").addEventListener("change", (event) =>
     changePace(Number(event.target.value)));
   if ($("recording")) {
@@ -150,7 +148,7 @@ async function begin() {
       [$("headline").textContent, $("detail").textContent] = troubleOf(error);
       return;
     }
-    watch();  // polls for events
+    watch();
   }
   $("legend").hidden = !cluster.info.can.elect;
   if (cluster.info.can.run) $("line").placeholder = "run COMMAND";

@@ -1,6 +1,4 @@
 // Draws the messages that fly between nodes: a heartbeat as a dot, and others with a label.
-// A Flight is a message on its way, with a `start` and an `end`. Their `d`, like `view.at` (now),
-// is a display time: ms of the slowed animation.
 import {view} from "./clock.js";
 import {$, draw} from "./dom.js";
 import {layout} from "./layout.js";
@@ -77,7 +75,8 @@ function* flightsToDraw() {
   }
 }
 
-/** Draws none if isBusy(): a node is under load. @param {number} t  the real time, in ms */
+// Draws none while a node is under load.
+/** @param {number} t  The real time, in ms. */
 export function drawMessages(t) {
   const taken = [], lost = new Set();
   let used = 0;
@@ -107,7 +106,7 @@ function partOf(flight) {
   const {from, to, start, end, isLost, isHidden} = flight;
   if (isHidden || !layout.spots[from] || !layout.spots[to]) return undefined;
   const age = view.at - start.d;
-  const least = recording.pace ? 250 : FLIGHT_MS;  // Pace 0 is real time.
+  const least = recording.pace ? 250 : FLIGHT_MS;
   const length = end ? Math.max(least, end.d - start.d) : FLIGHT_MS * 4;
   if (age > length + (isLost ? 500 : 0) || !end && age > 2500) return undefined;
   const part = isStill.matches ? 0.5 : Math.min(1, age / length);
@@ -116,7 +115,6 @@ function partOf(flight) {
 
 function drawMessage(message, flight, part, taken) {
   const isLost = flight.isLost && (part >= 0.5 || flight.end === flight.start);
-  // isTight: there is little room for labels. isSmall: the picture is as narrow as a phone.
   const words = layout.isTight ? shortened(flight.text) : flight.text;
   const text = !isLost ? words : layout.isSmall ? "✕" : `✕ ${words}`;
   const kind = (isLost ? "lost" : flight.kind) + (flight === chosenFlight() ? " chosen" : "");
@@ -128,7 +126,6 @@ function drawMessage(message, flight, part, taken) {
 /** Starts a dot if the event is an AppendEntries that arrives. A link has at most one dot. */
 export function beat(event) {
   const {from, node: to} = event;
-  // "again" is a repeated heartbeat.
   const isBeat = event.event === "again" ||
     event.event === "receive" && event.type === "append_entries";
   if (!isBeat || isStill.matches || !ring.layers.beats) return;

@@ -112,7 +112,6 @@ const notes = {
         places: isOld ? "All servers 2" : "§8, reads"};
   },
 
-  // `isBehind`: the node is back after a fault, and lacks committed entries.
   commit: ({event, was, node}) => was?.isBehind && !node.isBehind &&
     {text: `${event.node} has all entries, up to ${event.index}`, places: "Leaders 3"},
 

@@ -1,7 +1,5 @@
 // Shows the console's cluster in its picture (ring.js): the nodes, their links, and around each
-// node an arc that shows its election timer. `t` is the time shown, in ms. The `layout` isSmall on
-// a phone, isTight if labels must be short, and isPlain if they show only roles.
-// "Words" are labels, and "beats" heartbeats. A busy node is so loaded that it skips trace events.
+// node an arc that shows its election timer. `t` is the real time that is shown.
 import {$} from "./dom.js";
 import {statusLineOf} from "./headline.js";
 import {layout} from "./layout.js";

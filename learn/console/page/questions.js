@@ -1,5 +1,4 @@
 // Queries on a State of state.js: its leaders, its members, and its cut links.
-// Times are in ms since the first event. `state.size` is the number of initial nodes.
 import {cluster, idsOf} from "./state.js";
 
 /** @typedef {import("./state.js").State} State */

@@ -9,7 +9,7 @@
 // - Shortly after a leader is lost, the picture runs slower, so that the timers
 //   can be seen filling.
 //
-// state.js and common/trace/trace.h list the kinds of events. change() applies one to a state.
+// state.js and common/trace/trace.h list the kinds of events.
 import {notesOn} from "./notes.js";
 import {isBusy, leadershipOf} from "./questions.js";
 import {change, cluster, copyOf, emptyState} from "./state.js";
@@ -38,12 +38,11 @@ const LONG_AGO = -1e9;
 export const recording = {
   moments: /** @type {Moment[]} */ ([]),
   flights: /** @type {Flight[]} */ ([]),
-  // Sentences on notable events. One with a `flag` is also marked on the timeline.
   notes: /** @type {(import("./notes.js").Note & {at: Moment})[]} */ ([]),
   terms: /** @type {{at: Moment, term: number, leader?: number}[]} */ ([]),
   last: emptyState(),  // The state after all events.
   origin: 0,  // The time of the first event, in ms.
-  pace: 1,  // How slowly messages fly: 0, 1 or 3.
+  pace: 1,  // How slowly messages fly: 0 (in real time), 1 or 3.
 };
 
 let checkpoints = [];  // The state before every STEPth moment, which makes seeking fast.
@@ -73,7 +72,6 @@ export function add(event, behindMs) {
 // Updates and returns the time at which the leader was lost: see Moment.
 function leaderLostAt({event, t}, before) {
   const was = before.nodes[event.node], state = recording.last;
-  // These two events say that its process has changed state, or has got network faults.
   const isLost = was?.role === "leader" && was.process === "running" &&
     (event.event === "process" || event.event === "faults");
   if (isLost) state.leaderLost = t;

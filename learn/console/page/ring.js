@@ -1,6 +1,6 @@
 // The drawing of a cluster in SVG, for the console and for the playground: nodes on a ring, their
 // links, and messages. It knows no state of a cluster; its caller says what each part shows.
-// look.css has its style. A node's "words" are its labels.
+// look.css has its style.
 import {draw} from "./dom.js";
 
 export class Ring {

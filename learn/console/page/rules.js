@@ -47,7 +47,7 @@ export const listenToExplanations = (listener, instead = codeThatRuns) => {
 };
 
 let isExplaining = false, explained = 0;  // `explained` is the display time of the explanation.
-let before = {isLive: true, holds: false};  // The view to restore. `holds` means paused.
+let before = {isLive: true, holds: false};  // The view to restore when it closes.
 
 /** Loads all rules, by place, and caches them. A saved page already contains them. */
 export async function rules() {
@@ -138,7 +138,6 @@ export function stopExplaining() {
   onExplain(isExplaining = false);
 }
 
-// A note is a sentence about an event. Its `at.d`, like `view.at`, is a display time.
 const latest = () => recording.notes.filter((note) =>
   note.places && note.at.d <= view.at).pop();
 

@@ -36,9 +36,9 @@ async function importMap() {
 const script = (type, text, id = "") =>
   `<script type="${type}"${id && ` id="${id}"`}>${text}</` + "script>";
 
-// Returns the scene's finished steps, each with its events. A moment is an event with its time `t`.
-// A step `isNew` if it starts a new cluster. `unseen` counts the events from before the step began,
-// which a replay skips. Events of an earlier cluster, or of a failed attempt, are left out.
+// Returns the scene's finished steps, each with its events. A step `isNew` if it starts a new
+// cluster. `unseen` counts the events from before the step began, which a replay skips. Events of
+// an earlier cluster, or of a failed attempt, are left out.
 function withEvents(scene) {
   let from = 0;
   return {...scene, steps: scene.steps.filter((step) => step.ended).map((step) => {

@@ -1,6 +1,4 @@
 // Performs the actions in the "do" list of a scene's step. ../README.md describes them.
-// `isLearners`: the nodes run a learner's function. A note is a sentence about an event; its `at.d`
-// and `view.at` (now) are times of the animation.
 import {client, cutOff, healAll, runClient, setFaults} from "./actions.js";
 import {call, isLearners} from "./api.js";
 import {learn, look, realNow, view} from "./clock.js";
@@ -94,7 +92,7 @@ const ACTS = {
   // happened while the learner was reading the question.
   play(_, {data, step}) {
     const {events = [], unseen} = data.steps[step], {length} = recording.moments;
-    events.forEach(learn);  // Records them; look() then jumps there.
+    events.forEach(learn);
     if (events.length) look(recording.moments[length + unseen].d, /*pause*/ false);
   },
   heal: healAll,

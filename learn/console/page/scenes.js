@@ -1,10 +1,5 @@
 // Plays scenes: scripted demonstrations in which the learner predicts what will happen,
 // and the cluster then shows it. ../README.md describes their format.
-//
-// `recording` has all events, each with a real time `t` and a display time `d`, and the `last`
-// state; learn() adds one. The animated "picture" plays them. `view` is where it stands: at the
-// `d` view.at, and the `t` realAt(). It `holds` when paused, and isSaved in a downloaded page,
-// which has no cluster. look(d) jumps to `d` and pauses; end() is the latest `d`.
 import {call} from "./api.js";
 import {end, followLive, learn, look, realAt, view} from "./clock.js";
 import {$, button, tag} from "./dom.js";

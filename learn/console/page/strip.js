@@ -1,9 +1,5 @@
 // Draws the timeline (the "strip") with its terms and turning points, and the list "What
 // happened" (the "story"). A click on either one jumps to that moment.
-//
-// A moment (`at`) has a real time `t`, and a time `d` in the slower animation, both in ms.
-// look(d) jumps to `d` and pauses; end() is the latest `d`. A note's `flag` is the label of a
-// turning point. `view.isSaved` means a recording from a file, without a cluster.
 import {end, followLive, look, realNow, view} from "./clock.js";
 import {$, arrange, button, draw, tag} from "./dom.js";
 import {countPast, recording} from "./recording.js";
