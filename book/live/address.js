@@ -4,10 +4,9 @@
 // not the page.
 //
 // The "picture" is the cluster's animation, and `view.at` is the time that it shows. call() sends a
-// request to the simulated cluster. rest() is a slower requestAnimationFrame(). `isLearners` says
-// that the nodes run a learner's function.
+// request to the simulated cluster. `isLearners` says that the nodes run a learner's function.
 import {end, go, view} from "./clock.js";
-import {$, button, rest} from "./dom.js";
+import {$, button, requestSlowFrame} from "./dom.js";
 import {sleep} from "./launcher.js";
 import {call, isLearners} from "./live_cluster.js";
 import {momentInPicture, playMoment} from "./moment.js";
@@ -71,9 +70,10 @@ export async function openMoment() {
     button("Resume from here", () => call("PUT", "speed", {speed: 1, isStill: false}), "go"));
   const waitForResume = () => {
     if ($("scene").hidden || !text.isConnected) return;  // The card is closed or replaced.
-    if (view.heard.speed) begin(); else rest(waitForResume);  // The speed is 0 while paused.
+    // The speed is 0 while paused.
+    if (view.heard.speed) begin(); else requestSlowFrame(waitForResume);
   };
-  rest(waitForResume);
+  requestSlowFrame(waitForResume);
 }
 
 let momentKey = "";  // Identifies the moment that the URL has.
@@ -96,7 +96,7 @@ async function updateAddress() {
     }
   }
   // Browsers refuse 100 history updates in 30 s. A hidden tab gets no frames, so it makes none.
-  setTimeout(() => rest(updateAddress), 800);
+  setTimeout(() => requestSlowFrame(updateAddress), 800);
 }
 
 async function copyLink({target}) {

@@ -1,7 +1,7 @@
 // Connects the live cluster with the quiz page, ask/. That page can answer questions about this
 // cluster's logs, and its links can carry a story for this cluster to play: see story.js.
 import {view} from "./clock.js";  // view.state is the cluster as the animation now shows it.
-import {$, button, rest as requestSlowFrame} from "./dom.js";
+import {$, button, requestSlowFrame} from "./dom.js";
 import {call} from "./live_cluster.js";  // Takes a request of the console's HTTP API.
 import {unpack} from "./packed.js";
 import {isCutOff, leadershipOf, membersOf} from "./questions.js";

@@ -7,7 +7,7 @@
 import {runClient} from "./actions.js";
 import {view} from "./clock.js";
 import {setProgram} from "./replicas.js";
-import {button, rest, tag} from "./dom.js";
+import {button, requestSlowFrame, tag} from "./dom.js";
 import {call} from "./live_cluster.js";
 import {pack, unpack} from "./packed.js";
 import {leadersOf} from "./questions.js";
@@ -109,7 +109,7 @@ export async function openProgram() {
         text.textContent = said;
         choice.replaceChildren(...more);
       }
-      if (text.isConnected) rest(updateCard);  // Calls it again in about 200 ms.
+      if (text.isConnected) requestSlowFrame(updateCard);
     };
     updateCard();
   };

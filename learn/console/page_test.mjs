@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import {readFileSync} from "node:fs";
 import test from "node:test";
-import {listenToEvents, look} from "./page/clock.js";
+import {jumpTo, listenToEvents} from "./page/clock.js";
 import {add, recording} from "./page/recording.js";
 import {cluster} from "./page/state.js";
 import {placesOf, placesOfEntry} from "./page/rules.js";
@@ -165,7 +165,7 @@ test("a jump shows no heartbeats of the moments before", () => {
   happen({...beat, node: 3});
   listenToEvents((event) => seen.push(event.node));
 
-  look(recording.moments[recording.moments.length - 1].d);  // Jumps to the last event.
+  jumpTo(recording.moments[recording.moments.length - 1].d);
 
   assert.deepEqual(seen, [3]);
 });

@@ -1,6 +1,6 @@
 // The learner's actions: on the selected node and its links, as a client, and on the playback.
 import {call} from "./api.js";
-import {followLive, look, view} from "./clock.js";
+import {followLive, jumpTo, view} from "./clock.js";
 import {$} from "./dom.js";
 import {run} from "./launcher.js";
 import {choose, chosenFlight, lastFlight} from "./messages.js";
@@ -147,7 +147,7 @@ function jumpToMessage(by) {
   const from = selected < 0 ? lastFlight() + Number(by < 0) : selected;
   const flight = flights[Math.max(0, from + by)], isExplained = !$("rule").hidden;
   if (!flight) return;
-  look(flight.start.d + 0.5);  // Just after it was sent.
+  jumpTo(flight.start.d + 0.5);  // Just after it was sent.
   choose(flight);
   if (isExplained) explainMessage(flight);
 }
@@ -157,7 +157,7 @@ function jumpToTurningPoint(by) {
   const turns = recording.notes.filter((note) => note.flag);
   const note = by > 0 ? turns.find((one) => one.at.d > view.at + 1)
     : turns.reverse().find((one) => one.at.d < view.at - 700);
-  if (note) look(note.at.d); else if (by > 0 && !view.isSaved) followLive();
+  if (note) jumpTo(note.at.d); else if (by > 0 && !view.isSaved) followLive();
 }
 
 /** The actions, by the data-act attribute of their buttons. keys.js binds keys to them. */
@@ -176,9 +176,9 @@ export const acts = {
   join,
   leave: () => client(`remove-member ${picked()}`),
   live: followLive,
-  first: () => look(0),
+  first: () => jumpTo(0),
   hold() {
-    view.holds = view.isLive || !view.holds;
+    view.isPaused = view.isLive || !view.isPaused;
     view.isLive = false;
   },
   back: () => jumpToMessage(-1),

@@ -12,7 +12,7 @@ export const view = {
   state: emptyState(),
   at: 0,  // The display time that is shown.
   isLive: true,  // The picture follows the newest events.
-  holds: false,  // The picture is paused.
+  isPaused: false,
   // The page has just opened, and is still loading earlier events.
   catchesUp: true,
   isSaved: false,  // A saved recording: there is no cluster.
@@ -92,7 +92,7 @@ export function advance(passedMs) {
     to = behind > longest ? latest - 300
       : Math.min(latest,
         view.at + passed * (1 + Math.max(0, behind - 2500) / 2500));
-  } else if (!view.holds) {
+  } else if (!view.isPaused) {
     to = Math.min(latest, view.at + passed);
     if (to >= latest && !view.isSaved) view.isLive = true;
   }
@@ -101,18 +101,18 @@ export function advance(passedMs) {
 
 /**
  * Leaves the live view for the display time `moment`, or the nearest one that is still
- * recorded. Pauses there if `holds`.
+ * recorded. Pauses there if `pauses`.
  */
-export function look(moment, holds = true) {
+export function jumpTo(moment, pauses = true) {
   view.isLive = false;
-  view.holds = holds;
+  view.isPaused = pauses;
   go(Math.max(recording.moments[0]?.d || 0, Math.min(moment, end())));
 }
 
 /** Returns to the live view. */
 export function followLive() {
   view.isLive = true;
-  view.holds = false;
+  view.isPaused = false;
   if (end() - view.at > 1500) go(end() - 200);
 }
 

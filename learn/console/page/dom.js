@@ -55,7 +55,7 @@ let slowListeners = [];
  * a second, because a frame costs the browser more than the drawing in it.
  * @param {(now: number) => void} listener
  */
-export function rest(listener) {
+export function requestSlowFrame(listener) {
   if (slowListeners.push(listener) > 1) return;  // A frame is already scheduled.
   setTimeout(globalThis.requestAnimationFrame || setTimeout, 165, (now) => {
     for (const waiting of slowListeners.splice(0)) waiting(now);

@@ -36,7 +36,7 @@ export async function run(act) {
 export const sleep = (ms) => new Promise((done) => setTimeout(done, ms));
 
 /** Polls for events, and records them. Returns only if the token is rejected. */
-export async function watch() {
+export async function pollEvents() {
   let after = 0;
   for (;;) {
     try {

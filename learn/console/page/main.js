@@ -5,10 +5,10 @@ import {call} from "./api.js";
 import {drawCard, listenToFaults} from "./card.js";
 import {advance, changePace, eventsLater, learn, listenToEvents, realAt,
   realNow, view} from "./clock.js";
-import {$, rest} from "./dom.js";
+import {$, requestSlowFrame} from "./dom.js";
 import {headline, statusLineOf} from "./headline.js";
 import {listenToLearner} from "./keys.js";
-import {trouble, troubleOf, watch} from "./launcher.js";
+import {pollEvents, trouble, troubleOf} from "./launcher.js";
 import {layout} from "./layout.js";
 import {drawLogs} from "./logs.js";
 import {beat, choose, clearMessages, drawBeats, drawMessages, flying,
@@ -31,7 +31,7 @@ function frame(now) {
   // fly, while election timers fill after a leader is lost, and while it loads.
   const isLeaderLost = realAt() - recording.last.leaderLost < 1500;
   if (flying || isLeaderLost || view.catchesUp) requestAnimationFrame(frame);
-  else rest(frame);  // 5 frames a second
+  else requestSlowFrame(frame);
   if (view.catchesUp) return;
   advance(now - drawn.frame);
   drawn.frame = now;
@@ -67,7 +67,7 @@ function drawWords(now, t) {
   write("ago", isPast
     ? `${clockText(t)}, ${Math.round((realNow() - t) / 1000)} s ago` : "");
   $("ago").hidden = !isPast;
-  drawHold(!view.isLive && view.holds);
+  drawHold(!view.isLive && view.isPaused);
   drawAnswer(now);
   if ($("rule").hidden) checkScene(now);  // A scene waits while an explanation is open.
   speak(now, isPast ? `Earlier: ${first}` : first, t);
@@ -111,7 +111,7 @@ function speak(now, sentence, t) {
 // Shows the recording that is embedded in a saved page: see save.js.
 function showSaved(saved) {
   cluster.info = saved.info;
-  Object.assign(view, {isSaved: true, isLive: false, holds: false});
+  Object.assign(view, {isSaved: true, isLive: false, isPaused: false});
   document.body.classList.add("saved");
   document.body.classList.toggle("small", location.search.endsWith("&small"));
   for (const id of ["client", "node", "scenes-button", "save", "live"]) {
@@ -148,7 +148,7 @@ async function begin() {
       [$("headline").textContent, $("detail").textContent] = troubleOf(error);
       return;
     }
-    watch();
+    pollEvents();
   }
   $("legend").hidden = !cluster.info.can.elect;
   if (cluster.info.can.run) $("line").placeholder = "run COMMAND";

@@ -30,7 +30,7 @@ export const FLIGHT_MS = 650;
 const SLOW_FOR_MS = 450;  // The picture is slowed for this real time after a leader is lost.
 const SLOWNESS = {0: 1, 1: 7, 3: 20};  // The factor by which it is slowed, by pace.
 const EVENTS_MAX = 120000;
-const STEP = 200;  // The number of events between two checkpoints.
+export const CHECKPOINT_STEP = 200;  // The number of events between two checkpoints.
 const IN_FLIGHT_MAX = 3000;  // Limits the size of `inFlight`.
 const NOTES_MAX = 2000;
 const LONG_AGO = -1e9;
@@ -45,7 +45,7 @@ export const recording = {
   pace: 1,  // How slowly messages fly: 0 (in real time), 1 or 3.
 };
 
-let checkpoints = [];  // The state before every STEPth moment, which makes seeking fast.
+let checkpoints = [];  // The state at regular intervals, which makes seeking fast.
 const inFlight = new Map();  // The messages that were sent, but not yet received or dropped.
 
 // Records the next event. `behindMs` is the picture's lag: the larger it is, the faster
@@ -58,7 +58,7 @@ export function add(event, behindMs) {
   const previous = moments[moments.length - 1];
   const t = Math.max(event.time_us / 1000 - recording.origin, previous?.t || 0);
   const moment = /** @type {Moment} */ ({event, t, d: 0, lost: LONG_AGO});
-  if (moments.length % STEP === 0) checkpoints.push(copyOf(recording.last));
+  if (moments.length % CHECKPOINT_STEP === 0) checkpoints.push(copyOf(recording.last));
   const before = copyOf(recording.last);
   findFlight(moment, before);
   change(recording.last, event, t);
@@ -173,10 +173,10 @@ function note(moment, before) {
 
 // Drops the oldest third of the moments.
 function forget() {
-  const cut = Math.floor(EVENTS_MAX / 3 / STEP) * STEP;
+  const cut = Math.floor(EVENTS_MAX / 3 / CHECKPOINT_STEP) * CHECKPOINT_STEP;
   const end = recording.moments[cut].d;
   recording.moments = recording.moments.slice(cut);
-  checkpoints = checkpoints.slice(cut / STEP);
+  checkpoints = checkpoints.slice(cut / CHECKPOINT_STEP);
   recording.flights = recording.flights.filter((one) => one.start.d >= end);
   // A list of what happened may go further back than the picture.
   recording.notes = recording.notes.slice(-NOTES_MAX);
@@ -199,9 +199,7 @@ export function countPast(items, isPast) {
  * the checkpoint's own moment.
  */
 export function checkpointBefore(number) {
-  const place = Math.min(checkpoints.length - 1, Math.floor(number / STEP));
+  const place = Math.min(checkpoints.length - 1, Math.floor(number / CHECKPOINT_STEP));
   return place < 0 ? {state: emptyState(), number: 0}
-    : {state: copyOf(checkpoints[place]), number: place * STEP};
+    : {state: copyOf(checkpoints[place]), number: place * CHECKPOINT_STEP};
 }
-
-export const CHECKPOINT_STEP = STEP;

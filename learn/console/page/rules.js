@@ -47,7 +47,7 @@ export const listenToExplanations = (listener, instead = codeThatRuns) => {
 };
 
 let isExplaining = false, explained = 0;  // `explained` is the display time of the explanation.
-let before = {isLive: true, holds: false};  // The view to restore when it closes.
+let before = {isLive: true, isPaused: false};  // The view to restore when it closes.
 
 /** Loads all rules, by place, and caches them. A saved page already contains them. */
 export async function rules() {
@@ -67,8 +67,8 @@ export async function rules() {
 export async function explain(what, places) {
   const box = $("rule");
   if (!isExplaining) {
-    before = {isLive: view.isLive, holds: view.holds};
-    Object.assign(view, {isLive: false, holds: true});
+    before = {isLive: view.isLive, isPaused: view.isPaused};
+    Object.assign(view, {isLive: false, isPaused: true});
     onExplain(isExplaining = true);
   }
   explained = view.at;
@@ -151,6 +151,6 @@ export function explainLatest() {
 export function drawWhy() {
   $("why").hidden = !latest();
   if (!isExplaining || !view.isLive && view.at === explained) return;
-  Object.assign(before, {isLive: view.isLive, holds: view.holds});
+  Object.assign(before, {isLive: view.isLive, isPaused: view.isPaused});
   stopExplaining();
 }

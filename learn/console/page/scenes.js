@@ -1,7 +1,7 @@
 // Plays scenes: scripted demonstrations in which the learner predicts what will happen,
 // and the cluster then shows it. ../README.md describes their format.
 import {call} from "./api.js";
-import {end, followLive, learn, look, realAt, view} from "./clock.js";
+import {end, followLive, jumpTo, learn, realAt, view} from "./clock.js";
 import {$, button, tag} from "./dom.js";
 import {showCommand} from "./launcher.js";
 import {leadersOf} from "./questions.js";
@@ -199,7 +199,7 @@ async function play() {
   mine.phase = "starts";
   show(mine.step && /^cluster/.test(step.do[0])
     ? "A new cluster begins. Watch the picture." : "Watch the picture.");
-  if (step.do[0] === "play") view.holds = false; else followLive();
+  if (step.do[0] === "play") view.isPaused = false; else followLive();
   try {
     await perform(mine.step, mine);
     startWaiting(mine);
@@ -248,7 +248,7 @@ async function playAgain(mine, error, isWanted = false) {
 function holdAtTurn() {
   const turn = recording.notes.filter((note) =>
     note.flag && note.at.d <= view.at).pop();
-  look(turn.at.d + 0.5);
+  jumpTo(turn.at.d + 0.5);
 }
 
 /** Ends the step once the picture shows its conditions, or retries it if it has failed. */
@@ -261,7 +261,7 @@ export function checkScene(now) {
   if (scene.waitedMs < 300 || realAt() < scene.reached) return;
   if (conditionsOf(step).every(isTrue) || step.or && isTrue(step.or[0])) {
     if (step.hold) holdAtTurn();
-    else if (view.isSaved) view.holds = true;
+    else if (view.isSaved) view.isPaused = true;
     else if (!view.isLive) followLive();
     showResult();
   } else if (isTrue(step.unless || "a failed command")) {
@@ -299,7 +299,7 @@ function showResult() {
 /** Plays a saved scene. The events that start its nodes are applied first. */
 export function replay(data) {
   data.steps[0].events.splice(0, cluster.info.size + 1).forEach(learn);
-  look(end());
+  jumpTo(end());
   start(data);
 }
 

@@ -1,6 +1,6 @@
 // Draws the timeline (the "strip") with its terms and turning points, and the list "What
 // happened" (the "story"). A click on either one jumps to that moment.
-import {end, followLive, look, realNow, view} from "./clock.js";
+import {end, followLive, jumpTo, realNow, view} from "./clock.js";
 import {$, arrange, button, draw, tag} from "./dom.js";
 import {countPast, recording} from "./recording.js";
 import {clockText} from "./words.js";
@@ -107,7 +107,7 @@ function scrollTo(item) {
 
 function itemOf(note) {
   const item = tag("li");
-  const again = button("", () => look(note.at.d - 600, /*pauses=*/false));
+  const again = button("", () => jumpTo(note.at.d - 600, /*pauses=*/false));
   tag("time", clockText(note.at.t), "", again);
   tag("span", note.text, "", again);
   again.title = "Replay";
@@ -121,8 +121,8 @@ function seek(event) {
   const t = from + (event.clientX - box.left) / box.width * (to - from);
   const past = countPast(recording.moments, (moment) => moment.t <= t);
   if (past < recording.moments.length - 1) {
-    look(recording.moments[Math.max(0, past - 1)].d + 0.5);
-  } else if (view.isSaved) look(end()); else followLive();
+    jumpTo(recording.moments[Math.max(0, past - 1)].d + 0.5);
+  } else if (view.isSaved) jumpTo(end()); else followLive();
 }
 
 export function listenToStrip() {
@@ -130,13 +130,13 @@ export function listenToStrip() {
   let held = false;  // Whether the picture was paused before the drag.
   slider.addEventListener("pointerdown", (event) => {
     slider.setPointerCapture(event.pointerId);
-    held = !view.isLive && view.holds;
+    held = !view.isLive && view.isPaused;
     seek(event);
   });
   slider.addEventListener("pointermove", (event) => {
     if (event.buttons) seek(event);
   });
   slider.addEventListener("pointerup", () => {
-    if (!view.isLive) view.holds = held;
+    if (!view.isLive) view.isPaused = held;
   });
 }
