@@ -8,7 +8,7 @@ import re
 import unittest
 from collections.abc import Iterator
 
-from course_by_git import TREE, CourseByGitTest
+from product.course_by_git import TREE, CourseByGitTest
 
 PAGE = (TREE / "docs/change_raft.md").read_text("utf-8")
 STAGE = "stage6_election"

@@ -6,7 +6,7 @@ import sys
 import tempfile
 import unittest
 
-PROGRAM = pathlib.Path(__file__).parent.parent / "examples/sql.py"
+PROGRAM = pathlib.Path(__file__).parents[2] / "examples/sql.py"
 
 
 def responses(*requests):

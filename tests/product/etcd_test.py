@@ -22,7 +22,7 @@ import unittest
 import urllib.error
 import urllib.request
 
-TREE = pathlib.Path(__file__).resolve().parent.parent
+TREE = pathlib.Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(TREE / "examples"), str(TREE / "tests/console")]
 import console_process  # noqa: E402 (The path comes first.)
 try:

@@ -8,7 +8,7 @@ import pathlib
 import re
 import unittest
 
-ROOT = pathlib.Path(__file__).resolve().parent.parent
+ROOT = pathlib.Path(__file__).resolve().parents[2]
 PAGE = (ROOT / "docs/api.md").read_text(encoding="utf-8")
 STAGE_APIS = ["stage8_membership/server/api*.cc", "operations/stage8_membership/*/api*.cc",
               "operations/shared/api*.cc"]

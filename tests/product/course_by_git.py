@@ -11,7 +11,7 @@ import tempfile
 import unittest
 
 # As Bazel's tests see it, this file is a link into the source tree.
-TREE = pathlib.Path(__file__).resolve().parent.parent
+TREE = pathlib.Path(__file__).resolve().parents[2]
 
 
 Argument = str | pathlib.Path

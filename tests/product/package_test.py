@@ -8,7 +8,7 @@ import subprocess
 import tempfile
 import unittest
 
-TREE = pathlib.Path(__file__).resolve().parent.parent
+TREE = pathlib.Path(__file__).resolve().parents[2]
 SCRIPTS = "postinst", "postrm", "prerm"
 
 
