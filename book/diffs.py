@@ -11,7 +11,8 @@ import sys
 
 from learn.path import site
 from learn.web import look
-from learn.web.builder import ROOT, run
+from learn.bzl_tables import ROOT
+from learn.web.builder import run
 
 # Earlier releases had pages with these names. They redirect to the diffs of stages 1 to 8.
 _REDIRECTS = ("chapter-1b", "two-frozen", "chapter-3d", "chapter-4c", "chapter-5b", "chapter-6d",

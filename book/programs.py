@@ -3,17 +3,12 @@
 They are live/, a cluster in the console's page; ask/, the quiz; write/, the exercises and hunts;
 playground/; and levels/. --sample builds only the part that CI tests: two stages of live/, and one
 mutant of ask/. README.md explains the terms, such as core, kit and mutant.
-
-COURSE holds the definitions of tools/stages.bzl, whose what_has(stage) lists a stage's features.
-`stage[5]` is the digit in a name such as "stage6_election". SERVER is a pattern for the sources of
-the simulator's server. Builder.compile() and link() start a job, and return a future.
 """
 import contextlib
 import gzip
 import json
 import pathlib
 import re
-import runpy
 import shutil
 import sys
 import tempfile
@@ -22,11 +17,11 @@ from book.hunt import tables
 from book.live.playground import wasm
 from book.live.playground.make import make_playground
 from book.write import exercises
+from learn.bzl_tables import LOG_STAGES, ROOT, STAGES, include_path_of_copies, mutants, what_has
 from learn.levels.make import make_levels
 from learn.path import site
 from learn.web import look
-from learn.web.builder import (COURSE, ROOT, SERVER, STAGES, Builder, Object, core_of, digest,
-                               files, llvm, mutant_of, run)
+from learn.web.builder import SERVER, Builder, Object, core_of, digest, files, llvm, mutant_of, run
 
 _CLUSTER = "book/live/live_cluster.cc learn/console/trace_merger.cc tests/sim/sim_trace_file.cc"
 _STYLE = '<link rel="stylesheet" href="site.css">'
@@ -62,7 +57,7 @@ def _starts() -> dict[str, dict[str, str]]:
 
 def _make_live(builder: Builder, out: pathlib.Path, stages: list[str], optimization: str) -> None:
     """Builds live/: the console's page, and a cluster for each of `stages`."""
-    known = {one[5]: {"stage": one, "has": COURSE["what_has"](one)} for one in COURSE["LOG_STAGES"]}
+    known = {one[5]: {"stage": one, "has": what_has(one)} for one in LOG_STAGES}
     scenes = [_read(one) for one in files("learn/console/scenes/*.json")]
     _fill(out, "learn/console/page/* book/live/*.{js,css} learn/web/*.{js,svg} book/opened.js", {
         "api.js": 'export * from "./live_cluster.js";\n',
@@ -126,11 +121,10 @@ def _kit(builder: Builder, stage: str, work: pathlib.Path) -> dict[str, Object]:
     """Starts to compile the objects that a learner's function of this stage is linked with, and
     returns them by path. `work` has the sources that exercises.py has generated. As an
     `overlay`, they take the place of the course's files."""
-    kit, has = {}, COURSE["what_has"](stage)
+    kit, has = {}, what_has(stage)
     # The paths of the test suites: `trials` for the socket exercises, and `suites` for the others.
     trials, suites = (_read(work / f"{kind}{stage[5]}").split() for kind in ("trials", "suites"))
-    places = [f"-iquote{stage}/{one}" for one in ("raft", "store", "disk", "replica")]
-    places += [f"-iquoteoperations/{stage}/{one}" for one in ("guard", "extras")]
+    places = [f"-iquote{folder}" for folder in include_path_of_copies(stage)]
 
     def add(name: str, sources: list[str], *options: str, uses_overlay: bool = True) -> None:
         kit[f"{stage}/{name}.o"] = builder.compile(  # The simulator runs 200 times for a verdict.
@@ -217,7 +211,7 @@ def _make_write(builder: Builder, out: pathlib.Path, work: pathlib.Path) -> None
     tables.write(work / "page")
     sources = files("book/{write,hunt}/{*.*,page/*} book/programs.py learn/web/*.py",
                     "book/live/playground/wasm.py learn/console/page/dom.js",
-                    "tests/sim/mutants.* tools/stages.bzl")
+                    "learn/bzl_tables.py tests/sim/mutants.bzl tools/stages.bzl")
     cache_key = [digest(work, work.rglob("*")),
                  digest(ROOT, (ROOT / one for one in sources if "_test." not in one))]
     shutil.copytree(builder.cached("write", cache_key, make), out, dirs_exist_ok=True)
@@ -227,9 +221,8 @@ def _make_write(builder: Builder, out: pathlib.Path, work: pathlib.Path) -> None
 
 def main(directory: str, *words: str) -> None:
     out = pathlib.Path(directory).resolve()
-    mutants = runpy.run_path(str(ROOT / "tests/sim/mutants.bzl"))["MUTANTS"]
     # For each mutant that the quiz's page offers, the rule of Raft that it lacks.
-    rules = {one["name"]: one["rule"] for one in mutants if "ask" in one["programs"]}
+    rules = {one.name: one.rule for one in mutants() if "ask" in one.programs}
     with tempfile.TemporaryDirectory() as work, contextlib.closing(Builder()) as builder:
         if "--sample" in words:
             rule = "commit_without_own_term"
@@ -237,7 +230,7 @@ def main(directory: str, *words: str) -> None:
             _make_live(builder, out / "live", [STAGES[6], STAGES[8]], "-O1")
             _make_ask(builder, out / "ask", {rule: rules[rule]})
             return
-        _make_live(builder, out / "live", COURSE["LOG_STAGES"], "-Oz")
+        _make_live(builder, out / "live", LOG_STAGES, "-Oz")
         _make_ask(builder, out / "ask", rules)
         make_playground(builder, out / "playground")
         _make_write(builder, out / "write", pathlib.Path(work))

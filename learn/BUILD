@@ -7,7 +7,19 @@ package_files()
 # The modules that the Python packages below this folder share.
 filegroup(
     name = "sources",
-    srcs = glob(["*.py"]) + ["web/look.py"],
+    srcs = glob(["*.py"]) + ["bzl_tables", "web/look.py"],
+    visibility = ["//:__subpackages__"],
+)
+
+# bzl_tables.py, with the files that it reads.
+filegroup(
+    name = "bzl_tables",
+    srcs = [
+        "__init__.py",
+        "bzl_tables.py",
+        "//tests/sim:mutants.bzl",
+        "//tools:stages.bzl",
+    ],
     visibility = ["//:__subpackages__"],
 )
 

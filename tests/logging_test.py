@@ -6,7 +6,6 @@ import json
 import os
 import pathlib
 import re
-import runpy
 import signal
 import subprocess
 import sys
@@ -16,9 +15,9 @@ import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[1]
 sys.path.append(str(ROOT))
+from learn.bzl_tables import STAGES, stages_with, what_has  # noqa: E402
 from learn.ports import Ports  # noqa: E402
 
-TABLES = runpy.run_path(str(ROOT / "tools/stages.bzl"))
 PATIENCE_S = 120
 
 
@@ -35,7 +34,7 @@ class Cluster(contextlib.ExitStack):
 
     def __init__(self, stage, *options):
         super().__init__()
-        self.stage, self.has = stage, TABLES["what_has"](stage)
+        self.stage, self.has = stage, what_has(stage)
         self.directory = pathlib.Path(self.enter_context(tempfile.TemporaryDirectory(" a'b")))
         self.alive = [1, 2, 3]
         self.ports = Ports()
@@ -91,7 +90,7 @@ def for_each_stage_with(feature):
     """Runs the decorated test for these stages, three at a time, because it mostly waits."""
     def decorate(test):
         def run_all(self):
-            stages = TABLES["stages_with"](feature) if feature else TABLES["STAGES"]
+            stages = stages_with(feature) if feature else STAGES
             with concurrent.futures.ThreadPoolExecutor(3) as pool:
                 list(pool.map(lambda stage: test(self, stage), stages))
         return run_all
@@ -117,7 +116,7 @@ class LoggingTest(unittest.TestCase):
     def test_a_follower_that_has_lost_its_entries_is_named_with_the_remedy(self, stage):
         # A new leader would repair the follower, so this one must stay.
         lasting = ["--election-timeout-ms", "2000:3000"]
-        options = lasting if TABLES["what_has"](stage)["elections"] else []
+        options = lasting if what_has(stage)["elections"] else []
         with Cluster(stage, *options) as cluster:
             cluster.put("color", "blue")
             follower = 2 if cluster.leader() == 3 else 3

@@ -8,15 +8,14 @@ Several stages compile the shared tests. The editor reads each one as the last o
 """
 import json
 import pathlib
-import runpy
 import sys
 
 # The tools leave no __pycache__ in the tree.
 sys.dont_write_bytecode = True
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
+from learn.bzl_tables import (  # noqa: E402
+    ROOT, SHARED_OPERATIONS, STAGES, defines_of, include_path, what_has)
 from suites import suites_of  # noqa: E402
-
-ROOT = pathlib.Path(__file__).resolve().parents[1]
-TABLES = runpy.run_path(str(ROOT / "tools/stages.bzl"))
 
 # Files other than suites that don't compile with the last stage, by the last stage that has them.
 HELPERS = {
@@ -49,17 +48,20 @@ def searched(flag: str, folder: str) -> list[str]:
 
 
 def flags_of(stage: str) -> list[str]:
-    flags = searched("-iquote", stage)
-    if TABLES["what_has"](stage)["operations"]:
-        flags += searched("-iquote", f"operations/{stage}")
-    if TABLES["what_has"](stage)["rpcs"]:
+    flags = [flag for folder in include_path(stage) for flag in searched("-iquote", folder)]
+    if what_has(stage)["rpcs"]:
         flags += searched("-isystem", f"bazel-bin/{stage}")
-    return flags + ["-D" + define for define in TABLES["defines_of"](stage)]
+    return flags + ["-D" + define for define in defines_of(stage)]
+
+
+def own_files(stage: str) -> list[str]:
+    """Returns patterns for the files that only this stage compiles."""
+    return [f"{folder}/.*" for folder in include_path(stage)]
 
 
 def text() -> str:
-    *earlier, last = TABLES["STAGES"]
-    last_stage_of = {suite.path: stage for stage in TABLES["STAGES"]
+    *earlier, last = STAGES
+    last_stage_of = {suite.path: stage for stage in STAGES
                      for suite in suites_of(ROOT, stage)}
     result = HEADER.format(flags=json.dumps(["-std=c++20", *searched("-iquote", "")]))
     taken: list[str] = []
@@ -67,9 +69,9 @@ def text() -> str:
         shared = [path for path, one in last_stage_of.items() if one == stage]
         shared += HELPERS.get(stage, [])
         taken += shared
-        result += FRAGMENT.format(included=json.dumps([f"(operations/)?{stage}/.*", *shared]),
+        result += FRAGMENT.format(included=json.dumps([*own_files(stage), *shared]),
                                   excluded="", flags=json.dumps(flags_of(stage)))
-    rest = [f"(operations/)?{last}/.*", "(operations/shared|tests|learn)/.*"]
+    rest = [*own_files(last), f"({SHARED_OPERATIONS}|tests|learn)/.*"]
     return result + FRAGMENT.format(included=json.dumps(rest), flags=json.dumps(flags_of(last)),
                                     excluded=f"  PathExclude: {json.dumps(taken)}\n")
 

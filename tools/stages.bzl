@@ -1,4 +1,7 @@
-"""The stages, for whoever needs all of them. A new one is added here."""
+"""The stages, what each one has, and where its files are. A new stage is added here.
+
+This file is also Python: the course's tools read it through learn/bzl_tables.py.
+"""
 
 # In a line each: `stages.py tags` deletes those of later stages.
 STAGES = [
@@ -13,7 +16,7 @@ STAGES = [
     "stage8_membership",
 ]
 
-# What stages have, and the number of the first one that has it. This file is also Python.
+# What stages have, and the number of the first one that has it.
 FIRST_WITH = {
     "prompt": 1,
     "retries": 1,  # and a time limit
@@ -43,6 +46,25 @@ def defines_of(stage):
         "RAFT_HAS_%s=%s" % (what.upper(), str(is_so).lower())
         for what, is_so in what_has(stage).items()
     ]
+
+# What the stages with "operations" have alike. Each compiles these files as its own.
+SHARED_OPERATIONS = "operations/shared"
+
+def operations_folder(stage):
+    """Where the stage's features for operators are, if it has "operations"."""
+    return "operations/" + stage
+
+def include_path(stage):
+    """Where the stage's files find "raft/x.h" and "guard/x.h", in the order of the search."""
+    if what_has(stage)["operations"]:
+        return [operations_folder(stage), stage]
+    return [stage]
+
+def folders_of(stage):
+    """The folders whose files the stage compiles as its own."""
+    if what_has(stage)["operations"]:
+        return [stage, operations_folder(stage), SHARED_OPERATIONS]
+    return [stage]
 
 def stages_with(what):
     """Those that have "elections", say."""

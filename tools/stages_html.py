@@ -11,6 +11,7 @@ from html import escape
 
 import stages_parts
 import stages_syntax
+from learn.bzl_tables import operations_folder  # stages.py has put the course on the path.
 
 FOLDED_MIN = 4  # A shorter stretch is shown, not folded.
 
@@ -96,7 +97,7 @@ def file_html(file):
 
 def explanation_of(stage, part):
     """A link to the section of the chapter, or of its extras, about the part."""
-    for path in stage / "README.md", stage.parent / "operations" / stage.name / "EXTRAS.md":
+    for path in stage / "README.md", stage.parent / operations_folder(stage.name) / "EXTRAS.md":
         text = path.read_text(encoding="utf-8") if path.is_file() else ""
         if re.search(rf"^### Part {part.number}\b", text, re.MULTILINE):
             return (f'<a href="{escape(path.as_uri())}#part-{part.number}">'

@@ -7,8 +7,11 @@ compares the result with Bazel's own targets.
 import dataclasses
 import pathlib
 import re
-import runpy
+import sys
 from typing import Any, Optional
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
+from learn.bzl_tables import what_has  # noqa: E402
 
 ENTRY = "//tests:suites.bzl"  # loads the other lists of suites
 MACROS = "//tools:suites.bzl"  # the real macros, which _Package replaces
@@ -53,11 +56,9 @@ class _Package:
         self.root = root
         self.number = int(stage.removeprefix("stage").partition("_")[0])
         self.suites: list[Suite] = []
-        # what_has() maps each feature, such as "elections", to whether the stage has it.
-        features = runpy.run_path(str(root / "tools/stages.bzl"))["what_has"](stage)
         self.macros: dict[str, Any] = {
             "each_stage": self.each_stage,
-            "has": features.__getitem__,
+            "has": what_has(stage).__getitem__,
             "stage_number": lambda: self.number,
             "suite": lambda name, since=0, until=None, **_: (name, since, until),
             "test_program": self.test_program,

@@ -11,11 +11,11 @@ import tempfile
 import unittest
 
 from book.hunt.visitor import Visitor
+from learn.bzl_tables import ROOT
 from learn.hunts import hunts, ladder
 from learn.practice import kits
 from learn.practice.course import Course
 from learn.practice.mine import Mine
-from learn.web.builder import ROOT
 
 SITE = pathlib.Path(sys.argv.pop(1))
 

@@ -4,15 +4,15 @@ docs/testing.md describes the hunts."""
 import dataclasses
 import pathlib
 import re
-import runpy
 from typing import Any
 
+from learn import bzl_tables
 from learn.practice.course import Exercise, Failure
 from learn.practice.mine import Mine, write_atomically
 from learn.practice.progress import Progress, State
 
 HERE = pathlib.Path(__file__).resolve().parent
-_TABLE = runpy.run_path(str(HERE / "hunts.bzl"))
+_TABLE = bzl_tables.definitions(HERE / "hunts.bzl")
 STAGE: str = _TABLE["STAGE"]  # the stage that the numbered hunts test
 # A task, the C++ file of a hunt, has each piece of its solution between these two lines.
 _SOLUTION = re.compile(r"^ *// solution\n(.*?)^ *// end\n", re.M | re.S)
@@ -70,13 +70,12 @@ class Hunt:
                         title=self.title, functions=(), tests=())
 
 
-def _load(hunt: dict[str, Any], cores: list[dict[str, Any]]) -> Hunt:
-    """Converts a row of hunts.bzl. `cores` are the rows of tests/sim/mutants.bzl."""
+def _load(hunt: dict[str, Any]) -> Hunt:
+    """Converts a row of hunts.bzl."""
     stage = hunt.get("stage", STAGE)
-    stage_number = int(stage[len("stage")])
+    cores = bzl_tables.mutants() + bzl_tables.hunt_cores()
     # The rule of each core that this stage has.
-    rules = _TABLE["STAGE_CORES"] | {core["name"]: core["rule"] for core in cores
-                                     if core["since"] <= stage_number <= core["until"]}
+    rules = _TABLE["STAGE_CORES"] | {core.name: core.rule for core in cores if core.is_in(stage)}
     shipped = {core: f"The same bug was reported in {project}:\n  https://github.com/{report}"
                for core, (project, report) in _TABLE["SHIPPED"].items()}
     return Hunt(hunt["name"], hunt["title"], stage, hunt.get("subject", "core"), hunt["hints"],
@@ -86,8 +85,7 @@ def _load(hunt: dict[str, Any], cores: list[dict[str, Any]]) -> Hunt:
                 hunt.get("settles", False), hunt.get("added", {}))
 
 
-_CORES = runpy.run_path(str(HERE.parent.parent / "tests/sim/mutants.bzl"))
-HUNTS = [_load(hunt, _CORES["MUTANTS"] + _CORES["HUNT_CORES"]) for hunt in _TABLE["HUNTS"]]
+HUNTS = [_load(hunt) for hunt in _TABLE["HUNTS"]]
 NUMBERED = [hunt for hunt in HUNTS if hunt.label.isdigit()]
 
 

@@ -9,14 +9,14 @@ package_files()
 
 python_test(
     name = "table_test",
-    data = code_in(["learn", "tests/sim"]) + ALL_PAGES,
+    data = code_in(["learn"]) + ["//learn:bzl_tables"] + ALL_PAGES,
     program = "tests/table_test.py",
     tags = needs_stage(8),
 )
 
 python_test(
     name = "serve_test",
-    data = code_in(["learn", "tests/sim"]) + ["//tools:stages.bzl"],
+    data = code_in(["learn"]) + ["//learn:bzl_tables"],
     program = "tests/serve_test.py",
     tags = needs_stage(8),
 )

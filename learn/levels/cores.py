@@ -10,8 +10,8 @@ import pathlib
 from concurrent.futures import Future
 from typing import Any
 
-from learn.web.builder import (COURSE, ROOT, SERVER, STAGES, Builder, Object, core_of, files,
-                               mutant_of)
+from learn.bzl_tables import LOG_STAGES, ROOT, STAGES
+from learn.web.builder import SERVER, Builder, Object, core_of, files, mutant_of
 
 HERE = pathlib.Path(__file__).resolve().parent
 LEVELS = json.loads((HERE / "page/levels.json").read_text(encoding="utf-8"))
@@ -49,7 +49,7 @@ def build(builder: Builder, out: pathlib.Path, levels: list[Level]) -> dict[str,
         mutated = sorted({one.path for one in mutants.values()})
         if stage not in shared:
             # servers.cc reads private members, hence the flag.
-            sources = core_of(stage) + (files(SERVER) if stage in COURSE["LOG_STAGES"] else [])
+            sources = core_of(stage) + (files(SERVER) if stage in LOG_STAGES else [])
             shared[stage] = builder.compile(f"levels/{stage}.o", stage, [
                 *(one for one in sources if one not in mutated), "learn/levels/servers.cc"],
                 "-fno-access-control")

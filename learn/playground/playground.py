@@ -1,7 +1,7 @@
 """./practice playground 6: builds the stage's engine with the learner's functions, and runs it."""
 import contextlib
-import runpy
 
+from learn.bzl_tables import stages_with, what_has
 from learn.playground import building
 from learn.playground.engine import Engine
 from learn.playground.screen import Screen
@@ -14,9 +14,7 @@ from learn.practice.terminal import Terminal
 
 def main(mine: Mine, terminal: Terminal, words: list[str]) -> int:
     """`words` are the arguments after "playground"."""
-    features = runpy.run_path(str(mine.course.root / "tools/stages.bzl"))
-    stages = {name: stage for stage in features["stages_with"]("peers")
-              for name in (stage, _number(stage))}
+    stages = {name: stage for stage in stages_with("peers") for name in (stage, _number(stage))}
     if not stages:
         raise Failure("the playground needs a stage with several nodes, and this tag has none. "
                       "To get all stages: git switch main")
@@ -26,7 +24,7 @@ def main(mine: Mine, terminal: Terminal, words: list[str]) -> int:
         raise Failure(f"the playground needs a stage from {numbers[0]} to {numbers[-1]}. "
                       f"For example: ./practice playground {example}")
     stage = stages[words[0]]
-    has_elections = features["what_has"](stage)["elections"]
+    has_elections = what_has(stage)["elections"]
     with contextlib.closing(Builds(mine.course, Workbench(mine.course, mine.build))) as builds:
         program, functions_phrase = building.with_finished(builds, mine, terminal, stage)
     terminal.show([terminal.paint("bold", f"Playground · Stage {_number(stage)}"), "",

@@ -15,7 +15,8 @@ import tempfile
 import unittest
 
 from book.live.playground import wasm
-from learn.web.builder import ROOT, STAGES, Builder, run
+from learn.bzl_tables import ROOT, STAGES
+from learn.web.builder import Builder, run
 
 GZIP_BYTES_MAX = 150_000
 

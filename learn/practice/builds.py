@@ -9,6 +9,7 @@ import time
 from collections.abc import Callable
 from typing import Any, TypeVar
 
+from learn.bzl_tables import folders_of
 from learn.practice.course import Course, Exercise
 from learn.practice.kits import Bazel, BuildError, Kits, Workbench
 
@@ -71,7 +72,7 @@ class Builds:
     def is_current(self, kits: Kits) -> bool:
         """Returns False, and clears the cache, if `bazel clean` has deleted the kits, or if the
         stage's sources have changed since the last call, as after `git pull`."""
-        changed = max(path.stat().st_mtime for folder in (kits.stage, "operations")
+        changed = max(path.stat().st_mtime for folder in folders_of(kits.stage)
                       for path in self.course.root.glob(f"{folder}/**/*.*")
                       if path.suffix in (".h", ".cc", ".proto") and path.exists())
         kits_exist = all(kit.link.exists() for kit in kits.kits)

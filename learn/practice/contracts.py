@@ -7,6 +7,7 @@ import dataclasses
 import pathlib
 import re
 
+from learn.bzl_tables import folders_of
 from learn.practice import functions
 from learn.practice.course import Course, Exercise, Shipped
 
@@ -32,10 +33,9 @@ def declaration(course: Course, stage: str, signature: str) -> Declaration | Non
     owner = functions.owner_of(signature)
     # A declaration inside a class lacks the prefix "Class::".
     wanted = functions.key_of(re.sub(r"\b\w+::(?=\w+\()", "", signature, count=1))
-    for header in sorted([*course.root.glob(f"{stage}/**/*.h"),
-                          *course.root.glob(f"operations/{stage}/**/*.h"),
-                          *course.root.glob("common/journal/*.h"),
-                          *course.root.glob("common/net/*/*.h")]):
+    folders = [*folders_of(stage), "common/journal", "common/net"]
+    headers = [path for folder in folders for path in (course.root / folder).rglob("*.h")]
+    for header in sorted(headers):
         text = header.read_text(encoding="utf-8")
         if owner and not re.search(rf"\b(class|struct) {owner} ", text):
             continue

@@ -13,8 +13,8 @@ import re
 import shlex
 import subprocess
 from collections.abc import Mapping, Sequence
-from typing import Any
 
+from learn import bzl_tables
 from learn.practice import claims, folders, functions
 
 TABLE = pathlib.Path(__file__).resolve().parent / "exercises.bzl"
@@ -118,8 +118,7 @@ class Course:
         self.root = root
         self.stages = sorted((path.name for path in root.glob("stage*_*")
                               if (path / "BUILD").exists()), key=_stage_number)
-        lists: dict[str, Any] = {}
-        exec(table.read_text(encoding="utf-8"), lists)  # The file holds only literals.
+        lists = bzl_tables.definitions(table)
         stage_by_number = {str(_stage_number(stage)): stage for stage in self.stages}
         self.exercises: list[Exercise] = []
         for folder in sorted(table.parent.glob("exercises/*.*"), key=folders.numbers):

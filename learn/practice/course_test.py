@@ -6,12 +6,12 @@ This test reads the sources of all stages, and builds nothing. prove.py runs the
 import os
 import pathlib
 import re
-import runpy
 import subprocess
 import tempfile
 import unittest
 from unittest import mock
 
+from learn.bzl_tables import definitions
 from learn.practice import (claims, contracts, functions, given, fake_course, mistakes, paging,
                             written)
 from learn.practice.course import TABLE, Course, Failure, in_one_program
@@ -78,7 +78,7 @@ class CourseTest(unittest.TestCase):
         self.assertEqual(len(places), len(set(places)))
 
     def test_bazel_builds_the_suites_of_each_exercise(self):
-        listed = runpy.run_path(str(TABLE))["SUITES"]
+        listed = definitions(TABLE)["SUITES"]
         for exercise in COURSE.exercises + COURSE.whole_files:
             suites = list(dict.fromkeys(test.split(".")[0] for test in exercise.tests))
             self.assertCountEqual(suites, listed.pop(exercise.id, []),

@@ -13,6 +13,7 @@ import tempfile
 import time
 from collections.abc import Callable, Collection, Iterator
 
+from learn.bzl_tables import include_path_of_copies
 from learn.practice import limits
 from learn.practice.course import Course
 from learn.practice.mine import write_atomically
@@ -161,11 +162,8 @@ class Workbench:
         # Bazel's output directory, which has the generated headers.
         out = str(kits.kits[0].link).split("/bin/")[0] + "/bin"
         root = self.course.root
-        tops = [root / "operations" / kits.stage, root / kits.stage]
-        folders = [path for top in tops for path in sorted(top.glob("*")) if path.is_dir()]
-        # The learner's file is outside the stage, but must find the headers that are next to the
-        # course's file. So each folder of the stage is on the include path.
-        places = [self._headers(kits.stage), root, out, *tops, *folders, kits.root]
+        folders = [root / folder for folder in include_path_of_copies(kits.stage, root)]
+        places = [self._headers(kits.stage), root, out, *folders, kits.root]
         return [*(word for place in places for word in ("-iquote", str(place))),
                 "-isystem", f"{out}/{kits.stage}", f'-DRAFT_STAGE="{kits.stage}"']
 

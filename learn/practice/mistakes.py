@@ -7,8 +7,8 @@ pass.
 """
 import dataclasses
 from collections.abc import Sequence
-from typing import Any
 
+from learn import bzl_tables
 from learn.practice.course import Course, Exercise, Failure
 from learn.practice.folders import Answer
 from learn.practice.written import head_name
@@ -27,18 +27,14 @@ def of(course: Course, exercise: Exercise) -> list[Mistake]:
     """Returns the exercise's known mistakes: those in wrong/, and the mutants whose changes are all
     within the exercise's functions."""
     found = answers(course, exercise, exercise.wrong)
-    table: dict[str, Any] = {}
-    exec((course.root / "tests/sim/mutants.bzl").read_text(encoding="utf-8"), table)
-    stage = int(exercise.id.split(".")[0])
     files = exercise.file, course.path(exercise.stage, exercise.file).name
-    for mutant in table["MUTANTS"]:
-        if mutant["file"] in files and mutant["since"] <= stage <= mutant["until"]:
-            bodies = _with_changes(mutant["changes"], course.bodies(exercise))
-            # If only tests that are not required catch the mutant, it is a valid answer.
-            is_allowed = mutant["killed_by"] and {*mutant["killed_by"]} <= {*exercise.not_required}
+    for mutant in bzl_tables.mutants():
+        if mutant.file in files and mutant.is_in(exercise.stage):
+            bodies = _with_changes(mutant.changes, course.bodies(exercise))
+            # A mutant is a valid answer if only tests that a right answer may fail catch it.
+            is_allowed = mutant.killed_by and {*mutant.killed_by} <= {*exercise.not_required}
             if bodies and not is_allowed:
-                found.append(Mistake(mutant["name"], mutant["rule"], bodies,
-                                     tuple(mutant["killed_by"])))
+                found.append(Mistake(mutant.name, mutant.rule, bodies, tuple(mutant.killed_by)))
     return found
 
 

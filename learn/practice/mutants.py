@@ -7,6 +7,7 @@ import collections
 import re
 from collections.abc import Iterator
 
+from learn.bzl_tables import SHARED_OPERATIONS, folders_of
 from learn.practice import functions
 from learn.practice.course import Course, Exercise
 
@@ -99,8 +100,8 @@ def _fields(course: Course, stage: str) -> dict[str, list[str]]:
     """Maps each field of the stage's classes to the fields that a mutant may use instead: in each
     class that has the field, the next field of the same type."""
     found: dict[str, list[str]] = collections.defaultdict(list)
-    for path in [*sorted(course.root.glob(f"{stage}/**/*.h")),
-                 *sorted(course.root.glob(f"operations/{stage}/**/*.h"))]:
+    for path in [path for folder in folders_of(stage) if folder != SHARED_OPERATIONS
+                 for path in sorted((course.root / folder).rglob("*.h"))]:
         for _, inside in _CLASS.findall(path.read_text(encoding="utf-8")):
             by_type = collections.defaultdict(list)
             for kind, member in _MEMBER.findall(inside):

@@ -9,7 +9,6 @@ import functools
 import hashlib
 import os
 import pathlib
-import runpy
 import shutil
 import subprocess
 import sys
@@ -17,12 +16,7 @@ from collections.abc import Callable, Iterable
 from concurrent.futures import Future, ThreadPoolExecutor
 from typing import NamedTuple
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
-# The globals of stages.bzl. what_has(stage) says which features a stage has, defines_of(stage)
-# lists its C++ macros, and LOG_STAGES are the stages with a replicated log.
-COURSE = runpy.run_path(str(ROOT / "tools/stages.bzl"))
-STAGES: list[str] = COURSE["STAGES"]
-_MUTANTS = runpy.run_path(str(ROOT / "tests/sim/mutants.py"))
+from learn.bzl_tables import LOG_STAGES, ROOT, defines_of, folders_of, include_path, mutant_named
 
 # The sources of the simulator's server, as a pattern for files().
 SERVER = "tests/sim/sim_{content,core,core_log,disk,keys,members,server,snapshots,store}.cc"
@@ -34,17 +28,16 @@ _NEEDS_A_SYSTEM = ("*/client/*", "*/peers/*", "*/server/*", "api_*", "client_*",
 Object = Future[pathlib.Path]
 
 
-class Mutant(NamedTuple):
-    """A source file with a deliberate change, usually a bug: see tests/sim/mutants.bzl."""
+class ChangedFile(NamedTuple):
+    """A source file with a deliberate change, usually a bug."""
     path: str  # of the original file, relative to ROOT
     text: str  # the changed content
 
 
-def mutant_of(stage: str, name: str) -> Mutant:
-    [row] = [row for row in _MUTANTS["mutants_of"](ROOT / "tests/sim/mutants.bzl", stage)
-             if row["name"] == name]
-    [path] = ROOT.glob(f"{stage}/*/{row['file']}")
-    return Mutant(str(path.relative_to(ROOT)), _MUTANTS["mutate"](row, path.read_text("utf-8")))
+def mutant_of(stage: str, name: str) -> ChangedFile:
+    mutant = mutant_named(name, stage)
+    path = mutant.path_in(stage)
+    return ChangedFile(str(path), mutant.applied_to((ROOT / path).read_text("utf-8")))
 
 
 def run(*command: object, text: str = "") -> str:
@@ -61,15 +54,15 @@ def files(*patterns: str) -> list[str]:
 def core_of(stage: str) -> list[str]:
     """Returns the stage's sources that need no thread, socket or file, and the shared sources that
     they use."""
+    paths = [path for folder in folders_of(stage) for path in sorted((ROOT / folder).rglob("*.cc"))]
     # The stage's guard/ only forwards to operations/.
-    sources = [one for one in files(f"{stage}/*/*.cc") if not one.startswith(f"{stage}/guard/")]
-    if COURSE["what_has"](stage)["operations"]:
-        sources += files(f"operations/{stage}/*/*.cc", "operations/shared/*.cc")
+    sources = [str(path.relative_to(ROOT)) for path in paths
+               if path.parent != ROOT / stage / "guard"]
     own = [one for one in sources
            if not any(map(pathlib.Path(one).match, _NEEDS_A_SYSTEM))]
     return own + files("common/{netstrings,json_writer,trace/{json_excerpt,trace,trace_pipe}}.cc",
                        "common/store/{sorted_map,ttl_map,watches}.cc learn/web/without_system.cc"
-                       ) + (files("common/journal/*.cc") if stage in COURSE["LOG_STAGES"] else [])
+                       ) + (files("common/journal/*.cc") if stage in LOG_STAGES else [])
 
 
 def digest(root: pathlib.Path, paths: Iterable[pathlib.Path]) -> str:
@@ -138,7 +131,7 @@ class Builder:
         return hashlib.sha256(repr([self._clang, digests, recipe]).encode()).hexdigest()
 
     def compile(self, name: str, stage: str, sources: Iterable[str], *options: str,
-                mutant: Mutant | None = None, overlay: pathlib.Path | None = None) -> Object:
+                mutant: ChangedFile | None = None, overlay: pathlib.Path | None = None) -> Object:
         """Compiles the sources as one unit, as Bazel does. The mutant takes the place of its
         file, and the files in the directory `overlay` take the place of the course's."""
         unit = "".join(f'#line 1 "{one}"\n{mutant.text}\n' if mutant and mutant.path == one
@@ -147,9 +140,9 @@ class Builder:
                  "-Wno-c++11-narrowing", "-isystem", f"{llvm()}/include/wasm32-wasi/c++/v1",
                  *([] if "-fwasm-exceptions" in options else ["-fignore-exceptions"]),
                  "-idirafter", "/usr/include", *options, "-I.", "-iquote.",
-                 f"-iquoteoperations/{stage}", f"-iquote{stage}",
+                 *(f"-iquote{folder}" for folder in include_path(stage)),
                  *([f"-iquote{os.path.dirname(mutant.path)}"] if mutant else []),
-                 *(f"-D{one}" for one in COURSE["defines_of"](stage)),
+                 *(f"-D{one}" for one in defines_of(stage)),
                  "-include", "learn/web/one_thread.h", "-x", "c++", "-c", "-"]
         first = [f"-fmacro-prefix-map={overlay}/=", f"-iquote{overlay}", f"-I{overlay}"]
 

@@ -5,7 +5,6 @@ import http.client
 import json
 import os
 import re
-import runpy
 import signal
 import subprocess
 import sys
@@ -19,9 +18,6 @@ from learn.ports import Ports  # noqa: E402
 STAGES = sorted(name for name in os.listdir(".")
                 if os.path.isfile(os.path.join(name, "server")))
 DEADLINE_S = 60
-
-what_has = runpy.run_path(os.path.join(
-    os.path.dirname(__file__), "../../tools/stages.bzl"))["what_has"]
 
 
 class Console:

@@ -7,11 +7,12 @@ import re
 from typing import Any
 
 from book.live.playground import wasm
+from learn.bzl_tables import ROOT, STAGES, what_has
 from learn.path import site
 from learn.playground import missions, scripts
 from learn.practice.course import in_one_program
 from learn.web import look
-from learn.web.builder import COURSE, ROOT, STAGES, Builder, files
+from learn.web.builder import Builder, files
 
 _FILES = ("book/live/playground/{engine.js,page/*} learn/web/{path,share,system}.js "
           "learn/console/page/{dom,layout,ring}.js")
@@ -73,9 +74,7 @@ def _stage(stage: str) -> dict[str, Any]:
     own = [site.COURSE.get(step.name) for step in site.path()
            if step.kind == "exercise" and step.in_browser]
     title = (site.COURSE.root / stage / "README.md").read_text(encoding="utf-8").partition("\n")[0]
-    # COURSE holds the definitions of tools/stages.bzl. in_one_program() keeps the exercises that
-    # can be linked together. An exercise with a `detour` is about sockets.
     return {"number": STAGES.index(stage), "title": title.removeprefix("# "),
-            "hasElections": COURSE["what_has"](stage)["elections"],
+            "hasElections": what_has(stage)["elections"],
             "exercises": {one.id: one.title for one in in_one_program(own) if one.stage == stage
                           and not one.detour}}

@@ -11,9 +11,6 @@ const FLAGS = ["--target=wasm32-wasi", "-std=c++20", "-fno-rtti", "-fignore-exce
 export const LIBRARY = ["crt1-reactor.o", "libc++.a", "libc++abi.a", "libc.a",
   "libclang_rt.builtins-wasm32.a"];
 
-const flagsOf = (stage) => [`operations/${stage}`, stage, `${stage}/raft`, `${stage}/store`,
-  `${stage}/disk`, `${stage}/replica`].flatMap((folder) => ["-iquote", folder]);
-
 /** Its message is the output of the compiler or the linker. */
 export class BuildError extends Error {}
 
@@ -72,7 +69,7 @@ let head = {around: "", made: null};
 // Compiles a learner's text to an object file. Errors have the editor's line numbers, in the file
 // "yours". `around` is the code that precedes the exercise's function: its #includes, and the
 // opening of its namespace. withLongOfLinux() makes `long` 64 bits wide.
-async function compile(tools, {stage, around, detour}, files, text, isCounted) {
+async function compile(tools, {include_path, around, detour}, files, text, isCounted) {
   const begin = "namespace raft {\n";
   // The text's #includes are repeated before the namespace; inside it, their guards make them
   // empty. Views need no #include, as in ./practice.
@@ -83,7 +80,8 @@ async function compile(tools, {stage, around, detour}, files, text, isCounted) {
   const all = {...files, "head.h": around.replace(begin, ""),
     "mine.cc": `${included}${begin}#line 1 "yours"\n${
       detour ? withLongOfLinux(text) : text}\n}  // namespace raft\n`};
-  const run = (given, ...more) => compileOn(tools, given, all, ...flagsOf(stage), ...more);
+  const searched = include_path.flatMap((folder) => ["-iquote", folder]);
+  const run = (given, ...more) => compileOn(tools, given, all, ...searched, ...more);
   if (head.around !== around) {
     head = {around, made: await run("given.pch", "-fpch-instantiate-templates",
       "-x", "c++-header", "head.h")};

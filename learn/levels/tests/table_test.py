@@ -3,18 +3,17 @@
 import json
 import pathlib
 import re
-import runpy
+import sys
 import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
+sys.path.append(str(ROOT))
+from learn.bzl_tables import definitions, hunt_cores, mutants  # noqa: E402
+
+HUNTS_BZL = definitions(ROOT / "learn/hunts/hunts.bzl")
 # Only the sandbox, which is free play, has no "solution".
 LEVELS = [one for one in json.loads((ROOT / "learn/levels/page/levels.json").read_bytes()) if "solution" in one]
 BUGS = {level["mutant"] for level in LEVELS if "mutant" in level}
-
-
-def table(file):
-    """Runs a Python or Starlark file, and returns its globals."""
-    return runpy.run_path(str(ROOT / file))
 
 
 def text_of(file):
@@ -23,13 +22,12 @@ def text_of(file):
 
 class TableTest(unittest.TestCase):
     def test_each_bug_is_a_mutant_of_its_stage(self):
-        mutants_of = table("tests/sim/mutants.py")["mutants_of"]
         for level in (one for one in LEVELS if "mutant" in one):
-            self.assertIn(level["mutant"], [one["name"] for one in mutants_of(
-                ROOT / "tests/sim/mutants.bzl", f"stage{level['stage']}")])
+            self.assertIn(level["mutant"], [one.name for one in mutants() + hunt_cores()
+                                            if one.is_in(f"stage{level['stage']}")])
 
     def test_each_hunt_keeps_a_bug_that_no_level_reveals(self):
-        for hunt in table("learn/hunts/hunts.bzl")["HUNTS"]:
+        for hunt in HUNTS_BZL["HUNTS"]:
             self.assertTrue(not hunt["bugs"] or set(hunt["bugs"]) - BUGS, hunt["name"])
 
     def test_each_bug_of_stage_6_leads_to_a_hunt_and_has_a_core_for_its_printed_test(self):
@@ -37,7 +35,7 @@ class TableTest(unittest.TestCase):
         # compiled core, and LEVEL_BUGS lists those.
         levels = [one for one in LEVELS if one["stage"] == 6 and "mutant" in one]
         self.assertEqual(levels, [one for one in LEVELS if "hunt" in one])
-        self.assertCountEqual([one["mutant"] for one in levels], table("learn/hunts/hunts.bzl")["LEVEL_BUGS"])
+        self.assertCountEqual([one["mutant"] for one in levels], HUNTS_BZL["LEVEL_BUGS"])
 
     def test_each_level_leads_to_an_exercise(self):
         exercises = {path.name for path in ROOT.glob("learn/practice/exercises/*")}

@@ -12,9 +12,9 @@ python_test(
     size = "medium",
     data = [
         "//:play",
+        "//learn:bzl_tables",
         "//stage6_election:client",
         "//stage6_election:own_server",
-        "//tools:stages.bzl",
     ] + code_in(["learn", "tests/console"]),
     tags = needs_stage(6),
 )

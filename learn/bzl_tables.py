@@ -1,0 +1,109 @@
+"""Gives Python the tables that Bazel reads: the stages, their folders, and the mutants.
+
+tools/stages.bzl and tests/sim/mutants.bzl explain each name. They are also valid Python, and this
+module adds the types. All folders are relative to the root of the course.
+"""
+import dataclasses
+import functools
+import pathlib
+import runpy
+from collections.abc import Callable
+from typing import Any
+
+ROOT = pathlib.Path(__file__).resolve().parents[1]
+
+
+def definitions(file: pathlib.Path) -> dict[str, Any]:
+    """Runs a .bzl file, and returns what it defines. Its load() statements do nothing."""
+    return runpy.run_path(str(file), {"load": lambda *_: None})
+
+
+_STAGES_BZL = definitions(ROOT / "tools/stages.bzl")
+
+STAGES: list[str] = _STAGES_BZL["STAGES"]
+LOG_STAGES: list[str] = _STAGES_BZL["LOG_STAGES"]
+SHARED_OPERATIONS: str = _STAGES_BZL["SHARED_OPERATIONS"]
+what_has: Callable[[str], dict[str, bool]] = _STAGES_BZL["what_has"]
+stages_with: Callable[[str], list[str]] = _STAGES_BZL["stages_with"]
+defines_of: Callable[[str], list[str]] = _STAGES_BZL["defines_of"]
+operations_folder: Callable[[str], str] = _STAGES_BZL["operations_folder"]
+include_path: Callable[[str], list[str]] = _STAGES_BZL["include_path"]
+folders_of: Callable[[str], list[str]] = _STAGES_BZL["folders_of"]
+
+
+def include_path_of_copies(stage: str, root: pathlib.Path = ROOT) -> list[str]:
+    """Returns the include path for a copy of a stage's file, such as a learner's. The copy lies
+    elsewhere, but must find the headers beside the original. So this adds each subfolder."""
+    tops = include_path(stage)
+    return tops + [f"{top}/{path.name}" for top in tops for path in sorted((root / top).glob("*"))
+                   if path.is_dir()]
+
+
+@dataclasses.dataclass(frozen=True)
+class Mutant:
+    """A row of tests/sim/mutants.bzl."""
+    name: str
+    since: int
+    until: int
+    file: str
+    operations_folder: str
+    rule: str
+    changes: list[tuple[str, str]]  # what goes, and what comes
+    programs: list[str]
+    killed_by: list[str]
+    seeds: int
+
+    def is_in(self, stage: str) -> bool:
+        return self.since <= _number(stage) <= self.until
+
+    def path_in(self, stage: str) -> pathlib.Path:
+        """Returns the file that the mutant changes in this stage."""
+        if self.operations_folder:
+            return pathlib.Path(operations_folder(stage), self.operations_folder, self.file)
+        own = next(ROOT.glob(f"{stage}/*/{self.file}"), None)
+        return own.relative_to(ROOT) if own else pathlib.Path("common/store", self.file)
+
+    def applied_to(self, text: str) -> str:
+        """Returns the file's text with the changes. Raises a ValueError if one does not fit."""
+        for old, new in self.changes:
+            if text.count(old) != 1:
+                raise ValueError(f"the code of {self.name} stands {text.count(old)} times in the "
+                                 f"file, and not once: {old}")
+            text = text.replace(old, new)
+        return text
+
+
+def mutants() -> list[Mutant]:
+    """Returns the rows of MUTANTS, for all stages."""
+    return [Mutant(**row) for row in _mutants_bzl()["MUTANTS"]]
+
+
+def hunt_cores() -> list[Mutant]:
+    """Returns the rows of HUNT_CORES, for all stages."""
+    return [Mutant(**row) for row in _mutants_bzl()["HUNT_CORES"]]
+
+
+def mutant_named(name: str, stage: str) -> Mutant:
+    """Returns the stage's mutant or hunt core of this name."""
+    [found] = [one for one in mutants() + hunt_cores() if one.name == name and one.is_in(stage)]
+    return found
+
+
+def is_mutated(stage: str) -> bool:
+    """Whether Bazel builds the stage's mutants."""
+    return _number(stage) in _mutants_bzl()["MUTATED_STAGES"]
+
+
+def judged_in(stage: str) -> list[Mutant]:
+    """Returns the mutants that this stage's mutants_test must kill."""
+    table = _mutants_bzl()
+    return [Mutant(**row) for row in table["MUTANTS"] if table["is_judged_in"](_number(stage), row)]
+
+
+@functools.cache
+def _mutants_bzl() -> dict[str, Any]:
+    return definitions(ROOT / "tests/sim/mutants.bzl")
+
+
+def _number(stage: str) -> int:
+    return int(stage[len("stage")])
