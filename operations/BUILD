@@ -57,3 +57,20 @@ _FILES_OF_LIBRARY.update(
     for library, files in _FILES_OF_LIBRARY.items()
     for extension in ("cc", "h")
 ]
+
+# No stage would compile a source that is in none of these groups, and its author would wonder why.
+[
+    fail(("operations/%s is in no library. A source here ends in .cc or .h. It lies in " % file) +
+         "STAGE/guard/, or else in STAGE/extras/ or shared/ with one of these prefixes: " +
+         " ".join([prefix for prefixes in _PREFIXES_OF_LIBRARY.values() for prefix in prefixes]))
+    for file in glob(
+        ["**/*." + extension for extension in ("c", "cc", "cpp", "cxx", "h", "hh", "hpp")],
+        allow_empty = True,
+        exclude = [
+            file.format(stage = "stage*") + "." + extension
+            for files in _FILES_OF_LIBRARY.values()
+            for file in files
+            for extension in ("cc", "h")
+        ],
+    )
+]
