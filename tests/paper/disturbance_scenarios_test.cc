@@ -262,6 +262,11 @@ TEST(E_22_nobody_ignores_an_election_that_the_leader_wants) {
 
 TEST(E_23_node_that_hears_no_leader_votes) {
   ChangingCluster cluster({.founders = 3});
+  // Each heartbeat lets node 2 draw a new timeout. It must be longer than the
+  // shortest, or node 2 would become a candidate itself.
+  BOUNDED_WHILE (cluster.node(2).idle_ticks() < kElectionTicksMin) {
+    cluster.settle_heartbeats(1, 1);
+  }
   cluster.crash(1);
   cluster.tick(2, kElectionTicksMin - 1);
   CPPUNIT_ASSERT_MESSAGE("Node 2 votes one tick before the shortest timeout.",
