@@ -50,7 +50,6 @@ Downloads::Downloads(const Server& server)
   worker_.start();
 }
 
-// when_there_is_room() makes a task wait for the memory that all clients share.
 void Downloads::send(const SnapshotPart& part, const Respond& respond) {
   worker_.post(
       when_there_is_room(respond, [=, this] { respond(snapshot_part(part)); }));

@@ -26,7 +26,7 @@ class Downloads {
   // `server` must outlive this.
   explicit Downloads(const Server& server);
 
-  // Responds with `part` (a snapshot's index, and an offset), or else with 404.
+  // Responds with `part` of the file, or with 404 if there is no such snapshot.
   void send(const SnapshotPart& part, const Respond& respond);
 
  private:

@@ -1,4 +1,4 @@
-#include "cli_snapshot.h"  // the client program's command `snapshot`
+#include "cli_snapshot.h"
 
 #include <string>
 
@@ -9,7 +9,7 @@ namespace raft {
 
 Reply run_snapshot_command(Client& client, const ClientOptions& options) {
   const auto save = [&](const std::string& file) {
-    return client.snapshot(file, options.stale);  // stale: needs no quorum
+    return client.snapshot(file, options.stale);
   };
   const auto read = [](const std::string& file) -> Result<BackupOrigin> {
     const auto backup = read_backup(file, /*is_whole=*/false);  // its start

@@ -9,7 +9,7 @@
 namespace raft {
 
 bool is_built_in(const std::string& cluster_id) {
-  return cluster_id == kBuiltInClusterId;  // the id without --cluster FILE
+  return cluster_id == kBuiltInClusterId;
 }
 
 bool is_restored_built_in(const std::string& cluster_id) {  // from a backup
@@ -36,7 +36,7 @@ std::string stored_cluster_id(Directory& directory) {
 LogOwner owner_in(Directory& directory,
                   const ServerOptions& options,
                   NodeId id) {
-  LogOwner owner = owner_of(options, id);  // as the options name it
+  LogOwner owner = owner_of(options, id);
   std::string stored_id = stored_cluster_id(directory);
   if (is_built_in(owner.cluster_id) && is_restored_built_in(stored_id)) {
     owner.cluster_id = std::move(stored_id);  // no option names this id

@@ -10,7 +10,7 @@ KvSnapshot snapshot_of_log(KvStore& applied, const RaftNode& node) {
     const Entry& entry = log.at(i);
     const auto command = decode(entry.command);
     if (entry.type != EntryType::kCommand) {
-      store.skip(i);  // only counts the entry as applied
+      store.skip(i);
     } else if (command) {
       store.apply(*command, i, entry.term);
     } else {

@@ -9,7 +9,6 @@
 
 namespace raft {
 
-// A route has a method, a path, a handler, and the allowed query parameters.
 const ApiRoute<Front> Front::kRoutes[] = {
     {"GET", "/v1/snapshot", &Front::handle_download, "index offset"},
     {"POST", "/v1/snapshot", &Front::handle_snapshot, "consistency"},
@@ -75,7 +74,7 @@ void Front::set_metrics(const ServerStatus& status) const {
 }
 
 std::string log_origin_in(const ServerStatus& status) {
-  const Origin& origin = status.log_origin;  // backup's checksum, random number
+  const Origin& origin = status.log_origin;
   const bool has_backup_only = origin.backup != 0 && origin.number == 0;
   if (status.last_log_index == 0 || has_backup_only) return "";
   return std::to_string(origin.backup) + "-" + std::to_string(origin.number);

@@ -8,7 +8,6 @@
 namespace raft {
 
 void Operations::start() {
-  // Former clusters are those from whose backups this one was restored.
   other_clusters().set_former(replica_.store().former_clusters());
 }
 

@@ -24,7 +24,7 @@ void check_restored_majority(const ServerOptions& options) {
     PosixDirectory directory(path);
     const std::string cluster_id = stored_cluster_id(directory);
     if (!cluster_id.empty()) ++nodes_with_data;
-    has_restored |= is_restored_built_in(cluster_id);  // made by --restore
+    has_restored |= is_restored_built_in(cluster_id);
   }
   // The empty nodes would be a majority, and could create a cluster without the
   // backup's data.
@@ -39,13 +39,13 @@ void check_restored_majority(const ServerOptions& options) {
 }  // namespace
 
 std::unique_ptr<Storage> open_for_operators(const ServerOptions& options) {
-  check_disk(options);  // exits if the disk is that of another machine
+  check_disk(options);
   if (!options.restore_file.empty()) restore(options);
   return open_storage(options);
 }
 
 void check_for_operators(const ServerOptions& options) {
-  check_restorable(options);  // exits unless all nodes can restore the backup
+  check_restorable(options);
   check_data_directories(options);
   check_restored_majority(options);
 }

@@ -17,7 +17,7 @@ void GuardedNode::receive(Letter letter) {
   if (!is_damaged && !guard_.admits(letter, *this, answers_)) {
     const auto stand_in = guard_.stand_in(letter, *this);
     if (!stand_in) return;
-    letter.message = *stand_in;  // tells Raft only the rejected message's term
+    letter.message = *stand_in;
   }
   RaftNode::receive({letter.from, letter.to, std::move(letter.message)});
 }
@@ -53,7 +53,7 @@ std::optional<GuardedWrite> GuardedNode::take_write() {
   }
   Write write = std::exchange(write_, std::nullopt).value_or(Write());
   if (write.hard_state) hard_state_ = *write.hard_state;
-  auto memory = guard_.save();  // the guard's state, if it has changed
+  auto memory = guard_.save();
   if (memory) write.hard_state = hard_state_;  // they are stored together
   return GuardedWrite{.chunk = std::move(write.chunk),
                       .hard_state = write.hard_state,
@@ -63,7 +63,6 @@ std::optional<GuardedWrite> GuardedNode::take_write() {
                       .memory = std::move(memory)};
 }
 
-// A Letter is a message with the guard's fields, such as how the log began.
 std::vector<Letter> GuardedNode::marked(std::vector<Envelope> messages) const {
   std::vector<Letter> letters;
   letters.reserve(messages.size());

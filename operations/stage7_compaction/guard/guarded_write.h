@@ -12,17 +12,17 @@ namespace raft {
 
 // The guard's persistent state. It is stored after Raft's term and vote.
 struct GuardMemory {
-  Origin origin = {};  // tells this cluster's log from any other cluster's
+  Origin origin = {};
   bool operator==(const GuardMemory&) const = default;
 };
 
-// Raft's Write, plus the guard's state. `messages` wait until all is durable.
+// Raft's Write, plus the guard's state. Write explains the order of the fields.
 struct GuardedWrite {
-  std::optional<SnapshotChunk> chunk = {};  // a part of the leader's snapshot
-  std::optional<HardState> hard_state = {};  // the term and the vote
-  std::optional<Compaction> compaction = {};  // cuts the log at a snapshot
+  std::optional<SnapshotChunk> chunk = {};
+  std::optional<HardState> hard_state = {};
+  std::optional<Compaction> compaction = {};
   std::vector<Entry> entries = {};
-  std::vector<Letter> messages = {};  // Raft's, plus the guard's fields
+  std::vector<Letter> messages = {};
   std::optional<GuardMemory> memory = {};  // if set, so is `hard_state`
 };
 

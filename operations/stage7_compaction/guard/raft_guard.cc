@@ -1,5 +1,4 @@
 // The Guard (raft_guard.h), and its check for another cluster with the same id.
-// A Letter is a Raft message, plus the fields of the sender's guard.
 //
 // Raft compares entries only by index and term, so it would mix up the logs of
 // two such clusters. For example, a backup is restored a second time, and node
@@ -17,7 +16,7 @@ namespace {
 
 // Completes "its log began ...", as in "with backup 3405691582, as cluster 17".
 std::string text_of(const Origin& origin) {
-  std::string text = "empty";  // `backup` is a backup's checksum, or 0
+  std::string text = "empty";
   if (origin.backup != 0) text = "with backup " + std::to_string(origin.backup);
   if (origin.number == 0) return text;
   return text + ", as cluster " + std::to_string(origin.number);

@@ -55,7 +55,7 @@ class Guard {
   std::optional<GuardMemory> save();
   bool must_save() const { return memory() != saved_; }
 
-  const Origin& origin() const { return origin_; }  // how the log began
+  const Origin& origin() const { return origin_; }
 
   // Returns, once, why a message was rejected or why this node must stop.
   std::optional<Objection> take_objection();
@@ -67,7 +67,7 @@ class Guard {
   bool object(NodeId from, std::string reason, bool must_stop = false);
 
   const GuardedOptions options_;
-  Origin origin_;  // which backup the log began with, and the cluster's number
+  Origin origin_;
   GuardMemory saved_;  // the state that save() returned last
   std::optional<Objection> objection_;
 };

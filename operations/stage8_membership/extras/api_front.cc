@@ -10,7 +10,6 @@
 
 namespace raft {
 
-// A route has a method, a path, a handler, and the allowed query parameters.
 const ApiRoute<Front> Front::kRoutes[] = {
     {"GET", "/v1/snapshot", &Front::handle_download, "index offset"},
     {"POST", "/v1/snapshot", &Front::handle_snapshot, "consistency"},
@@ -51,8 +50,8 @@ void Front::handle_download(const HttpRequest& request,
                             const Respond& respond) {
   const auto part = snapshot_part_in(request);
   if (!part) return respond(bad_request(part.error().message));
-  // No backup is given while an "unheard" member, which has never responded,
-  // may have more keys. For a download in parts, handle_snapshot() has checked.
+  // No backup is given while an unheard member may have more keys. For a
+  // download in parts, handle_snapshot() has checked.
   const bool is_whole_backup = part->index == 0 && part->has_rest;  // 0: newest
   if (is_whole_backup) {
     if (const auto error = missing_keys_error(server_)) return respond(*error);

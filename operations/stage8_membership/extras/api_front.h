@@ -1,6 +1,6 @@
 // The operators' part of the HTTP API: backups, long polling, a user's program
 // (docs/own_machine.md), and checks for operators' mistakes. The Api offers
-// each request to its Front first. An *unheard* member has never responded.
+// each request to its Front first. api_missing_keys.cc defines *unheard*.
 //
 // Its functions never wait. Any thread may call those that are const; the
 // others run on the thread of the HTTP server.

@@ -1,7 +1,8 @@
-// /v1/run (a command) and /v1/ask (a query), for a user's replicated program.
+// /v1/run (a command) and /v1/ask (a query), for a user's replicated program
+// (docs/own_machine.md).
 #include <utility>
 
-#include "api_front.h"  // Front has the HTTP routes that no lesson needs.
+#include "api_front.h"
 #include "common/api/api_request.h"
 #include "common/api/api_response.h"
 #include "common/check.h"

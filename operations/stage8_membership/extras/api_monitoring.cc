@@ -10,7 +10,6 @@
 
 namespace raft {
 
-// Returns the identity of the cluster's log (guard/origin.h); "" if none yet.
 std::string log_origin_in(const ServerStatus& status) {
   const Origin& origin = status.log_origin;
   const bool has_backup_only = origin.backup != 0 && origin.number == 0;
@@ -28,7 +27,6 @@ void Front::add_problems(const ServerStatus& status, JsonWriter& body) const {
   if (status.operations.unheard_member != kNoNode) {
     body.add("doubt", unheard_member_warning(status.operations));
   }
-  // In a stall, entries have waited for ten seconds without a commit.
   if (status.operations.is_stalled) body.add("stall", stall_warning(status));
   const std::string problem = server_.operations().machine().health().problem;
   if (!problem.empty()) body.add("program_problem", problem);

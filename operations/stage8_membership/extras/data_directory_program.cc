@@ -93,9 +93,9 @@ std::optional<ProgramFile> read_program_file(
     const auto command = decode(command_at(index));
     if (!command || format_of(*command) != kMachineFormat) return std::nullopt;
   }
-  // A note is an entry in which the leader records the outcomes of commands. It
-  // begins with exactly one line feed. The file lists undecided commands, but
-  // no notes, and the snapshot will replace those, so copy them into the state.
+  // A note begins with exactly one line feed. The file lists undecided
+  // commands, but no notes, and the snapshot will replace those, so copy them
+  // into the state.
   for (Index index = base + 1; index <= file.index; ++index) {
     const auto command = decode(command_at(index));
     const bool is_note = command && format_of(*command) == kMachineFormat &&

@@ -1,5 +1,5 @@
-// The hooks that Replica::run() calls: leases, watches (long polls), and notes
-// (entries with the responses of a user's program). note_x() means "record x".
+// The hooks that Replica::run() calls, and the code for leases, watches and
+// notes. replica_extras.h explains these terms.
 #include <utility>
 
 #include "replica/replica.h"
@@ -15,7 +15,7 @@ Extras::Extras(Replica& replica, DataLimit data_limit)
       data_limit_(data_limit) {}
 
 void Extras::before_output() {
-  leave_to_others();  // transfers leadership if this leader's disk hangs
+  leave_to_others();
   // A node that may be outdated takes no writes, so nobody can renew a lease.
   if (may_be_outdated()) {
     next_second_ = now_ + kSecond;
@@ -40,7 +40,7 @@ void Extras::after_entry(const Entry& entry,
 
 void Extras::after_output() {
   if (node_.role() != Role::kLeader) note_index_ = 0;
-  update_unheard_member();  // one that may have data that the others lost
+  update_unheard_member();
   if (replica_.is_removed()) end_watches();  // it will see no more changes
   for (WatchDone& done : watches_.take_due(now_)) {
     replica_.answer(std::move(done), true);  // true: the watch was taken
@@ -61,8 +61,8 @@ void Extras::handle(Note note) {
 }
 
 // Tells the next batch of writes how many requests to wait for after `entry`.
-// Commands for a user's program (its state "machine") cause one note, and their
-// clients send again only after it. So notes and commands share round trips.
+// Commands for a user's program cause one note, and their clients send again
+// only after it. So notes and commands share round trips.
 void Extras::expect_requests(const Entry& entry, bool is_for_machine) {
   std::size_t count = 0;
   if (entry.index == note_index_) {

@@ -7,17 +7,15 @@
 namespace raft {
 
 GuardedOptions Extras::with_format(GuardedOptions options) {
-  options.format = kFormat;  // the newest command format that the store knows
+  options.format = kFormat;
   return options;
 }
 
-// True if the cluster was restored from a backup, and a member that has never
-// responded, an "unheard" member, may have later writes.
 bool Extras::may_be_outdated() const {
   return unheard_member_ != kNoNode && node_.origin().backup != 0;
 }
 
-std::uint64_t Extras::data_bytes_max() const {  // the members' lowest limit
+std::uint64_t Extras::data_bytes_max() const {
   return std::min(data_limit_.bytes_max, node_.common_data_bytes_max());
 }
 

@@ -4,7 +4,7 @@
 #include <set>
 #include <utility>
 
-#include "replica/replica.h"  // Extras has a Replica's features beyond Raft.
+#include "replica/replica.h"
 
 namespace raft {
 namespace {
@@ -24,7 +24,7 @@ void Extras::note_progress() {
   const bool knows_limit =
       node_.log().term_at(node_.last_applied()) == node_.current_term();
   node_.set_condition(
-      {.data_bytes_max = knows_limit ? data_limit_.bytes_max : 0,  // 0: unknown
+      {.data_bytes_max = knows_limit ? data_limit_.bytes_max : 0,
        .is_stalled = is_waiting && is_stalled()});
 }
 
@@ -40,7 +40,7 @@ bool Extras::is_stalled() const {
 void Extras::leave_to_others() {
   const bool is_stuck = replica_.write_began_ < now_ - kStallTimeout;
   if (!is_stuck || now_ < next_leave_ || node_.role() != Role::kLeader) return;
-  next_leave_ = now_ + kStallTimeout;  // the earliest next attempt
+  next_leave_ = now_ + kStallTimeout;
   const RaftOptions& options = replica_.options_;
   const Configuration& latest = node_.log().configuration();
   std::set<NodeId> others;

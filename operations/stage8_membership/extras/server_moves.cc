@@ -18,7 +18,7 @@ void Operations::check_members() const {
 }
 
 // The log has the old addresses until a leader proposes the new ones, through
-// the replica's input `events`. after_moves() maps old addresses to new ones.
+// the replica's input `events`.
 void Operations::propose_moves(std::vector<Event>& events) const {
   if (!has_moves()) return;  // none left: end_moves() drops committed moves
   const RaftNode& node = replica_.node();

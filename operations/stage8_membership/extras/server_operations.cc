@@ -24,14 +24,13 @@ Operations::Operations(Server& server,
 }
 
 void Operations::start() {
-  // Former clusters are those from whose backups this one was restored.
   other_clusters().set_former(replica_.store().former_clusters());
   check_members();  // exits if a member still runs at an old address
 }
 
 void Operations::before_run(std::vector<Event>& events) {
   propose_moves(events);  // the new addresses, after all members have moved
-  if (is_stopping_) replica_.end_watches();  // the long polls
+  if (is_stopping_) replica_.end_watches();
 }
 
 void Operations::after_run(const ReplicaOutput& output) {
@@ -61,7 +60,7 @@ void Operations::report(const Objection& objection) {
 }
 
 void Operations::prepare_stop(std::int64_t stop_ms) {
-  settle_machine();  // waits until the user's program has caught up
+  settle_machine();
   machine_.prepare_stop(deadline_in_ms(stop_ms));
   is_stopping_ = true;
 }

@@ -13,7 +13,7 @@
 namespace raft {
 
 std::unique_ptr<Storage> open_for_operators(const ServerOptions& options) {
-  check_disk(options);  // exits if the disk is that of another machine
+  check_disk(options);
   const std::string path = path_of(options, *options.id);
   // KnownData exits if this machine once had more of the log than `path` has.
   const KnownData known(options);
@@ -22,13 +22,13 @@ std::unique_ptr<Storage> open_for_operators(const ServerOptions& options) {
   if (!options.restore_file.empty()) restore(options);
   std::unique_ptr<Storage> storage = open_storage(options);
   known.check(path, storage->last_index());
-  if (!has_program_file(path)) return storage;  // only old releases wrote one
-  migrate_program_file(std::move(storage));  // user's state into a snapshot
+  if (!has_program_file(path)) return storage;
+  migrate_program_file(std::move(storage));
   return open_storage(options);
 }
 
 void check_for_operators(const ServerOptions& options) {
-  check_restorable(options);  // exits unless all nodes can restore the backup
+  check_restorable(options);
   check_data_directories(options);
 }
 

@@ -61,8 +61,7 @@ class GuardedNode : public RaftNode {
   // On a leader, returns the newest command format that all nodes support, or 0
   // until each node has responded to this leader or to an earlier one.
   std::uint32_t common_format() const { return guard_.common_format(*this); }
-  // Sets what this node reports: its data limit, and whether it is stalled (it
-  // leads, but can't commit). The getters use the other nodes' reports.
+  // Sets the Condition to report. The getters use the other nodes' reports.
   void set_condition(const Condition& own) { guard_.set_condition(own); }
   std::uint64_t common_data_bytes_max() const {  // their lowest data limit
     return guard_.common_data_bytes_max(*this);

@@ -13,7 +13,7 @@ struct Letter {
   NodeId to = kNoNode;
   Message message = {};
   Origin origin = {};  // in requests: which cluster the sender's log is from
-  GuardFields guard = {};  // what else the sender's guard tells the receiver's
+  GuardFields guard = {};
   bool operator==(const Letter&) const = default;
 };
 

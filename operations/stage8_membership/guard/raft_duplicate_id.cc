@@ -3,9 +3,6 @@
 // Only one is at the node's address, so a candidate gets a vote only if its own
 // process answers there. Each process puts a random *process number* into its
 // messages, and the leader passes on those of all members (processes_).
-// A Letter is a Raft message plus `guard` fields, which mark() fills in. In a
-// probe, `suspect` asks "Are you this process?". `answers` are letters to send.
-// object() records a complaint for the operator, and returns true.
 #include "raft_guard.h"
 
 namespace raft {
@@ -72,7 +69,7 @@ void Guard::note_result(const Letter& result) {
   const GuardFields& fields = result.guard;
   note_process(result.from, fields.process);
   if (std::holds_alternative<AppendEntriesResult>(result.message)) {
-    formats_[result.from] = fields.format;  // newest command format it knows
+    formats_[result.from] = fields.format;
     data_limits_[result.from] = fields.data_bytes_max;
   }
   if (fields.suspect == 0 || fields.suspect == fields.process) return;

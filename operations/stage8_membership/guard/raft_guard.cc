@@ -1,5 +1,4 @@
 // The Guard (raft_guard.h), and its check for another cluster with the same id.
-// A Letter is a Raft message, plus the fields of the sender's guard.
 //
 // Raft compares entries only by index and term, so it would mix up the logs of
 // two such clusters. For example, a backup is restored a second time, and node
@@ -18,7 +17,7 @@ namespace {
 
 // Completes "its log began ...", as in "with backup 3405691582, as cluster 17".
 std::string text_of(const Origin& origin) {
-  std::string text = "empty";  // `backup` is a backup's checksum, or 0
+  std::string text = "empty";
   if (origin.backup != 0) text = "with backup " + std::to_string(origin.backup);
   if (origin.number == 0) return text;
   return text + ", as cluster " + std::to_string(origin.number);
@@ -95,14 +94,14 @@ Letter Guard::mark(Envelope envelope, const RaftNode& node) const {
                 .message = std::move(envelope.message),
                 .origin = origin_};
   GuardFields& fields = letter.guard;
-  fields.process = options_.process;  // a random number, new at each start
-  fields.format = options_.format;  // the newest command format it supports
+  fields.process = options_.process;
+  fields.format = options_.format;
   fields.data_bytes_max = condition_.data_bytes_max;
   fields.is_stalled = condition_.is_stalled;
-  fields.candidate = candidate_of(letter);  // the process that a vote is for
+  fields.candidate = candidate_of(letter);
   const NodeId to = letter.to;
   if (const auto* args = std::get_if<AppendEntries>(&letter.message)) {
-    fields.stored = stored_;  // the last committed index on each member's disk
+    fields.stored = stored_;
     // A joining server is exempt, because it may start over with a new disk.
     if (stored_.contains(to)) {
       fields.acked_index = std::max(node.match_index(to), stored_by(to));
@@ -116,7 +115,7 @@ Letter Guard::mark(Envelope envelope, const RaftNode& node) const {
     fields.acked_index = stored_by(to);  // the receiver must still have it
     const Index common = std::min(fields.acked_index, committed_index(node));
     if (common >= node.log().base().index) {
-      fields.common_index = common;  // a committed entry that both have stored
+      fields.common_index = common;
       fields.common_term = node.log().term_at(common);
     }
   }

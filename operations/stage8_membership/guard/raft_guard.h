@@ -73,7 +73,7 @@ class Guard {
   bool must_save() const;
   void tick() { ++ticks_since_save_; }
 
-  const Origin& origin() const { return origin_; }  // how the log began
+  const Origin& origin() const { return origin_; }
 
   // Returns, once, why a message was rejected or why this node must stop.
   std::optional<Objection> take_objection();
@@ -126,8 +126,8 @@ class Guard {
                    std::vector<Letter>& answers);
 
   const GuardedOptions options_;
-  Origin origin_;  // which backup the log began with, and the cluster's number
-  std::map<NodeId, Index> stored_;  // last committed index on each disk
+  Origin origin_;
+  std::map<NodeId, Index> stored_;  // see GuardMemory
   GuardMemory saved_;  // the state that save() returned last
   int ticks_since_save_ = 0;
   EntryId lacking_;  // the leader of `term` lacks the committed entry `index`

@@ -35,7 +35,7 @@ Index Guard::committed_index(const RaftNode& node) const {
 // True if this node lacks an entry that the sender knows it had stored.
 bool Guard::has_lost_data(const Letter& request, const RaftNode& node) {
   const RaftLog& log = node.log();
-  const GuardFields& fields = request.guard;  // added by the sender's guard
+  const GuardFields& fields = request.guard;
   // An entry acknowledged to a deposed leader may have been rightly deleted.
   const auto* args = std::get_if<AppendEntries>(&request.message);
   const bool is_old = args != nullptr && args->term < node.current_term();
@@ -45,7 +45,7 @@ bool Guard::has_lost_data(const Letter& request, const RaftNode& node) {
                          !log.matches(fields.common_index, fields.common_term);
   if (acked_index <= log.last_index() && !has_other) return false;
   const Index lost = has_other ? fields.common_index : acked_index;
-  return object(  // records the objection, and returns true
+  return object(
       request.from,
       "node " + std::to_string(options_.id) +
           " has lost data: it had stored entry " + std::to_string(lost) +
