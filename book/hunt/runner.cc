@@ -56,9 +56,9 @@ std::vector<Registered>& tests() {
   for (const Registered& test : tests()) std::printf("\nhunt: %s", test.name);
 }
 
-// Runs the test with this index. With `announces`, a leader tells its followers
-// of each commit at once. With a seed other than 0, the nodes give random false
-// answers, which shows whether the test can fail: see learn/hunts/trial.h.
+// Runs the test with this index. With `announces`, leaders announce each commit
+// at once. With a seed other than 0, the nodes give random false answers: see
+// learn/hunts/trial.h.
 [[clang::export_name("run")]] void run(std::size_t number,
                                        bool announces,
                                        unsigned seed) {

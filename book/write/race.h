@@ -1,7 +1,6 @@
 // Replaces the helpers of tests/parts/kv_store_race_test.cc in a web page,
 // which has one thread. The second "thread" is a call that interrupts the first
-// at a branch of the learner's function: the compiler inserts a hook at each
-// branch, which counts branches_until_interruption down: see suite.h.
+// at a branch of the learner's function: see suite.h.
 #pragma once
 
 #include <atomic>
@@ -34,8 +33,6 @@ inline bool meet(int moment,
   interruption = [&] {
     has_met = true;
     // Locking a mutex that is held fails a CHECK: see learn/web/one_thread.h.
-    // death_message() tries `second`, undoes its effects, and returns "" unless
-    // it has aborted.
     waits = !death_message(second).empty();
     if (!waits) second();
   };

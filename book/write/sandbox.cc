@@ -1,10 +1,6 @@
 // Implements tests/kernel/sandbox.h for a web page, together with trial.js.
 // Each test has its own WebAssembly instance, so a crash or a missing system
 // call simply ends the test.
-//
-// The tests of a socket exercise run the learner's function against a simulated
-// kernel, the "model". A "trial" is one such run. OF_PAGE declares a function
-// that trial.js implements.
 #include "tests/kernel/sandbox.h"
 
 #include <cerrno>
@@ -61,7 +57,7 @@ void renew_time_limit() {
   begin_trial();
 }
 
-// Returns memory that all sandboxes share. Here, any memory is shared.
+// Here, any memory is shared.
 void* share(std::size_t bytes) {
   return std::calloc(bytes, 1);
 }

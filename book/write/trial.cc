@@ -12,7 +12,6 @@
 // Returns after how many calls the trace ends: 0 for never, below 0 for no
 // trace. The tracing code reads its settings from the environment, and opens a
 // file, so getenv() and fopen() are replaced. trial.js reads descriptor 9.
-// OF_PAGE marks a function that trial.js implements.
 extern "C" OF_PAGE("tape") int calls_max();
 extern "C" char* getenv(const char* name) {
   static std::string text;

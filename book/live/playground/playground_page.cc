@@ -1,11 +1,6 @@
 // The WebAssembly entry points of the playground's engine. engine.js calls the
 // functions marked FOR_PAGE, and implements the one marked OF_PAGE. This file
 // also implements the dry runs of learn/playground/rehearsal.h for a web page.
-//
-// A dry run ("rehearsal") finds out whether a command would crash a node,
-// without any lasting effect. A command consists of numbered steps, in each of
-// which one node's code runs; note_step() is called before each. A Death says
-// in which step the code has crashed, and how.
 #include <cstdint>
 #include <cstdio>
 #include <string>
@@ -52,7 +47,6 @@ void note_step(Step step) {
 std::optional<Death> rehearse(const std::function<void()>& work) {
   const double step = rehearse_in_page(&work);
   if (step < 0) return std::nullopt;
-  // crash_after() words a crash from the last line that was printed.
   return Death{
       .step = static_cast<Step>(step),
       .how = page_text == kEndlessLoop ? page_text : crash_after(page_text)};
