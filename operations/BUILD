@@ -5,7 +5,6 @@ load("//tools:tree.bzl", "package_files")
 
 package(default_visibility = ["//:__subpackages__"])
 
-# Declares :all_code and :all_pages, this package's files, for tests that read the source tree.
 package_files()
 
 # For mutation testing (//tests/sim), which builds a stage with one source altered.

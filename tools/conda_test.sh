@@ -6,16 +6,14 @@ source "$(dirname "$(realpath "${BASH_SOURCE[0]}")")/setup.sh"
 export HOME=$TEST_TMPDIR
 trap 'chmod -R u+w "$HOME"; find "$HOME" -mindepth 1 -delete' EXIT
 command -v micromamba >/dev/null || { echo "SKIPPED: micromamba is not installed"; exit; }
-# These two functions, and $tree, the checkout's root, come from setup.sh.
-install_by_conda   # Creates an environment with the compiler, Bazel and the libraries.
-enter_tree "$tree" # Changes to that directory, and prepares it for Bazel.
+install_by_conda
+enter_tree "$tree"
 # --symlink_prefix=/ creates no bazel-* links: those in the tree belong to the user's Bazel.
 bazel build --symlink_prefix=/ //stage6_election:server
 cd "$(bazel info bazel-bin)"
 PYTHONPATH=$tree/tests/console python3 -B - <<'END'
 from console_process import Console
 
-# Console starts real servers, and `events` are those of their traces.
 with Console("stage6_election", "--nodes=3") as cluster:
     cluster.wait_for("an applied entry", lambda events: any(
         event["event"] == "apply" for event in events))

@@ -1,8 +1,5 @@
 #!/usr/bin/env python3
-"""Tests how coverage_table.py counts branches, and when it finds coverage too low.
-
-A floor is a minimum coverage, and shortfalls() returns a line for each that is missed. The core, a
-stage's folder raft/, has a floor of its own."""
+"""Tests how coverage_table.py counts branches, and when it finds coverage too low."""
 import tempfile
 import unittest
 

@@ -1,11 +1,6 @@
 # shellcheck shell=bash
 # The functions behind ./check --all, which runs all checks of the course in named groups.
 # CONTRIBUTING.md says what each group checks. ./check sources this file after setup.sh.
-#
-# From setup.sh come: `say` and `die`, which print a message, the latter also exiting; `stages`,
-# which lists the stages' folders; $tree, the repository's root; and `enter_tree`, which goes there
-# and prepares it for Bazel. $npm is set only if npm is missing. With --strict, a test that skips
-# counts as failed, unless tools/allowed_skips.txt lists it.
 # shellcheck disable=SC2154 # setup.sh sets the lists of packages.
 
 readonly groups=(lint tests site console firefox exercises mutants seeds pages builds apart bazels asan tsan coverage root)

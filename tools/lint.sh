@@ -7,6 +7,5 @@ tools=$(CDPATH='' cd -P "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 # shellcheck source=tools/setup.sh
 source "$tools/setup.sh"
 
-# setup.sh defines both the function and the list.
 install_packages "${lint_packages[@]}"
 exec python3 -B "$tools/lint.py" "$@"

@@ -12,14 +12,12 @@ newest=$HOME/newest
 micromamba create -y -p "$newest" --override-channels -c conda-forge \
   conda-gcc-specs cpp-expected cppunit gxx libedit libprotobuf openssl pkg-config poco \
   prometheus-cpp zlib
-# Both are from setup.sh: this goes to the repository's root, and prepares it for Bazel.
 enter_tree "$tree"
 # --symlink_prefix=/ creates no bazel-* links: those in the tree belong to the user's Bazel.
 options=(--symlink_prefix=/ --config=werror "--repo_env=CC=$newest/bin/gcc"
   "--action_env=PATH=$newest/bin:/usr/bin:/bin")
 bazel test "${options[@]}" //common/... //stage8_membership:server
 cd "$(bazel info bazel-bin)"
-# Console starts a local cluster of the server just built, and gives access to its trace events.
 PYTHONPATH=$tree/tests/console python3 -B - <<'END'
 from console_process import Console
 

@@ -1,7 +1,6 @@
 """A Python test finds its declared inputs, and nothing else of the course.
 
-run_in_copy.py runs each test in a copy of the inputs that its BUILD file declares. For this test,
-those are LICENSE and some files of tools/."""
+This test's inputs are LICENSE and some files of tools/."""
 import pathlib
 import subprocess
 import unittest

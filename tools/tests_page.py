@@ -24,8 +24,6 @@ import stages  # noqa: E402
 import stages_parts  # noqa: E402
 from suites import Suite, suites_of  # noqa: E402
 
-# A chapter divides its stage's diff into numbered parts, which the stage's lesson.parts lists with
-# their tests. EXTRAS.md, in the stage's folder of operations/, is its page for operators' features.
 PAGE = "TESTS.md"
 WRITE = "python3 tools/tests_page.py --write"
 

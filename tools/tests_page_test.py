@@ -1,9 +1,5 @@
 #!/usr/bin/env python3
-"""Tests tests_page.py on a temporary tree with two made-up stages, A and B.
-
-The tool writes each stage's TESTS.md: a table with each suite, its opening comment, and the number
-of the chapter's part that runs it, from lesson.parts. It also adds links to the suites in each
-paragraph that begins with "**The test.**" or "**The tests.**". Without --write it only checks."""
+"""Tests tests_page.py on a temporary tree with two made-up stages, A and B."""
 import contextlib
 import io
 import pathlib
@@ -15,7 +11,6 @@ import stages
 import tests_page
 
 A, B = "stage0_a", "stage1_b"
-# `since` and `until` are the first and the last stage that have a suite.
 SUITES = """
 load("//tools:cc.bzl", "combined_library", "each_stage")
 load("//tools:suites.bzl", "suite", "test_program")
