@@ -49,7 +49,6 @@ def answers():
     """Returns (label of a hunt, text of a file) for each file that the terminal's tests try, and
     for each of PAGE_SPECIFIC_TESTS."""
     tried = subprocess.check_output([sys.executable, "-B", "-m", "learn.hunts.verdicts_test", "--files"])
-    # ladder.get() returns a hunt. Its `start` is the file that a learner begins with.
     return sorted({*map(tuple, json.loads(tried)), *(
         (label, ladder.get(label).start.replace("}  // namespace", code + "\n}  // namespace"))
         for label, code in PAGE_SPECIFIC_TESTS)})
@@ -65,7 +64,6 @@ class AgreementTest(unittest.TestCase):
     def setUp(self):
         scratch = tempfile.TemporaryDirectory()
         self.addCleanup(scratch.cleanup)
-        # The learner's folder mine/, in which begin() creates a hunt's file.
         self.work = ladder.Work(Mine(pathlib.Path(scratch.name).resolve(), Course(ROOT)))
         self.work.prepare()
 
@@ -77,7 +75,6 @@ class AgreementTest(unittest.TestCase):
         return hunts.verdict_on(self.work, kits.load_kits(table, hunt.stage), hunt)
 
     def test_both_say_the_same(self):
-        # A Visitor drives the page in a browser.
         visitor, known = Visitor(SITE, self.addCleanup), answers()
         for label in visitor.hunts:
             texts = [text for one, text in known if one == label]

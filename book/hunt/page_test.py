@@ -1,9 +1,6 @@
 #!/usr/bin/python3
 """Tests the page of the first hunt in a real browser, on a phone's screen. site_test.sh starts this
-with the site's directory.
-
-browser.value() evaluates JavaScript in the page. visitor.open_file() loads a text into the editor,
-and visitor.kept() returns the record that the page has saved in localStorage."""
+with the site's directory."""
 import pathlib
 import sys
 import unittest
@@ -24,7 +21,7 @@ class PageTest(unittest.TestCase):
     def setUpClass(cls):
         cls.visitor = Visitor(SITE, cls.addClassCleanup)
         cls.browser, cls.hunt = cls.visitor.browser, cls.visitor.hunts["1"]
-        cls.browser.begin_anew(headless.PHONE)  # An empty tab with a phone's (width, height).
+        cls.browser.begin_anew(headless.PHONE)
 
     def setUp(self):
         self.visitor.visit("1")
@@ -93,7 +90,6 @@ class PageTest(unittest.TestCase):
         self.assertEqual(self.hunt["start"], file.read_text("utf-8"))
 
     def test_a_hunt_keeps_the_learners_text_and_place_among_the_exercises(self):
-        # The key "write " holds the id of the exercise on which the learner has worked last.
         self.browser.value("localStorage['write '] = '3.1'")
         self.visitor.open_file("// mine")
         self.browser.click("#anew")  # "Start over" moves the text to the `former` versions.

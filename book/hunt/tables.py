@@ -31,17 +31,18 @@ KITS = {
     "stage8_membership": Kit("text_cluster.h", _TEXT_CLUSTER + " tests/paper/changing_cluster.cc"
                              " common/netstrings.cc"),
 }
-# The hunts that run in a browser, in the course's order. ladder.py loads them from hunts.bzl.
+# The hunts that run in a browser, in the course's order.
 _HUNTS = [ladder.get(step.name) for step in site.path() if step.kind == "hunt" and step.in_browser]
 
 
 def _exported(hunt: ladder.Hunt) -> dict[str, Any]:
     """Returns a hunt's element of hunts.json.
 
-    `start` is the file that a learner begins with. `right` has the correct cores besides the
-    course's own. With `settles`, the tests must also pass if leaders announce each commit at once.
-    `subject` is a verdict's word for the code under test, "core" or "store". A bug's `place` is
-    where its rule is stated, such as "§5.2"."""
+    `start` is the file that a learner begins with, and `kit` the folder with its prebuilt objects.
+    `right` maps each correct core besides the course's own to a phrase on how it differs. With
+    `settles`, the tests must also pass if leaders announce each commit at once. `subject` is a
+    verdict's word for the code under test, "core" or "store". A bug's `place` is where its rule is
+    stated, such as "§5.2"."""
     header = ladder.HERE / KITS[hunt.stage].header
     return {"id": hunt.exercise.id, "label": hunt.label, "title": hunt.title,
             "file": hunt.task.name, "start": hunt.start, "solution": hunt.solution,
@@ -60,6 +61,5 @@ def mutants(stage: str) -> list[str]:
 def write(out: pathlib.Path) -> None:
     (out / "hunts.json").write_text(
         json.dumps([_exported(one) for one in _HUNTS]), encoding="utf-8")
-    # EXHAUSTED has the phrases for a test that exceeds a limit, such as its CPU time.
     (out / "hunt/words.json").write_text(json.dumps({
         "sentences": sentences.SENTENCES, "exhausted": sentences.EXHAUSTED}), encoding="utf-8")

@@ -1,8 +1,5 @@
 // Tests that a learner's code survives a full browser storage, a second tab, reformatting in
 // another editor, and renames in the course. Run it with `node --test`.
-//
-// `kept` stores each exercise's code, its "text", in localStorage. fileOfMine() joins the texts
-// into a C++ file for the learner's folder mine/, and textsIn() splits such a file again.
 import assert from "node:assert/strict";
 import {beforeEach, test} from "node:test";
 import {withTodaysNames} from "./page/earlier.js";
@@ -11,7 +8,6 @@ import {codeOf, decode, fileOfMine, kept, textsIn} from "./page/kept.js";
 // A "head" is a function's signature.
 const HEADS = ["void Node::handle(Id, const Vote& args)", "bool Node::is_new(Term term) const",
   "std::vector<Entry> Node::take(const std::map<Id, Entry>* all, Id)"];
-// `earlier` lists the signatures of earlier releases, and `around` is the start of the file.
 const EXERCISES = HEADS.map((head, i) => ({id: `6.${i}`, folder: "stage6", file: "node.cc",
   functions: [head], earlier: [], around: "// Yours.\n#include \"head.h\"\n\nnamespace raft {\n\n"}));
 // Statements with braces that a naive parser would miscount.
@@ -44,7 +40,7 @@ test("a file gives back each text, whatever editor has formatted it", () => {
     const found = textsIn(file, EXERCISES, EXERCISES[0]);
     texts.forEach((text, i) => assert.equal(words(found[`6.${i}`] || "").replace(/const/g, ""),
       words(layout(text)).replace(/const/g, ""), file));
-    assert.equal(codeOf(file).length, file.length);  // It blanks comments and literals in place.
+    assert.equal(codeOf(file).length, file.length);
   }
 });
 
@@ -63,7 +59,6 @@ test("a text that another one replaces can be had back", () => {
   assert.deepEqual(kept.of("6.4").former.map(({text}) => text), ["mine, an hour"]);
 });
 
-// isSafe() tells whether localStorage has accepted all texts.
 test("without a store, the text is there as long as the page", () => {
   const {setItem} = localStorage;
   for (const why of ["full", "forbidden"]) {
@@ -84,9 +79,6 @@ test("a file is read in its encoding", () => {
   assert.equal(decode(Uint8Array.of(0xE9)), "é");
 });
 
-// `heads` maps an old signature to today's, and to a first statement for the body. PARAMETER is the
-// learner's name for the last parameter. `calls` has a replacement for each removed function, and
-// `names` for other old text.
 test("a text for an earlier release is compiled with today's names", () => {
   const earlier = {heads: {"bool Node::is_old(const Vote& args)": [
     "bool Node::is_stale(const Vote& PARAMETER)", "const Vote& one = PARAMETER;"]},
@@ -97,7 +89,6 @@ test("a text for an earlier release is compiled with today's names", () => {
   "bool Node::is_stale(const Vote& v) {const Vote& one = v;\n return ([&] { return late_; })() && log_.last_index(); }");
 });
 
-// `ofReplica` lists the members that a function must now reach through replica_.
 test("a former member of Replica still reaches the replica", () => {
   const earlier = {heads: {"void Replica::f()": ["void Extras::f()", ""]}, calls: {}, names: {},
     ofReplica: ["node", "is_ready", "options_"]};

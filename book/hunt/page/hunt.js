@@ -2,22 +2,18 @@
 import {$, button} from "./dom.js";
 import {Judge} from "./hunt_judge.js";
 import {drawComment, drawVerdict} from "./hunt_words.js";
-import {kept} from "./kept.js";  // The learner's code and results, in localStorage.
+import {kept} from "./kept.js";
 import {diagnosticsOf} from "./verdict.js";
 import {Workbench, compile, loadJson} from "./workbench.js";
 
 // Captures the body of a test, with its closing brace.
 const TEST = /^TEST\(\w+\) {\n([^]*?^})/m;
 
-// book/hunt/tables.py writes both tables. `words` has the sentences of verdicts. A hunt's `start`
-// is the text with which the learner's file begins.
+// book/hunt/tables.py writes both tables.
 const [hunts, words] = await Promise.all(["hunts", "hunt/words"].map(loadJson));
 const wanted = new URLSearchParams(location.search).get("hunt")?.toUpperCase();
 const hunt = hunts.find(({label}) => label === (wanted ?? "1")) || hunts[0];
 
-// Workbench is the editor with its buttons, and calls the methods below, except addTest(). Its
-// draw() and show() take a verdict's CSS class, a function that fills the verdict's box, and the
-// text that was judged. show() also scrolls there.
 class HuntPage extends Workbench {
   /** Compiles an empty file, so that the first real run is faster. */
   prepare() {
@@ -26,7 +22,7 @@ class HuntPage extends Workbench {
 
   /** Shows the stored result of an earlier visit, or else the bugs to find. */
   showIdle() {
-    const {isDone, passed} = kept.of(hunt.id);  // `passed` is the text that finished the hunt.
+    const {isDone, passed} = kept.of(hunt.id);
     const verdict = new Judge(hunt, words).beforeAnyRun(Boolean(isDone));
     this.draw(isDone ? "good" : "", (box) => drawVerdict(box, hunt, verdict), {text: passed});
   }
@@ -42,7 +38,7 @@ class HuntPage extends Workbench {
 
   async check(text) {
     const {verdict} = await compile({hunt, words, text}), {isDone, errors} = verdict;
-    if (!errors) this.record(text, isDone);  // Stores the result.
+    if (!errors) this.record(text, isDone);
     else if (text === this.editor.text()) {
       // diagnosticsOf() finds only errors in a file named "yours", as in the exercises.
       this.editor.mark(diagnosticsOf(errors.replaceAll(hunt.file, "yours")));
@@ -65,9 +61,7 @@ const page = new HuntPage(hunt);
 // The file's opening comment is the task. The page shows it beside the editor, and folds it inside.
 const [opening] = hunt.start.match(/^(\/\/.*\n)*/);
 drawComment($("words"), opening);
-// `latest` is the learner's stored text, or else the hunt's `start`.
 if (page.latest.startsWith(opening)) page.editor.fold("//".length, opening.length - 1);
-// Adds the hunt's C++ header to the help, folded.
 page.offer(`All that a test can call: ${hunt.header.name}`, hunt.header.text);
 $("run").before(Object.assign(button("Add a test", () => page.addTest()), {id: "add"}));
 page.showIdle();

@@ -1,17 +1,12 @@
 // Compiles a learner's tests once, links them with each core of a hunt, and has them judged. A core
 // is a variant of the code under test: the course's, another correct one, or one with a bug.
-// `tools` is the module @yowasp/clang, and part(name) loads a file of the site's folder write/.
-//
-// A hunt has the name of the tests' `file`, the folder `kit` with its prebuilt objects, the names
-// of the other correct cores as `right`, and `bugs`, each with the name of its faulty core.
+// `tools` and part() are as in compiler.js.
 import {BuildError, COUNTED, compileOn, headersOf, linkWith} from "./compiler.js";
 import {Judge} from "./hunt_judge.js";
 import {Program} from "./hunt_program.js";
 import {withLongOfLinux} from "./linux.js";
 
-// Returns the object file of the tests in `text`. The COUNTED flags count branches, to end an
-// endless loop. withLongOfLinux() makes `long` 64 bits wide. The folder stand_ins/ replaces
-// CppUnit's headers.
+// Returns the object file of the tests in `text`. The folder stand_ins/ replaces CppUnit's headers.
 async function compile(tools, part, {kit, file}, text) {
   const files = {...await headersOf(part), ...await headersOf(part, kit, "hunt.pch"),
     [file]: withLongOfLinux(text)};
@@ -53,10 +48,7 @@ async function linesOf({runLLVM}, program, file, calls) {
   return [...new Set(Array.from(said.matchAll(new RegExp(`${file}:([1-9]\\d*)`, "g")), ([, line]) => Number(line)))];
 }
 
-/**
- * Returns the verdict of hunt_judge.js on the tests in `text`, with any compiler `errors`. `words`
- * has the templates of the verdict's sentences.
- */
+/** Returns the verdict of hunt_judge.js on the tests in `text`, with any compiler `errors`. */
 export async function judgeTests(tools, part, hunt, words, text) {
   const judge = new Judge(hunt, words), programs = {};
   try {

@@ -1,8 +1,6 @@
 // Judges the tests that a learner has written for a hunt: they must pass on each correct core (a
 // variant of the code under test), and find the bug of each faulty core. A trial is the result of
-// one test on one core: see hunt_program.js. It has the `test`, its `title`, its output as `said`,
-// and `hasPassed`. After a failure, `lines` has the learner's line numbers on the call stack, and
-// `isAssertion` says whether an assertion in the learner's file has failed.
+// one test on one core: see hunt_program.js.
 //
 // This file follows learn/hunts/judge.py step by step, and uses its sentences. agreement_test.py
 // checks that both give the same verdicts.
@@ -95,9 +93,7 @@ export class Judge {
     const first = await programs.course.run(tests), {right, settles} = this.hunt;
     let valid = first.filter(({hasPassed}) => hasPassed);
     const objections = first.filter(({hasPassed}) => !hasPassed).map((one) => this.whyInvalid(one));
-    // `right` maps each other correct core to a phrase on how it differs from the course's.
-    // `settles` says that the tests call Cluster::settle(). They must then also pass in the mode
-    // "announce", in which a leader announces a commit at once.
+    // The tests of a hunt that `settles` must also pass in the mode "announce".
     const others = Object.entries(right).map(([core, difference]) => [core, difference, "run"]);
     if (settles) others.push(["course", this.say("announcing"), "announce"]);
     for (const [core, difference, mode] of others) {

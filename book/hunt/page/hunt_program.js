@@ -3,7 +3,7 @@
 import {instanceOf} from "./instance.js";
 
 // The same limits as in ./practice. PRINTED_MAX is in characters, and CALLS_MAX in stack frames.
-// LYING_RUNS is how often a test runs in the mode "lie": see Program.run().
+// LYING_RUNS is how often a test runs in the mode "lie".
 const TIME_MAX_MS = 3000, PRINTED_MAX = 4 << 20, LYING_RUNS = 50, CALLS_MAX = 64;
 // After a longer pause, the test was probably not running: its tab was frozen.
 const PAUSE_MAX_MS = 250;
@@ -77,11 +77,7 @@ export class Program {
     return {tests: tests.sort((a, b) => a.name < b.name ? -1 : 1)};  // as CppUnit does
   }
 
-  /**
-   * Runs each test, and returns their results ("trials"). In the mode "announce", leaders announce
-   * each commit at once. In the mode "lie", the code under test returns random results, drawn from
-   * a seed other than 0; a test that passes with every seed checks nothing.
-   */
+  /** Returns a trial, the result of a run, for each test. learn/hunts/runner.cc lists the modes. */
   async run(tests, mode = "run") {
     const trials = [];
     for (const test of tests) {
@@ -92,7 +88,11 @@ export class Program {
     return trials;
   }
 
-  /** Converts a result of attempt() to a trial, which has the learner's failing `lines`. */
+  /**
+   * Converts a result of attempt() to a trial, whose `said` is the test's output. After a failure,
+   * `lines` has the learner's line numbers on the call stack, and `isAssertion` says whether an
+   * assertion in the learner's file has failed.
+   */
   async trial(test, {hasPassed, said, calls}) {
     const [, line] = !hasPassed && said.match(this.failedAssertion) || [];
     return {test, title: test.title, hasPassed, isAssertion: Boolean(line),

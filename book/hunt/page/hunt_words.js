@@ -1,6 +1,5 @@
 // Draws the texts of a hunt's page: the task, and a verdict of hunt_judge.js.
 import {tag} from "./dom.js";
-// tag(name, text, className, parent) creates an element. prose() also formats `code` and links.
 import {list, offerHints, prose} from "./prose.js";
 
 // Recognizes code in a comment: text in backticks, a call, a name with an underscore, or kConstant.

@@ -2,9 +2,7 @@
 // cluster, and the attack is the winning moves of the level before this exercise. Here they run
 // against the learner's own function. Only the tests decide whether the exercise is done.
 //
-// A "run" is one replay. Its `states` are the game's states, and a "step" is an index into them.
-// `first` is the first step at which the function acts differently from the bug, or -1. A state is
-// `won` if the attack has succeeded, and a node is `stopped` if its code has crashed.
+// A "run" is one replay, as attacker.js returns it. A "step" is an index into its `states`.
 import {lastWinOf, progressOf} from "../levels/address.js";
 import {Board} from "../levels/board.js";
 import {reportOf, stepOf, winText} from "../levels/effects.js";
@@ -45,8 +43,7 @@ export class Attack {
     this.level = level;
     this.heading = tag("h2", "", "", box);
     this.about = tag("p", "", "about", box);
-    this.stage = tag("div", "", "", box);  // It holds the board, the buttons and the move's text.
-    // The "stamp" is the box that names the broken guarantee after a win.
+    this.stage = tag("div", "", "", box);
     this.board = new Board(tag("div", "", "board", this.stage), {hasStamp: true});
     this.steps = tag("div", "", "more steps", this.stage);
     this.said = tag("p", "", "said", this.stage);
@@ -68,7 +65,7 @@ export class Attack {
   async #run(program) {
     const {level} = this, request = ++this.#latestRequest;
     // The candidates are the last win, the last game (all that an earlier release stored), and the
-    // level's solution. Each is a list of moves. `run.game` is the index of the first that wins.
+    // level's solution.
     const games = [lastWinOf(level), progressOf(level).moves, listed(level.solution)];
     const run = await inThread("attacker.js", {level, games, program}, TIME_LIMIT_MS);
     if (request !== this.#latestRequest) return null;

@@ -1,11 +1,6 @@
 // Replays the moves that have won a level (a puzzle on a buggy cluster) against a learner's
 // function. It runs in a Web Worker, because the function may never return. attack.js shows the
 // resulting states.
-//
-// From game.js: begin() returns a level's first state, play() the state after a move, and pathTo()
-// all states up to a given one. A state has the `move` that led to it from the state `before`. A
-// move has a `verb` such as "deliver", and a node's `id` or the `packet` of a waiting message.
-// pictureOf() returns all that the board shows of a state, as JSON.
 import {begin, coreOf, moveIn, movesFrom, pathTo, play, playAll, textOf} from "../levels/game.js";
 import {pictureOf} from "../levels/replay.js";
 import {fetchCore, load, serversOf} from "../levels/servers.js";

@@ -1,6 +1,6 @@
 // Compiles a learner's function, and links it with the course's prebuilt objects. Both the page and
 // prove.mjs use it. `tools` is the module @yowasp/clang, and part(name) loads a file of the site's
-// folder write/. An exercise with a `detour` is a socket exercise.
+// folder write/.
 import {withLongOfLinux} from "./linux.js";
 
 // These must match the flags of learn/web/builder.py. A std::size_t has 32 bits here.
@@ -67,8 +67,7 @@ const FOR_SOCKETS = ["-fsanitize=array-bounds", "-fsanitize-trap=array-bounds", 
 let head = {around: "", made: null};
 
 // Compiles a learner's text to an object file. Errors have the editor's line numbers, in the file
-// "yours". `around` is the code that precedes the exercise's function: its #includes, and the
-// opening of its namespace. withLongOfLinux() makes `long` 64 bits wide.
+// "yours".
 async function compile(tools, {include_path, around, detour}, files, text, isCounted) {
   const begin = "namespace raft {\n";
   // The text's #includes are repeated before the namespace; inside it, their guards make them
@@ -94,8 +93,7 @@ async function compile(tools, {include_path, around, detour}, files, text, isCou
 // Returns the names of the course's objects for a kind of program: see _kit() in book/programs.py.
 function kitOf({detour, runs}, program) {
   if (detour) return ["trials.o"];  // The simulated kernel, and the tests on it.
-  // Only a stage with a log has the simulator, and its servers. `runs`, the number of the
-  // simulator's seeds to try, is 0 in the other stages.
+  // Only a stage with a log has the simulator, and its servers.
   const more = {tests: "sim.o", level: "server.o", playground: "server.o"}[program];
   return ["core.o", `${program}.o`, ...runs > 0 && more ? [more] : []];
 }
@@ -114,7 +112,6 @@ export async function link(tools, part, works, program) {
   const kit = kitOf(first, program);
   for (const name of kit) objects[name] = await part(`${stage}/${name}`);
   // A system call that the simulated kernel lacks does not link, even if WASI's library has it.
-  // `tape` has the --wrap options by which the simulator observes the calls into each Raft node.
   const wraps = detour ? [...calls.simulated, ...calls.missing].map((call) => `--wrap=${call}`)
     : kit.includes("sim.o") ? first.tape : [];
   // A level and a playground go on after the learner's code has trapped, so they reset the stack.

@@ -1,5 +1,4 @@
 // Adapts a learner's code, which is written for Linux, to the page's WebAssembly compiler.
-// codeOf() replaces a text's comments, string literals and preprocessor lines by spaces.
 import {codeOf} from "./kept.js";
 
 // Matches the type `long`, a literal such as 1000L, or LONG_MAX.
@@ -15,10 +14,7 @@ export function withLongOfLinux(text) {
     : found === "long" ? "long long" : found.replace(/l/i, "$&$&"));  // doubles the L
 }
 
-/**
- * Socket exercises run on a simulated kernel, and their `calls.missing` lists the system calls that
- * it lacks. Returns those that the text uses, as "a(), b()", or "".
- */
+/** Returns the text's system calls that the simulated kernel lacks, as "a(), b()", or "". */
 export function missingCalls(text, {calls}) {
   const called = codeOf(text).match(/(?<!\.|->)\b\w+(?=\s*\()/g) || [];
   return (calls?.missing || []).filter((name) => called.includes(name))

@@ -1,8 +1,7 @@
 // Draws the texts of an exercise: its task, its checks, and the question after it is solved.
-// tag(name, text, className, parent) creates an element. prose() also formats `code` and links.
 import {$, button, tag} from "./dom.js";
 import {link, list, prose} from "./prose.js";
-import {showChange} from "./verdict.js";  // Draws a change to the code, as a diff.
+import {showChange} from "./verdict.js";
 
 // Splits a C++ declaration into the text before its name, the name, and the rest.
 const DECLARED = /^((?:enum (?:class )?|(?:<.*>|[^(={])*[ &*](?=\w+(?:$|[([]| =))))(\w+)(.*)/;
@@ -28,9 +27,8 @@ function drawGiven(box, {given, notes, places}) {
 }
 
 /**
- * Draws the task. `paper` is the section to read. A socket exercise has a `detour`, the path of the
- * lesson on it, and its `paper` is a manual page. #place is the line above the page's title, and
- * #words the box for the task's text.
+ * Draws the task. A socket exercise's `paper` is a manual page. #place is the line above the page's
+ * title, and #words the box for the task's text.
  */
 export function describe(exercise) {
   const {paper, detour, task, rules} = exercise, box = new DocumentFragment();
@@ -46,7 +44,6 @@ export function describe(exercise) {
 
 /**
  * Lists the exercise's checks, and marks the tests that have `passed` and the one that `failed`.
- * `claims` has a sentence for each test. `tests` lists only those that can run in a page.
  */
 export function drawClaims({claims, tests}, passed = [], failed = "") {
   $("claims").replaceChildren(...Object.entries(claims).map(([test, claim]) => {
@@ -59,8 +56,7 @@ export function drawClaims({claims, tests}, passed = [], failed = "") {
 
 /**
  * Asks which symptom a change causes, as ./practice does. After the answer, prove(box) adds the
- * result of a run with that change. `right` numbers the correct symptom, from 1, and `rule` is the
- * rule that the change breaks. `staysTrue` maps each other symptom to the fact that excludes it.
+ * result of a run with that change.
  */
 export function ask({change, symptoms, right, rule, staysTrue}, prove) {
   const box = $("question");
@@ -73,7 +69,6 @@ export function ask({change, symptoms, right, rule, staysTrue}, prove) {
       option.className = "wrong";
       options[right - 1].className = "right";
       const said = prose("p", `${i + 1 === right ? "Yes." : `No, it is ${right}.`} The rule: ${rule}.`);
-      // #heard is invisible, and makes a screen reader announce the text.
       $("heard").textContent = box.appendChild(said).textContent;
       if (i + 1 !== right) {
         prose("p", `It is not ${i + 1}, because this stays true: ${staysTrue[symptom]}`, "", box);

@@ -1,7 +1,5 @@
 // Runs one test of a linked WebAssembly program. A failed assertion throws a JavaScript exception,
 // which ends the test at any depth. suite.h, sandbox.cc and trial.cc are the C++ side.
-//
-// Socket exercises are tested against a simulated kernel. A "trial" is one randomized run on it.
 import {instanceOf} from "./instance.js";
 
 /** The test has failed. */
@@ -108,7 +106,6 @@ export function runTest(program, test, callsMax = -1, onTrial = () => {}) {
 /**
  * Returns whether the checks that run in a page can decide an exercise. For a socket exercise
  * (`detour`), the simulated kernel decides; tests on real sockets only confirm its verdict.
- * `claims` has a key for each test of the exercise, and `tests` lists those that can run in a page.
  */
 export const isDecidable = ({tests, claims, detour}) =>
   Boolean(detour) || Object.keys(claims).every((test) => tests.includes(test));

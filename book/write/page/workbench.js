@@ -1,8 +1,5 @@
 // The base class of the pages for an exercise and for a hunt: the editor with the learner's text,
 // which kept.js stores; one run at a time; the verdict; and the link to the next step.
-//
-// `kept` is that storage, by the id of the task; kept.isSafe() is false if the browser has refused
-// to store something. tag(name, text, className, parent) creates an element.
 import {CompilerUnavailable, Stopped, build, stop} from "./checker.js";
 import {carryLink} from "../live/carry.js";
 import {$, tag} from "./dom.js";
@@ -74,7 +71,7 @@ export class Workbench {
     }, () => $("run").click(), (text) => this.takePaste(text));
     document.title = document.title.replace(/^[^–]*/, () => `${this.step.name} `);
     $("title").textContent = this.step.name;
-    $("place").textContent = placeOf(this.step);  // the step's position on the path
+    $("place").textContent = placeOf(this.step);
     $("size").hidden = kept.hasCompiler();
     offerHints($("hints"), task.hints, "Hint");
     this.offer("The solution", task.solution);
@@ -88,7 +85,6 @@ export class Workbench {
     const playOn = Object.assign(nextLink(this.step.level), {textContent: "Play on"});
     playOn.classList.replace("next", "go");
     $("laptop").before(playOn);
-    // The link carries this browser's progress and code to another one, and opens this step.
     copyOnClick($("laptop"), () => carryLink("../", this.step.id));
     $("narrow").hidden = false;
   }
@@ -169,8 +165,6 @@ export class Workbench {
 
   /** Draws the link to the next step: prominently in a good verdict, or else below the help. */
   #drawNextLink(isDone) {
-    // onWay() picks the link for the visitor's choice: the whole course, or only more Raft. Its
-    // `note` is a sentence to show with it.
     const {note} = onWay(this.step.next), onward = nextLink(this.step.next);
     onward.classList.toggle("go", isDone);
     next.replaceChildren(...note ? [tag("b", note)] : [], onward);
