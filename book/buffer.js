@@ -1,7 +1,5 @@
 // An interactive diagram of a send buffer that fills while the reader is frozen. book.css hides the
 // button for a short write until the question below the diagram has been answered.
-// tag(name, text, className, parent) creates an element, and button(text, onClick, className) a
-// button.
 import {$, button, tag} from "./dom.js";
 
 // In each tick, the leader sends 1 KB, and a follower that is not frozen reads up to READ_KB.

@@ -1,13 +1,11 @@
 // The page that imports progress from a link made in another browser: see learn/web/carry.js.
 import {mergeIntoStorage, progressInLink} from "./carry.js";
-import {STEPS} from "./steps.js";  // Each step's URL, by its id.
+import {STEPS} from "./steps.js";
 
 const $ = (id) => document.getElementById(id);
 const countOf = (all, isDone) => Object.values(all).filter(isDone).length;
 
 async function offerImport() {
-  // `carried` has the `levels`, where `best` counts the moves of the shortest win; the code
-  // `written` for exercises and hunts; and the id of the `next` step to do.
   const carried = await progressInLink(location.hash).catch(() => null);
   $("bring").hidden = !carried;  // The button that imports.
   if (!carried) {

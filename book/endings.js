@@ -2,10 +2,9 @@
 // "#done=two-votes:6,6.4:1", the page shows a friend's achievements instead, and stores nothing. A
 // score, after the colon, is the number of moves for a level, and 1 for any other finished step.
 //
-// Each step has a marker, class "entry", which is drawn as an entry of a log: markEntries() gives
-// it the class "committed" if the step is done. Below, a `step` is such a marker's dataset: the
-// step's id as `step`, and for a level also the level's id as `level`. #deeds lists the
-// achievements, and #later has the markers of the steps after this page's length.
+// Below, a `step` is the dataset of a step's marker (see progress.js): the step's id as `step`, and
+// for a level also the level's id as `level`. #deeds lists the achievements, and #later has the
+// markers of the steps after this page's length.
 import {carryLink} from "./carry.js";
 import {chooseWay, isDone, movesOf} from "./path.js";
 import {markEntries} from "./progress.js";
@@ -14,7 +13,6 @@ import {challengeOf, copyOnClick} from "./share.js";
 const $ = (id) => document.getElementById(id);
 const all = (selector) => [...document.querySelectorAll(selector)];
 const nameOf = ({step, level}) => level || step;
-// movesOf() returns the fewest moves with which the visitor has won a level, or 0.
 const ownScore = (step) => step.level ? movesOf(step.level) : Number(isDone(step));
 const plural = (count, word) => `${count} ${word}${count === 1 ? "" : "s"}`;
 
@@ -69,7 +67,6 @@ copyOnClick($("share"), () => {
     .map((step) => `${nameOf(step)}:${ownScore(step)}`);
   return new URL(`#done=${done}`, location.href).href;
 });
-// This link carries all progress to another browser, which continues at the step `next`.
 copyOnClick($("carry"), () => carryLink("./", $("carry").dataset.next));
 // The buttons "Challenge a friend" copy a message with a link to the level.
 for (const button of all(".dare button")) {
@@ -77,7 +74,6 @@ for (const button of all(".dare button")) {
   copyOnClick(button, () => challengeOf({id, feat: row.dataset.feat}, movesOf(id),
     new URL("levels/", location.href)));
 }
-// chooseWay() stores the choice, because it decides where later "Next" links lead.
 for (const link of all("#ways a")) {
   link.addEventListener("click", () => chooseWay(link.closest("[data-way]").dataset.way));
 }

@@ -20,7 +20,6 @@ export function markEntries(isCommitted = isDone) {
 /** Returns all progress, in the format that learn/path/importing.py reads. */
 export function allProgress() {
   const written = {};
-  // namesAfter() lists the stored keys with a prefix. `passed` is the code that passed the tests.
   for (const name of namesAfter("write ")) {
     const {text, isDone = false, passed = text} = parsed(`write ${name}`);
     if (text) written[name] = {text: isDone ? passed : text, isDone};

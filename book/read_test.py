@@ -2,12 +2,6 @@
 """Tests the pages of text in a real browser: read_test.py DIRECTORY. make.sh must have built the
 directory with the same $COURSE, the URL from which readers clone the course.
 
-SEEN % selector is JavaScript for the visible elements that match. Of SiteTest's methods, find() and
-says() wait for an element or its text, done() lists the steps that the page shows as done, and
-check_page() fails if the page is too wide or has logged an error. browser.begin_anew() replaces the
-tabs by an empty one of the given size.
-
-site.MAP is the page that lists all steps, and site.CLOSING the summary at the end of the evening.
 ".door" selects the box "Continue in a terminal".
 """
 import json
@@ -48,9 +42,8 @@ class ReadTest(SiteTest):
         return " ".join(self.browser.value("document.querySelector('article').innerText").split())
 
     def play_a_little(self):
-        """Stores some progress, as the levels and the editors would. A level's "best" is the fewest
-        moves of a win, or 0 without a win. An exercise's "passed" is the text that passed its
-        tests. A key with "#link" holds code from a shared link, not the visitor's own."""
+        """Stores some progress, as the levels and the editors would. A key with "#link" holds
+        code from a shared link, not the visitor's own."""
         self.open(site.MAP)
         for key, value in {
                 "raft-levels": {"two-votes": {"best": 6}, "twice": {"best": 7}, "amnesia": {"best": 0}},
@@ -148,7 +141,6 @@ class ReadTest(SiteTest):
         self.find("#a-frozen-follower h2")
 
     def test_a_step_is_done_when_its_questions_are_answered_also_wrongly(self):
-        # A step's predictions are its multiple-choice questions.
         step = next(one for one in site.path() if one.stretch and len(one.stretch.predictions) == 2)
         for answers, done in (1, []), (2, [step.id]), (0, [step.id]):
             self.open(site.address(step))
@@ -207,7 +199,6 @@ class ReadTest(SiteTest):
         self.says(":target", "Leases and fencing tokens")
 
     def test_old_links_and_progress_lead_to_the_step_that_has_taken_their_place(self):
-        # `formerly` has the ids of the earlier releases' steps that this step replaces.
         moved = [(name, step) for step in site.path() for name in step.formerly]
         for name, step in (next(one for one in moved if one[1].kind == kind) for kind in ("read", "mission")):
             self.open(f"{site.MAP}#{name}")
@@ -251,7 +242,6 @@ class ReadTest(SiteTest):
         done = self.done()
         self.assertEqual(4, self.browser.value(lessons))
         self.assertIn("so no term has two leaders", self.text())
-        # The banner draws the steps as log entries, and a finished step as a committed one.
         entries = self.browser.value("document.querySelectorAll('.banner .committed').length")
         self.click("#share")
         address = self.find(".copied").get_attribute("value").removeprefix(self.site)

@@ -17,7 +17,7 @@ class SiteTest(headless.PageTest):  # type: ignore[misc]
     def setUp(self) -> None:
         # A new port is a new origin, so its localStorage is empty.
         self.site = headless.serve(str(SITE), self.addCleanup)
-        self.browser.begin_anew(headless.LAPTOP)  # an empty tab of a laptop's size
+        self.browser.begin_anew(headless.LAPTOP)
 
     def find(self, selector: str) -> Any:
         """Waits for a visible element that matches the selector, and returns it."""

@@ -4,7 +4,6 @@
 set -euo pipefail
 # shellcheck source=tools/setup.sh
 source "$(dirname "$(realpath "${BASH_SOURCE[0]}")")/../tools/setup.sh"
-# setup.sh sets $tree, the checkout's root, and lists the Debian packages that these tests need.
 skip_without "${browser_packages[@]}"
 book=$tree/book site=$TEST_TMPDIR/site
 export PYTHONPATH=$tree:$tree/tests/console PYTHONDONTWRITEBYTECODE=1

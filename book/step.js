@@ -1,10 +1,6 @@
 // Runs in each page of text. If the URL names a step of the course, it shows only that step. It
 // also makes the questions interactive, and records progress. on_path.py writes the markup: a
 // ".stretch" begins a step, and a ".stop", which holds the "Next" link, ends it.
-//
-// follow(link, how) records in localStorage that the visitor has left a step, as "passed"
-// (finished) or "skipped". markEntries() redraws the steps' progress marks, which look like log
-// entries. STEPS maps the name of a step to its URL.
 import {chooseWay, follow, isFinished, onWay} from "./path.js";
 import {markEntries} from "./progress.js";
 import {STEPS} from "./steps.js";

@@ -15,7 +15,6 @@ from learn.path import site
 WINS = {line[1:].partition("/")[0]: line for line in (
     pathlib.Path(__file__).resolve().parents[1] / "learn/levels/tests/released_links.txt").read_text().split()}
 LEVELS = {one["id"]: one for one in json.loads((SITE / "levels/levels.json").read_bytes())}
-# SEEN % selector is JavaScript for the list of visible elements that match the CSS selector.
 # A node's label is a second ".node", but no second control.
 CONTROLS = SEEN % ("a[href], button, input, select, textarea, [role=slider], "
                    "#picture .node:has(.disc)")
@@ -25,9 +24,6 @@ ENDINGS = {site.up_to(length)[-1].id: page for length, (page, _, _) in site.ENDI
 
 
 class WalkTest(SiteTest):
-    """SiteTest provides find() and says(), which wait for an element and for its text, and done(),
-    the ids of the steps that a page shows as done. `self.site` is the site's URL. Calling setUp()
-    again gives it a new port, and so an empty localStorage, as in another person's browser."""
     def next_of(self, step):
         """Does as much of the step as its "Next" link requires, and returns that link."""
         if step.kind == "cluster":
@@ -73,7 +69,6 @@ class WalkTest(SiteTest):
             link = self.next_of(step)
             text = self.browser.value("document.body.innerText")
             self.assertNotIn("This step needs a terminal", text)
-            # passed_over() returns the following steps that "Next" skips, as they need a terminal.
             self.assertEqual(bool(site.passed_over(step.stop)), "\u201d passes over" in text,
                              step.id)
             self.follow(link)

@@ -1,8 +1,6 @@
 // Shows the answer to a question about Raft logs, which the C++ of learn/ask/ has computed. An
 // answer may have a story: a sequence of terms, each with its leader and the resulting logs, which
 // is animated. A log is the list of its entries' terms.
-//
-// tag(name, text, className, parent) creates an element. pack() compresses a text for a URL.
 import {$, button, tag} from "../live/dom.js";
 import {pack} from "../live/packed.js";
 import {drawLogs} from "./drawing.js";

@@ -1,6 +1,6 @@
 // Logs as the paper draws them: a row for each server, and a column for each index. A log is the
 // list of its entries' terms. "The search" is the program of learn/ask, which answers questions.
-import {tag} from "../live/dom.js";  // tag(name, text, class, parent) creates an HTML element.
+import {tag} from "../live/dom.js";
 
 const plain = (text) => tag("span", text);
 
@@ -37,8 +37,7 @@ const sentenceAbout = (ids, what) =>
   ids.length ? `${names(ids)} ${ids.length > 1 ? "are" : "is"} ${what}. ` : "";
 
 /**
- * Returns the assumptions that precede a question, in the words that the search uses. `members` has
- * the old and the new ids of a membership change. `after` is a server that is elected first, or 0.
+ * Returns the assumptions that precede a question, in the words that the search uses.
  * @type {(said: any) => string}
  */
 export const assumptionsText = ({down = [], apart = [], leads = [], members = [], after = 0}) =>

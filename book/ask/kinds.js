@@ -2,8 +2,6 @@
 // is no puzzle, but the number of a generator of questions in learn/ask/quiz.h. A right answer
 // leads to a kind's next level. For a learner who is weak in a kind, `read` names a section of a
 // chapter as CHAPTER#ANCHOR, and `write` an exercise.
-//
-// The helpers of dom.js are $(id), tag(name, text, class, parent) and button(text, onClick, class).
 import {$, button, tag} from "../live/dom.js";
 import {STAGES} from "../live/stages.js";
 

@@ -2,8 +2,7 @@
 // finish the step.
 import {$, tag} from "../live/dom.js";
 import {isFinished, nextLink, recordStep} from "../live/path.js";
-// book/programs.py generates STEP. Its `place` says where the quiz is in the course. `next`
-// describes the "Next" link: `from` is the quiz's own step id, and `note` a sentence to show.
+// book/programs.py generates STEP.
 import {STEP} from "./rules.js";
 
 const ANSWERS = 5;
@@ -13,7 +12,7 @@ function draw() {
   const isDone = isFinished(STEP.next.from) || answers >= ANSWERS;
   // A click records the step as skipped, unless it is already finished.
   const link = nextLink(STEP.next, "skipped");
-  link.classList.toggle("go", isDone);  // The style of a page's main button.
+  link.classList.toggle("go", isDone);
   $("onward").replaceChildren(tag("p", `${isDone ? "✓ This step is done. Go on asking, if you like."
     : `Answer ${ANSWERS - answers} ${answers ? "more" : "questions"} to finish this step.`} ${
     STEP.next.note}`), link);

@@ -3,8 +3,7 @@
 directory.
 
 A URL's fragment is either logs and a question, "#S1:1,2,-S2:1,-Who-can-lead?", with the term of
-each entry; or a quiz question, "#quiz-LEVEL-SEED" or "#quiz-KIND". A kind is a topic, such as
-"lead" for elections. Here a level is one of the quiz's question generators, not a puzzle."""
+each entry; or a quiz question, "#quiz-LEVEL-SEED" or "#quiz-KIND"."""
 import pathlib
 import sys
 import unittest
@@ -25,7 +24,7 @@ class AskPageTest(headless.PageTest):
         cls.address = headless.serve(SITE, cls.addClassCleanup)
 
     def open(self, page, size=headless.WIDE):
-        self.browser.begin_anew(size)  # an empty tab
+        self.browser.begin_anew(size)
         self.browser.driver.get(self.address + page)
 
     def wait_for(self, pattern, element="told"):
@@ -51,7 +50,7 @@ class AskPageTest(headless.PageTest):
             self.browser.wait_for("document.getElementById('told').hidden")
         # After ten questions, the quiz has moved on to another kind.
         self.assertNotEqual("lead", self.browser.value("document.querySelector('#score select').value"))
-        self.check_page()  # It fits the screen, and has logged no error.
+        self.check_page()
         self.answer()
         self.browser.click("#told .row button", 1)  # the second button: "Show my results"
         self.wait_for("^Your results", "question")

@@ -1,10 +1,5 @@
 // The quiz. The C++ of learn/ask/quiz.h generates each question from a level and a seed, and judges
-// the learner's answer. Here a level is a numbered type of question, not a puzzle. A kind is a
-// topic with one or more levels, and levelOf() returns the level of its next question.
-//
-// ask() sends a text to that C++, and learn/ask/page.h lists the fields of its answers. show()
-// draws an answer into the box #told. #drawn is the table of logs, and screen readers announce
-// #heard.
+// the learner's answer. kinds.js chooses the next level.
 import {$, button, tag} from "../live/dom.js";
 import {STAGES} from "../live/stages.js";
 import {show} from "./answers.js";
@@ -55,8 +50,8 @@ export async function quiz(level = levelOf("lead"), seed = 0, edition = 0) {
   const judge = async (words) => {
     const verdict = await ask(`${name}: ${words.join(" ")}`), isRight = verdict.is_right;
     const said = isRight ? "✓ Right" : "✗ Not quite", more = tag("p", "", "row");
-    const next = recordAnswer(kind, isRight);  // The kind to ask next; "" if all are finished.
-    countAnswer();  // Enough answers finish the quiz as a step of the course.
+    const next = recordAnswer(kind, isRight);
+    countAnswer();
     drawHeading(question, kind);
     for (const one of $("drawn").querySelectorAll("button")) {
       const isCorrect = verdict.right.includes(one.dataset.word);

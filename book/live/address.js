@@ -2,9 +2,6 @@
 // demonstration) plays, and otherwise a moment after "#": the actions that replay the cluster up to
 // one point in time. So a visitor can share either, and the browser's Back button leaves a scene,
 // not the page.
-//
-// The "picture" is the cluster's animation, and `view.at` is the time that it shows. call() sends a
-// request to the simulated cluster. `isLearners` says that the nodes run a learner's function.
 import {end, go, view} from "./clock.js";
 import {$, button, requestSlowFrame} from "./dom.js";
 import {sleep} from "./launcher.js";
@@ -59,7 +56,7 @@ export async function openMoment() {
     return;
   }
   while (!recording.moments.length) await sleep(20);
-  go(end());  // The picture jumps to the latest time.
+  go(end());
   // A replayed cluster stays paused until a request has `isStill: false`.
   if (isLearners) {  // The link invites a friend to break this cluster, so it runs on.
     await call("PUT", "speed", {speed: 1, isStill: false});

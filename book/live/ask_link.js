@@ -1,18 +1,16 @@
 // Connects the live cluster with the quiz page, ask/. That page can answer questions about this
 // cluster's logs, and its links can carry a story for this cluster to play: see story.js.
-import {view} from "./clock.js";  // view.state is the cluster as the animation now shows it.
+import {view} from "./clock.js";
 import {$, button, requestSlowFrame} from "./dom.js";
-import {call} from "./live_cluster.js";  // Takes a request of the console's HTTP API.
+import {call} from "./live_cluster.js";
 import {unpack} from "./packed.js";
 import {isCutOff, leadershipOf, membersOf} from "./questions.js";
 import {cluster} from "./state.js";
-// card(title, text, ...buttons) fills the box #scene, and returns the element of its `text`.
 import {card, link} from "./welcome.js";
 
 /** Plays the story in the URL. Returns false if there is none. */
 export async function openStory(packed = location.hash.slice(1)) {
   const told = await unpack(packed).then(JSON.parse).catch(() => ({}));
-  // `told.begin` has each server's first log, and `told.story` has an element for each term.
   if (!told.story) return false;
   // A new cluster in which no node starts an election, and a message has at most one entry, so that
   // the story can stop a follower after any entry.

@@ -12,8 +12,7 @@
 //   waitFor(f, ms)     yields until f() is truthy, or for `ms` at most; returns f()
 //   tell(name, data)   publishes an event, which the page shows
 //
-// `program` is the text of a state machine that the visitor has written, or "" without one. The
-// command "run" sends it a line.
+// The command "run" sends a line to the visitor's program.
 import {program} from "./replicas.js";
 import {leadersOf, membersOf} from "./questions.js";
 

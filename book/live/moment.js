@@ -1,14 +1,9 @@
 // Encodes a moment of the cluster's history as a link. The URL's fragment lists the actions on the
 // cluster, with their times. All randomness comes from one seed, so opening the link replays the
 // same history up to that moment, and pauses there.
-//
-// The "picture" is the page's animation, which may show the past. It shows the state view.state, at
-// realAt() ms after the first event. On the cluster's own clock, in ms, that event was at
-// recording.origin, and the latest poll at view.heard.now.
 import {realAt, view} from "./clock.js";
-// call() sends a request to the cluster's API. `isLearners`: the cluster runs a learner's function.
 import {call, isLearners, checksumOf} from "./live_cluster.js";
-import {pack, unpack} from "./packed.js";  // Convert a text to and from a compact form for a URL.
+import {pack, unpack} from "./packed.js";
 import {recording} from "./recording.js";
 
 const US_MAX = 30 * 60e6;  // 30 minutes, which take some seconds to replay.

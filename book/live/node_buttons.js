@@ -1,6 +1,4 @@
 // On the front page, each node is a button: a click, Enter or space kills or restarts it.
-// pick(id) selects the node on which `acts` work, and listenToPicks() sets the handler for a click
-// on a node. `recording.last` is the cluster's latest state, and "picture" is its drawing.
 import {acts, pick} from "./actions.js";
 import {$} from "./dom.js";
 import {listenToPicks} from "./picture.js";

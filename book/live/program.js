@@ -1,9 +1,6 @@
 // The card "Run your code": an editor for the visitor's JavaScript program, which three nodes
 // replicate, a field for commands, and the replicas' answers. The URL holds the program, so it can
 // be shared.
-//
-// `recording.last` is the cluster's latest state, and `view.state` the displayed one, which lags
-// behind. The CSS class "go" highlights a button.
 import {runClient} from "./actions.js";
 import {view} from "./clock.js";
 import {setProgram} from "./replicas.js";

@@ -1,9 +1,6 @@
 #!/usr/bin/python3
 """Tests in a real browser that the playground's address holds its run: address_test.py DIRECTORY,
-which make.sh has built. page_test.mjs tests the format itself.
-
-Calling setUp() again gives the site a new port, and the browser a new tab. So nothing of the first
-visit is left, as in another person's browser."""
+which make.sh has built. page_test.mjs tests the format itself."""
 import random
 import unittest
 

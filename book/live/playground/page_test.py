@@ -2,9 +2,7 @@
 """Tests the playground in a real browser: page_test.py DIRECTORY, which make.sh has built.
 
 A "run" is a script of playground commands in a page of text, and its "recording" is the output that
-the page's Markdown shows for it. A visitor can "take over" a run, and type further commands.
-SEEN % selector is JavaScript for the visible elements that match. check_page() fails if the page is
-wider than the window, or has logged an error."""
+the page's Markdown shows for it. A visitor can "take over" a run, and type further commands."""
 import gzip
 import html
 import json
@@ -182,7 +180,6 @@ class PlaygroundTest(Visitor):
                 self.find(".judged.won")
                 self.find(".lesson a.next")
         self.open(site.MAP, ".committed")
-        # done() lists the steps that the map marks as done, by drawing them as committed entries.
         self.assertCountEqual([f"mission-{name}" for name in MISSIONS], self.done())
 
     def test_each_mission_is_won_by_buttons_on_a_phone(self):

@@ -16,8 +16,7 @@ from learn.path.predictions import SHELL, Prediction
 from learn.playground import recording
 from learn.playground.recording import Recording
 
-# The commands that begin and end a run on real processes, each with its output. SHELL is the path
-# of the script that defines a run's shell functions, such as `finish`.
+# The commands that begin and end a run on real processes, each with its output.
 _SET_UP = re.compile(rf"^\$ (source {SHELL} .*|finish)\n(?:(?!\$ |```).*\n)*", re.MULTILINE)
 _HEAD = ('\n<link rel="stylesheet" href="{top}playground/playground.css">\n'
          '<script type="module" src="{top}playground/in_text.js"></script>\n')
