@@ -35,7 +35,7 @@ function begin(program) {
  * Runs call(...request) of live_cluster.js in the worker, and returns its result. `program` is the
  * cluster's compiled WebAssembly, and `request` is like one of HTTP: a method, a path and a body.
  */
-export async function ask(program, ...request) {
+export async function askThread(program, ...request) {
   const isPoll = request[1].startsWith("events");
   if (isPoll) await new Promise(requestAnimationFrame);  // A hidden tab waits here.
   if (!worker) begin(program);

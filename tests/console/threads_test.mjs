@@ -6,7 +6,7 @@ import test from "node:test";
 import vm from "node:vm";
 
 const {execute, forget, forgetAll, setProgram} = await import(`${process.cwd()}/replicas.js`);
-const {ask} = await import(`${process.cwd()}/thread.js`);
+const {askThread} = await import(`${process.cwd()}/thread.js`);
 
 // A fake Worker. It runs a script from a data: URL, and fails to load any other.
 Object.assign(globalThis, {location: {search: "", hash: ""}, Worker: class {
@@ -91,6 +91,6 @@ test("a program is told that its function must be named answer", async () => {
 
 test("a cluster whose thread does not load says so, to each request", async () => {
   for (let i = 0; i < 2; i++) {
-    await assert.rejects(ask(null, "GET", "cluster"), {advice: /could not be loaded/});
+    await assert.rejects(askThread(null, "GET", "cluster"), {advice: /could not be loaded/});
   }
 });
