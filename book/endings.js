@@ -48,9 +48,11 @@ function drawEnding() {
   const shared = new URLSearchParams(location.hash.slice(1)).get("done"), isOwn = shared === null;
   const scoreOf = isOwn ? ownScore : sharedScore(shared);
   markEntries((step) => scoreOf(step) > 0);
-  for (const row of all("#deeds li")) drawAchievement(row, scoreOf(row.firstChild.dataset), isOwn);
+  for (const row of all("#deeds li")) {
+    drawAchievement(row, scoreOf(row.firstElementChild.dataset), isOwn);
+  }
   const later = all("#later .committed").length;
-  $("later").firstChild.textContent =
+  $("later").firstElementChild.textContent =
     later ? `And ${plural(later, "step")} after the evening.` : "";
   $("headline").textContent = headline(isOwn ? "You" : "Your friend");
   $("own").hidden = !isOwn;
@@ -70,7 +72,7 @@ copyOnClick($("share"), () => {
 copyOnClick($("carry"), () => carryLink("./", $("carry").dataset.next));
 // The buttons "Challenge a friend" copy a message with a link to the level.
 for (const button of all(".dare button")) {
-  const row = button.closest("li"), {level: id} = row.firstChild.dataset;
+  const row = button.closest("li"), {level: id} = row.firstElementChild.dataset;
   copyOnClick(button, () => challengeOf({id, feat: row.dataset.feat}, movesOf(id),
     new URL("levels/", location.href)));
 }

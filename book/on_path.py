@@ -53,9 +53,8 @@ def with_steps(name: str, page: str) -> str:
             anchor = f'\n\n<div id="{step.id}" class="stretch">{markup.banner_html(step)}</div>\n\n'
             text = anchor + text if start else text.replace("\n", anchor, 1)  # The title stays first.
             whole = f'<a class="whole" href="#after-{step.id}">Show the whole page</a>'
-            # passed_html() lists the steps that "Next" skips because they need a terminal.
-            onward = (markup.next_html(step, top) + markup.passed_html(step, top)
-                      + _skip_topic_html(step, top))
+            onward = "".join([markup.next_html(step, top), markup.passed_html(step, top),
+                              _skip_topic_html(step, top)])
             lines[start:end] = [text, f'\n<p class="stop" id="after-{step.id}">{onward}{whole}</p>\n']
     page = "\n".join(lines)
     if f"{name}.html" == site.MAP:

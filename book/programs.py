@@ -13,6 +13,7 @@ import shutil
 import sys
 import tempfile
 
+from book import pages
 from book.hunt import tables
 from book.live.playground import wasm
 from book.live.playground.make import make_playground
@@ -20,18 +21,9 @@ from book.write import exercises
 from learn.bzl_tables import LOG_STAGES, ROOT, STAGES, include_path_of_copies, mutants, what_has
 from learn.levels.make import make_levels
 from learn.path import site
-from learn.web import look
 from learn.web.builder import SERVER, Builder, Object, core_of, digest, files, llvm, mutant_of, run
 
 _CLUSTER = "book/live/live_cluster.cc learn/console/trace_merger.cc tests/sim/sim_trace_file.cc"
-_STYLE = '<link rel="stylesheet" href="site.css">'
-_HEAD = ('<meta name="description" content="Learn the Raft consensus algorithm: break it in '
-         'puzzles, then repair it in real C++."><script src="opened.js"></script>'
-         '<script type="module" src="controls.js"></script><script nomodule>onload = function () '
-         '{ headline.textContent = "This browser is too old for the cluster."; }</script>')
-_NO_SCRIPT = ('<noscript>The cluster needs JavaScript. <a href="../README.html">The course</a> '
-              "needs none.</noscript>")
-_CHAPTER = '<a class="button" href="../stage2_naive_repl/README.html">The chapter</a>'
 
 
 def _read(path: str | pathlib.Path) -> str:
@@ -56,7 +48,8 @@ def _starts() -> dict[str, dict[str, str]]:
 
 
 def _make_live(builder: Builder, out: pathlib.Path, stages: list[str], optimization: str) -> None:
-    """Builds live/: the console's page, and a cluster for each of `stages`."""
+    """Builds live/: the console's page, and a cluster for each of `stages`. That page is also the
+    site's front page."""
     known = {one[5]: {"stage": one, "has": what_has(one)} for one in LOG_STAGES}
     scenes = [_read(one) for one in files("learn/console/scenes/*.json")]
     _fill(out, "learn/console/page/* book/live/*.{js,css} learn/web/*.{js,svg} book/opened.js", {
@@ -67,25 +60,12 @@ def _make_live(builder: Builder, out: pathlib.Path, stages: list[str], optimizat
         "scenes.json": "[%s]" % ",".join(one.replace(" processes ", " nodes ")
                                          for one in scenes if "needs_processes" not in one),
         "rules.json": run("python3", "learn/console/paper_rules.py", "docs/paper.md", *STAGES)})
-    # look.dress() adds the site's own heading and style sheet.
-    page = re.sub(r"<h1.*\n|.*look.css.*\n", "", _read(out / "console.html"))
-    page = page.replace("</head>", _STYLE + "</head>")
-    (out / "console.html").unlink()
-    preloads = "".join(f'<link rel="modulepreload" href="{one.name}">'
-                       for one in sorted(out.glob("*.js")) if one.name != "opened.js")
-    (out / "index.html").write_text(
-        page.replace("</head>", f"{_HEAD}{preloads}</head>")
-        .replace("<main>", _NO_SCRIPT + "<main>")
-        .replace("Raft console</", "A live cluster</"), encoding="utf-8")
-    # Stage 2 can't run in a browser, so its page replays a recording of real processes. The
-    # recording is the JSON that the console's "Save" button writes.
-    (out / "recorded.html").write_text(
-        page.replace("Raft console</", "Stage 2, recorded</").partition("</body>")[0]
-        .replace("</header>", _CHAPTER + "</header>") + '<script type="application/json" '
-        f'id="recording">\n{_read("book/live/copy-forgets.json")}</script></body></html>\n',
-        encoding="utf-8")
-    for file in out.glob("*.html"):
-        look.dress(file)
+    (out / "console.html").unlink()  # The templates extend it.
+    modules = [one.name for one in sorted(out.glob("*.js")) if one.name != "opened.js"]
+    pages.write(out / "index.html", "live.html", modules=modules)
+    pages.write(out.with_name("index.html"), "live.html", modules=modules, base=f"{out.name}/")
+    pages.write(out / "recorded.html", "recorded.html",
+                recording=_read("book/live/copy-forgets.json"))
     programs = []
     for stage in reversed(stages):  # The last stages take longest, so they start first.
         sources = files(_CLUSTER) + files(SERVER) + core_of(stage)
@@ -100,10 +80,10 @@ def _make_ask(builder: Builder, out: pathlib.Path, rules: dict[str, str]) -> Non
     quiz = next(one for one in site.path() if one.kind == "quiz")
     # "place" is the page's counter, such as "Step 5 of 20", and "next" its "Next" link.
     step = {"title": quiz.title, "place": site.place(quiz), "next": site.next_of(quiz.id)}
-    _fill(out, "book/ask/*.{html,js,css}", {
+    _fill(out, "book/ask/*.{js,css}", {
         "rules.js": f"export const RULES = {json.dumps(rules)};\n"
                     f"export const STEP = {json.dumps(step)};\n"})
-    look.dress(out / "index.html")
+    pages.write(out / "index.html", "book/ask/index.html")
     sources = [one for one in files("learn/ask/*.cc") if not re.search("_test|_main|/exam", one)]
     sources += files(f"{STAGES[6]}/raft/*.cc")
     sources += files("book/ask/ask_page.cc learn/web/without_system.cc common/json_writer.cc")
@@ -215,8 +195,10 @@ def _make_write(builder: Builder, out: pathlib.Path, work: pathlib.Path) -> None
     cache_key = [digest(work, work.rglob("*")),
                  digest(ROOT, (ROOT / one for one in sources if "_test." not in one))]
     shutil.copytree(builder.cached("write", cache_key, make), out, dirs_exist_ok=True)
-    for file in out.glob("*.html"):
-        look.dress(file)
+    imports = json.loads((out / "imports.json").read_bytes())
+    (out / "imports.json").unlink()
+    for name, script in ("index.html", "write.js"), ("hunt.html", "hunt.js"):
+        pages.write(out / name, "book/write/page/index.html", imports=imports, script=script)
 
 
 def main(directory: str, *words: str) -> None:
@@ -235,6 +217,7 @@ def main(directory: str, *words: str) -> None:
         make_playground(builder, out / "playground")
         _make_write(builder, out / "write", pathlib.Path(work))
         make_levels(builder, out / "levels", is_on_site=True)
+        pages.write(out / "levels/index.html", "levels.html")
 
 
 if __name__ == "__main__":

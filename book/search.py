@@ -11,14 +11,6 @@ from learn.path import site
 
 _GLOSSARY = "docs/glossary"
 # The index is a script, and not JSON, so that the search also works in a site opened from files.
-PAGE_HTML = """<h1>Search</h1>
-<form role="search" aria-label="The course">
-<input id="query" name="q" type="search" aria-label="Words to find">
-<button class="go">Search</button>
-</form>
-<noscript>The search needs JavaScript.</noscript>
-<p id="found" role="status"></p><ol id="search-results"></ol>
-<script src="_static/sections.js" defer></script><script src="_static/search.js" defer></script>"""
 
 
 class Index:

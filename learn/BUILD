@@ -7,7 +7,7 @@ package_files()
 # The modules that the Python packages below this folder share.
 filegroup(
     name = "sources",
-    srcs = glob(["*.py"]) + ["bzl_tables", "web/look.py"],
+    srcs = glob(["*.py"]) + [":bzl_tables"],
     visibility = ["//:__subpackages__"],
 )
 

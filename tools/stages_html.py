@@ -18,39 +18,6 @@ FOLDED_MIN = 4  # A shorter stretch is shown, not folded.
 TOOLS = pathlib.Path(__file__).resolve().parent
 STYLES = (TOOLS.parent / "learn/console/page/look.css", TOOLS / "stages_page.css")
 
-# `siblings` says which other pages are in the same folder: "steps" for those of
-# each stage against the one before it, "all" for those of any two, or "none".
-PAGE = """<!DOCTYPE html>
-<html lang="en">
-<head>
-<meta charset="utf-8">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<title>{title}</title>
-<style>
-{style}</style>
-</head>
-<body>
-<section id="stages" aria-labelledby="title">
-<h1 id="title">{title}</h1>
-<form data-siblings="{siblings}" hidden>
-<select name="from" aria-label="The earlier stage">{earlier}</select> \u2192
-<select name="to" aria-label="The later stage">{later}</select>
-<button class="go">Compare</button>
-</form>
-<p id="command" role="status" hidden>To write that page, run <code></code></p>
-</section>
-<nav id="parts" aria-label="Parts">
-{contents}
-</nav>
-<main id="all">
-{sections}
-</main>
-<script type="module">
-{script}</script>
-</body>
-</html>
-"""
-
 
 def table_row(row):
     """The cells of each side."""
@@ -95,17 +62,17 @@ def file_html(file):
     return "<div>" + "\n".join(out) + "</div>"
 
 
-def explanation_of(stage, part):
+def explanation_of(stage, part, url_of):
     """A link to the section of the chapter, or of its extras, about the part."""
     for path in stage / "README.md", stage.parent / operations_folder(stage.name) / "EXTRAS.md":
         text = path.read_text(encoding="utf-8") if path.is_file() else ""
         if re.search(rf"^### Part {part.number}\b", text, re.MULTILINE):
-            return (f'<a href="{escape(path.as_uri())}#part-{part.number}">'
+            return (f'<a href="{escape(url_of(path))}#part-{part.number}">'
                     "Read the explanation of this part</a>")
     return ""
 
 
-def sections_of(new, groups):
+def sections_of(new, groups, url_of):
     """Yields each section's id, its name in the list, and its HTML. A section is
     a part, or a file if the diff has no parts."""
     for part, files in groups:
@@ -115,7 +82,7 @@ def sections_of(new, groups):
                 yield f"file{n}", name, f'<h2 class="unseen">{name}</h2>{file_html(file)}'
             continue
         title, about = map(escape, stages_parts.heading(part))
-        link = explanation_of(new, part) if part else ""
+        link = explanation_of(new, part, url_of) if part else ""
         yield (f"part{part.number - 1}" if part else "part-none", title.removeprefix("Part "),
                f'<h2>{title}</h2>\n<p>{link}</p><p class="about">{about}</p>\n'
                + "\n".join(map(file_html, files)))
@@ -128,14 +95,24 @@ def options(stages, chosen, first):
         for n, name in enumerate(stages, first))
 
 
-def page(stages, old, new, groups, same, siblings):
-    """The page that compares the stages `old` and `new`, two of the directories
-    `stages`.
+def page(*comparison):
+    """The whole page. It takes the arguments of fields()."""
+    values = fields(*comparison)
+    template = (TOOLS / "stages_page.html").read_text(encoding="utf-8")
+    return re.sub(r"\{\{ (\w+) \}\}", lambda name: values[name[1]], template)
+
+
+def fields(stages, old, new, groups, same, siblings, url_of=pathlib.Path.as_uri):
+    """The HTML for each name in stages_page.html, on the page that compares the
+    stages `old` and `new`, two of the directories `stages`.
 
     `groups` has each part with its FileDiffs, or None with those in no part;
-    `same` has the names of the files that do not change.
+    `same` has the names of the files that do not change. `siblings` says which
+    other pages are in the same folder: "steps" for those of each stage against
+    the one before it, "all" for those of any two, or "none". url_of() gives the
+    address of a chapter's Markdown file.
     """
-    found = list(sections_of(new, groups))
+    found = list(sections_of(new, groups, url_of))
     contents = [f'<a href="#{anchor}">{name}</a>' for anchor, name, _ in found]
     if len(found) > 1:
         contents.append('<a href="#all">All on one page</a>')
@@ -148,7 +125,7 @@ def page(stages, old, new, groups, same, siblings):
     if same:
         sections.append(f'<p class="same">The same in both: {escape(", ".join(same))}.</p>')
     names = [stage.name for stage in stages]
-    return PAGE.format(
+    return dict(
         title=escape(f"{old.name} \u2192 {new.name}"), siblings=siblings,
         earlier=options(["nothing", *names[:-1]], old, -1), later=options(names, new, 0),
         contents="\n".join(contents), sections="\n".join(sections),

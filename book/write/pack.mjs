@@ -42,12 +42,7 @@ for (const path of Object.keys(read(".package-lock.json").packages)) {
   licences.push(`${name} ${version}`, text(`${modules}/${name}/LICENSE`));
 }
 writeFileSync(`${out}/licences.txt`, licences.join("\n\n"));
-const preloads = Object.values(imports).map(
-  (name) => `<link rel="modulepreload" href="${name}">`).join("\n");
-const page = text(`${out}/index.html`).replace("IMPORTS</script>",
-  `${JSON.stringify({imports})}</script>\n${preloads}`);
-writeFileSync(`${out}/index.html`, page);
-writeFileSync(`${out}/hunt.html`, page.replace("write.js", "hunt.js"));
+writeFileSync(`${out}/imports.json`, JSON.stringify(imports));  // for index.html
 
 // Returns a header's text with its "../" includes resolved, because the compiler's virtual file
 // system has no "..".

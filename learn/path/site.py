@@ -7,10 +7,10 @@ from typing import Any
 from learn.path import steps, table
 from learn.path.steps import Step
 from learn.practice.course import Course
-from learn.web.look import MAP
 
 COURSE = Course(pathlib.Path(__file__).resolve().parents[2])
 TEN_MINUTES, EVENING, WHOLE_COURSE = table.LENGTHS
+MAP = "docs/plans.html"  # the page with the map of the course
 CLOSING = "evening.html"  # the page at the end of the evening
 
 # The page with which each short length ends, its title, and the sentence that announces it.

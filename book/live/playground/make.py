@@ -6,15 +6,15 @@ import pathlib
 import re
 from typing import Any
 
+from book import pages
 from book.live.playground import wasm
 from learn.bzl_tables import ROOT, STAGES, what_has
 from learn.path import site
 from learn.playground import missions, scripts
 from learn.practice.course import in_one_program
-from learn.web import look
 from learn.web.builder import Builder, files
 
-_FILES = ("book/live/playground/{engine.js,page/*} learn/web/{path,share,system}.js "
+_FILES = ("book/live/playground/{engine.js,page/*.{css,js}} learn/web/{path,share,system}.js "
           "learn/console/page/{dom,layout,ring}.js")
 # Matches a comment of JavaScript or CSS that has its lines to itself.
 _COMMENT = re.compile(r"^ *(?://[^\n]*|/\*(?:(?!\*/).)*\*/)$", re.MULTILINE | re.DOTALL)
@@ -46,7 +46,7 @@ def make_page(out: pathlib.Path) -> None:
            for name, step in steps.items()}}
     for name, table in tables.items():
         (out / f"{name}.json").write_text(json.dumps(table), encoding="utf-8")
-    look.dress(out / "index.html")  # Adds the site's header and style sheet.
+    pages.write(out / "index.html", "book/live/playground/page/index.html")
 
 
 def make_playground(builder: Builder, out: pathlib.Path) -> None:
