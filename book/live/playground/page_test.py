@@ -99,7 +99,7 @@ class PlaygroundTest(Visitor):
         self.assertIn("Did you mean nominate?", self.type("nominat 1"))
         self.type("nominate 1; put color red; cut 1; put color blue")
         self.assertEqual(["t1 blue, stored"], self.texts("td.stored"))
-        self.assertEqual(["✗ node 1 is cut off"], self.texts(".faults"))
+        self.assertEqual(["Faults: node 1 is cut off"], self.texts(".faults"))
         self.type("undo")
         self.assertEqual([], self.texts("td.stored"))
         self.assertIn("takes back", self.type("help"))
@@ -110,7 +110,7 @@ class PlaygroundTest(Visitor):
     def test_the_table_names_the_sides_of_a_partition(self):
         self.open("playground/?stage=6")
         self.type("cluster 5; cut 1 3; cut 1 4; cut 2 3; cut 2 4; cut 5; kill 5")
-        self.assertEqual(["✗ node 5 is cut off, the network is split: 1, 2 | 3, 4"],
+        self.assertEqual(["Faults: node 5 is cut off, the network is split: 1, 2 | 3, 4"],
                          self.texts(".faults"))
 
     def test_the_table_has_the_sessions_and_the_engines_notes(self):

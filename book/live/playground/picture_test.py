@@ -139,6 +139,7 @@ class PictureTest(Visitor):
             self.control("\u2039 Back")
         self.assertEqual(["Node 1 starts term 1, and asks for votes."], self.texts("p.now"))
         self.messages_are(["vote?", "\u2715 vote?"])
+        self.assertEqual(["Looking back", "\u2715: lost"], self.texts(".moment, .key-of-messages"))
         self.assertEqual("candidate \u00b7 t1", self.texts(".picture .role")[0])
         self.assertNotIn("node 1 leads", self.find(".stories").text)
         self.control("Step \u203a")
@@ -184,6 +185,22 @@ class PictureTest(Visitor):
                     self.win(name)
                     self.assertIn(f"{len(moves)} moves", self.find(".stamp").text)
                     self.check_page()
+
+    def test_after_a_win_the_menu_has_the_command_that_the_lesson_suggests(self):
+        self.open("playground/?mission=three-leaders")
+        self.win("three-leaders")
+        self.assertIn("put color red at 1", self.find(".lesson").text)
+        self.button(".keys button", "put")
+
+        self.choose("Node 1", "put color red at 1")
+
+    def test_a_client_can_ask_for_a_lock_that_another_one_holds(self):
+        self.open("playground/?mission=two-owners")
+        self.choose("Node 1", "cas lock absent alice")
+
+        self.choose("Node 1", "cas lock absent bob")
+
+        self.assertEqual([], self.texts(".judged.won"))
 
     def test_a_friend_takes_a_challenge_and_sees_no_move_of_it(self):
         self.open("playground/?mission=three-leaders")

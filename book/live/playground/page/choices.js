@@ -36,9 +36,12 @@ function choicesOfClient(cluster, node, names, isPermitted) {
   const read = [`get ${key}${at}`, "a client reads here"];
   if (node.role !== "leader") return [read];
   const values = [...new Set(all)].slice(0, VALUES_MAX), old = node.store[key] ?? "absent";
-  const write = (value) =>
-    isPermitted("put") ? `put ${key} ${value}` : `cas ${key} ${old} ${value}`;
-  return [...values.map((value) => [`${write(value)}${at}`, "a client writes here"]),
+  const write = (value, expected = old) =>
+    isPermitted("put") ? `put ${key} ${value}` : `cas ${key} ${expected} ${value}`;
+  // A client that wants a lock expects it to be free, whatever this node has stored.
+  const writes = new Set(values.flatMap((value) =>
+    value === old ? [write(value, "absent")] : [write(value, "absent"), write(value)]));
+  return [...[...writes].map((command) => [`${command}${at}`, "a client writes here"]),
     ...(names.clients ?? []).map((name) =>
       [`${write(values[0])} as ${name} 1${at}`, `${name} writes, or retries`]),
     key in node.store && [`delete ${key}${at}`, "a client deletes here"], read];

@@ -12,6 +12,16 @@ const REACH = {"arrived": 0.9, "lost": 0.5, "under way": 0.4};
 
 export const isCut = ({cuts}, from, to) => cuts.some((one) => one.from === from && one.to === to);
 
+/** Explains those labels of these messages that are no plain words. */
+export function legendOf(messages) {
+  const entries = messages.find(({label}) => label.startsWith("#"))?.label;
+  const noun = entries?.includes("-") ? "entries" : "entry";
+  return [
+    entries && `${entries}: sends ${noun} ${entries.slice(1).replace("-", " to ")}`,
+    messages.some(({label}) => label === "yes" || label === "no") && "yes, no: responses",
+    messages.some(({fate}) => fate === "lost") && "✕: lost"].filter(Boolean).join(" · ");
+}
+
 export class Picture {
   #ring;
   #cluster = null;

@@ -6,7 +6,7 @@ import {choicesOf} from "./choices.js";
 import {button, tag} from "./dom.js";
 import {framesOf} from "./frames.js";
 import {Menu} from "./menu.js";
-import {Picture} from "./picture.js";
+import {legendOf, Picture} from "./picture.js";
 import {Player} from "./player.js";
 import {Prompt} from "./prompt.js";
 import {drawTable} from "./table.js";
@@ -40,6 +40,8 @@ export class Screen {
     this.stage = tag("div", "", "stage");
     this.view = tag("div", "", "view", this.stage);
     this.picture = new Picture(this.view);
+    this.moment = tag("p", "", "moment", this.view);
+    this.legend = tag("p", "", "key-of-messages", this.view);
     this.player = new Player(this.stage, this.picture, (...args) => this.#drawMoment(...args));
     const side = tag("div", "", "side", this.stage);
     this.transcript = tag("div", "", "stories", side);
@@ -113,18 +115,29 @@ export class Screen {
     const reports = await this.#reportsOf(line);
     this.box.ariaBusy = "false";
     if (!reports.length) return reports;
+    const {state} = this.#verdict;
     this.menu.close();
     this.#add(reports);
     this.player.playLatest();
     this.#notify(reports);
+    // A mission permits more commands once it is won, and fewer again after an undo.
+    if (this.#prompt && this.#verdict.state !== state) {
+      this.#prompt.usages = await this.#usages();
+      this.#drawPrompt();
+    }
     return reports;
   }
 
-  async #addPrompt() {
+  async #usages() {
     const [{help}] = await this.session.run("help");
+    return help;
+  }
+
+  async #addPrompt() {
+    const usages = await this.#usages();
     const box = tag("div", "", "prompt");
     this.table.after(box);
-    this.#prompt = new Prompt(box, help, this.names, (line) => this.run(line));
+    this.#prompt = new Prompt(box, usages, this.names, (line) => this.run(line));
     this.player.box.hidden = false;
     this.player.box.append(button("Undo", () => this.#prompt.submit("undo")));
     this.offerChoices();
@@ -169,6 +182,8 @@ export class Screen {
     const {report, before} = isRewound ? frame : last;
     this.box.classList.toggle("rewound", isRewound);
     this.box.classList.toggle("present", !frame);
+    this.moment.textContent = isRewound ? "Looking back" : frame ? "Slow motion" : "";
+    this.legend.textContent = legendOf(frame?.waves.flatMap(({messages}) => messages) ?? []);
     this.#drawVerdict(isRewound && report.verdict || this.#verdict);
     if (report !== this.#inTable) drawTable(this.table, report.cluster, before);
     this.#inTable = report;
@@ -183,7 +198,8 @@ export class Screen {
   }
 
   #drawVerdict({state, text}) {
-    const words = {won: `✓ ${text || "You have won."}`, lost: `✗ ${text}`}[state] ?? text;
+    const advice = this.#prompt ? " Undo takes back your last move." : "";
+    const words = {won: `✓ ${text || "You have won."}`, lost: `✗ ${text}${advice}`}[state] ?? text;
     this.verdict.className = `judged ${state}`;
     if (this.verdict.textContent !== words) this.verdict.textContent = words;
   }

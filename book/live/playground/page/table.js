@@ -126,7 +126,7 @@ export function drawTable(box, cluster, before = null) {
     drawLog(cluster, node, indexes, row);
   }
   const faults = faultsOf(cluster);
-  if (faults.length) tag("p", `✗ ${faults.join(", ")}`, "faults", box);
+  if (faults.length) tag("p", `Faults: ${faults.join(", ")}`, "faults", box);
   for (const {text} of cluster.notes) tag("p", text, "remark", box);
   tag("p", legendOf(cluster, Boolean(table.querySelector(".changed"))), "legend", box);
   if (scroller.scrollWidth > scroller.clientWidth) {
