@@ -13,7 +13,7 @@ readonly sanitized_tests="kind(cc_test, $default_tests) + //tests:client_lock_te
 declare -rA tests_of_group=(
   [tests]="$default_tests + //tests:greedy_clients_test + //tests/figures:traces_again_test"
   [site]='//book:all'
-  [console]='attr(tags, manual, //tests/console:all + //learn/levels:all + //learn/playground:wasm_test)'
+  [console]='attr(tags, manual, //tests/console:all + //learn/levels:all)'
   [firefox]='//book:walk_test + //book:write_test + //book:hunt_test + //book:pictures_test +
     //learn/levels:levels_test'
   [exercises]='//tests:practice + //learn/practice:experiments_test + //learn/path:finale_test +

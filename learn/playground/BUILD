@@ -104,18 +104,9 @@ python_test(
     tags = ["local", "thorough"] + needs_stage(8),  # The sandbox may have no terminals.
 )
 
-_ENGINES = [
-    "stage2_naive_repl/playground",
-    "stage3_log_repl/playground",
-    "stage6_election/playground",
-    "stage8_membership/playground",
-]
-
-python_test(
+# Its label in earlier releases.
+test_suite(
     name = "wasm_test",
-    size = "large",
-    args = _ENGINES,
-    data = code_in(["book", "learn"]) + ["//" + path.replace("/", ":") for path in _ENGINES],
-    reads_tree = True,
     tags = ["manual"],
+    tests = ["//book:wasm_test"],
 )

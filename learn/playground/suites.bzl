@@ -43,7 +43,7 @@ def playground_suites():
         name = "playground",
         srcs = [],
         rule = raft_cc_binary,
-        visibility = ["//learn:__subpackages__", "//tests:__subpackages__"],
+        visibility = ["//book:__pkg__", "//learn:__subpackages__", "//tests:__subpackages__"],
         deps = [":playground_main"],
     )
     test_program(

@@ -14,9 +14,10 @@ import sys
 import tempfile
 import unittest
 
-from book.live.playground import wasm
-from learn.bzl_tables import ROOT, STAGES
-from learn.web.builder import Builder, run
+sys.path[0] = str(pathlib.Path(__file__).resolve().parents[3])
+from book.live.playground import wasm  # noqa: E402
+from learn.bzl_tables import ROOT, STAGES  # noqa: E402
+from learn.web.builder import Builder, run  # noqa: E402
 
 GZIP_BYTES_MAX = 150_000
 
