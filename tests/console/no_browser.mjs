@@ -28,7 +28,7 @@ Math.random = () => (seed = (Math.imul(seed, 1103515245) + 12345) >>> 0) / 2 ** 
 export const load = (name) => import(`${process.cwd()}/${name}`);
 
 const {call} = await load("api.js");
-const {learn, view} = await load("clock.js");
+const {record, view} = await load("clock.js");
 const {cluster} = await load("state.js");
 cluster.info = await call("GET", "cluster");
 view.catchesUp = true;  // skips the messages' animation
@@ -37,7 +37,7 @@ view.catchesUp = true;  // skips the messages' animation
 export async function pass(ms) {
   clock += Math.min(ms, 250);
   const {events} = await call("GET", "events");
-  events.forEach(learn);
+  events.forEach(record);
   return ms > 250 ? events.concat(await pass(ms - 250)) : events;
 }
 

@@ -43,7 +43,7 @@ export function end() {
 }
 
 /** Adds an event of the cluster to the recording. */
-export function learn(event) {
+export function record(event) {
   const {moments} = recording;
   const last = moments[moments.length - 1];
   add(event, view.isLive && !view.catchesUp ? (last?.d || 0) - view.at : 0);

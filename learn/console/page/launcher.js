@@ -1,6 +1,6 @@
 // The page's link to the launcher, which runs the nodes: polls for events, and runs actions.
 import {ADVICE, call} from "./api.js";
-import {followLive, go, end, learn, realNow, view} from "./clock.js";
+import {followLive, go, end, record, realNow, view} from "./clock.js";
 import {$} from "./dom.js";
 import {isBusy} from "./questions.js";
 import {recording} from "./recording.js";
@@ -45,7 +45,7 @@ export async function pollEvents() {
       // Only a cluster inside the page has a `speed` factor.
       view.heard = {now: news.now_us / 1000, at: performance.now(),
         speed: news.speed ?? 1};
-      for (const event of news.events) learn(event);
+      for (const event of news.events) record(event);
       if (view.catchesUp && !news.has_more) {
         view.catchesUp = false;
         go(Math.max(0, end() - 100));

@@ -3,7 +3,7 @@
 import {drawAnswer, pick, picked} from "./actions.js";
 import {call} from "./api.js";
 import {drawCard, listenToFaults} from "./card.js";
-import {advance, changePace, eventsLater, learn, listenToEvents, realAt,
+import {advance, changePace, eventsLater, record, listenToEvents, realAt,
   realNow, view} from "./clock.js";
 import {$, requestSlowFrame} from "./dom.js";
 import {headline, statusLineOf} from "./headline.js";
@@ -117,7 +117,7 @@ function showSaved(saved) {
   for (const id of ["client", "node", "scenes-button", "save", "live"]) {
     $(id).hidden = true;
   }
-  for (const event of saved.events) learn(event);
+  for (const event of saved.events) record(event);
   view.catchesUp = false;
   if (saved.scene) {
     document.title = saved.scene.title;

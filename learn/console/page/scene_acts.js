@@ -1,7 +1,7 @@
 // Performs the actions in the "do" list of a scene's step. ../README.md describes them.
 import {client, cutOff, healAll, runClient, setFaults} from "./actions.js";
 import {call, isLearners} from "./api.js";
-import {jumpTo, learn, realNow, view} from "./clock.js";
+import {jumpTo, record, realNow, view} from "./clock.js";
 import {holds} from "./conditions.js";
 import {$} from "./dom.js";
 import {sleep} from "./launcher.js";
@@ -92,7 +92,7 @@ const ACTS = {
   // happened while the learner was reading the question.
   play(_, {data, step}) {
     const {events = [], unseen} = data.steps[step], {length} = recording.moments;
-    events.forEach(learn);
+    events.forEach(record);
     if (events.length) jumpTo(recording.moments[length + unseen].d, /*pauses=*/false);
   },
   heal: healAll,

@@ -1,7 +1,7 @@
 // Plays scenes: scripted demonstrations in which the learner predicts what will happen,
 // and the cluster then shows it. ../README.md describes their format.
 import {call} from "./api.js";
-import {end, followLive, jumpTo, learn, realAt, view} from "./clock.js";
+import {end, followLive, jumpTo, record, realAt, view} from "./clock.js";
 import {$, button, tag} from "./dom.js";
 import {showCommand} from "./launcher.js";
 import {leadersOf} from "./questions.js";
@@ -298,7 +298,7 @@ function showResult() {
 
 /** Plays a saved scene. The events that start its nodes are applied first. */
 export function replay(data) {
-  data.steps[0].events.splice(0, cluster.info.size + 1).forEach(learn);
+  data.steps[0].events.splice(0, cluster.info.size + 1).forEach(record);
   jumpTo(end());
   start(data);
 }
