@@ -2,7 +2,7 @@
 its progress marker. Each is a single line, so it can also stand in Markdown.
 
 Progress is drawn as a Raft log, with an entry for each step. progress.js draws the entry of a
-finished step as committed. A parameter `top` is the relative path from a page to the site's root.
+finished step as committed.
 """
 import functools
 import json

@@ -1,5 +1,5 @@
 """Adds the path, the course's ordered list of steps, to the Markdown of the site's pages: headings
-and "Next" links for the steps, the map, and the menu. README.md explains the terms."""
+and "Next" links for the steps, the map, and the menu."""
 import html
 import re
 
@@ -37,7 +37,6 @@ def with_steps(name: str, page: str) -> str:
     """Returns the Markdown of the page `name` with an anchor and a heading before each of its
     reading steps, and a "Next" link after each. Also adds the map, and to the README the box on
     how to continue in a terminal."""
-    # Here and below, `top` is the relative path from the page to the site's root.
     lines, top = page.split("\n"), "../" * name.count("/")
     for step in reversed(site.path()):
         if step.stretch and step.page == f"{name}.md":
@@ -86,7 +85,7 @@ def with_links_to_steps(page: str, top: str) -> str:
 
 def _skip_topic_html(step: Step, top: str) -> str:
     """Returns a link that skips the step's topic, or "" if the topic is not optional."""
-    if step.idea not in table.OPTIONAL:  # `idea` is the title of the step's topic.
+    if step.idea not in table.OPTIONAL:
         return ""
     raft = next(one for one in site.after(step.id) if one.in_browser and one.subject != table.NETWORKS)
     return (f'<small class="passed">This topic is optional: you may <a href="{top}{site.address(raft)}">'

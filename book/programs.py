@@ -2,7 +2,7 @@
 
 They are live/, a cluster in the console's page; ask/, the quiz; write/, the exercises and hunts;
 playground/; and levels/. --sample builds only the part that CI tests: two stages of live/, and one
-mutant of ask/. README.md explains the terms, such as core, kit and mutant.
+mutant of ask/.
 """
 import contextlib
 import gzip
@@ -78,7 +78,6 @@ def _make_live(builder: Builder, out: pathlib.Path, stages: list[str], optimizat
 def _make_ask(builder: Builder, out: pathlib.Path, rules: dict[str, str]) -> None:
     """Builds ask/: the quiz with the course's core, and with a mutant for each of `rules`."""
     quiz = next(one for one in site.path() if one.kind == "quiz")
-    # "place" is the page's counter, such as "Step 5 of 20", and "next" its "Next" link.
     step = {"title": quiz.title, "place": site.place(quiz), "next": site.next_of(quiz.id)}
     _fill(out, "book/ask/*.{js,css}", {
         "rules.js": f"export const RULES = {json.dumps(rules)};\n"
@@ -94,7 +93,7 @@ def _make_ask(builder: Builder, out: pathlib.Path, rules: dict[str, str]) -> Non
                                    f"-I{STAGES[6]}/raft", mutant=mutant)
         programs.append(builder.link(out / f"{name}.wasm", [compiled]))
     for program in programs:
-        program.result()  # Waits for the build, and raises its error.
+        program.result()
 
 
 def _kit(builder: Builder, stage: str, work: pathlib.Path) -> dict[str, Object]:

@@ -1,5 +1,5 @@
 """Builds the site's folder playground/, in which a visitor commands a simulated cluster: the page,
-and the WebAssembly engine of each stage. A mission is a puzzle in the playground."""
+and the WebAssembly engine of each stage."""
 import dataclasses
 import json
 import pathlib
@@ -30,8 +30,7 @@ def make_page(out: pathlib.Path) -> None:
     steps = {step.name: step for step in site.path() if step.kind == "mission"}
     # Each table becomes a JSON file. "places" lists the stages and missions to choose from. "watch"
     # has, for each exercise, scripts of commands that expose typical mistakes, and as "judge" the
-    # command that turns on the check of Raft's guarantees. A mission's "opening" is the commands
-    # that start it, and its "place" a counter, such as "Step 5 of 20".
+    # command that turns on the check of Raft's guarantees.
     tables = {
         "places": {"stages": list(map(_stage, wasm.PLAYABLE)), "missions": [
             {"name": name, "title": known[name].title, "stage": known[name].stage}

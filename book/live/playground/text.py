@@ -23,8 +23,8 @@ _HEAD = ('\n<link rel="stylesheet" href="{top}playground/playground.css">\n'
 
 
 def with_runs(page: str, top: str, has_engines: bool) -> str:
-    """Returns the page with its runs prepared. `top` is the relative path to the site's root. If
-    the site has no WebAssembly engines, a run of the playground stays plain text."""
+    """Returns the page with its runs prepared. If the site has no WebAssembly engines, a run of the
+    playground stays plain text."""
     questions, lines = list(predictions.find(page)), page.split("\n")
     recordings = list(recording.find(page))
     # This loop adds no element to `lines`, so the blocks' line numbers stay valid. `one.line` is
