@@ -29,7 +29,7 @@ class AccessibilityTest(Visitor):
         self.control("Pause")
         self.check("a run that is stepped through")
         self.control("Skip")
-        self.find(".node[role=button]").click()
+        self.click_on(self.find(".node[role=button]"))
         self.find(".choices")
         self.check("a node's menu")
         self.open("playground/?mission=three-leaders&beat=5")

@@ -40,8 +40,9 @@ class CompareTest(SiteTest):
             self.assertGreater(len(self.headings()), 5)
 
     def test_each_part_links_to_its_explanation(self):
-        for number in range(len(site.COURSE.stages)):  # links.py has checked the links' targets.
+        for number, stage in enumerate(site.COURSE.stages):  # links.py has checked the targets.
             self.browser.driver.get(f"{self.site}diff/{number}.html#all")
+            self.says("#title", f"\u2192 {stage}")  # Firefox may still show the page before.
             self.find("main.whole")
             links = self.browser.value(f"{SEEN % 'h2 + p a'}.map((one) => one.hash)")
             self.assertEqual([f"#part-{n + 1}" for n in range(len(self.headings()))], links)

@@ -38,8 +38,11 @@ class AddressTest(Visitor):
         self.find(".prompt input")
 
     def submit(self, lines):
+        """Enters the lines and a last one, and waits for the report of that one."""
+        ends = "document.querySelector('.stories').textContent.split('# the end').length"
+        before = self.browser.value(ends)
         self.browser.driver.execute_script(SUBMIT, [*lines, "show leaders # the end"])
-        self.says(".report:last-child", "# the end")
+        self.browser.wait_for(f"{ends} > {before}")
 
     def test_random_runs_give_the_same_table_from_their_links(self):
         tables = {}

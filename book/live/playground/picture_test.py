@@ -162,11 +162,8 @@ class PictureTest(Visitor):
             " [...document.querySelectorAll('.msg')].map((one) => one.textContent).sort())"))
 
     def choose(self, target, command):
-        """Clicks with the mouse in the middle of a node or a link, and then on a command."""
-        element = self.browser.value(f"document.querySelector('[aria-label=\"{target}\"]')")
-        self.browser.driver.execute_script(
-            "arguments[0].scrollIntoView({block: 'center'})", element)
-        headless.ActionChains(self.browser.driver).move_to_element(element).click().perform()
+        """Clicks on a node or a link, and then on a command."""
+        self.click_on(self.browser.value(f"document.querySelector('[aria-label=\"{target}\"]')"))
         self.await_report(self.button(".choices b", command).click)
         self.assertIn(command, self.texts(".typed b"))
 
@@ -183,7 +180,8 @@ class PictureTest(Visitor):
                 with self.subTest(name, size=size):
                     self.open(f"playground/?mission={name}")
                     self.win(name)
-                    self.assertIn(f"{len(moves)} moves", self.find(".stamp").text)
+                    self.find(".stamp")  # It fades in, so the driver may not read it yet.
+                    self.says(".stamp", f"{len(moves)} moves")
                     self.check_page()
 
     def test_after_a_win_the_menu_has_the_command_that_the_lesson_suggests(self):
@@ -242,7 +240,7 @@ class PictureTest(Visitor):
         self.assertEqual([], self.texts("[data-run*=\"true\"] .picture [role=button]"))
 
         self.browser.value(f"{SEEN % '.options button'}[0].click()")
-        self.find(".options + details .node[role=button]").click()
+        self.click_on(self.find(".options + details .node[role=button]"))
         self.await_report(self.button(".choices b", "restart 1").click)
 
         table = self.texts(".taken .nodes")

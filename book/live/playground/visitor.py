@@ -37,6 +37,12 @@ class Visitor(SiteTest):
         return self.browser.wait_for(
             f"{SEEN % selector}.find((one) => one.textContent === '{text}')", seconds=20)
 
+    def click_on(self, element: Any) -> None:
+        """Clicks in its middle. Firefox's driver refuses an SVG group's own click()."""
+        self.browser.driver.execute_script(
+            "arguments[0].scrollIntoView({block: 'center'})", element)
+        headless.ActionChains(self.browser.driver).move_to_element(element).click().perform()
+
     def control(self, text: str) -> None:
         """Clicks one of the buttons below the picture."""
         self.button(".player button", text).click()
