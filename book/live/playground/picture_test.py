@@ -198,6 +198,8 @@ class PictureTest(Visitor):
 
         self.choose("Node 1", "cas lock absent bob")
 
+        stores = self.texts(".state-of > .store:not(.sessions)")
+        self.assertEqual([True] * 3, ["alice" in one and "bob" not in one for one in stores])
         self.assertEqual([], self.texts(".judged.won"))
 
     def test_a_friend_takes_a_challenge_and_sees_no_move_of_it(self):
