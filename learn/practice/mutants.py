@@ -100,8 +100,9 @@ def _fields(course: Course, stage: str) -> dict[str, list[str]]:
     """Maps each field of the stage's classes to the fields that a mutant may use instead: in each
     class that has the field, the next field of the same type."""
     found: dict[str, list[str]] = collections.defaultdict(list)
-    for path in [path for folder in folders_of(stage) if folder != SHARED_OPERATIONS
-                 for path in sorted((course.root / folder).rglob("*.h"))]:
+    own_folders = [course.root / one for one in folders_of(stage) if one != SHARED_OPERATIONS]
+    headers = [path for folder in own_folders for path in sorted(folder.rglob("*.h"))]
+    for path in headers:
         for _, inside in _CLASS.findall(path.read_text(encoding="utf-8")):
             by_type = collections.defaultdict(list)
             for kind, member in _MEMBER.findall(inside):
