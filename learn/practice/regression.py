@@ -163,9 +163,12 @@ class RegressionSuites:
     def _simulate(self, program: pathlib.Path, kit: Kit, *options: str
                   ) -> Failed | None:
         """Runs the simulator. Returns the failure of the first seed that has one, or None."""
+        # One process runs all seeds, so it needs the time of all. An endless loop still ends soon,
+        # because the simulator limits each seed's time itself.
+        limits_of_all_seeds = dataclasses.replace(_LIMITS, cpu_seconds=_RUNS * _LIMITS.cpu_seconds)
         # --no-shrink saves the time for minimizing a failing run.
         done = limits.run([str(program), *options, "--seeds", str(_RUNS),
-                           "--no-shrink"], _LIMITS,
+                           "--no-shrink"], limits_of_all_seeds,
                           is_wanted=lambda: not self._is_decided)
         if done.status == 0 or self._is_decided:
             return None

@@ -7,6 +7,7 @@ import types
 import unittest
 import unittest.mock as mock
 
+from learn.practice import limits
 from learn.practice.regression import RegressionSuites
 
 # A fake simulator. It is run twice, and both runs find a violation: seed 5 with all kinds of
@@ -17,6 +18,11 @@ case "$*" in *--only*) seed=77 ;; *) seed=5 ;; esac
 if [ "$PRACTICE_TRACE" ]; then echo "$*" >"$PRACTICE_TRACE"; fi
 echo "seed $seed violates Election Safety; replay with" >&2
 exit 1
+"""
+# A fake simulator whose seeds all pass, and together take more than a second of CPU time.
+SLOW_SIMULATOR = """
+exec python3 -c 'import time
+while time.process_time() < 1.2: pass'
 """
 # The output of a test program in which only a_test.b fails, which a right answer may do.
 NOT_REQUIRED_FAILS = "echo 'a_test::b : FAILED'; echo 'failed: a_test::b'; "
@@ -51,6 +57,11 @@ class RegressionTest(unittest.TestCase):
         verdict = self.verdict_on("sim", SIMULATOR)
         self.assertIn("seed 5 ", verdict.failed.message)
         self.assertIn("--seed 5 ", (self.work / "trace").read_text())
+
+    def test_all_seeds_together_may_take_longer_than_one_test(self):
+        with mock.patch("learn.practice.regression._LIMITS",
+                        limits.Limits(cpu_seconds=1, seconds=900.0)):
+            self.assertEqual("done", self.verdict_on("sim", SLOW_SIMULATOR).state)
 
     def test_nobody_waits_for_the_simulator_after_ctrl_c(self):
         began = time.monotonic()
