@@ -46,6 +46,8 @@ def ask_suites():
         name = "ask_suites_test",
         folder = "//learn/ask",
         of = "raft",
+        # Its searches take long, and they test this tool, not the stage.
+        tags = ["thorough"],
         deps = [":ask_lib", ":paper_helpers"],
         suites = [
             suite("ask_test", since = 6, until = 6),
