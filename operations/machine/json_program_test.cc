@@ -85,8 +85,8 @@ TEST(of_the_other_lines_only_the_greeting_is_not_logged) {
   const CapturedStderr log;
   CPPUNIT_ASSERT(init_logging("information"));
 
-  response_in(R"({"protocol":"raft-state-machine\/1"})");
-  response_in(R"(I speak "raft-state-machine/1")");
+  CPPUNIT_ASSERT(!response_in(R"({"protocol":"raft-state-machine\/1"})"));
+  CPPUNIT_ASSERT(!response_in(R"(I speak "raft-state-machine/1")"));
 
   CPPUNIT_ASSERT_EQUAL(std::size_t{1}, log.lines().size());
   expect_part("I speak", log.text());
