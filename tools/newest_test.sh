@@ -16,7 +16,7 @@ enter_tree "$tree"
 # --symlink_prefix=/ creates no bazel-* links: those in the tree belong to the user's Bazel.
 options=(--symlink_prefix=/ --config=werror "--repo_env=CC=$newest/bin/gcc"
   "--action_env=PATH=$newest/bin:/usr/bin:/bin")
-bazel test "${options[@]}" //common/... //stage8_membership:server
+bazel test --keep_going "${options[@]}" //common/... //stage8_membership:server
 cd "$(bazel info bazel-bin)"
 PYTHONPATH=$tree/tests/console python3 -B - <<'END'
 from console_process import Console

@@ -107,7 +107,8 @@ TEST(a_response_lasts_until_its_sender_ends_it) {
     std::string request;
     while (!request.ends_with("\r\n\r\n")) {
       std::string output;
-      session->receive(connection.receive(1).value(), request, output);
+      CPPUNIT_ASSERT(
+          session->receive(connection.receive(1).value(), request, output));
       connection.send(output);
     }
     std::string output;
@@ -121,7 +122,7 @@ TEST(a_response_lasts_until_its_sender_ends_it) {
          const auto session = respond(connection, true);
          std::string rest;
          while (const auto byte = connection.receive(1)) {
-           session->receive(*byte, rest, rest);
+           CPPUNIT_ASSERT(session->receive(*byte, rest, rest));
          }
          client_has_ended.set_value(session->has_ended());
        },
