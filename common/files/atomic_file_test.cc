@@ -7,6 +7,7 @@
 #include <sys/stat.h>
 #include <sys/xattr.h>
 #include <thread>
+#include <unistd.h>
 
 #include "common/files/text_file.h"
 #include "tests/support/temporary_directory.h"
