@@ -388,6 +388,7 @@ TEST(any_number_is_read_as_a_real_one) {
   CPPUNIT_ASSERT_EQUAL(-1500.0, *real("-1.5e3"));
   CPPUNIT_ASSERT_EQUAL(1e-7, *real("1E-7"));
   CPPUNIT_ASSERT_EQUAL(18446744073709551615.0, *real("18446744073709551615"));
+  CPPUNIT_ASSERT_EQUAL(-9007199254740992.0, *real("-9007199254740993"));
   CPPUNIT_ASSERT_EQUAL("field \"k\" must be a number, not a string"s,
                        complaint_of(real("\"1\"")));
 }
