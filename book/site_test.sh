@@ -57,14 +57,18 @@ write_test() {
   python "$book/write/page_test.py" "$site" 3.1 WritePageTest.test_known_answers FakedTest
 }
 
-# Checks that each known right or wrong answer to an exercise gets its verdict (prove.mjs), and runs
-# all tests of the editor's page, with exercise 6.4.
+# Runs all tests of the editor's page, with exercise 6.4.
 write_all_test() {
   programs
-  node "$book/write/prove.mjs" "$site/write"
   python "$book/write/page_test.py" "$site" 6.4 WritePageTest SocketTest RaceTest FakedTest
   sed -i 's/"runs": 100/"runs": 1/g' "$site/write/exercises.json"
   python "$book/write/page_test.py" "$site" 6.4 AttackTest
+}
+
+# Checks that each known right or wrong answer to an exercise gets its verdict.
+answers_test() {
+  programs
+  node "$book/write/prove.mjs" "$site/write"
 }
 
 # Tests the hunts' page, and compares its verdicts with those of `./practice hunt`.
