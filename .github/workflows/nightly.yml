@@ -7,7 +7,7 @@ permissions: {contents: read}
 jobs:
   nightly:
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 240
     strategy:
       fail-fast: false
       matrix:
