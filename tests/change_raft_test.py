@@ -14,6 +14,8 @@ PAGE = (TREE / "docs/change_raft.md").read_text("utf-8")
 STAGE = "stage6_election"
 # A number of seeds, unlike a time, gives the same verdict on each machine.
 SEARCH = ("run", f"//{STAGE}:sim", "--", "--guarantees-only", "--seeds", "2000")
+# Which of several violations is told depends on how far shrinking gets, so let it finish.
+SHRINK_FULLY = ("--shrink-seconds", "3600")
 
 # The beginnings of the page's answers.
 SAFE = re.findall(r"\*\*Safe:\*\* \[(\w+\.patch)\]", PAGE)
@@ -57,7 +59,7 @@ class ChangeRaftTest(CourseByGitTest):
     def test_each_unsafe_idea_violates_what_its_answer_says(self) -> None:
         for guarantees, patch in UNSAFE:
             with self.subTest(patch), self.patched(patch):
-                self.assertRegex(self.bazel(*SEARCH, status=1),
+                self.assertRegex(self.bazel(*SEARCH, *SHRINK_FULLY, status=1),
                                  f"violates ({guarantees.replace(' or ', '|')})")
 
     def test_the_walkthrough_passes_its_test_and_only_departs_from_a_rule(self) -> None:
@@ -84,7 +86,7 @@ class ChangeRaftTest(CourseByGitTest):
             self.insert_before(
                 "raft/raft_node.cc", "  taken_hard_state_ = hard_state_;",
                 "  if (current_term() == durable_hard_state_.current_term) write.hard_state = {};")
-            said = self.bazel(*SEARCH, status=1)
+            said = self.bazel(*SEARCH, *SHRINK_FULLY, status=1)
 
         self.assertIn("violates Election Safety", said)
 

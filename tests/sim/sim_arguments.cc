@@ -10,7 +10,16 @@ namespace raft {
 namespace {
 
 constexpr std::uint64_t kSearchSeconds = 30;
-constexpr std::uint64_t kSearchSecondsMax = 1'000'000;
+constexpr std::uint64_t kSecondsMax = 1'000'000;
+
+// Sets `seconds` to the option's value. Returns an error, or "".
+std::string set_seconds(std::uint64_t& seconds,
+                        const std::string& option,
+                        std::string_view value) {
+  seconds = number_in(value).value_or(0);
+  if (seconds > 0 && seconds <= kSecondsMax) return "";
+  return option + " takes a number from 1 to " + std::to_string(kSecondsMax);
+}
 
 // Fills in how long to run, if no option has said so.
 void set_limits(SimArguments& arguments, bool has_seed) {
@@ -60,10 +69,10 @@ SimArguments parse_sim_arguments(int argc, char** argv) {
         arguments.error = "--seeds takes a number above 0";
       }
     } else if (option == "--seconds" && i + 1 < argc) {
-      arguments.seconds = number_in(argv[++i]).value_or(0);
-      if (arguments.seconds == 0 || arguments.seconds > kSearchSecondsMax) {
-        arguments.error = "--seconds takes a number from 1 to 1000000";
-      }
+      arguments.error = set_seconds(arguments.seconds, option, argv[++i]);
+    } else if (option == "--shrink-seconds" && i + 1 < argc) {
+      arguments.error =
+          set_seconds(arguments.shrink_seconds, option, argv[++i]);
     } else if (i + 1 < argc) {
       has_seed = has_seed || option == "--seed";
       if (option == "--faults") arguments.names_faults = true;
@@ -97,6 +106,8 @@ void print_sim_usage() {
       "  --trace         print what happens in a run\n"
       "  --trace-file F  write one run to F, as servers do with --trace; then\n"
       "                  bazel run //tools:timeline -- F draws it\n"
+      "  --shrink-seconds N  make a failing run smaller for up to N seconds "
+      "(15)\n"
       "  --no-shrink     do not make a failing run smaller\n"
       "What a run leaves out, as the receipt of a failing one says:\n"
       "  --nodes N       as many nodes, 1 to 9\n"

@@ -57,13 +57,17 @@ void print_progress(std::uint64_t done,
   std::fflush(stdout);
 }
 
+raft::Deadline deadline_in_seconds(std::uint64_t seconds) {
+  return raft::Clock::now() + std::chrono::seconds(seconds);
+}
+
 int end_with_receipt(const Arguments& arguments, raft::Failure failure) {
   if (arguments.shrinks) {
     std::printf("seed %llu fails, and its run is made smaller now\n",
                 static_cast<unsigned long long>(failure.options.seed));
     std::fflush(stdout);
     failure =
-        raft::shrink(failure, raft::deadline_in_ms(raft::kShrinkTimeMaxMs));
+        raft::shrink(failure, deadline_in_seconds(arguments.shrink_seconds));
   }
   std::fputs(raft::receipt(failure).c_str(), stderr);
   return 1;
@@ -75,10 +79,10 @@ int end_with_story(const Arguments& arguments,
   if (arguments.shrinks) {
     std::puts("A run has failed. Looking for a short counterexample.\n");
     std::fflush(stdout);
+    const auto deadline = deadline_in_seconds(arguments.shrink_seconds);
     failure = arguments.seeds == 1
-                  ? raft::shrink(failure,
-                                 raft::deadline_in_ms(raft::kShrinkTimeMaxMs))
-                  : raft::simplest_failure(search, failure);
+                  ? raft::shrink(failure, deadline)
+                  : raft::simplest_failure(search, failure, deadline);
   }
   std::fputs(raft::counterexample(failure).c_str(), stderr);
   return 1;
@@ -114,8 +118,7 @@ int run_search(const Arguments& arguments) {
                          .tries_both_kinds = !arguments.names_faults};
   if (arguments.seeds > 0) search.seeds_max = arguments.seeds;
   if (arguments.seconds > 0) {
-    search.deadline =
-        raft::Clock::now() + std::chrono::seconds(arguments.seconds);
+    search.deadline = deadline_in_seconds(arguments.seconds);
     std::printf("Searching for up to %s s.\n",
                 std::to_string(arguments.seconds).c_str());
   }

@@ -60,9 +60,6 @@ class SeedsProcess {
 // The same, for a caller that waits at once.
 SeedsReport run_seeds(SimOptions options, std::uint64_t count);
 
-// So that a search and its shrinking together take less than a minute.
-inline constexpr std::int64_t kShrinkTimeMaxMs = 15'000;
-
 // Makes a failing run small: leaves out kinds of faults, clients, nodes, the
 // end of the chaos and single events, as long as the rest still violates the
 // same property, and until the deadline.

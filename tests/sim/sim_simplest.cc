@@ -36,9 +36,10 @@ Rank rank_of(const Failure& failure) {
 
 }  // namespace
 
-Failure simplest_failure(SimSearch search, const Failure& first) {
+Failure simplest_failure(SimSearch search,
+                         const Failure& first,
+                         Deadline deadline) {
   if (first.violation.property == kEndless) return first;
-  const Deadline deadline = deadline_in_ms(kShrinkTimeMaxMs);
   Failure best = shrink(first, deadline);
   Rank best_rank = rank_of(best);
   search.seeds_max = UINT64_MAX;
