@@ -86,7 +86,7 @@ class ChangeRaftTest(CourseByGitTest):
             self.insert_before(
                 "raft/raft_node.cc", "  taken_hard_state_ = hard_state_;",
                 "  if (current_term() == durable_hard_state_.current_term) write.hard_state = {};")
-            said = self.bazel(*SEARCH, *SHRINK_FULLY, status=1)
+            said = self.bazel(*SEARCH, "--no-shrink", status=1)
 
         self.assertIn("violates Election Safety", said)
 
