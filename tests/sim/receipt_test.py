@@ -15,9 +15,6 @@ RECEIPT = re.compile(
     r"seed (\d+) ([^:]+): .*; replay, or draw with --trace-file FILE: "
     r"bazel run //\w+:sim -- (--trace .*)\n(?:.*--guarantees-only.*\n)?")
 
-# Shrinking ends by itself long before this limit, so each machine gets the same result.
-SEARCH = ("--seeds", "200", "--shrink-seconds", "3600")
-
 
 def run(*options):
     return subprocess.run(
@@ -27,7 +24,7 @@ def run(*options):
 class ReceiptTest(unittest.TestCase):
 
     def test_a_violation_is_made_small_and_its_one_line_replays_it(self):
-        found = run(*SEARCH)
+        found = run("--seeds", "200")
         self.assertEqual(1, found.returncode)
         receipt = RECEIPT.fullmatch(found.stderr)
         self.assertTrue(receipt, found.stderr)
@@ -42,7 +39,8 @@ class ReceiptTest(unittest.TestCase):
         self.assertEqual(again.stdout, run(*options.split()).stdout)
 
     def test_a_counterexample_is_a_short_story_and_its_command_replays_it(self):
-        found = run("--guarantees-only", *SEARCH)
+        # Shrinking ends by itself long before this limit, so each machine gets the same story.
+        found = run("--guarantees-only", "--seeds", "200", "--shrink-seconds", "3600")
         self.assertEqual(1, found.returncode)
         story = found.stderr
         self.assertRegex(story, r"^seed \d+ violates State Machine Safety")

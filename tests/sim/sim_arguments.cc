@@ -9,7 +9,10 @@
 namespace raft {
 namespace {
 
+// So that a search and its shrinking together take less than a minute.
 constexpr std::uint64_t kSearchSeconds = 30;
+constexpr std::uint64_t kShrinkSeconds = 15;
+
 constexpr std::uint64_t kSecondsMax = 1'000'000;
 
 // Sets `seconds` to the option's value. Returns an error, or "".
@@ -30,6 +33,9 @@ void set_limits(SimArguments& arguments, bool has_seed) {
   }
   if (!arguments.trace_file.empty() && arguments.seeds > 1) {
     arguments.error = "--trace-file takes the run of one seed";
+  }
+  if (searches && arguments.shrink_seconds == 0) {
+    arguments.shrink_seconds = kShrinkSeconds;
   }
   if (arguments.seeds > 0 || arguments.seconds > 0) return;
   if (has_seed || is_watched) {
@@ -106,8 +112,8 @@ void print_sim_usage() {
       "  --trace         print what happens in a run\n"
       "  --trace-file F  write one run to F, as servers do with --trace; then\n"
       "                  bazel run //tools:timeline -- F draws it\n"
-      "  --shrink-seconds N  make a failing run smaller for up to N seconds "
-      "(15)\n"
+      "  --shrink-seconds N  make a failing run smaller for up to N seconds\n"
+      "                  (15 with --guarantees-only, otherwise no limit)\n"
       "  --no-shrink     do not make a failing run smaller\n"
       "What a run leaves out, as the receipt of a failing one says:\n"
       "  --nodes N       as many nodes, 1 to 9\n"

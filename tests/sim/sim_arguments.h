@@ -16,8 +16,7 @@ struct SimArguments {
   bool is_traced = false;
   std::string trace_file = {};
   bool shrinks = true;
-  // By default, a search and its shrinking together take less than a minute.
-  std::uint64_t shrink_seconds = 15;
+  std::uint64_t shrink_seconds = 0;  // 0: no limit
   bool wants_help = false;
   std::string error = {};  // why they make no sense
 };

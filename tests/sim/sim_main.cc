@@ -58,6 +58,7 @@ void print_progress(std::uint64_t done,
 }
 
 raft::Deadline deadline_in_seconds(std::uint64_t seconds) {
+  if (seconds == 0) return raft::Deadline::max();
   return raft::Clock::now() + std::chrono::seconds(seconds);
 }
 
