@@ -131,7 +131,7 @@ class LoggingTest(unittest.TestCase):
                 cluster.wait_for(f"node {follower} has lost data.*its latest data directory")
                 return
             cluster.wait_for(rf"node {follower} has lost entries 1 to \d+.*former --data-dir")
-            cluster.wait_for(f"node {follower} needs entry 1, but the leader.*former --data-dir")
+            cluster.wait_for(f"node {follower} waits for entry 1: .*the leader's log output")
             if cluster.has["elections"]:
                 read = cluster.client(follower, "--timeout-ms", "2500", "get", "color")
                 self.assertIn("has not caught up with its leader", read.stderr)

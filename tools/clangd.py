@@ -71,7 +71,7 @@ def text() -> str:
         taken += shared
         result += FRAGMENT.format(included=json.dumps([*own_files(stage), *shared]),
                                   excluded="", flags=json.dumps(flags_of(stage)))
-    rest = [*own_files(last), f"({SHARED_OPERATIONS}|tests|learn)/.*"]
+    rest = [*own_files(last), f"({SHARED_OPERATIONS}|common/observer|tests|learn)/.*"]
     return result + FRAGMENT.format(included=json.dumps(rest), flags=json.dumps(flags_of(last)),
                                     excluded=f"  PathExclude: {json.dumps(taken)}\n")
 

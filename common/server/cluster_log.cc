@@ -33,7 +33,7 @@ void ClusterLog::note_leader(NodeId leader, std::uint64_t term, TimePoint now) {
     has_warned_ = true;
     notify_status("no leader with a majority");
     return log_warning(
-        "no leader with a majority for 10 s" +
+        "this node has known no leader with a majority for 10 s" +
         (leader_ == kNoNode ? "" : "; the last one was " + name_of(leader_)) +
         ". If the other nodes have one, they can't reach this node" +
         (can_be_removed_ ? ", or have removed it" : ""));

@@ -3,7 +3,7 @@
 //
 //   Information node 2 leads term 7
 //   Information the members are now 1, 2 and 4
-//   Warning no leader with a majority for 10 s; the last one was node 2
+//   Warning this node has known no leader with a majority for 10 s; ...
 //
 // Not thread-safe.
 #pragma once

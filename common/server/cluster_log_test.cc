@@ -27,7 +27,8 @@ struct Fixture : Test {
   ClusterLog cluster_log_{{.stage = "stage6_election"}};
 };
 
-const std::string kWarning = "Warning no leader with a majority for 10 s";
+const std::string kWarning =
+    "Warning this node has known no leader with a majority for 10 s";
 const std::string kHint =
     ". If the other nodes have one, they can't reach this node";
 

@@ -1,11 +1,13 @@
 #include "common/trace/event_text.h"
 
 #include <cctype>
+#include <span>
 #include <vector>
 
 #include "common/json.h"
 #include "common/logging.h"
 #include "common/netstrings.h"
+#include "common/number.h"
 
 namespace raft {
 namespace {
@@ -63,27 +65,46 @@ std::string message_text(const JsonObject& message) {
   return type_name(message.string("type").value_or("")) + " (" + fields + ")";
 }
 
-// A command is a list of words. Those before its operation, such as a session,
-// are left out.
-std::string command_text(const std::string& command) {
-  if (command.empty()) return "no command";
-  const auto words = split_netstrings(command);
-  if (!words || words->empty()) return quoted_for_log(command);
-  std::size_t at = 0;
-  const auto skip = [&](std::string_view word, std::size_t count) {
-    if (at + count < words->size() && (*words)[at] == word) at += count;
-  };
-  skip("as", 3);  // a client's id, and a serial number
-  skip("for", 2);  // a time to live
-  const std::string& operation = (*words)[at];
-  const bool is_known =
-      operation == "put" || operation == "delete" || operation == "cas";
+// `arguments` are in the order in which the store encodes them.
+std::string operation_text(const std::string& operation,
+                           std::vector<std::string> arguments) {
+  const bool is_for_program =
+      operation == "put" && arguments.size() == 2 && arguments[0].empty();
+  for (std::string& argument : arguments) argument = quoted_for_log(argument);
+  if (is_for_program) return arguments[1] + " for the replicated program";
+  if (operation == "second")
+    return "a second has passed for the keys with a ttl";
+  if (operation == "delete" && arguments.size() == 2) {
+    return "delete " + arguments[0] + " if it is " + arguments[1];
+  }
+  // The store puts the expected value last, because it is optional.
+  if (operation == "cas" && arguments.size() == 3) {
+    return "cas " + arguments[0] + " " + arguments[2] + " " + arguments[1];
+  }
+  if (operation == "cas" && arguments.size() == 2) {
+    return "cas --expect-absent " + arguments[0] + " " + arguments[1];
+  }
+  const bool is_known = operation == "put" || operation == "delete";
   std::string text = is_known ? operation : quoted_for_log(operation);
-  while (++at < words->size()) text += " " + quoted_for_log((*words)[at]);
+  for (const std::string& argument : arguments) text += " " + argument;
   return text;
 }
 
 }  // namespace
+
+// A command's words are: [as CLIENT SERIAL] [for SECONDS] OPERATION ARGUMENT...
+std::string command_text(const std::string& command) {
+  const auto words = split_netstrings(command);
+  if (!words || words->empty()) return quoted_for_log(command);
+  std::span<const std::string> rest = *words;
+  if (rest.size() > 3 && rest[0] == "as") rest = rest.subspan(3);
+  std::string ttl;
+  if (rest.size() > 2 && rest[0] == "for" && number_in(rest[1], 1)) {
+    ttl = " --ttl-s " + rest[1];
+    rest = rest.subspan(2);
+  }
+  return operation_text(rest[0], {rest.begin() + 1, rest.end()}) + ttl;
+}
 
 std::string sentence_of(NodeId node,
                         std::string_view event,
@@ -94,19 +115,6 @@ std::string sentence_of(NodeId node,
     return object->number(name).value_or(0);
   };
   const std::string self = node_name(node);
-  if (event == "append") {
-    return self + " appends " +
-           entries_name(number("first_index"), number("last_index")) +
-           " to its log";
-  }
-  if (event == "commit") {
-    return self + " knows that the log is committed up to entry " +
-           std::to_string(number("index"));
-  }
-  if (event == "apply") {
-    return self + " applies entry " + std::to_string(number("index")) + ": " +
-           command_text(object->string("command").value_or(""));
-  }
   const std::string direction = object->has("to")
                                     ? " to " + node_name(number("to"))
                                     : " from " + node_name(number("from"));

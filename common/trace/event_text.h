@@ -1,7 +1,6 @@
-// The frequent events of trace.h, each as a sentence for --log-level debug and
-// trace. decision_text.h has the rare ones, which need more than one event.
+// Messages and commands in words, for --log-level debug and trace:
 //
-//   node 1 applies entry 2: put "greeting" "hello"
+//   node 1 sends RequestVoteResult (term 7, vote_granted true) to node 3
 //
 // Any thread may call.
 #pragma once
@@ -14,11 +13,15 @@
 
 namespace raft {
 
-// For the events append, commit, apply, send, receive and drop of `node`. Empty
-// for any other event.
+// For the events send, receive and drop of `node` (trace.h). Empty for any
+// other event.
 std::string sentence_of(NodeId node,
                         std::string_view event,
                         const JsonWriter& fields);
+
+// An entry's command as a user would type it, as in: cas "color" "old" "new".
+// Its session is left out.
+std::string command_text(const std::string& command);
 
 // As "node 3".
 std::string node_name(NodeId id);

@@ -12,19 +12,12 @@ namespace raft::event_text_test {
 
 using namespace std::string_literals;
 
-std::string appending(std::uint64_t first, std::uint64_t last) {
-  return sentence_of(
-      1,
-      "append",
-      JsonWriter().add("first_index", first).add("last_index", last));
-}
-
 JsonWriter at_index(std::uint64_t index) {
   return JsonWriter().add("index", index);
 }
 
-std::string applying(const std::string& command) {
-  return sentence_of(1, "apply", at_index(2).add("command", command));
+std::string text_of(const std::vector<std::string_view>& words) {
+  return command_text(join_netstrings(words));
 }
 
 std::string sending(const std::vector<JsonWriter>& entries) {
@@ -44,46 +37,46 @@ JsonWriter vote_from_node_3(bool is_granted) {
       .add("term", std::uint64_t{7});
 }
 
-TEST(an_append_names_one_entry_or_a_range) {
-  CPPUNIT_ASSERT_EQUAL("node 1 appends entry 4 to its log"s, appending(4, 4));
-  CPPUNIT_ASSERT_EQUAL("node 1 appends entries 4 to 7 to its log"s,
-                       appending(4, 7));
-}
-
-TEST(a_commit_names_its_last_entry) {
-  CPPUNIT_ASSERT_EQUAL("node 3 knows that the log is committed up to entry 5"s,
-                       sentence_of(3, "commit", at_index(5)));
-}
-
 TEST(a_command_is_its_operation_and_its_quoted_arguments) {
-  CPPUNIT_ASSERT_EQUAL(R"(node 1 applies entry 2: delete "k")"s,
-                       applying(join_netstrings({"delete", "k"})));
-  CPPUNIT_ASSERT_EQUAL(R"(node 1 applies entry 2: cas "k" "a b" "")"s,
-                       applying(join_netstrings({"cas", "k", "a b", ""})));
+  CPPUNIT_ASSERT_EQUAL(R"(delete "k")"s, text_of({"delete", "k"}));
+  CPPUNIT_ASSERT_EQUAL(R"(put "k" "a b")"s, text_of({"put", "k", "a b"}));
 }
 
-TEST(a_session_and_a_time_to_live_are_left_out) {
-  const std::string command =
-      join_netstrings({"as", "alice", "9", "for", "30", "put", "k", "v"});
+TEST(a_cas_has_its_values_in_the_order_of_the_client) {
+  CPPUNIT_ASSERT_EQUAL(R"(cas "k" "old" "new")"s,
+                       text_of({"cas", "k", "new", "old"}));
+  CPPUNIT_ASSERT_EQUAL(R"(cas "k" "" "new")"s,
+                       text_of({"cas", "k", "new", ""}));
+  CPPUNIT_ASSERT_EQUAL(R"(cas --expect-absent "k" "new")"s,
+                       text_of({"cas", "k", "new"}));
+}
 
-  CPPUNIT_ASSERT_EQUAL(R"(node 1 applies entry 2: put "k" "v")"s,
-                       applying(command));
+TEST(a_delete_shows_its_condition) {
+  CPPUNIT_ASSERT_EQUAL(R"(delete "k" if it is "v")"s,
+                       text_of({"delete", "k", "v"}));
+}
+
+TEST(a_session_is_left_out_and_a_time_to_live_is_shown) {
+  CPPUNIT_ASSERT_EQUAL(
+      R"(put "k" "v" --ttl-s 30)"s,
+      text_of({"as", "alice", "9", "for", "30", "put", "k", "v"}));
 }
 
 TEST(a_session_without_an_operation_is_shown_whole) {
-  CPPUNIT_ASSERT_EQUAL(R"(node 1 applies entry 2: "as" "alice" "9")"s,
-                       applying(join_netstrings({"as", "alice", "9"})));
+  CPPUNIT_ASSERT_EQUAL(R"("as" "alice" "9")"s, text_of({"as", "alice", "9"}));
 }
 
-TEST(a_no_op_has_no_command) {
-  CPPUNIT_ASSERT_EQUAL("node 1 applies entry 2: no command"s, applying(""));
+TEST(commands_that_write_no_key_say_what_they_are_for) {
+  CPPUNIT_ASSERT_EQUAL(R"("add 1" for the replicated program)"s,
+                       text_of({"put", "", "add 1"}));
+  CPPUNIT_ASSERT_EQUAL("a second has passed for the keys with a ttl"s,
+                       text_of({"second"}));
 }
 
 TEST(an_unknown_command_forges_no_line) {
-  const std::string expected = R"(node 1 applies entry 2: "a\nb")";
-
-  CPPUNIT_ASSERT_EQUAL(expected, applying("a\nb"));
-  CPPUNIT_ASSERT_EQUAL(expected, applying(join_netstrings({"a\nb"})));
+  CPPUNIT_ASSERT_EQUAL(R"("a\nb")"s, command_text("a\nb"));
+  CPPUNIT_ASSERT_EQUAL(R"("a\nb")"s, text_of({"a\nb"}));
+  CPPUNIT_ASSERT_EQUAL(R"("for" "\n" "put")"s, text_of({"for", "\n", "put"}));
 }
 
 TEST(a_message_names_its_entries_by_their_indexes) {

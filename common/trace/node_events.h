@@ -60,14 +60,14 @@ class NodeEvents {
                       .add("first_log_index", node.log().first_index())
                       .add("is_installed", is_installed));
     }
-    if (write && !write->entries.empty() && wants(trace, "append")) {
+    if (write && !write->entries.empty()) {
       trace.write("append",
                   JsonWriter()
                       .add("first_index", write->entries.front().index)
                       .add("last_index", write->entries.back().index));
     }
     trace_configuration(node, trace);
-    if (last_.commit_index != last.commit_index && wants(trace, "commit")) {
+    if (last_.commit_index != last.commit_index) {
       trace.write("commit", JsonWriter().add("index", last_.commit_index));
     }
   }
@@ -87,12 +87,6 @@ class NodeEvents {
     std::vector<NodeId> members = {};
     std::vector<NodeId> new_members = {};
   };
-
-  // A trace may decline an event before its fields are written.
-  static bool wants(const auto& trace, std::string_view event) {
-    if constexpr (requires { trace.wants(event); }) return trace.wants(event);
-    return true;
-  }
 
   static Look look_at(const auto& node) {
     Look look{.term = node.current_term(),

@@ -28,8 +28,8 @@
 //   configuration  index, members, new_members (while joint)
 //
 // A node whose launcher has a console also writes them to a pipe, with or
-// without a file; see trace_pipe.h. With --log-level debug, each apply is also
-// logged as a sentence, and with trace each message: see event_text.h.
+// without a file; see trace_pipe.h. With --log-level trace, each message is
+// also logged as a sentence: see event_text.h.
 //
 // Any thread may call; the lines of one node are in the order of their clocks.
 #pragma once
@@ -80,7 +80,7 @@ class Trace {
     if (file_ != nullptr || is_for_pipe) {
       write_line(event, fields(), is_for_pipe);
     }
-    if (is_debugging_ && is_logged(event)) log(event, fields());
+    if (logs_messages_ && is_message(event)) log(event, fields());
     return clock_;
   }
 
@@ -95,7 +95,7 @@ class Trace {
   void write_line(const char* event,
                   const JsonWriter& fields,
                   bool is_for_pipe);
-  static bool is_logged(std::string_view event);
+  static bool is_message(std::string_view event);
   void log(std::string_view event, const JsonWriter& fields) const;
 
   const std::string name_;
@@ -103,7 +103,7 @@ class Trace {
   const std::function<std::uint64_t()> now_;
   std::FILE* file_ = nullptr;
   const std::unique_ptr<TracePipe> pipe_;
-  const bool is_debugging_;  // the log level is debug or trace
+  const bool logs_messages_;  // the log level is trace
   std::mutex mutex_;
   std::uint64_t clock_ = 0;
   bool has_lost_events_ = false;

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "common/logging.h"
+#include "common/trace/event_text.h"
 
 namespace raft {
 namespace {
@@ -119,6 +120,10 @@ void Server::apply(const Entry& entry) {
   });
   const auto command = decode(entry.command);
   if (!command) return log_error("ignoring an entry that is not a command");
+  if (is_logging_debug()) {
+    log_debug(node_name(*options_.id) + " applies entry " +
+              std::to_string(entry.index) + ": " + command_text(entry.command));
+  }
   const ApplyResult result = store_.apply(*command);
   // On a follower no client waits.
   const auto write = pending_writes_.extract(entry.index);

@@ -67,6 +67,7 @@ void Replica::apply(const Entry& entry) {
   const auto command = decode(entry.command);
   if (!command) fatal_unknown_command(entry);
   const ApplyResult result = store_.apply(*command);
+  node_.note_applied(entry, result);
   // On a follower no client waits.
   auto write = pending_writes_.extract(entry.index);
   if (!write.empty()) answer(std::move(write.mapped()), {.applied = result});

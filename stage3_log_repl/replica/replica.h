@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "common/deadline.h"
+#include "common/observer/observed_node.h"
 #include "raft/raft_node.h"
 #include "store/kv_store.h"
 #include "store/write_result.h"
@@ -50,6 +51,10 @@ class Replica {
   // `log` is what stable storage held when the server last stopped.
   Replica(const RaftOptions& options, RaftLog log);
 
+  // `observer` sees each input of the node, and each applied entry. To be
+  // called before the first run(), if at all.
+  void set_observer(NodeObserver& observer) { node_.set_observer(observer); }
+
   // Gives the events to the node, and applies what is committed.
   // REQUIRES: the write before is durable.
   ReplicaOutput run(std::vector<Event> events, TimePoint now);
@@ -63,7 +68,7 @@ class Replica {
   void apply(const Entry& entry);
   void answer(std::promise<WriteResult> client, WriteResult result);
 
-  RaftNode node_;
+  ObservedNode node_;
   KvStore store_;
   TimePoint now_ = {};
   TimePoint next_tick_ = {};

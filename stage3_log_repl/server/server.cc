@@ -43,7 +43,8 @@ Server::Server(const ServerOptions& options)
           members_,
           [this](Envelope request) { loop_.post(std::move(request)); },
           trace_) {
-  decision_logger_.start(replica_.node());
+  replica_.set_observer(recorder_);
+  decision_log_.write(recorder_.take_decisions());
   publish_status();
   loop_.start();
 }
@@ -72,9 +73,8 @@ std::optional<std::string> Server::read(const std::string& key) const {
 // All events that have queued up share one write to the disk.
 TimePoint Server::run_iteration(std::vector<Event> events) {
   const bool is_quiet = events.empty();
-  decision_logger_.before_run(replica_.node(), events);
   ReplicaOutput output = replica_.run(std::move(events), Clock::now());
-  decision_logger_.after_run(replica_.node(), output);
+  decision_log_.write(recorder_.take_decisions());
   for (const Entry& entry : output.applied) trace_applied(entry);
   publish_status();
   for (auto& [client, result] : output.answers) client.set_value(result);

@@ -20,8 +20,9 @@
 #include <vector>
 
 #include "common/cluster/members.h"
+#include "common/decisions/decision_log.h"
 #include "common/node_id.h"
-#include "common/server/decision_logger.h"
+#include "common/observer/decision_recorder.h"
 #include "common/server/server_options.h"
 #include "common/threads/event_loop.h"
 #include "common/trace/trace.h"
@@ -70,7 +71,8 @@ class Server {
   const Members members_;
   const std::unique_ptr<Storage> storage_;
   Trace trace_;
-  DecisionLogger decision_logger_{options_};
+  DecisionRecorder recorder_{/*records_writes=*/is_logging_debug()};
+  DecisionLog decision_log_{*options_.id, options_.data_dir};
   Replica replica_;
   mutable std::mutex mutex_;
   ServerStatus status_;  // after the last iteration

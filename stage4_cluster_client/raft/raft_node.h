@@ -104,6 +104,8 @@ class RaftNode {
   bool has_active_quorum() const;
 
  private:
+  friend class ObservedNode;  // only reads, for the log output
+
   // What the leader knows of a follower (Fig. 2, volatile state on leaders).
   struct Progress {
     Index next_index = 1;

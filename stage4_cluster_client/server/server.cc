@@ -50,7 +50,8 @@ Server::Server(const ServerOptions& options)
           [this](Envelope request) { loop_.post(std::move(request)); },
           trace_,
           faults_) {
-  decision_logger_.start(replica_.node());
+  replica_.set_observer(recorder_);
+  decision_log_.write(recorder_.take_decisions());
   publish_status();
   loop_.start();
 }
@@ -85,9 +86,8 @@ void Server::read(Consistency consistency, const ReadDone& done) {
 // All events that have queued up share one write to the disk.
 TimePoint Server::run_iteration(std::vector<Event> events) {
   const bool is_quiet = events.empty();
-  decision_logger_.before_run(replica_.node(), events);
   ReplicaOutput output = replica_.run(std::move(events), Clock::now());
-  decision_logger_.after_run(replica_.node(), output);
+  decision_log_.write(recorder_.take_decisions());
   for (const Entry& entry : output.applied) trace_applied(entry);
   publish_status();
   for (auto& [done, result] : output.answers) done(result);

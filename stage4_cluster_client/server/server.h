@@ -21,8 +21,9 @@
 #include "common/api/consistency.h"
 #include "common/cluster/faults.h"
 #include "common/cluster/members.h"
+#include "common/decisions/decision_log.h"
 #include "common/node_id.h"
-#include "common/server/decision_logger.h"
+#include "common/observer/decision_recorder.h"
 #include "common/server/metrics.h"
 #include "common/server/server_options.h"
 #include "common/threads/event_loop.h"
@@ -102,7 +103,8 @@ class Server {
   Trace trace_;
   Faults faults_;
   Metrics metrics_;
-  DecisionLogger decision_logger_{options_};
+  DecisionRecorder recorder_{/*records_writes=*/is_logging_debug()};
+  DecisionLog decision_log_{*options_.id, options_.data_dir};
   Replica replica_;
   WriteTimer<WriteResult> write_timer_;
   mutable std::mutex mutex_;

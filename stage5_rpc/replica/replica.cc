@@ -74,6 +74,7 @@ void Replica::apply(const Entry& entry) {
   const auto command = decode(entry.command);
   if (!command) fatal_unknown_command(entry);
   const ApplyResult result = store_.apply(*command, entry.index, entry.term);
+  node_.note_applied(entry, result);
   // On a follower no client waits.
   auto write = pending_writes_.take(entry.index);
   if (write) answer(std::move(write->done), {.applied = result});

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "common/deadline.h"
+#include "common/observer/observed_node.h"
 #include "pending_writes.h"
 #include "raft/raft_node.h"
 #include "store/kv_store.h"
@@ -49,6 +50,10 @@ class Replica {
   // `log` is what stable storage held when the server last stopped.
   Replica(const RaftOptions& options, RaftLog log);
 
+  // `observer` sees each input of the node, and each applied entry. To be
+  // called before the first run(), if at all.
+  void set_observer(NodeObserver& observer) { node_.set_observer(observer); }
+
   // Gives the events to the node, and applies what is committed.
   // REQUIRES: the write before is durable.
   ReplicaOutput run(std::vector<Event> events, TimePoint now);
@@ -67,7 +72,7 @@ class Replica {
   void apply(const Entry& entry);
   void answer(WriteDone done, WriteResult result);
 
-  RaftNode node_;
+  ObservedNode node_;
   const Index recovered_index_;  // the last entry of the log at the start
   KvStore store_;
   TimePoint now_ = {};

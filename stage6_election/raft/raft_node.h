@@ -93,6 +93,8 @@ class RaftNode {
   bool is_overloaded() const;
 
  private:
+  friend class ObservedNode;  // only reads, for the log output
+
   std::optional<Write> take_write();
   std::vector<Entry> take_committed();
   bool is_leader() const { return role_ == Role::kLeader; }

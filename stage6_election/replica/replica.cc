@@ -136,6 +136,7 @@ void Replica::apply(const Entry& entry) {
     if (!command) fatal_unknown_command(entry);
     result = store_.apply(*command, entry.index, entry.term);
   }
+  node_.note_applied(entry, result);
   // On a follower no client waits.
   auto write = pending_writes_.take(entry.index);
   if (!write) return;

@@ -71,7 +71,8 @@ Server::Server(const ServerOptions& options)
           *storage_,
           [this](Envelope message) { transport_.send(std::move(message)); },
           [this] { loop_.post(Written{}); }) {
-  decision_logger_.start(replica_.node());
+  replica_.set_observer(recorder_);
+  decision_log_.write(recorder_.take_decisions());
   publish_status();
   node_events_.begin(replica_.node(), trace_);
   loop_.start();
@@ -102,9 +103,8 @@ void Server::read(Consistency consistency, ReadDone done) {
 
 // In the order of ReplicaOutput's fields.
 TimePoint Server::run_iteration(std::vector<Event> events) {
-  decision_logger_.before_run(replica_.node(), events);
   ReplicaOutput output = replica_.run(std::move(events), Clock::now());
-  decision_logger_.after_run(replica_.node(), output);
+  decision_log_.write(recorder_.take_decisions());
   node_events_.trace_changes(replica_.node(), output.write, trace_);
   for (Envelope& message : output.messages) transport_.send(std::move(message));
   if (output.write) log_writer_.write(std::move(*output.write));

@@ -13,7 +13,8 @@
 namespace raft::story_leaders_in_the_log_test {
 
 const std::string kLeads = " leads term ";
-const std::string kWarning = "Warning no leader with a majority for 10 s";
+const std::string kWarning =
+    "Warning this node has known no leader with a majority for 10 s";
 
 struct Fixture : Test {
   void setUp() override { http_.start(); }

@@ -49,6 +49,8 @@ class GuardedNode : public RaftNode {
   const Origin& origin() const { return guard_.origin(); }
 
  private:
+  friend class ObservedNode;  // only reads, for the log output
+
   std::optional<GuardedWrite> take_write();
   std::vector<Letter> marked(std::vector<Envelope> messages) const;
 

@@ -15,6 +15,7 @@
 #include <string>
 
 #include "common/deadline.h"
+#include "common/observer/observed_node.h"
 #include "common/store/data_limit.h"
 #include "common/store/watches.h"
 #include "guard/guarded_node.h"
@@ -106,7 +107,7 @@ class Extras {
   void update_unheard_member();
 
   Replica& replica_;  // owns the next four members
-  GuardedNode& node_;
+  ObservedNode& node_;
   const KvStore& store_;
   const PendingWrites& pending_writes_;
   const TimePoint& now_;

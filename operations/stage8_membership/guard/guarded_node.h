@@ -69,6 +69,8 @@ class GuardedNode : public RaftNode {
   bool is_leader_stalled() const { return guard_.is_leader_stalled(); }
 
  private:
+  friend class ObservedNode;  // only reads, for the log output
+
   std::optional<GuardedWrite> take_write();
   std::vector<Letter> marked(std::vector<Envelope> messages) const;
 

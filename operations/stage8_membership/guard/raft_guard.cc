@@ -44,15 +44,10 @@ bool Guard::admits(const Letter& letter,
   // Only requests have a rejection. A result may carry a later term (§5.1).
   const auto rejection = rejection_of(letter.message, /*term=*/0);
   std::uint32_t suspect = 0;  // the process number of a possible clone (copy)
-  const bool is_other_cluster = rejection && is_foreign(letter);
-  // A clone of a failed first leader also has another number: set `suspect`.
-  if (is_other_cluster && !letter.origin.is_final) {
-    may_be_copy(letter, node, suspect, answers);
-  }
-  if (rejection && (is_other_cluster || has_lost_data(letter, node) ||
-                    leader_has_lost_data(letter, node) ||
-                    may_be_copy(letter, node, suspect, answers) ||
-                    candidate_has_lost_data(letter))) {
+  const auto refusal =
+      rejection ? refusal_of(letter, node, suspect, answers) : std::nullopt;
+  if (refusal) {
+    last_refusal_ = *refusal;
     // The sender waits for a result. A rejection with term 0 has no effect on
     // the sender, so it need not wait for a disk write.
     answers.push_back(mark({letter.to, letter.from, *rejection}, node));
@@ -73,6 +68,26 @@ bool Guard::admits(const Letter& letter,
   }
   if (!rejection) note_result(letter);
   return !is_vote_for_other(letter);  // for another process with this id
+}
+
+// Runs the checks of a request, until one fails. `suspect` and `answers` are
+// for may_be_copy().
+std::optional<Guard::Refusal> Guard::refusal_of(const Letter& request,
+                                                const RaftNode& node,
+                                                std::uint32_t& suspect,
+                                                std::vector<Letter>& answers) {
+  if (is_foreign(request)) {
+    // A clone of a failed first leader also has another number: set `suspect`.
+    if (!request.origin.is_final) may_be_copy(request, node, suspect, answers);
+    return Refusal::kOtherCluster;
+  }
+  if (has_lost_data(request, node)) return Refusal::kOwnDataLost;
+  if (leader_has_lost_data(request, node)) return Refusal::kSendersDataLost;
+  if (may_be_copy(request, node, suspect, answers)) {
+    return Refusal::kPossibleCopy;
+  }
+  if (candidate_has_lost_data(request)) return Refusal::kSendersDataLost;
+  return std::nullopt;
 }
 
 // A failed first leader has another number, which is not final. It gets no

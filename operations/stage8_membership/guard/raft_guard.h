@@ -48,6 +48,14 @@ struct Condition {
 
 class Guard {
  public:
+  // The kinds of reasons for which admits() rejects a request.
+  enum class Refusal {
+    kOtherCluster,
+    kOwnDataLost,
+    kSendersDataLost,
+    kPossibleCopy
+  };
+
   explicit Guard(const GuardedOptions& options);
 
   // Returns false if `node` must not receive the message. Appends to `answers`
@@ -55,6 +63,9 @@ class Guard {
   bool admits(const Letter& letter,
               const RaftNode& node,
               std::vector<Letter>& answers);
+
+  // Why admits() has last rejected a request.
+  Refusal last_refusal() const { return last_refusal_; }
 
   // For a rejected candidate: a vote result that tells `node` only its term.
   std::optional<Message> stand_in(const Letter& letter,
@@ -96,6 +107,10 @@ class Guard {
     bool is_copy = false;  // another process has answered at that address
   };
 
+  std::optional<Refusal> refusal_of(const Letter& request,
+                                    const RaftNode& node,
+                                    std::uint32_t& suspect,
+                                    std::vector<Letter>& answers);
   bool is_foreign(const Letter& request);
   GuardMemory memory() const {
     return {.origin = origin_, .stored = {stored_.begin(), stored_.end()}};
@@ -136,6 +151,7 @@ class Guard {
   std::map<NodeId, Suspect> suspects_;
   std::map<NodeId, std::uint32_t> formats_;  // the format that each reported
   std::optional<Objection> objection_;
+  Refusal last_refusal_ = Refusal::kOtherCluster;
   Condition condition_;
   std::map<NodeId, std::uint64_t> data_limits_;  // the limit that each reported
   bool is_leader_stalled_ = false;

@@ -1,0 +1,15 @@
+"""The library that records a stage's decisions, for its log output."""
+
+load("//tools:cc.bzl", "combined_library", "has")
+
+def decision_recorder(name, deps):
+    """Compiles this folder for the calling stage, with only the watchers that it needs."""
+    files = ["decision_recorder", "log_watcher", "rejection_watcher"]
+    if has("elections"):
+        files += ["role_watcher", "vote_watcher"]
+    combined_library(
+        name = name,
+        srcs = ["//common/observer:%s.cc" % file for file in files],
+        hdrs = ["//common/observer:%s.h" % file for file in files + ["observed_node"]],
+        deps = deps + ["//common/decisions"],
+    )
