@@ -56,6 +56,14 @@ class ChangeRaftTest(CourseByGitTest):
             with self.subTest(patch), self.patched(patch):
                 self.assertIn("No guarantee was violated in 4000 runs", self.bazel(*SEARCH))
 
+    def test_the_log_output_stays_true_with_other_rules_for_elections(self) -> None:
+        for patch in (WALKTHROUGH, "pre_vote.patch"):
+            with self.subTest(patch), self.patched(patch):
+                for faults in ("timed", "aimed"):
+                    self.assertIn("none is missing", self.bazel(
+                        "run", f"//{STAGE}:log_judge", "--", "--guarantees-only",
+                        "--seeds", "1000", "--faults", faults))
+
     def test_each_unsafe_idea_violates_what_its_answer_says(self) -> None:
         for guarantees, patch in UNSAFE:
             with self.subTest(patch), self.patched(patch):

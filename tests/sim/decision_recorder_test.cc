@@ -1,0 +1,152 @@
+// The sentences that a node logs in chosen situations: it says only what it can
+// know, and a reason is that of the moment of the decision.
+#include "common/observer/decision_recorder.h"
+
+#include "common/decisions/decision_text.h"
+#include "tests/parts/driven_replica.h"
+#include "tests/support/expect_part.h"
+#include "tests/support/test.h"
+
+namespace raft::decision_recorder_test {
+
+using namespace std::string_literals;
+
+class RecordedReplica : public DrivenReplica {
+ public:
+  explicit RecordedReplica(NodeId id) : DrivenReplica(id), self_(id) {
+    replica().set_observer(recorder_);
+    said();
+  }
+
+  // The sentences since the last call, one in each line.
+  std::string said() {
+    std::string text;
+    for (const Decision& decision : recorder_.take_decisions()) {
+      const std::string sentence = sentence_of(self_, decision);
+      if (!sentence.empty()) text += sentence + "\n";
+    }
+    return text;
+  }
+
+  void hear_each_tick(const Message& message, int ticks) {
+    for (int i = 0; i < ticks; ++i) {
+      hear(message);
+      run_after(1);
+    }
+  }
+
+ private:
+  const NodeId self_;
+  DecisionRecorder recorder_{/*records_writes=*/true};
+};
+
+// Node 2 has acknowledged the whole log of the leader, node 1.
+struct Fixture : Test {
+  void setUp() override {
+    leader.lead();
+    leader.run_after(1);
+    leader.put("a");
+    leader.acknowledge();
+    leader.run_after(1);
+    leader.put("b");
+    leader.acknowledge();
+    leader.said();
+  }
+
+  RecordedReplica leader{1};
+  RecordedReplica empty_follower{2};
+  const AppendEntriesResult rejection_by_empty_node{.term = 1};
+  const AppendEntries heartbeat_after_5{
+      .term = 1, .leader_id = 1, .prev_log_index = 5, .prev_log_term = 1};
+};
+
+TEST(a_leader_reports_once_that_a_follower_has_lost_entries) {
+  leader.hear_each_tick(rejection_by_empty_node, 110);
+  expect_part("node 2 has lost entries 1 to ", leader.said());
+
+  leader.hear_each_tick(rejection_by_empty_node, 300);
+  CPPUNIT_ASSERT_EQUAL(""s, leader.said());
+}
+
+TEST(late_rejections_between_successes_are_no_loss) {
+  for (int i = 0; i < 10; ++i) {
+    leader.hear_each_tick(rejection_by_empty_node, 50);
+    leader.acknowledge();
+  }
+
+  CPPUNIT_ASSERT_EQUAL(""s, leader.said());
+}
+
+// Each round of reads sends a heartbeat.
+TEST(many_rejections_in_no_time_are_no_news) {
+  for (int i = 0; i < 1000; ++i) {
+    leader.hear(rejection_by_empty_node);
+    empty_follower.hear(heartbeat_after_5);
+  }
+
+  CPPUNIT_ASSERT_EQUAL(""s, leader.said() + empty_follower.said());
+}
+
+TEST(a_follower_says_only_that_it_waits) {
+  empty_follower.hear_each_tick(heartbeat_after_5, 300);
+
+  CPPUNIT_ASSERT_EQUAL(
+      "node 2 waits for entry 1: for a second, each AppendEntries from the "
+      "leader, node 1, has begun after that entry. If this lasts, see the "
+      "leader's log output\n"s,
+      empty_follower.said());
+}
+
+#if RAFT_HAS_SESSIONS
+TEST(a_command_that_changes_nothing_says_why) {
+  const auto said_of = [this](const Command& command) {
+    leader.run_after(1);  // so that the write waits for no batch
+    leader.result_of(command);
+    return leader.said();
+  };
+  const auto put_as = [](const std::string& client, std::uint64_t serial) {
+    return Command{
+        .key = "k", .value = "v", .client_id = client, .serial = serial};
+  };
+  said_of(put_as("alice", 1));
+  said_of(put_as("alice", 2));
+
+  expect_part("is a retry", said_of(put_as("alice", 2)));
+  expect_part("has an older serial", said_of(put_as("alice", 1)));
+  expect_part("continues a session", said_of(put_as("bob", 2)));
+  expect_part("no such key",
+              said_of({.operation = Operation::kDelete, .key = "x"}));
+  expect_part(R"(cas "k" "old" "new", whose condition fails)",
+              said_of({.operation = Operation::kCas,
+                       .key = "k",
+                       .value = "new",
+                       .expected = "old"}));
+}
+#endif
+
+#if RAFT_HAS_ELECTIONS
+// A node that was paused gets the request and the winner's first entry at once.
+TEST(a_vote_compares_the_logs_as_they_were_before_the_next_message_5_4_1) {
+  const RequestVote request{.term = 1, .candidate_id = 1};
+  const AppendEntries no_op{
+      .term = 1,
+      .leader_id = 1,
+      .entries = {{.term = 1, .index = 1, .type = EntryType::kNoOp}}};
+
+  empty_follower.run({Letter{.from = 1, .to = 2, .message = request},
+                      Letter{.from = 1, .to = 2, .message = no_op}});
+
+  expect_part("as up-to-date as its own (empty)\nnode 2 appends entry 1",
+              empty_follower.said());
+}
+
+TEST(the_refusal_of_a_damaged_request_has_its_reason) {
+  empty_follower.hear(RequestVote{.term = 1, .candidate_id = 3});
+  expect_part("names another sender", empty_follower.said());
+
+  empty_follower.hear(RequestVote{.term = Term{1} << 40, .candidate_id = 1});
+  expect_part("an impossible term", empty_follower.said());
+}
+#endif
+
+}  // namespace raft::decision_recorder_test
