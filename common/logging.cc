@@ -2,16 +2,18 @@
 
 #include <cstdlib>
 #include <iostream>
+#include <mutex>
 #include <string>
 #include <sys/stat.h>
 #include <unistd.h>
 #include <utility>
 
 #include <Poco/AutoPtr.h>
-#include <Poco/ConsoleChannel.h>
+#include <Poco/Channel.h>
 #include <Poco/Exception.h>
 #include <Poco/FormattingChannel.h>
 #include <Poco/Logger.h>
+#include <Poco/Message.h>
 #include <Poco/NumberFormatter.h>
 #include <Poco/PatternFormatter.h>
 #include <Poco/UTF8Encoding.h>
@@ -23,6 +25,25 @@ Poco::Logger& logger() {
   static Poco::Logger& instance = Poco::Logger::get("raft");
   return instance;
 }
+
+// Prints each line with one write(2), so that the lines of processes that share
+// a terminal or a file don't mix. A line that can't be written is lost.
+class StderrChannel : public Poco::Channel {
+ public:
+  void log(const Poco::Message& message) override {
+    const std::lock_guard lock(mutex_);
+    const std::string line =
+        (is_inside_a_line_ ? "\n" : "") + message.getText() + "\n";
+    // After one failure, std::cerr itself would drop all later output.
+    const auto written = static_cast<std::size_t>(
+        std::cerr.rdbuf()->sputn(line.data(), std::ssize(line)));
+    if (written > 0) is_inside_a_line_ = line[written - 1] != '\n';
+  }
+
+ private:
+  std::mutex mutex_;
+  bool is_inside_a_line_ = false;  // a full disk has cut the last line short
+};
 
 // Whether stderr goes to systemd's journal, which says so by naming the file.
 bool is_in_journal() {
@@ -89,8 +110,7 @@ Result<void> init_logging(const std::string& level) {
   }
   const Poco::AutoPtr<Poco::PatternFormatter> formatter(
       new Poco::PatternFormatter(pattern()));
-  const Poco::AutoPtr<Poco::ConsoleChannel> console(
-      new Poco::ConsoleChannel(std::cerr));
+  const Poco::AutoPtr<StderrChannel> console(new StderrChannel);
   logger().setChannel(Poco::AutoPtr<Poco::FormattingChannel>(
       new Poco::FormattingChannel(formatter, console)));
   return {};

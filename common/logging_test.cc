@@ -1,11 +1,17 @@
 // One event, one line, from the chosen level on.
 #include "common/logging.h"
 
+#include <csignal>
 #include <cstdlib>
+#include <fcntl.h>
 #include <string>
+#include <sys/resource.h>
+#include <sys/socket.h>
+#include <unistd.h>
 #include <vector>
 
 #include "tests/support/captured_stderr.h"
+#include "tests/support/temporary_directory.h"
 #include "tests/support/test.h"
 
 namespace raft::logging_test {
@@ -22,6 +28,39 @@ std::string levels_logged_from(const std::string& level) {
   std::string levels;
   for (const std::string& line : log.lines()) levels += line.back();
   return levels;
+}
+
+constexpr std::size_t kTimeBytes = sizeof "2026-01-31 12:00:00.123 " - 1;
+
+// Logs an error while `descriptor` is the process's stderr.
+void log_to(int descriptor, const std::string& line) {
+  const int original = dup(STDERR_FILENO);
+  dup2(descriptor, STDERR_FILENO);
+  log_error(line);
+  dup2(original, STDERR_FILENO);
+  close(original);
+}
+
+// Logs "lost" twice to a file that has only so much room, and then "kept" when
+// it has enough. Returns the file's text.
+std::string logged_around_a_full_disk(rlim_t room_bytes) {
+  CPPUNIT_ASSERT(init_logging("error"));
+  const TemporaryDirectory directory;
+  const std::string path = directory.write("output", "");
+  const int file = open(path.c_str(), O_WRONLY);
+  rlimit usual = {};
+  CPPUNIT_ASSERT_EQUAL(0, getrlimit(RLIMIT_FSIZE, &usual));
+  const rlimit full = {.rlim_cur = room_bytes, .rlim_max = usual.rlim_max};
+  std::signal(SIGXFSZ, SIG_IGN);
+
+  CPPUNIT_ASSERT_EQUAL(0, setrlimit(RLIMIT_FSIZE, &full));
+  log_to(file, "lost");
+  log_to(file, "lost");
+  CPPUNIT_ASSERT_EQUAL(0, setrlimit(RLIMIT_FSIZE, &usual));
+  log_to(file, "kept");
+
+  close(file);
+  return text_of_file(path);
 }
 
 // In this order.
@@ -59,6 +98,39 @@ TEST(an_event_stays_one_line) {
 
   const std::vector<std::string> expected = {"Information a b  c d e f"};
   CPPUNIT_ASSERT(expected == log.lines());
+}
+
+// Otherwise the lines of two nodes in one terminal could run together. This
+// kind of socket delivers each write as a message of its own.
+TEST(a_line_and_its_newline_are_one_write) {
+  CPPUNIT_ASSERT(init_logging("error"));
+  int ends[2] = {};
+  CPPUNIT_ASSERT_EQUAL(0, socketpair(AF_UNIX, SOCK_DGRAM, 0, ends));
+
+  for (const std::string& event : {"short"s, std::string(20'000, 'x')}) {
+    log_to(ends[0], event);
+
+    std::string first(30'000, '\0');
+    const auto size = recv(ends[1], first.data(), first.size(), MSG_DONTWAIT);
+    CPPUNIT_ASSERT(size > 0);
+    first.resize(static_cast<std::size_t>(size));
+    CPPUNIT_ASSERT_EQUAL("Error " + event + "\n", first.substr(kTimeBytes));
+  }
+  for (const int end : ends) close(end);
+}
+
+TEST(logging_resumes_after_a_failed_write) {
+  CPPUNIT_ASSERT_EQUAL("Error kept\n"s,
+                       logged_around_a_full_disk(0).erase(0, kTimeBytes));
+}
+
+TEST(a_line_that_was_cut_short_does_not_join_the_next_one) {
+  const std::string fits = "Error lo";
+
+  std::string text = logged_around_a_full_disk(kTimeBytes + fits.size());
+
+  text.erase(0, kTimeBytes).erase(fits.size() + 1, kTimeBytes);
+  CPPUNIT_ASSERT_EQUAL(fits + "\nError kept\n", text);
 }
 
 TEST(a_users_text_cannot_leave_its_quotes) {
