@@ -15,10 +15,13 @@ namespace {
 
 constexpr std::size_t kPartBytes = 1024 * 1024;
 
-// A file is closed after this long without a request, and for no other reason:
-// the server can't tell how many clients are still reading it. Until then it
-// uses disk space, even if a newer snapshot replaced it.
+// An open file uses disk space, even if a newer snapshot has replaced it. After
+// this long without a request, its clients have given up, and it is closed.
 constexpr std::chrono::seconds kIdleMax(10);
+
+// Files whose downloads have all finished may have this many parts together.
+// The one that was used last may have more.
+constexpr std::uint64_t kFinishedPartsMax = 4;
 
 // Two workers share the open files.
 std::mutex files_mutex;
@@ -40,6 +43,12 @@ std::string part_at(std::ifstream& file, std::uint64_t offset) {
 }
 
 }  // namespace
+
+void Downloads::Download::note_part(std::uint64_t first, std::uint64_t end) {
+  const auto client = next_offsets.find(first);
+  if (client != next_offsets.end()) next_offsets.erase(client);
+  if (end < bytes) next_offsets.insert(end);
+}
 
 Downloads::Downloads(const Server& server)
     : server_(server),
@@ -76,7 +85,8 @@ HttpResponse Downloads::snapshot_part(SnapshotPart part) {
                         "takes one"));
     }
   }
-  const std::uint64_t size = size_of(*file);
+  Download& download = downloads_.at(part.index);
+  const std::uint64_t size = download.bytes;
   HttpResponse response{
       .headers = {{"Content-Type", "application/octet-stream"},
                   {"Raft-Snapshot-Index", std::to_string(part.index)},
@@ -90,7 +100,10 @@ HttpResponse Downloads::snapshot_part(SnapshotPart part) {
       part_worker_.post(
           when_there_is_room([=] { take(part_at(*file, offset)); }));
     };
+  } else {
+    download.note_part(part.offset, part.offset + response.body.size());
   }
+  close_finished_files();
   return response;
 }
 
@@ -111,10 +124,27 @@ std::shared_ptr<std::ifstream> Downloads::open_snapshot(
         std::ios::binary);
     if (!opened->is_open()) return nullptr;
     downloads_[index].file = opened;
+    downloads_[index].bytes = size_of(*opened);
   }
   Download& download = downloads_.at(index);
   download.last_use = Clock::now();
   return download.file;
+}
+
+// Bounds the disk space that finished backups hold. The files that were used
+// last stay open, because a client repeats a request whose response was lost.
+// A whole-file response has its own pointer, which keeps its file open.
+void Downloads::close_finished_files() {
+  std::multimap<TimePoint, Index, std::greater<>> latest_first;
+  for (const auto& [index, download] : downloads_) {
+    if (download.is_finished()) latest_first.emplace(download.last_use, index);
+  }
+  std::uint64_t parts = 0;
+  for (const auto& [last_use, index] : latest_first) {
+    const bool is_latest = index == latest_first.begin()->second;
+    parts += (downloads_.at(index).bytes + kPartBytes - 1) / kPartBytes;
+    if (!is_latest && parts > kFinishedPartsMax) downloads_.erase(index);
+  }
 }
 
 // Closes the files that nobody reads. Returns the time at which to check again.

@@ -8,6 +8,7 @@
 #include <iosfwd>
 #include <map>
 #include <memory>
+#include <set>
 
 #include "common/api/api_server.h"
 #include "common/deadline.h"
@@ -32,13 +33,21 @@ class Downloads {
  private:
   // A snapshot's file, which stays open between a client's requests.
   struct Download {
+    // Records that a client has got the bytes in [first, end).
+    void note_part(std::uint64_t first, std::uint64_t end);
+    bool is_finished() const { return next_offsets.empty(); }
+
     std::shared_ptr<std::ifstream> file = {};
+    std::uint64_t bytes = 0;
     TimePoint last_use = {};
+    // For each client that lacks a part, the offset that it will request next.
+    std::multiset<std::uint64_t> next_offsets = {};
   };
 
   Index newest_snapshot() const;
   HttpResponse snapshot_part(SnapshotPart part);
   std::shared_ptr<std::ifstream> open_snapshot(const SnapshotPart& part);
+  void close_finished_files();
   TimePoint close_idle_files();
 
   const Server& server_;

@@ -56,6 +56,34 @@ struct Fixture : Test {
     return http_->ask(1, get_request("/v1/snapshot" + query));
   }
 
+  // Returns part `number` of the snapshot, counted from 0.
+  std::string read_part(std::uint64_t index, std::uint64_t number) {
+    const HttpResponse part =
+        read("?index=" + std::to_string(index) +
+             "&offset=" + std::to_string(number * 1024 * 1024));
+    CPPUNIT_ASSERT_EQUAL(200, part.status);
+    return part.body;
+  }
+
+  void start_with_three_parts() {
+    start(1);
+    for (const char* key : {"k1", "k2", "k3"}) {
+      put(key, std::string(900'000, 'a'));
+    }
+  }
+
+  std::string read_three_parts(std::uint64_t index) {
+    std::string file;
+    for (std::uint64_t i = 0; i < 3; ++i) file += read_part(index, i);
+    return file;
+  }
+
+  // Like take(), but the snapshot replaces the previous one.
+  std::uint64_t take_newer() {
+    put("k", "new");
+    return take();
+  }
+
   SlowDisk disk_;
   std::optional<TestCluster> cluster_;
   std::optional<HttpCluster> http_;
@@ -165,6 +193,37 @@ TEST(a_download_outlasts_those_of_other_clients) {
 
     CPPUNIT_ASSERT(expected == read(second_part).body);
   }
+}
+
+// Otherwise a few backups in a row would fill the disk.
+TEST(finished_backups_keep_at_most_one_replaced_snapshot) {
+  start_with_three_parts();
+
+  for (int i = 0; i < 4; ++i) read_three_parts(take_newer());
+  CPPUNIT_ASSERT_LESSEQUAL(1, deleted_files());
+
+  for (int i = 0; i < 4; ++i) {
+    take_newer();
+    CPPUNIT_ASSERT_EQUAL(200, read("").status);
+  }
+  CPPUNIT_ASSERT_LESSEQUAL(1, deleted_files());
+}
+
+// A faster client reads the same snapshot, and even repeats its last request.
+// Then others read newer snapshots.
+TEST(finished_backups_do_not_end_a_slower_one) {
+  start_with_three_parts();
+  const std::uint64_t index = take();
+  std::string slower = read_part(index, 0);
+  const std::string faster = read_three_parts(index);
+  read_part(index, 2);
+
+  for (std::uint64_t number = 1; number < 3; ++number) {
+    read_three_parts(take_newer());
+    slower += read_part(index, number);
+  }
+
+  CPPUNIT_ASSERT(faster == slower);
 }
 
 // Its file would take room on the disk until the node restarts.
