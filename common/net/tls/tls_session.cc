@@ -36,15 +36,18 @@ const char* describe_alert(int reason) {
   }
 }
 
+// SSL_R_RECORD_LAYER_FAILURE, which follows each error in a record from OpenSSL
+// 3.2 on. A program may run with that library although its headers were older.
+constexpr int kRecordLayerFailure = 313;
+
 // Takes the library's errors, and returns the last one that has a reason of its
-// own. From version 3.2 on, a general one follows each error in a record.
+// own.
 unsigned long take_specific_error() {
   unsigned long specific = 0;
   while (const unsigned long error = ERR_get_error()) {
-#ifdef SSL_R_RECORD_LAYER_FAILURE
-    const bool is_general = ERR_GET_REASON(error) == SSL_R_RECORD_LAYER_FAILURE;
+    const bool is_general = ERR_GET_LIB(error) == ERR_LIB_SSL &&
+                            ERR_GET_REASON(error) == kRecordLayerFailure;
     if (is_general && specific != 0) continue;
-#endif
     specific = error;
   }
   return specific;

@@ -4,7 +4,8 @@
 #include <cmath>
 #include <filesystem>
 #include <map>
-#include <openssl/opensslv.h>
+#include <openssl/crypto.h>
+#include <openssl/err.h>
 #include <openssl/ssl.h>
 #include <optional>
 #include <string>
@@ -449,6 +450,25 @@ TEST(a_damaged_record_ends_the_session) {
   CPPUNIT_ASSERT(pair.client.error.ends_with("bad record mac"));
 }
 
+// The callback adds the general error that OpenSSL 3.2 and later add.
+TEST(the_cause_of_an_error_is_named_whichever_library_is_loaded) {
+  use(node_);
+  SSL_CTX_set_info_callback(tls_context().get(),
+                            [](const SSL*, int event, int) {
+                              constexpr int kRecordLayerFailure = 313;
+                              if (event == SSL_CB_WRITE_ALERT)
+                                ERR_raise(ERR_LIB_SSL, kRecordLayerFailure);
+                            });
+  Pair pair = connect();
+  pair.client.session->send("question", pair.client.output);
+
+  pair.client.output.back() ^= 1;
+  pair.talk();
+
+  CPPUNIT_ASSERT_MESSAGE(pair.server.error,
+                         pair.server.error.ends_with("bad record mac"));
+}
+
 // A server without TLS answers like this.
 TEST(what_is_no_tls_is_an_error) {
   use(node_);
@@ -618,7 +638,7 @@ TEST(a_file_that_can_not_be_used_is_named) {
             key,
             "# Ours\n\n" + ca.substr(0, 300) + "\n" + ca}}) {
     // The library decides what is weak: OpenSSL 3.5 takes SHA-1.
-    constexpr bool takes_sha1 = OPENSSL_VERSION_NUMBER >= 0x30500000L;
+    const bool takes_sha1 = OpenSSL_version_num() >= 0x30500000L;
     if (takes_sha1 && error.ends_with("too weak")) continue;
     const auto done =
         init_tls({.certificate_file = directory_.write("node", certificate),
