@@ -6,6 +6,7 @@
 #include <openssl/x509v3.h>
 
 #include "common/check.h"
+#include "common/logging.h"
 #include "common/net/tls/certificates.h"
 #include "common/net/tls/tls.h"
 
@@ -95,7 +96,10 @@ std::unique_ptr<TlsSession> TlsSession::to_server(const std::string& host) {
   SSL_set_verify(ssl, SSL_VERIFY_PEER, verify);
   X509_VERIFY_PARAM* const expected = SSL_get0_param(ssl);
   if (X509_VERIFY_PARAM_set1_ip_asc(expected, host.c_str()) != 1) {
-    CHECK(X509_VERIFY_PARAM_set1_host(expected, host.c_str(), 0) == 1);
+    // OpenSSL 4 rejects some names that resolve, such as "db.example.".
+    if (X509_VERIFY_PARAM_set1_host(expected, host.data(), host.size()) != 1) {
+      session->rejected_host_ = host;
+    }
     SSL_set_tlsext_host_name(ssl, host.c_str());
   }
   // Called when the server demands a certificate.
@@ -149,6 +153,13 @@ std::string TlsSession::judge_client(X509* certificate) {
 Result<void> TlsSession::receive(std::string_view bytes,
                                  std::string& data,
                                  std::string& output) {
+  // A handshake would accept a certificate for any host.
+  if (rejected_host_) {
+    return failure("OpenSSL rejects the host name " +
+                   quoted_for_log(*rejected_host_) +
+                   "; use another name or an IP address that the server's "
+                   "certificate has");
+  }
   if (is_open() && !bytes.empty()) has_shown_certificate_ = false;
   if (only_nodes_ && is_open() &&
       !is_node_certificate(SSL_get0_peer_certificate(ssl_.get()))) {

@@ -7,6 +7,7 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -26,7 +27,8 @@ class TlsSession {
   static std::unique_ptr<TlsSession> to_client(bool only_nodes);
 
   // The server must have a certificate for `host`. Call receive() without any
-  // bytes first: the client speaks first.
+  // bytes first: the client speaks first. That call fails if OpenSSL does not
+  // accept `host` as a name.
   static std::unique_ptr<TlsSession> to_server(const std::string& host);
 
   ~TlsSession();
@@ -79,6 +81,7 @@ class TlsSession {
   ClientRole client_role_ = ClientRole::kOperator;
   std::string client_names_;
   std::string refusal_;  // why this end refuses the other one's certificate
+  std::optional<std::string> rejected_host_;  // see to_server()
   bool has_shown_certificate_ = false;
   bool has_ended_ = false;
 };

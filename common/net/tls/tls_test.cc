@@ -218,6 +218,37 @@ TEST(a_client_learns_why_a_server_is_refused) {
   }
 }
 
+// Each version of OpenSSL rejects a name with a null byte.
+TEST(a_host_name_that_openssl_rejects_fails_the_connection) {
+  use(authority_.certify("DNS:db.test"));
+  End client{.session = TlsSession::to_server("db.test\0x"s)};
+
+  const auto begun = client.session->receive("", client.data, client.output);
+
+  CPPUNIT_ASSERT(!begun);
+  CPPUNIT_ASSERT_EQUAL(
+      "OpenSSL rejects the host name \"db.test\\u0000x\"; use another name or "
+      "an IP address that the server's certificate has"s,
+      begun.error().message);
+  CPPUNIT_ASSERT_EQUAL(""s, client.output);
+}
+
+// OpenSSL 3 compares these names with the certificate, and 4 rejects them.
+TEST(an_unusual_host_name_accepts_no_certificate_of_another_host) {
+  use(authority_.certify("DNS:other.test"));
+  for (const char* host : {"db.test.", "a", "-db.test", "db..test"}) {
+    Pair pair{.server = {.session = TlsSession::to_client(false)},
+              .client = {.session = TlsSession::to_server(host)}};
+
+    End& client = pair.client;
+    const auto begun = client.session->receive("", client.data, client.output);
+    pair.talk();
+
+    CPPUNIT_ASSERT_MESSAGE(
+        host, !begun || client.error.ends_with("it is for another host"));
+  }
+}
+
 // As on a machine without a battery, after a power cut.
 TEST(a_clock_that_is_behind_is_named) {
   use(node_);
