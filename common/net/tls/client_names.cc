@@ -1,5 +1,6 @@
 #include "common/net/tls/client_names.h"
 
+#include <algorithm>
 #include <memory>
 #include <openssl/x509v3.h>
 
@@ -33,14 +34,10 @@ bool is_same_name(const std::string& left, const std::string& right) {
   return Poco::icompare(left, right) == 0;
 }
 
-// A distinguished name goes by its common name, and by its e-mail address.
-bool goes_by(const X509_NAME* distinguished, const std::string& name) {
-  for (const int field : {NID_commonName, NID_pkcs9_emailAddress}) {
-    for (const std::string& value : values_of(distinguished, field)) {
-      if (is_same_name(value, name)) return true;
-    }
-  }
-  return false;
+bool has_value(const X509_NAME* name, int field, const std::string& wanted) {
+  return std::ranges::any_of(values_of(name, field), [&](const auto& value) {
+    return is_same_name(value, wanted);
+  });
 }
 
 // Lowers the case of the scheme and of the host (RFC 3986 §6.2.2.1).
@@ -84,12 +81,15 @@ bool is_written_as(const GENERAL_NAME* alternative, const std::string& name) {
     case GEN_RID:
       return text_of(alternative->d.registeredID) == name;
     case GEN_DIRNAME:
-      return goes_by(alternative->d.directoryName, name);
+      return has_value(alternative->d.directoryName, NID_commonName, name) ||
+             has_value(
+                 alternative->d.directoryName, NID_pkcs9_emailAddress, name);
     default:
       return false;
   }
 }
 
+// A `name` that begins with a dot matches each host in that domain.
 bool has_host_name(X509* certificate, const std::string& name) {
   // Operators read the common name, also beside a DNS name.
   constexpr unsigned kFlags =
@@ -107,7 +107,12 @@ std::vector<std::string> common_names_of(X509* certificate) {
 
 bool has_client_name(X509* certificate, const std::string& name) {
   if (has_host_name(certificate, name)) return true;
-  if (goes_by(X509_get_subject_name(certificate), name)) return true;
+  if (has_value(X509_get_subject_name(certificate), NID_commonName, name)) {
+    return true;
+  }
+  if (X509_get_ext_by_NID(certificate, NID_subject_alt_name, -1) < 0) {
+    return has_contact_address(certificate, name);
+  }
   const std::unique_ptr<GENERAL_NAMES, decltype(&GENERAL_NAMES_free)> others(
       static_cast<GENERAL_NAMES*>(X509_get_ext_d2i(
           certificate, NID_subject_alt_name, nullptr, nullptr)),
@@ -118,6 +123,11 @@ bool has_client_name(X509* certificate, const std::string& name) {
     }
   }
   return false;
+}
+
+bool has_contact_address(X509* certificate, const std::string& address) {
+  return has_value(
+      X509_get_subject_name(certificate), NID_pkcs9_emailAddress, address);
 }
 
 }  // namespace raft

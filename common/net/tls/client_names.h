@@ -14,9 +14,12 @@ namespace raft {
 // one.
 std::vector<std::string> common_names_of(X509* certificate);
 
-// True if `name` is a name of the certificate's subject, or any of its
-// subjectAltNames. Letter case counts only in the path of a URI, and "*" is no
-// wildcard.
+// True if `name` is the certificate's common name or any of its
+// subjectAltNames. Its contact address counts only if it has no subjectAltName.
 bool has_client_name(X509* certificate, const std::string& name);
+
+// True if `address` is the emailAddress in the certificate's subject. That is
+// often the address of an administrator, and not of the certificate's holder.
+bool has_contact_address(X509* certificate, const std::string& address);
 
 }  // namespace raft

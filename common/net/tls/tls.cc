@@ -57,6 +57,21 @@ bool is_accepted(const Outlook& outlook) {
   return outlook.refusal.empty() && std::time(nullptr) < outlook.expiry;
 }
 
+// The fewest rights of any list that matches. A contact address counts here:
+// otherwise a client that is listed by it could become an operator.
+ClientRole highest_role_of(X509* certificate, const TlsOptions& options) {
+  const auto matches = [&](const std::vector<std::string>& names) {
+    return std::ranges::any_of(names, [&](const std::string& name) {
+      return has_client_name(certificate, name) ||
+             has_contact_address(certificate, name);
+    });
+  };
+  if (matches(options.viewer_names)) return ClientRole::kViewer;
+  if (matches(options.reader_names)) return ClientRole::kReader;
+  if (matches(options.user_names)) return ClientRole::kUser;
+  return ClientRole::kOperator;
+}
+
 class Tls {
  public:
   Result<void> init(const TlsOptions& options) {
@@ -246,18 +261,14 @@ std::optional<ClientRole> role_of(X509* certificate) {
     });
   };
   const TlsOptions& options = tls_options();
-  // The fewest rights come first, so that a name never gives more than its
-  // list, whatever else the certificate names.
-  if (has_one_of(options.viewer_names)) return ClientRole::kViewer;
-  if (has_one_of(options.reader_names)) return ClientRole::kReader;
-  if (has_one_of(options.user_names)) return ClientRole::kUser;
-  if (tls().is_own(certificate) || is_node_certificate(certificate)) {
-    return ClientRole::kOperator;
-  }
-  if (options.client_names.empty() || has_one_of(options.client_names)) {
-    return ClientRole::kOperator;
-  }
-  return std::nullopt;
+  const bool is_listed =
+      has_one_of(options.client_names) || has_one_of(options.user_names) ||
+      has_one_of(options.reader_names) || has_one_of(options.viewer_names);
+  const bool needs_no_list = options.client_names.empty() ||
+                             tls().is_own(certificate) ||
+                             is_node_certificate(certificate);
+  if (!is_listed && !needs_no_list) return std::nullopt;
+  return highest_role_of(certificate, options);
 }
 
 std::string certified_host(const std::string& address) {
