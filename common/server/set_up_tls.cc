@@ -60,6 +60,21 @@ void say_if_unlisted_clients_are_operators(const ServerOptions& options) {
       " grants all rights; list the operators in --tls-client-names");
 }
 
+// A template such as "$HOST.corp.example" leaves such a name by mistake.
+void say_if_a_name_matches_a_domain(const ServerOptions& options) {
+  if (!options.id) return;
+  auto names = restricted_names(options.tls);
+  for (const auto& name : options.tls.client_names) {
+    names.emplace(name, "--tls-client-names");
+  }
+  for (const auto& [name, option] : names) {
+    if (!name.starts_with('.')) continue;
+    log_warning(option + " has " + name +
+                ", which begins with a dot, and so matches every host in that "
+                "domain; if you mean one host, list its whole name");
+  }
+}
+
 // An operator may not know who can reach a server.
 void say_if_open(const ServerOptions& options) {
   if (!options.id) return;
@@ -89,6 +104,7 @@ void set_up_tls(const ServerOptions& options) {
   }
   say_if_open(options);
   say_if_unlisted_clients_are_operators(options);
+  say_if_a_name_matches_a_domain(options);
 }
 
 }  // namespace raft

@@ -72,6 +72,17 @@ ClientRole highest_role_of(X509* certificate, const TlsOptions& options) {
   return ClientRole::kOperator;
 }
 
+void warn_if_restricted(const Loaded& loaded, const TlsOptions& options) {
+  X509* const own = SSL_CTX_get0_certificate(loaded.context.get());
+  if (highest_role_of(own, options) == ClientRole::kOperator) return;
+  log_warning(
+      "--tls-user-names, --tls-reader-names or --tls-viewer-names matches this "
+      "node's own certificate (" +
+      names_of(own) +
+      "): it is restricted as a client, but may still send RPCs; give each "
+      "client a certificate with a name of its own");
+}
+
 class Tls {
  public:
   Result<void> init(const TlsOptions& options) {
@@ -140,6 +151,7 @@ class Tls {
     if (!host.empty() && !is_for(loaded, host)) {
       log_warning(for_another(options_, host) + ", so clients refuse it");
     }
+    if (!host.empty()) warn_if_restricted(loaded, options_);
     next_warning_ = {};
     warn();
   }
