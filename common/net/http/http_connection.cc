@@ -3,6 +3,7 @@
 #include <sys/socket.h>
 
 #include "common/check.h"
+#include "common/logging.h"
 
 namespace raft {
 namespace {
@@ -62,6 +63,11 @@ void name_cluster(const std::string& cluster_id) {
 Result<HttpConnection> HttpConnection::connect(const std::string& address,
                                                Deadline deadline,
                                                const TlsHandshake& tls) {
+  // It becomes the Host header. The resolver ignores what follows a null byte.
+  if (!fits_on_a_line(address)) {
+    return failure("invalid address " + quoted_for_log(address) +
+                   ": expected HOST:PORT without control characters");
+  }
   auto stream = connect_by_tls_mode(address, deadline, tls);
   if (!stream) return tl::make_unexpected(stream.error());
   return HttpConnection(std::move(*stream), address);

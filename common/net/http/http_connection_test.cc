@@ -105,6 +105,19 @@ TEST(a_host_is_named_once) {
   CPPUNIT_ASSERT(expected == server.received());
 }
 
+// JSON can put a null byte into a member's address.
+TEST(an_address_that_does_not_fit_into_a_header_is_an_error) {
+  const ScriptedServer server({echo});
+  std::string address = server.address();
+  address.insert(address.rfind(':'), 1, '\0');
+
+  const auto connection = HttpConnection::connect(address, patience());
+
+  CPPUNIT_ASSERT(!connection);
+  CPPUNIT_ASSERT(connection.error().message.starts_with(
+      R"(invalid address "127.0.0.1\u0000:)"));
+}
+
 // In many pieces, while the other side takes its time.
 TEST(a_large_body_goes_there_and_back) {
   const ScriptedServer server({echo});
