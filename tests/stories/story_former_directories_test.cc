@@ -83,4 +83,8 @@ TEST(the_format_of_release_6b38d5ff_opens_whole) {
   expect_opens_whole("stage8_with_note", "4", kList);
 }
 
+TEST(the_format_of_release_ea10785f_opens_whole) {
+  expect_opens_whole("stage8_ea10785f", "4", kList);
+}
+
 }  // namespace raft::story_former_directories_test
