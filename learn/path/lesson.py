@@ -15,7 +15,7 @@ import subprocess
 import textwrap
 from collections.abc import Callable, Iterable
 
-from learn.path import commands, reading, runs
+from learn.path import commands, lesson_text, reading, runs
 from learn.path.predictions import SHELL, Prediction
 from learn.path.steps import Step
 from learn.playground import transcript
@@ -31,18 +31,6 @@ from learn.practice.terminal import LEAVING, Terminal
 
 PUT_OFF = "g"  # the key that postpones an optional detour on networking
 _POLL_SECONDS = 0.05
-# A page tells its reader which command or link comes next. In ./practice a key does that, so these
-# substitutions rewrite or delete such sentences.
-_WITH_KEYS = {
-    re.compile(r"(?ms)^Next: .*"): "",
-    re.compile(r"```sh\n./practice break .*\n```"): "",
-    re.compile(r"(it yourself:\*\*)\s+`./practice "): r"\1 press `n` for `",
-    re.compile(r"(?<=`)\./practice (?=hunt \d`)"): "",
-    reading.PAPER: r"\g<0>Press `o` to open it.\n",
-    re.compile(r"`./practice (?:mission [\w-]+|quiz)`"): "Press `n` for it.",
-    re.compile(r"\*\*This detour is optional\.\*\*(?:.+\n)+"):
-        r"\g<0>Press `g` to go on with Raft. `./practice networks` brings you back.\n",
-}
 # The commands that load the chapters' shell functions, and clean up. Only the key s shows them.
 _SET_UP = re.compile(rf"source {SHELL} .*|finish")
 _Programs = concurrent.futures.Future[list[pathlib.Path]]
@@ -74,23 +62,17 @@ class Lesson:
         self.step = step
         self.work = work
         self.root = builds.course.root
-        file, _, section = step.page.partition("#")
-        self.folder = (self.root / file).parent
-        if step.stretch:
-            self.text, self.predictions = step.stretch.text, step.stretch.predictions
-        else:
-            text = (self.root / file).read_text(encoding="utf-8", errors="replace")
-            heading = re.search(f"(?mi)^#+ {section.replace('-', ' ')}", text)
-            # A project's page is a manual: its first section says what it is about.
-            self.text = text[heading.start() if heading else 0:].partition("\n## ")[0]
-            self.predictions = ()
+        self.folder = (self.root / step.page).parent
+        self.predictions = step.stretch.predictions if step.stretch else ()
+        self.passages = lesson_text.passages_of(step, self.root)
+        text = "\n".join(self.passages)
         self.rows = 0  # the screen's rows that were written since the last key
         # The extra keys, each by its label. A label begins with the key's letter.
         self.actions: dict[str, Callable[[], object]] = {"l list": lambda: self._say(nearby())}
         if pictures := [(self.folder / one["picture"]).resolve().as_uri()
-                        for one in rendering.PICTURE.finditer(self.text)]:
+                        for one in rendering.PICTURE.finditer(text)]:
             self.actions["p pictures"] = lambda: self._open(pictures)
-        if paper := reading.PAPER.search(self.text):
+        if paper := reading.PAPER.search(text):
             addresses = re.findall(r"\]\((http\S+)\)", paper[0])
             self.actions["o open the paper"] = lambda: self._open(addresses)
 
@@ -119,20 +101,16 @@ class Lesson:
 
     def _show_text_and_questions(self) -> None:
         """Shows the whole text, and asks each question at its place."""
-        lines, at, verdicts = self.text.split("\n"), 0, 0
-        first = self.step.stretch.start if self.step.stretch else 0
+        verdicts = 0
         for number, prediction in enumerate(self.predictions):
-            self._read("\n".join(lines[at:prediction.start - first]))
+            self._read(self.passages[number])
             verdicts += self._ask(prediction, number)
             if verdicts == len(self.predictions):
                 self.progress.mark_step_done(self.step.id)
-            at = prediction.end - first
             self.rows = self.terminal.height  # Wait for a key, so that the answer stays visible.
-        self._read("\n".join(lines[at:]))
+        self._read(self.passages[-1])
 
     def _read(self, markdown: str) -> None:
-        for sentence, with_key in _WITH_KEYS.items():
-            markdown = sentence.sub(with_key, markdown)
         for lines in rendering.paragraphs(markdown, self.terminal, self.folder):
             self._show(lines)
 

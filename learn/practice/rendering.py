@@ -1,7 +1,11 @@
-"""Renders the Markdown of the course's pages as lines for a terminal."""
+"""Renders the Markdown of the course's pages as lines for a terminal.
+
+It knows only a part of CommonMark. learn/path/markdown_test.py fails if a text needs more.
+"""
 import html
 import pathlib
 import re
+import string
 import textwrap
 from collections.abc import Iterator
 
@@ -19,10 +23,13 @@ _BLOCK = re.compile("|".join([
     r"(?P<quote>^>.*(?:\n>.*)*)",
     r"^(?P<indented>    .*(?:\n    .*)*)",
     rf"(?P<prose>(?:^{_ITEM}|\S).*(?:\n(?! *(?:```|$)).*)*)"]), re.MULTILINE)
+# A link. Its target may have pairs of parentheses, and its title any, as a line of C++ does.
+_LINK = r'\[(?P<link>(?:[^][`]|`[^`]*`)+)\]\((?P<target>(?:[^\s()]|\([^\s()]*\))+)(?: "[^"]*")?\)'
 # Matches inline markup. The group "term" is text in italics, which the pages use for a new term.
 _INLINE = re.compile("|".join([
-    r"`(?P<code>[^`]+)`", r"<code>(?P<tagged>.*?)</code>",
-    r"\[(?P<link>(?:[^][`]|`[^`]*`)+)\]\([^)]+\)",
+    rf"\\(?P<escaped>[{re.escape(string.punctuation)}])", r"(?P<entity>&#?\w+;)",
+    r"(?P<ticks>`+)(?P<code>.+?)(?P=ticks)", r"<code>(?P<tagged>.*?)</code>",
+    _LINK, r"<(?P<address>https?://[^\s>]+)>",
     r"\*\*(?P<bold>.+?)\*\*", r"(?<!\w)\*(?P<term>[^\s*][^*]*)\*", r"</?(?:a|i)\b[^>]*>"]))
 # A log entry in a table of the playground, such as "[1 no-op]", which has the Raft term 1.
 _ENTRY = re.compile(r"[\[(<](?P<term>\d+) [a-z][^\])>]*[\])>]")
@@ -100,7 +107,9 @@ def _styled(text: str) -> str:
             return _CODE + (span["code"] or html.unescape(span["tagged"])) + _END_OF_CODE
         if inner := span["bold"] or span["term"]:
             return _BOLD + _styled(inner).strip() + _END_OF_BOLD
-        return _styled(span["link"] or "")
+        if span["entity"]:
+            return html.unescape(span["entity"])
+        return span["escaped"] or span["address"] or _styled(span["link"] or "")
 
     return _INLINE.sub(styled, text)
 

@@ -1,0 +1,47 @@
+"""The Markdown that a terminal shows for a step: an excerpt of a page, adapted to ./practice."""
+import pathlib
+import re
+
+from learn.path import reading
+from learn.path.steps import Step
+
+# A page tells its reader which command or link comes next. In ./practice a key does that, so these
+# substitutions rewrite or delete such sentences.
+_WITH_KEYS = {
+    re.compile(r"(?ms)^Next: .*"): "",
+    re.compile(r"```sh\n./practice break .*\n```"): "",
+    re.compile(r"(it yourself:\*\*)\s+`./practice "): r"\1 press `n` for `",
+    re.compile(r"(?<=`)\./practice (?=hunt \d`)"): "",
+    reading.PAPER: r"\g<0>Press `o` to open it.\n",
+    re.compile(r"`./practice (?:mission [\w-]+|quiz)`"): "Press `n` for it.",
+    re.compile(r"\*\*This detour is optional\.\*\*(?:.+\n)+"):
+        r"\g<0>Press `g` to go on with Raft. `./practice networks` brings you back.\n",
+}
+
+
+def text_of(step: Step, root: pathlib.Path) -> str:
+    """Returns the step's excerpt, as its page has it. `root` is the course's directory."""
+    if step.stretch:
+        return step.stretch.text
+    file, _, section = step.page.partition("#")
+    text = (root / file).read_text(encoding="utf-8", errors="replace")
+    heading = re.search(f"(?mi)^#+ {section.replace('-', ' ')}", text)
+    # A project's page is a manual: its first section says what it is about.
+    return text[heading.start() if heading else 0:].partition("\n## ")[0]
+
+
+def passages_of(step: Step, root: pathlib.Path) -> list[str]:
+    """Returns the adapted text before each of the step's questions, and then the rest."""
+    lines = text_of(step, root).split("\n")
+    passages, at = [], 0
+    if stretch := step.stretch:
+        for question in stretch.predictions:
+            passages.append(lines[at:question.start - stretch.start])
+            at = question.end - stretch.start
+    return [_adapted("\n".join(passage) + "\n") for passage in [*passages, lines[at:]]]
+
+
+def _adapted(markdown: str) -> str:
+    for sentence, with_key in _WITH_KEYS.items():
+        markdown = sentence.sub(with_key, markdown)
+    return markdown
