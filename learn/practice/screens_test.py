@@ -42,6 +42,10 @@ class ExerciseTest(unittest.TestCase):
         for exercise, check in self.checks.items():
             self.assertEqual([], check.task(), exercise.id)
 
+    def test_a_task_that_is_written_from_the_paper_has_its_address(self):
+        for name in "3.13", "6.14", "7.12", "8.15":
+            self.assertIn("https://raft.github.io/raft.pdf", COURSE.get(name).task, name)
+
     def test_the_first_screen_of_a_failure_has_its_story_and_its_finding(self):
         for exercise, check in self.checks.items():
             # The test with the longest story leaves the least room.
