@@ -19,7 +19,6 @@ EVENING = "e"  # the key that chooses the evening
 STAGE = "stage6_election"
 _POLL_SECONDS = 0.1
 _NEW_CLUSTER = "cluster 3 with timers; wait 1s"
-_KEY = "color"  # the key of the store that the learner writes
 
 _WELCOME = """\
 A server that keeps your data may crash at any moment. So you keep copies on several servers. But
@@ -125,7 +124,7 @@ class GuidedScreen(Screen):
     def __init__(self, terminal: Terminal, engine: Engine) -> None:
         super().__init__(terminal, engine)
         self.has_survived = False  # The learner has read the value after its leader's death.
-        self._is_leader_killed = False  # A leader that had the value has died.
+        self._store_of_killed: dict[str, str] = {}  # the data of the last leader that has died
         self._suggested = ""
         self._followed = ""  # the suggestion that the last line has run, if any
 
@@ -152,15 +151,18 @@ class GuidedScreen(Screen):
         """Records what a command has achieved. `leader` is the leader before that command."""
         if not leader:
             return
-        if _KEY not in leader["store"]:
-            self._is_leader_killed = False
-        elif leader["id"] not in _running(report["cluster"]):
-            self._is_leader_killed = True
-        elif self._is_leader_killed and any(
-                answer["command"].startswith(f"get {_KEY}") and answer["outcome"] == "done"
-                for answer in report["answers"]):
+        if leader["id"] not in _running(report["cluster"]):
+            self._store_of_killed = leader["store"]
+            return
+        self._store_of_killed = self._survivors(leader)
+        done = [one["command"].split()[:2] for one in report["answers"] if one["outcome"] == "done"]
+        if any(["get", key] in done for key in self._store_of_killed):
             self.has_survived = True
             self._exit_words = self._exit_words | {"": "n"}
+
+    def _survivors(self, leader: Node) -> dict[str, str]:
+        """Returns the killed leader's keys and values that this leader has too."""
+        return dict(self._store_of_killed.items() & leader["store"].items())
 
     def _below(self, table: Table) -> list[str]:
         terminal = self._terminal
@@ -184,11 +186,11 @@ class GuidedScreen(Screen):
             return "Raft needs a majority of its nodes.", f"restart {down[0]}"
         if not leader:
             return "Nobody leads. Give the nodes time to notice that.", "wait 1s"
-        if _KEY not in leader["store"]:
-            return f"Node {leader['id']} leads. Store a value.", f"put {_KEY} blue"
-        if not self._is_leader_killed:
+        if not leader["store"]:
+            return f"Node {leader['id']} leads. Store a value.", "put color blue"
+        if not (survivors := self._survivors(leader)):
             return "The value is stored. Now let the leader crash.", f"kill {leader['id']}"
-        return f"Node {leader['id']} leads now. Is the value still there?", f"get {_KEY}"
+        return f"Node {leader['id']} leads now. Is the value still there?", f"get {min(survivors)}"
 
 
 def _running(cluster: Cluster) -> list[int]:

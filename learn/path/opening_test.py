@@ -59,6 +59,19 @@ class OpeningTest(unittest.TestCase):
             with self.subTest(own):
                 self.assertIn("has survived", self.run_opening("\nq", own + "\n" * 20)[1])
 
+    def test_the_suggestions_follow_the_key_that_the_learner_has_stored(self):
+        _, shown = self.run_opening("\nq", "put x 1" + "\n" * 5)
+
+        self.assertRegex(shown, r"> put x 1 .*> kill .*> get x .*→ 1 .*has survived")
+        self.assertNotIn("> put color", shown)
+
+    def test_only_a_value_that_the_killed_leader_had_is_a_success(self):
+        for last, has_survived in (("get x", True), ("get y", True), ("get z", False),
+                                   ("put xx 3; get xx", False), ("put x 3; get x", False)):
+            _, shown = self.run_opening("\nq", f"put x 1; put y 2\n\n\n{last}\nnext\n")
+
+            self.assertEqual(has_survived, "has survived" in shown, last)
+
     def test_the_learner_does_not_wait_for_the_build_of_the_whole_simulator(self):
         # This file has the linker's arguments, and so names each object that must be compiled.
         objects = ENGINE.with_name("playground_kit.link").read_text()
