@@ -61,6 +61,8 @@ class Card:
         lines += [f"     {ideas}, about {duration(minutes)}", ""]
         if step.opening:
             lines += [terminal.paint("green", line) for line in [*terminal.wrap(step.opening), ""]]
+        if stretch and stretch.is_lesson and terminal.is_interactive:
+            return lines[:-1]  # The text follows, and begins with an empty line of its own.
         if self.command:
             lines.append(f"  Run   {' '.join(self.command)}")
         elif stretch:

@@ -5,6 +5,11 @@ import re
 from learn.path import reading
 from learn.path.steps import Step
 
+# The parts of a chapter that are only for a reader of its README: the link to its tests, commands
+# that need another shell, and the function that a learner on the path has just written.
+_LEFT_OUT = re.compile("|".join([
+    r"^\| Tests \| .*\n",
+    r"^## (?:Run it in 60 seconds|From stage 0 to stage 1)\n(?:(?!##).*\n)*"]), re.MULTILINE)
 # A page tells its reader which command or link comes next. In ./practice a key does that, so these
 # substitutions rewrite or delete such sentences.
 _WITH_KEYS = {
@@ -42,6 +47,7 @@ def passages_of(step: Step, root: pathlib.Path) -> list[str]:
 
 
 def _adapted(markdown: str) -> str:
+    markdown = _LEFT_OUT.sub("", markdown)
     for sentence, with_key in _WITH_KEYS.items():
         markdown = sentence.sub(with_key, markdown)
     return markdown
