@@ -13,10 +13,11 @@ import shutil
 import signal
 import subprocess
 import textwrap
-from collections.abc import Callable, Iterable
+from collections.abc import Callable
 
 from learn.path import commands, lesson_text, reading, runs
 from learn.path.predictions import SHELL, Prediction
+from learn.path.scroll import Scroll, StepLeft
 from learn.path.steps import Step
 from learn.playground import transcript
 from learn.playground.engine import Engine
@@ -27,6 +28,7 @@ from learn.practice.builds import Builds
 from learn.practice.course import Failure
 from learn.practice.kits import BuildError
 from learn.practice.progress import Progress
+from learn.practice.rendering import Block
 from learn.practice.terminal import LEAVING, Terminal
 
 PUT_OFF = "g"  # the key that postpones an optional detour on networking
@@ -47,10 +49,6 @@ def prepare(builds: Builds, step: Step, work: pathlib.Path) -> list[_Programs]:
     return found
 
 
-class _StepLeft(Exception):
-    """The learner has left the step. The exception's argument is the key that was pressed."""
-
-
 class Lesson:
     """One step of reading. `work` is as for prepare(). The key l shows the lines of `nearby()`."""
 
@@ -66,22 +64,21 @@ class Lesson:
         self.predictions = step.stretch.predictions if step.stretch else ()
         self.passages = lesson_text.passages_of(step, self.root)
         text = "\n".join(self.passages)
-        self.rows = 0  # the screen's rows that were written since the last key
-        # The extra keys, each by its label. A label begins with the key's letter.
-        self.actions: dict[str, Callable[[], object]] = {"l list": lambda: self._say(nearby())}
+        self.scroll = Scroll(terminal)
+        self.scroll.actions["l list"] = lambda: self.scroll.say(nearby())
         if pictures := [(self.folder / one["picture"]).resolve().as_uri()
                         for one in rendering.PICTURE.finditer(text)]:
-            self.actions["p pictures"] = lambda: self._open(pictures)
+            self.scroll.actions["p pictures"] = lambda: self._open(pictures)
         if paper := reading.PAPER.search(text):
             addresses = re.findall(r"\]\((http\S+)\)", paper[0])
-            self.actions["o open the paper"] = lambda: self._open(addresses)
+            self.scroll.actions["o open the paper"] = lambda: self._open(addresses)
 
     def offer_to_put_off(self) -> None:
         """Adds the key PUT_OFF to the prompts."""
         def leave() -> None:
-            raise _StepLeft(PUT_OFF)
+            raise StepLeft(PUT_OFF)
 
-        self.actions[f"{PUT_OFF} go on with Raft"] = leave
+        self.scroll.actions[f"{PUT_OFF} go on with Raft"] = leave
 
     def run(self, heading: list[str]) -> str:
         """Shows the step until the learner presses PUT_OFF or a key of LEAVING, and returns that
@@ -89,11 +86,10 @@ class Lesson:
         done when it is left with n."""
         try:
             while True:
-                self.terminal.show(heading)
-                self.rows = len(heading)
+                self.scroll.begin(heading)
                 self._show_text_and_questions()
-                self._wait("r repeat", "r")
-        except _StepLeft as left:
+                self.scroll.wait_at_end()
+        except StepLeft as left:
             key: str = left.args[0]
         if key == "n" and not self.predictions:
             self.progress.mark_step_done(self.step.id)
@@ -103,59 +99,52 @@ class Lesson:
         """Shows the whole text, and asks each question at its place."""
         verdicts = 0
         for number, prediction in enumerate(self.predictions):
-            self._read(self.passages[number])
+            self.scroll.show([*self._blocks(self.passages[number]), self._question(prediction)])
             verdicts += self._ask(prediction, number)
             if verdicts == len(self.predictions):
                 self.progress.mark_step_done(self.step.id)
-            self.rows = self.terminal.height  # Wait for a key, so that the answer stays visible.
-        self._read(self.passages[-1])
+            self.scroll.end_screen()  # The answer stays visible until the next key.
+        self.scroll.show(self._blocks(self.passages[-1]))
 
-    def _read(self, markdown: str) -> None:
-        for lines in rendering.paragraphs(markdown, self.terminal, self.folder):
-            self._show(lines)
+    def _blocks(self, markdown: str) -> list[Block]:
+        return list(rendering.blocks(markdown, self.terminal, self.folder))
 
     def _show(self, lines: list[str]) -> None:
-        """Prints a paragraph. Waits for a key before unread lines would scroll out of the
-        window."""
-        room = max(self.terminal.height - 2, 2)
-        rows = [self.terminal.rows([line]) for line in lines]
-        # Start a new screen if the paragraph fits on one, but not on the rest of this one.
-        if self.rows and self.rows + 1 + sum(rows) > room > sum(rows):
-            self._wait("Enter continues", "\n ")
-        for line, needed in zip(["", *lines], [1, *rows]):
-            if self.rows + needed > room:
-                self._wait("Enter continues", "\n ")
-            self.terminal.write(line + "\n")
-            self.rows += needed
+        self.scroll.show([Block(lines)])
+
+    def _question(self, prediction: Prediction) -> Block:
+        """Returns the question together with its options."""
+        lines = [line for one in rendering.paragraphs(prediction.question, self.terminal,
+                                                      self.folder) for line in [*one, ""]]
+        for option, text in enumerate(prediction.options, 1):
+            lines += rendering.wrapped(text, self.terminal, f"  {option}  ")
+        return Block(lines)
 
     def _ask(self, prediction: Prediction, number: int) -> bool:
-        """Asks the question, runs it, and explains the answer. Returns False if the run failed."""
+        """Waits for the learner's prediction, runs the question, and explains the answer. Returns
+        False if the run failed."""
         terminal = self.terminal
-        lines = [line for one in rendering.paragraphs(prediction.question, terminal, self.folder)
-                 for line in [*one, ""]]
-        for option, text in enumerate(prediction.options, 1):
-            lines += rendering.wrapped(text, terminal, f"  {option}  ")
-        self._show(lines)
         count, answer = len(prediction.options), prediction.answer
-        chosen = int(self._wait(f"Your prediction: 1 to {count}", "123456789"[:count]))
+        chosen = int(self.scroll.wait(f"Your prediction: 1 to {count}", "123456789"[:count]))
         self._show([f"You predict {chosen}."])
         try:
             run = self._run_in_playground if prediction.run else self._run_in_shell
             run(prediction, self._wait_for_programs(number))
         except (BuildError, Failure, OSError) as problem:
             self.builds.forget()  # A repetition builds again.
-            self._say([*terminal.wrap(f"No verdict: {problem}", 0), "",
-                       *terminal.wrap(self.builds.course.warning_if_changed("stage*"), 0),
-                       "The step stays open. At its end, r repeats it."])
+            terminal.drop_keys()
+            self._show([*terminal.wrap(f"No verdict: {problem}", 0), "",
+                        *terminal.wrap(self.builds.course.warning_if_changed("stage*"), 0),
+                        "The step stays open. At its end, r repeats it."])
             return False
-        finally:
-            terminal.drop_keys()  # those that were pressed during the run
-        self._show([terminal.paint("green", "\u2713 As you predicted.") if chosen == answer else
-                    terminal.paint("yellow", "A surprise!")])
+        terminal.drop_keys()  # those that were pressed during the run
+        verdict = [terminal.paint("green", "\u2713 As you predicted.") if chosen == answer else
+                   terminal.paint("yellow", "A surprise!")]
         for option in dict.fromkeys([chosen, answer]):
             text, reason = prediction.options[option - 1], prediction.reasons[option - 1]
-            self._show([*rendering.wrapped(text, terminal, f"  {option}  "),
-                        *rendering.wrapped(reason, terminal, " " * 5)])
+            verdict += [*rendering.wrapped(text, terminal, f"  {option}  "),
+                        *rendering.wrapped(reason, terminal, " " * 5)]
+        self._show(verdict)
         return True
 
     def _run_in_playground(self, prediction: Prediction, programs: list[pathlib.Path]) -> None:
@@ -168,12 +157,13 @@ class Lesson:
         paint = terminal.paint if terminal.has_colours else None
         table = Table(take.cluster, terminal.width, paint)
         self._show(table.rows(take.before) + table.legend())
-        self.actions["t take over"] = lambda: self._take_over(prediction, program)
+        self.scroll.actions["t take over"] = lambda: self._take_over(prediction, program)
 
     def _take_over(self, prediction: Prediction, program: pathlib.Path) -> None:
         """Replays the question's run, and lets the learner command the resulting cluster."""
-        self._say(self.terminal.wrap("The cluster is yours. Type help for the commands, undo to go "
-                                     "back in time, and quit to read on."))
+        self.scroll.say(self.terminal.wrap(
+            "The cluster is yours. Type help for the commands, undo to go back in time, and quit "
+            "to read on."))
         self.terminal.restore()  # The terminal reads whole lines, until resume().
         try:
             with (Engine(program, program.with_name("output.txt")) as engine,
@@ -181,7 +171,7 @@ class Lesson:
                 cluster = runs.run_in_playground(engine, prediction).cluster
                 Screen(self.terminal, engine).take_over(cluster)
         except Failure as failure:
-            self._say(self.terminal.wrap(str(failure)))
+            self.scroll.say(self.terminal.wrap(str(failure)))
         finally:
             self.terminal.resume()
 
@@ -197,7 +187,7 @@ class Lesson:
             runs.run_in_shell(session, prediction, self._show_command)
         if set_up:
             functions = (self.root / SHELL).read_text(encoding="utf-8")
-            self.actions["s set-up"] = lambda: self._show_in_pager(
+            self.scroll.actions["s set-up"] = lambda: self._show_in_pager(
                 ["The run has also typed:", *set_up, "", f"This is {SHELL}:", functions])
 
     def _wait_for_programs(self, number: int) -> list[pathlib.Path]:
@@ -206,7 +196,7 @@ class Lesson:
         while not concurrent.futures.wait([programs], _POLL_SECONDS).done:
             self.terminal.status(f"  Its programs are still being built: {self.builds.progress}")
             if key := self.terminal.key(0, LEAVING):
-                raise _StepLeft(key)
+                raise StepLeft(key)
         self.terminal.status("")
         return programs.result()
 
@@ -218,34 +208,11 @@ class Lesson:
         for line in (prompt + text).splitlines():
             for part in textwrap.wrap(line, self.terminal.width - 2, subsequent_indent="    ",
                                       break_on_hyphens=False):
-                self.terminal.write(f"  {self.terminal.paint(colour, part)}\n")
-                self.rows += 1
-
-    def _wait(self, prompt: str, keys: str) -> str:
-        """Shows the prompt, and waits for one of `keys`, which it returns. Meanwhile it runs the
-        `actions`, and raises _StepLeft for a key of LEAVING."""
-        terminal = self.terminal
-        while True:
-            leave = "n next" if keys == "r" else "n skip the rest"
-            lines = terminal.key_lines([prompt, leave, "b back", *self.actions, "q quit"])
-            terminal.write("\n" + terminal.paint("dim", "\n".join(lines)))
-            actions = {name[0]: action for name, action in self.actions.items()}
-            key = terminal.wait_for((*keys, *LEAVING, *actions))
-            # Erase the prompt, if the terminal understands escape codes.
-            terminal.write(f"\r\x1b[{len(lines)}A\x1b[J" if terminal.can_clear else "\n")
-            if key in LEAVING:
-                raise _StepLeft(key)
-            if key in keys:
-                self.rows = 0
-                return key
-            actions[key]()
-
-    def _say(self, lines: Iterable[str]) -> None:
-        self.terminal.write("\n".join(["", *lines, ""]))
+                self.scroll.stream(f"  {self.terminal.paint(colour, part)}")
 
     def _open(self, addresses: list[str]) -> None:
-        self._say(f"  Now in your browser: {one}" if timeline_page.browse(one) else
-                  f"  Open in a browser: {one}" for one in addresses)
+        self.scroll.say(f"  Now in your browser: {one}" if timeline_page.browse(one) else
+                        f"  Open in a browser: {one}" for one in addresses)
 
     def _show_in_pager(self, lines: list[str]) -> None:
         """Shows the lines in a pager."""

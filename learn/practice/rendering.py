@@ -2,6 +2,7 @@
 
 It knows only a part of CommonMark. learn/path/markdown_test.py fails if a text needs more.
 """
+import dataclasses
 import html
 import pathlib
 import re
@@ -40,8 +41,21 @@ _COLOURED = dict(zip(map(ord, _STYLES), ["\x1b[36m", "\x1b[39m", "\x1b[1m", "\x1
 _PLAIN = dict(zip(map(ord, _STYLES), ["`", "`", "", ""]))
 
 
+@dataclasses.dataclass(frozen=True)
+class Block:
+    """A paragraph, a heading, a table, a picture or a piece of code."""
+    lines: list[str]
+    is_heading: bool = False
+    is_lead_in: bool = False  # It ends with a colon, and so announces the next block.
+
+
 def paragraphs(markdown: str, terminal: Terminal, folder: pathlib.Path) -> Iterator[list[str]]:
-    """Yields the lines of each block. `folder` is the page's directory. The picture NAME.svg is
+    """Yields the lines of each of blocks()."""
+    return (block.lines for block in blocks(markdown, terminal, folder))
+
+
+def blocks(markdown: str, terminal: Terminal, folder: pathlib.Path) -> Iterator[Block]:
+    """Renders each block of the text. `folder` is the page's directory. The picture NAME.svg is
     replaced by the text in NAME.txt, or else by its description."""
     for block in _BLOCK.finditer(markdown):
         if block["code"] is not None:
@@ -61,7 +75,7 @@ def paragraphs(markdown: str, terminal: Terminal, folder: pathlib.Path) -> Itera
         else:
             lines = _prose(block["prose"], terminal)
         if lines:
-            yield lines
+            yield Block(lines, is_heading=bool(block["heading"]), is_lead_in=block[0].endswith(":"))
 
 
 def _prose(markdown: str, terminal: Terminal, indent: str = "") -> list[str]:

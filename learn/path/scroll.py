@@ -1,0 +1,123 @@
+"""Prints a lesson block by block, and waits for a key before unread lines would leave the window.
+
+A *screen* is what is printed between two such keys. Unlike an exercise's pages (paging.py), it
+scrolls in below the one before it, so that a question stays visible while it runs.
+"""
+import dataclasses
+from collections.abc import Callable, Iterable
+
+from learn.practice.rendering import Block
+from learn.practice.terminal import LEAVING, Terminal
+
+_ONWARD = "\n "  # Enter and Space
+_KEY_ROWS = 2  # The keys below a screen may take this many rows.
+_FIRST_ROWS_MIN = 6  # A block that fits no screen begins only where this many rows are left.
+
+
+class StepLeft(Exception):
+    """The learner has left the step. The exception's argument is the key that was pressed."""
+
+
+class Scroll:
+    """Each method that may wait raises StepLeft if the learner presses a key of LEAVING."""
+
+    def __init__(self, terminal: Terminal) -> None:
+        self._terminal = terminal
+        # The extra keys, each by its label. A label begins with the key's letter.
+        self.actions: dict[str, Callable[[], object]] = {}
+        self._rows = 0  # of the current screen
+        self._held: list[str] = []  # the lines of stream() for which the screen had no room
+
+    def begin(self, heading: list[str]) -> None:
+        """Clears the window, and begins the first screen."""
+        self._terminal.show(heading)
+        self._rows = self._terminal.rows([self._terminal.with_place(heading[0]), *heading[1:]])
+
+    def show(self, blocks: list[Block]) -> None:
+        """Prints the blocks. A block is cut only if it fits no screen."""
+        held, self._held = self._held, []
+        self._print(held)
+        for block in self._kept_together(blocks):
+            rows = self._terminal.rows(block.lines)
+            needed = rows if rows <= self._room() else _FIRST_ROWS_MIN
+            if self._rows and self._rows + 1 + needed > self._room():
+                self._turn()
+            self._write([""])
+            if self._rows:  # An empty line at the top of a screen may leave the window.
+                self._rows += 1
+            self._print(block.lines)
+
+    def stream(self, line: str) -> None:
+        """Prints a line of a running program. A wait would disturb that program, so a line for
+        which the screen has no room is held until the next show()."""
+        if self._held or not self._has_room_for(line):
+            self._held.append(line)
+        else:
+            self._print([line])
+
+    def say(self, lines: Iterable[str]) -> None:
+        """Prints the response to one of the `actions`, without waiting."""
+        self._write(["", *lines])
+
+    def end_screen(self) -> None:
+        """Makes the next block, if there is one, begin a new screen."""
+        self._rows = self._terminal.height
+
+    def wait(self, prompt: str, keys: str) -> str:
+        """Shows the prompt, and waits for one of `keys`, which it returns."""
+        return self._read_key([prompt, "n skip the rest"], keys)
+
+    def wait_at_end(self) -> None:
+        """Waits below the last screen. Returns only if the learner wants to repeat the step."""
+        if self._read_key(["Enter or n next step", "r repeat"], _ONWARD + "r") != "r":
+            raise StepLeft("n")
+
+    def _kept_together(self, blocks: list[Block]) -> list[Block]:
+        """Joins each heading with the block after it. Likewise a lead-in, if both fit a screen."""
+        joined = blocks[-1:]
+        for block in reversed(blocks[:-1]):
+            both = dataclasses.replace(block, lines=[*block.lines, "", *joined[0].lines])
+            fits = self._terminal.rows(both.lines) <= self._room()
+            if block.is_heading or (block.is_lead_in and fits):
+                joined[0] = both
+            else:
+                joined.insert(0, block)
+        return joined
+
+    def _room(self) -> int:
+        """Returns how many rows a screen may have."""
+        return max(self._terminal.height - _KEY_ROWS, 2)
+
+    def _has_room_for(self, line: str) -> bool:
+        return self._rows + self._terminal.rows([line]) <= self._room()
+
+    def _print(self, lines: list[str]) -> None:
+        for line in lines:
+            if not self._has_room_for(line):
+                self._turn()
+            self._write([line])
+            self._rows += self._terminal.rows([line])
+
+    def _write(self, lines: list[str]) -> None:
+        self._terminal.write("\n".join(lines) + "\n")
+
+    def _turn(self) -> None:
+        self.wait("Enter continues", _ONWARD)
+
+    def _read_key(self, labels: list[str], keys: str) -> str:
+        """Lists the keys, beginning with `labels`, and runs the actions until one of `keys` is
+        pressed. That ends the screen."""
+        terminal = self._terminal
+        while True:
+            lines = terminal.key_lines([*labels, "b back", *self.actions, "q quit"])
+            terminal.write("\n" + terminal.paint("dim", "\n".join(lines)))
+            actions = {label[0]: action for label, action in self.actions.items()}
+            key = terminal.wait_for((*keys, *LEAVING, *actions))
+            # Erase the prompt, if the terminal understands escape codes.
+            terminal.write(f"\r\x1b[{len(lines)}A\x1b[J" if terminal.can_clear else "\n")
+            if key in LEAVING:
+                raise StepLeft(key)
+            if key in keys:
+                self._rows = 0
+                return key
+            actions[key]()
