@@ -82,8 +82,9 @@ class Card:
         key = " "
         while key not in LEAVING:
             if key == "\n":
-                self._start()
-                if self.step.kind not in ("level", "finale"):  # A level and the finale must be won.
+                # A command that fails or is interrupted may not have reached its explanation.
+                # A level and the finale must also be won.
+                if self._start() == 0 and self.step.kind not in ("level", "finale"):
                     self.progress.mark_step_done(self.step.id)
                 # Don't clear the screen, because the command may have printed an error.
                 self.terminal.write(f"\n\n{self._score()}  n next   Enter again   q quit\n")
@@ -101,25 +102,26 @@ class Card:
             f"  {one}: {'won' if self.progress.is_step_done(one.id) else 'not won yet'}\n"
             for one in self.steps if one.kind == "level")
 
-    def _run_command(self) -> None:
+    def _run_command(self) -> int:
         """Runs the command, and marks the levels that were won as done. learn/levels/serve.py
-        writes their numbers into the file that LEVELS_WON names."""
+        writes their numbers into the file that LEVELS_WON names. Returns the exit status."""
         # The file is in mine/, because the levels may run in a container, which can't see /tmp.
         shared = self.progress.mine.build
         with tempfile.NamedTemporaryFile("r", encoding="ascii", dir=shared) as won:
             try:
-                subprocess.Popen(self.command, cwd=self.root,
-                                 env=os.environ | {"LEVELS_WON": won.name}).wait()
+                return subprocess.Popen(self.command, cwd=self.root,
+                                        env=os.environ | {"LEVELS_WON": won.name}).wait()
             finally:
                 for number in set(won.read().split()):
                     self.progress.mark_step_done(f"level-{number}")
 
-    def _start(self) -> None:
+    def _start(self) -> int:
+        """Lends the terminal to the command, and returns its exit status."""
         self.terminal.restore()  # The command gets the terminal's original settings.
         # Ignore Ctrl-C here: it is meant for the command.
         previous_handler = signal.signal(signal.SIGINT, lambda *_: None)
         try:
-            self._run_command()
+            return self._run_command()
         finally:
             signal.signal(signal.SIGINT, previous_handler)
             self.terminal.resume()

@@ -62,6 +62,7 @@ class Lesson:
         self.root = builds.course.root
         self.folder = (self.root / step.page).parent
         self.predictions = step.stretch.predictions if step.stretch else ()
+        self.unanswered = set(range(len(self.predictions)))  # the indexes of questions
         self.passages = lesson_text.passages_of(step, self.root)
         text = "\n".join(self.passages)
         self.scroll = Scroll(terminal)
@@ -82,27 +83,29 @@ class Lesson:
 
     def run(self, heading: list[str]) -> str:
         """Shows the step until the learner presses PUT_OFF or a key of LEAVING, and returns that
-        key. A step with questions is done when all are answered, rightly or not. Any other step is
-        done when it is left with n."""
+        key.
+
+        A step stays open until its questions are answered, rightly or not. Then it is done when the
+        learner leaves it with n, or has been shown the explanation after its last question.
+        """
         try:
             while True:
                 self.scroll.begin(heading)
                 self._show_text_and_questions()
+                if self.predictions and not self.unanswered:
+                    self.progress.mark_step_done(self.step.id)
                 self.scroll.wait_at_end()
         except StepLeft as left:
             key: str = left.args[0]
-        if key == "n" and not self.predictions:
+        if key == "n" and not self.unanswered:
             self.progress.mark_step_done(self.step.id)
         return key
 
     def _show_text_and_questions(self) -> None:
         """Shows the whole text, and asks each question at its place."""
-        verdicts = 0
         for number, prediction in enumerate(self.predictions):
             self.scroll.show([*self._blocks(self.passages[number]), self._question(prediction)])
-            verdicts += self._ask(prediction, number)
-            if verdicts == len(self.predictions):
-                self.progress.mark_step_done(self.step.id)
+            self._ask(prediction, number)
             self.scroll.end_screen()  # The answer stays visible until the next key.
         self.scroll.show(self._blocks(self.passages[-1]))
 
@@ -120,9 +123,9 @@ class Lesson:
             lines += rendering.wrapped(text, self.terminal, f"  {option}  ")
         return Block(lines)
 
-    def _ask(self, prediction: Prediction, number: int) -> bool:
-        """Waits for the learner's prediction, runs the question, and explains the answer. Returns
-        False if the run failed."""
+    def _ask(self, prediction: Prediction, number: int) -> None:
+        """Waits for the learner's prediction, runs the question, and explains the answer. If the
+        run fails, the question stays unanswered."""
         terminal = self.terminal
         count, answer = len(prediction.options), prediction.answer
         chosen = int(self.scroll.wait(f"Your prediction: 1 to {count}", "123456789"[:count]))
@@ -136,7 +139,7 @@ class Lesson:
             self._show([*terminal.wrap(f"No verdict: {problem}", 0), "",
                         *terminal.wrap(self.builds.course.warning_if_changed("stage*"), 0),
                         "The step stays open. At its end, r repeats it."])
-            return False
+            return
         terminal.drop_keys()  # those that were pressed during the run
         verdict = [terminal.paint("green", "\u2713 As you predicted.") if chosen == answer else
                    terminal.paint("yellow", "A surprise!")]
@@ -145,7 +148,7 @@ class Lesson:
             verdict += [*rendering.wrapped(text, terminal, f"  {option}  "),
                         *rendering.wrapped(reason, terminal, " " * 5)]
         self._show(verdict)
-        return True
+        self.unanswered.discard(number)
 
     def _run_in_playground(self, prediction: Prediction, programs: list[pathlib.Path]) -> None:
         terminal = self.terminal

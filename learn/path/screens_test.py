@@ -2,6 +2,7 @@
 """Tests the screens of each lesson in a terminal of 80x24. It builds nothing: in place of a
 question's run, it prints the output that the page has."""
 import dataclasses
+import itertools
 import os
 import pathlib
 import re
@@ -102,6 +103,21 @@ class ScreensTest(unittest.TestCase):
         for step in LESSONS.values():
             self.assertIn("Enter or n next step", self.take(step)[-1].keys)
             self.assertTrue(self.progress.is_step_done(step.id), step.id)
+
+    def test_a_learner_who_leaves_before_the_last_screen_has_lost_nothing(self):
+        for step in map(LESSONS.get, ["chapter-1a", "tour-3", "chapter-6a", "state-machine"]):
+            last = len(self.take(step)) - 1
+            for at, key in itertools.product(range(last + 1), "qb"):
+                self.take(step, {at: key})
+                self.assertEqual(at == last and bool(step.stretch.predictions),
+                                 self.progress.is_step_done(step.id), f"{step.id}, screen {at}")
+
+    def test_a_learner_may_skip_an_explanation_but_a_skipped_question_comes_back(self):
+        step, has_verdict = LESSONS["chapter-1a"], False
+        for at, screen in enumerate(self.take(step)):
+            has_verdict = has_verdict or " Yes. " in screen.text
+            self.take(step, {at: "n"})
+            self.assertEqual(has_verdict, self.progress.is_step_done(step.id), at)
 
 
 if __name__ == "__main__":
