@@ -15,7 +15,7 @@ import subprocess
 import textwrap
 from collections.abc import Callable
 
-from learn.path import commands, lesson_text, reading, runs
+from learn.path import commands, lesson_text, reading, runs, sources
 from learn.path.predictions import SHELL, Prediction
 from learn.path.scroll import Scroll, StepLeft
 from learn.path.steps import Step
@@ -65,7 +65,7 @@ class Lesson:
         self.unanswered = set(range(len(self.predictions)))  # the indexes of questions
         self.passages = lesson_text.passages_of(step, self.root)
         text = "\n".join(self.passages)
-        self.scroll = Scroll(terminal)
+        self.scroll = Scroll(terminal, step.page, self._view)
         self.scroll.actions["l list"] = lambda: self.scroll.say(nearby())
         if pictures := [(self.folder / one["picture"]).resolve().as_uri()
                         for one in rendering.PICTURE.finditer(text)]:
@@ -216,6 +216,16 @@ class Lesson:
     def _open(self, addresses: list[str]) -> None:
         self.scroll.say(f"  Now in your browser: {one}" if timeline_page.browse(one) else
                         f"  Open in a browser: {one}" for one in addresses)
+
+    def _view(self, source: sources.Source) -> None:
+        self.terminal.restore()
+        try:
+            sources.view(source, self.root, self.work / "copies")
+            self.scroll.redraw()
+        except (Failure, OSError) as problem:
+            self.scroll.say(self.terminal.wrap(f"Can't open {source.path}. {problem}"))
+        finally:
+            self.terminal.resume()
 
     def _show_in_pager(self, lines: list[str]) -> None:
         """Shows the lines in a pager."""

@@ -2,7 +2,7 @@
 import pathlib
 import re
 
-from learn.path import reading
+from learn.path import reading, sources
 from learn.path.steps import Step
 
 # The parts of a chapter that are only for a reader of its README: the link to its tests, commands
@@ -17,11 +17,15 @@ _WITH_KEYS = {
     re.compile(r"```sh\n./practice break .*\n```"): "",
     re.compile(r"(it yourself:\*\*)\s+`./practice "): r"\1 press `n` for `",
     re.compile(r"(?<=`)\./practice (?=hunt \d`)"): "",
+    re.compile(r"the\s+number\s+after\s+its\s+name\s+is\s+the\s+line"):
+        "the bottom of the screen will say what to press",
     reading.PAPER: r"\g<0>Press `o` to open it.\n",
     re.compile(r"`./practice (?:mission [\w-]+|quiz)`"): "Press `n` for it.",
     re.compile(r"\*\*This detour is optional\.\*\*(?:.+\n)+"):
         r"\g<0>Press `g` to go on with Raft. `./practice networks` brings you back.\n",
 }
+# The start of a link whose text may be a path, as in [server/api.cc:23](server/api.cc#L23).
+_LINKED_NAME = re.compile(r"(?<=\[)[\w./-]+(?=(?::\d+)?\]\((?P<target>[\w./-]+))")
 
 
 def text_of(step: Step, root: pathlib.Path) -> str:
@@ -43,11 +47,16 @@ def passages_of(step: Step, root: pathlib.Path) -> list[str]:
         for question in stretch.predictions:
             passages.append(lines[at:question.start - stretch.start])
             at = question.end - stretch.start
-    return [_adapted("\n".join(passage) + "\n") for passage in [*passages, lines[at:]]]
+    return [_adapted("\n".join(passage) + "\n", step.page) for passage in [*passages, lines[at:]]]
 
 
-def _adapted(markdown: str) -> str:
+def _adapted(markdown: str, page: str) -> str:
+    def from_root(name: re.Match[str]) -> str:
+        """A learner's shell is in the course's directory, and not in that of the page."""
+        path = sources.path_of(name["target"], page)
+        return path if f"/{path}".endswith(f"/{name[0]}") else name[0]
+
     markdown = _LEFT_OUT.sub("", markdown)
     for sentence, with_key in _WITH_KEYS.items():
         markdown = sentence.sub(with_key, markdown)
-    return markdown
+    return _LINKED_NAME.sub(from_root, markdown)

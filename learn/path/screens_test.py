@@ -19,6 +19,7 @@ from learn.practice.terminal import Terminal
 
 ROOT = site.COURSE.root
 LESSONS = {step.id: step for step in site.path() if step.stretch}
+TOURS = [LESSONS[name] for name in ("tour-0", "tour-3", "tour-6")]
 COLUMNS, ROWS = 80, 24
 
 
@@ -118,6 +119,62 @@ class ScreensTest(unittest.TestCase):
             has_verdict = has_verdict or " Yes. " in screen.text
             self.take(step, {at: "n"})
             self.assertEqual(has_verdict, self.progress.is_step_done(step.id), at)
+
+    def test_each_reference_of_a_tour_begins_at_the_root_and_has_a_key_on_its_screen(self):
+        for step in TOURS:
+            found = [(reference, screen) for screen in self.take(step)
+                     for reference in re.findall(r"(\S+\.cc):(\d+)", screen.text)]
+            self.assertEqual(step.stretch.text.count(".cc#L"), len(found))
+            for (path, line), screen in found:
+                self.assertTrue((ROOT / path).is_file(), path)
+                self.assertIn(f" open {os.path.basename(path)}:{line}", screen.keys)
+
+    def test_the_code_that_a_question_needs_is_one_key_away_in_any_window(self):
+        for step, rows in itertools.product(TOURS, [12, 24, 40, 200]):
+            os.environ["LINES"] = str(rows)
+            question, = (one for one in self.take(step) if "Your prediction" in one.keys)
+            needed = re.findall(r"\w+\.cc:\d+", step.stretch.text.partition("### Find it")[2])
+            self.assertTrue(needed)
+            for reference in needed:
+                self.assertIn(f" open {reference}", question.keys)
+
+    def open_first_reference(self, **scripts):
+        """Presses e at the first reference of a tour, on a machine whose only programs are these
+        shell scripts. Returns the reference's path and line, and the screens before and after."""
+        programs = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.record = programs / "record"
+        for name, script in scripts.items():
+            (programs / name).write_text(
+                f"#!/bin/sh\nPATH='{os.environ['PATH']}'\nexec >'{self.record}'\n{script}\n")
+            (programs / name).chmod(0o755)
+        os.environ.update(PATH=str(programs), VISUAL="", EDITOR="")
+        at = next(at for at, one in enumerate(self.take(TOURS[1])) if "e open" in one.keys)
+        before, after = self.take(TOURS[1], {at: "e"})[at:at + 2]
+        path, line = re.search(r"(\S+\.cc):(\d+)", before.text).groups()
+        return ROOT / path, int(line), before, after
+
+    def test_less_gets_the_text_with_its_line_marked_and_the_screen_comes_back(self):
+        file, line, before, after = self.open_first_reference(less='echo "$@"; cat')
+
+        arguments, *lines = self.record.read_text().split("\n")
+        self.assertRegex(arguments, rf" \+{line - 4}g$")
+        self.assertEqual(f"\x1b[7m{file.read_text().splitlines()[line - 1]}\x1b[0m",
+                         lines[line - 1])
+        self.assertTrue(after.text.endswith(before.text))
+        self.assertEqual(before.keys, after.keys)
+
+    def test_without_less_the_editor_gets_a_copy(self):
+        file, line, _, _ = self.open_first_reference(nano='echo "$1"; echo "$2"')
+
+        place, copy = self.record.read_text().splitlines()
+        self.assertEqual(f"+{line}", place)
+        self.assertEqual(file.read_text(), pathlib.Path(copy).read_text())
+        self.assertFalse(file.samefile(copy))
+
+    def test_without_any_viewer_the_learner_is_told_what_to_install(self):
+        *_, after = self.open_first_reference()
+
+        self.assertIn("Install less", after.text)
 
 
 if __name__ == "__main__":

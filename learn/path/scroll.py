@@ -4,13 +4,17 @@ A *screen* is what is printed between two such keys. Unlike an exercise's pages 
 scrolls in below the one before it, so that a question stays visible while it runs.
 """
 import dataclasses
+import functools
 from collections.abc import Callable, Iterable
 
+from learn.path.sources import Source, linked_by
 from learn.practice.rendering import Block
 from learn.practice.terminal import LEAVING, Terminal
 
 _ONWARD = "\n "  # Enter and Space
-_KEY_ROWS = 2  # The keys below a screen may take this many rows.
+_SOURCE_KEYS = "efijkmuvwxyz"  # They open a screen's source files. No action has one of them.
+_LONGEST_PROMPT = ["Your prediction: 1 to 9", "n skip the rest"]
+_KEY_ROWS_MIN = 2  # A run adds a key while its screen is printed, so keep a row for it.
 _FIRST_ROWS_MIN = 6  # A block that fits no screen begins only where this many rows are left.
 
 
@@ -19,19 +23,37 @@ class StepLeft(Exception):
 
 
 class Scroll:
-    """Each method that may wait raises StepLeft if the learner presses a key of LEAVING."""
+    """Shows text of the Markdown file `page`. Each method that may wait raises StepLeft if the
+    learner presses a key of LEAVING.
 
-    def __init__(self, terminal: Terminal) -> None:
+    Each source file to which a screen links has a key, which calls view(). A screen without such
+    links still discusses the files that were named last, unless a heading has come since.
+    """
+
+    def __init__(self, terminal: Terminal, page: str, view: Callable[[Source], None]) -> None:
         self._terminal = terminal
+        self._page = page
+        self._view = view
         # The extra keys, each by its label. A label begins with the key's letter.
         self.actions: dict[str, Callable[[], object]] = {}
         self._rows = 0  # of the current screen
         self._held: list[str] = []  # the lines of stream() for which the screen had no room
+        self._written: list[str] = []  # all lines since begin()
+        self._on_screen: list[Source] = []
+        self._named_last: list[Source] = []
 
     def begin(self, heading: list[str]) -> None:
         """Clears the window, and begins the first screen."""
         self._terminal.show(heading)
-        self._rows = self._terminal.rows([self._terminal.with_place(heading[0]), *heading[1:]])
+        self._written = [self._terminal.with_place(heading[0]), *heading[1:]]
+        self._rows = self._terminal.rows(self._written)
+        self._named_last = []
+
+    def redraw(self) -> None:
+        """Restores the window, after another program has used it."""
+        if self._terminal.can_clear:
+            visible = self._written[-self._terminal.height:]
+            self._terminal.write("\x1b[H\x1b[2J" + "\n".join(visible) + "\n")
 
     def show(self, blocks: list[Block]) -> None:
         """Prints the blocks. A block is cut only if it fits no screen."""
@@ -40,8 +62,12 @@ class Scroll:
         for block in self._kept_together(blocks):
             rows = self._terminal.rows(block.lines)
             needed = rows if rows <= self._room() else _FIRST_ROWS_MIN
-            if self._rows and self._rows + 1 + needed > self._room():
+            named = [one for target in block.links if (one := linked_by(target, self._page))]
+            if self._rows and self._rows + 1 + needed > self._room(named):
                 self._turn()
+            self._on_screen += named
+            if named or block.is_heading:
+                self._named_last = named
             self._write([""])
             if self._rows:  # An empty line at the top of a screen may leave the window.
                 self._rows += 1
@@ -76,7 +102,8 @@ class Scroll:
         """Joins each heading with the block after it. Likewise a lead-in, if both fit a screen."""
         joined = blocks[-1:]
         for block in reversed(blocks[:-1]):
-            both = dataclasses.replace(block, lines=[*block.lines, "", *joined[0].lines])
+            both = dataclasses.replace(block, lines=[*block.lines, "", *joined[0].lines],
+                                       links=block.links + joined[0].links)
             fits = self._terminal.rows(both.lines) <= self._room()
             if block.is_heading or (block.is_lead_in and fits):
                 joined[0] = both
@@ -84,9 +111,19 @@ class Scroll:
                 joined.insert(0, block)
         return joined
 
-    def _room(self) -> int:
-        """Returns how many rows a screen may have."""
-        return max(self._terminal.height - _KEY_ROWS, 2)
+    def _room(self, further: Iterable[Source] = ()) -> int:
+        """Returns how many rows the screen may have, if it also links to the `further` files."""
+        key_rows = len(self._key_lines(_LONGEST_PROMPT, further))
+        return max(self._terminal.height - max(key_rows, _KEY_ROWS_MIN), 2)
+
+    def _source_actions(self, further: Iterable[Source] = ()) -> dict[str, Callable[[], object]]:
+        offered = dict.fromkeys([*self._on_screen, *further] or self._named_last)
+        return {f"{key} open {source}": functools.partial(self._view, source)
+                for key, source in zip(_SOURCE_KEYS, offered)}
+
+    def _key_lines(self, labels: list[str], further: Iterable[Source] = ()) -> list[str]:
+        return [*self._terminal.key_lines(self._source_actions(further)),
+                *self._terminal.key_lines([*labels, "b back", *self.actions, "q quit"])]
 
     def _has_room_for(self, line: str) -> bool:
         return self._rows + self._terminal.rows([line]) <= self._room()
@@ -99,6 +136,7 @@ class Scroll:
             self._rows += self._terminal.rows([line])
 
     def _write(self, lines: list[str]) -> None:
+        self._written += lines
         self._terminal.write("\n".join(lines) + "\n")
 
     def _turn(self) -> None:
@@ -109,15 +147,16 @@ class Scroll:
         pressed. That ends the screen."""
         terminal = self._terminal
         while True:
-            lines = terminal.key_lines([*labels, "b back", *self.actions, "q quit"])
+            lines = self._key_lines(labels)
             terminal.write("\n" + terminal.paint("dim", "\n".join(lines)))
-            actions = {label[0]: action for label, action in self.actions.items()}
+            actions = {label[0]: action
+                       for label, action in (self.actions | self._source_actions()).items()}
             key = terminal.wait_for((*keys, *LEAVING, *actions))
             # Erase the prompt, if the terminal understands escape codes.
             terminal.write(f"\r\x1b[{len(lines)}A\x1b[J" if terminal.can_clear else "\n")
             if key in LEAVING:
                 raise StepLeft(key)
             if key in keys:
-                self._rows = 0
+                self._rows, self._on_screen = 0, []
                 return key
             actions[key]()

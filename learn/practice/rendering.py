@@ -47,6 +47,7 @@ class Block:
     lines: list[str]
     is_heading: bool = False
     is_lead_in: bool = False  # It ends with a colon, and so announces the next block.
+    links: tuple[str, ...] = ()  # their targets
 
 
 def paragraphs(markdown: str, terminal: Terminal, folder: pathlib.Path) -> Iterator[list[str]]:
@@ -75,7 +76,10 @@ def blocks(markdown: str, terminal: Terminal, folder: pathlib.Path) -> Iterator[
         else:
             lines = _prose(block["prose"], terminal)
         if lines:
-            yield Block(lines, is_heading=bool(block["heading"]), is_lead_in=block[0].endswith(":"))
+            text = block["prose"] or block["table"] or block["quote"] or ""
+            links = tuple(one["target"] for one in re.finditer(_LINK, " ".join(text.split())))
+            yield Block(lines, is_heading=bool(block["heading"]), is_lead_in=text.endswith(":"),
+                        links=links)
 
 
 def _prose(markdown: str, terminal: Terminal, indent: str = "") -> list[str]:
