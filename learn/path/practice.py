@@ -3,7 +3,10 @@
 
   ./practice                 the next step; n leads to the one after it
   ./practice list            all steps, and which are done
-  ./practice networks        only one subject: raft, networks or testing; or all
+  ./practice networks        only one subject: raft, networks or testing
+  ./practice all             back to your place on the whole path
+  ./practice chapter-3       the first open step of a chapter
+  ./practice 3               only the exercises of a stage, without its lessons
   ./practice 6.4             one step, by its name in the list. Each save is checked
   ./practice evening         twelve central exercises; not the path's evening
   ./practice 3.all           all functions of a file
@@ -27,6 +30,7 @@ import functools
 import io
 import os
 import pathlib
+import re
 import signal
 import sys
 
@@ -46,6 +50,7 @@ from learn.practice.progress import Progress, State
 from learn.practice.terminal import Terminal
 
 _LAST = "last.txt"  # in mine/.build: the selection of steps, and the learner's last Step.stop
+_LEFT_AT = "left_at.txt"  # in mine/.build: the stop at which another selection has left the path
 
 
 class Practice:
@@ -95,6 +100,11 @@ class Practice:
             return breaking.run(self.course, self.mine.build, rest, self.directory)
         if command == "import":
             return self.import_file(rest)
+        joined = "-".join(words).lower()  # "Chapter 3" is chapter-3, and "level 2" is level-2.
+        if stop := self.entrance_of(joined):
+            return self.start_walk("all", stop)
+        if self.name_of(joined):
+            command, rest = joined, []
         arguments_max = 1 if command == "again" else 0
         if len(rest) > arguments_max:
             raise Failure(f"one exercise at a time, not {' '.join(words)}")
@@ -103,9 +113,13 @@ class Practice:
         if command == "again":
             command = self.again(rest).id
         if not command:
-            return self.start_walk(*self.resume_point())
+            return self.start_walk(*self.resume_point(_saved(self.last)))
         if name := self.name_of(command):
             return self.start_walk("all", self.stop_of(name))
+        if joined == "all" and self.terminal.is_interactive:
+            return self.start_walk(*self.resume_point(f"all {self.place_on_path()}"))
+        if re.match(r"[a-z]+-", command.lower()):  # It is no range of exercises, such as 3.1-3.4.
+            raise Failure(f"there is no chapter or step {command}; `./practice list` shows all")
         return self.start_walk(command.lower())
 
     def hunt(self, words: list[str]) -> int:
@@ -142,6 +156,33 @@ class Practice:
         """Returns the id of the step that `word` names or once named, in any letter case, or ""."""
         return next((one.id for one in self.path
                      if word.lower() in (one.id.lower(), *one.formerly)), "")
+
+    def entrance_of(self, chapter: str) -> str:
+        """Returns the chapter's first open stop, or its first one if it is done. Returns "" if
+        there is no such chapter."""
+        own = [one for one in self.route if chapter and one.chapter == chapter]
+        return (self.walk(own).first_open() or own[0]).stop if own else ""
+
+    def place_on_path(self) -> str:
+        """Returns the learner's last stop on the whole path; "" if none is known."""
+        which, _, stop = _saved(self.last).partition(" ")
+        return stop if which == "all" else _saved(self.mine.build / _LEFT_AT)
+
+    def remember(self, which: str, stop: str) -> None:
+        """Saves where a bare ./practice continues, without losing place_on_path()."""
+        with contextlib.suppress(OSError):  # a full disk
+            if which != "all":
+                write_atomically(self.mine.build / _LEFT_AT, f"{self.place_on_path()}\n".encode())
+            write_atomically(self.last, f"{which} {stop}\n".encode())
+
+    def signpost(self, which: str) -> list[str]:
+        """For a selection of exercises, returns the lines that lead to the lessons."""
+        if which == "all" or which in SUBJECTS:
+            return []
+        lines = ["./practice all leads back to your place on the path."]
+        if any(one.chapter == f"chapter-{which}" for one in self.route):
+            lines.insert(0, f"./practice chapter-{which} has the lessons for these exercises.")
+        return lines
 
     def stop_of(self, step_id: str) -> str:
         """Returns the stop at which to open a step. For a learner who is in the chapters, that is
@@ -180,13 +221,13 @@ class Practice:
         if first and not self.terminal.is_interactive:
             return walk.once(first)
         if first:
+            walk.session.signpost = signpost = self.signpost(which)
             try:
                 if not walk.run(first, returning.welcome_back(self.mine)):
-                    return 0
+                    return self.show(signpost) if signpost else 0
             finally:
                 if is_remembered:
-                    with contextlib.suppress(OSError):  # a full disk
-                        write_atomically(self.last, f"{which} {walk.step.stop}\n".encode())
+                    self.remember(which, walk.step.stop)
         return self.show(walk.end(is_whole_path=which == "all"))
 
     def route_with(self, optional: Step) -> list[Step]:
@@ -197,11 +238,12 @@ class Practice:
                    if walk.state(self.route[at]) == State.OPEN), places[-1])
         return [*self.route[:at], optional, *self.route[at:]]
 
-    def resume_point(self) -> tuple[str, str]:
-        """Returns the arguments for start_walk() that continue the last session: its selection, and
-        the first open step from where it stopped. Falls back to the whole path."""
+    def resume_point(self, last: str) -> tuple[str, str]:
+        """Returns the arguments for start_walk() that continue a session: its selection, and the
+        first open step from where it stopped. `last` is a line as in _LAST. Falls back to the whole
+        path."""
         try:
-            which, name = self.last.read_text().split()
+            which, name = last.split()
             name = self.name_of(name) or name
             if name == self.route[0].id == "cluster" and self.terminal.is_interactive:
                 return which, name  # Even if it is done, the choice at its end is still open.
@@ -226,6 +268,8 @@ class Practice:
             start = next((stops.index(one) for one in places if one in stops), 0)
             if step := self.walk(chosen).first_open(start):
                 return which, step.stop
+            if self.terminal.is_interactive:  # The selection is done, so return to the path.
+                name = self.place_on_path() or name
         return "all", "" if self.terminal.is_interactive else self.course.exercises[0].id
 
     def again(self, words: list[str]) -> Exercise:
@@ -243,6 +287,14 @@ class Practice:
         self.mine.start_over(exercise)
         self.progress.forget(exercise)
         return exercise
+
+
+def _saved(file: pathlib.Path) -> str:
+    """Returns the file's line; "" if it can't be read."""
+    try:
+        return file.read_text(encoding="utf-8", errors="replace").strip()
+    except OSError:
+        return ""
 
 
 def main(words: list[str]) -> int:

@@ -50,8 +50,8 @@ def more_raft() -> list[Step]:
 
 
 def place(step: Step) -> str:
-    """Returns a page's counter, such as "Step 5 of 20 this evening · Elections". The step has the
-    same number in ./practice. After the evening, it begins with the step's chapter."""
+    """Returns a page's counter, such as "Step 5 of 20 this evening · Elections". After the
+    evening, it begins with the step's chapter."""
     total = str(len(up_to(step.length)))
     if step.length == EVENING:
         total += " this evening"

@@ -8,6 +8,7 @@ import itertools
 import os
 import pathlib
 import shutil
+from collections.abc import Iterable
 
 from learn.hunts import hunts, ladder
 from learn.path import cards, lesson, mission, opening
@@ -118,14 +119,15 @@ class Walk:
         for length, steps in itertools.groupby(self.steps, lambda one: one.length):
             if length:
                 lines += ["", self.terminal.paint("bold", length.upper())]
-            for idea, same in itertools.groupby(steps, lambda one: one.idea):
-                lines += ["", self.terminal.paint("bold", idea), *map(self._line, same)]
+            for chapter, same in itertools.groupby(steps, lambda one: one.chapter):
+                lines += ["", *self._listed_chapter(chapter, same)]
         # Of the other exercises, only the `chosen` ones have been listed above.
         wholes = ", ".join(one.id for one in self.course.whole_files)
         more = ", ".join(f"{one.id} {_MARKS[self.progress.state(one)]}".strip()
                          for one in self.course.exercises if one not in self.session.chosen)
         legend = ("\u2713 done   s done after seeing the solution   * also runs on the web site\n"
-                  f"./practice NAME goes to a step. All of a file at once: {wholes}")
+                  "./practice NAME goes to a chapter or a step, by its name on the left.\n"
+                  f"All of a file at once: {wholes}")
         if more:
             legend += f"\nMore exercises, off the path: {more}"
         return [*lines[1:], "", *self.terminal.wrap(legend, 0)]
@@ -139,13 +141,16 @@ class Walk:
         return [*lines, "", "  * also runs on the web site. ./practice list shows the whole path."]
 
     def _place(self, step: Step) -> str:
-        """Returns the counter for the first line of each screen, such as "step 3 of 10"."""
+        """Returns the counter for the first line of each screen: "chapter 3, step 7 of 20"."""
         if step == self.optional:
             return "optional; n leads back to the path"
         if step.is_repeat:
             return "from the evening"
-        counted = self.counted
-        return f"step {counted.index(step) + 1} of {len(counted)}" if len(counted) > 1 else ""
+        counted = [one for one in self.counted if one.chapter == step.chapter]
+        counter = f"step {counted.index(step) + 1} of {len(counted)}" if len(counted) > 1 else ""
+        chapter = step.chapter.replace("-", " ")
+        is_in_title = chapter == step.label.lower()
+        return counter if is_in_title else ", ".join(filter(None, [chapter, counter]))
 
     def _chapter_0(self) -> int:
         """Returns the index of the first step after the evening; 0 if there is none."""
@@ -178,12 +183,19 @@ class Walk:
                             f"  {key_n}   q quit"])
         return self.terminal.wait_for("nq") == "n"
 
+    def _listed_chapter(self, chapter: str, steps: Iterable[Step]) -> list[str]:
+        """The left column has only names that ./practice takes, so the ideas are on the right."""
+        lines: list[str] = []
+        for idea, same in itertools.groupby(steps, lambda one: one.idea):
+            heading = f"{'' if lines else chapter:26}{idea}".rstrip()
+            lines += [self.terminal.paint("bold", heading), *map(self._line, same)]
+        return lines
+
     def _line(self, step: Step) -> str:
         time = duration(step.minutes) if step.minutes else ""
         browser_mark = " *" if step.in_browser else ""
-        number = self.counted.index(step) + 1 if step in self.counted else ""
-        return (f"{number:3} {_MARKS[self.state(step)]} {step.id:19} "
-                f"{step.title:43}{time:>7}{browser_mark}").rstrip()
+        return (f"  {_MARKS[self.state(step)]} {step.id:23} "
+                f"{step.title:42}{time:>7}{browser_mark}").rstrip()
 
     def _run_step(self, step: Step) -> str:
         """Runs the step, and returns the key with which the learner leaves it."""

@@ -28,7 +28,7 @@ class _Window(Terminal):
         super().__init__()
         self.is_interactive = self.can_clear = True
         self.has_colours = self.is_ascii = False
-        self.place = "step 100 of 200"
+        self.place = "an evening, step 10 of 20"
         self.visible: list[str] = []
 
     def write(self, text: str) -> None:

@@ -74,6 +74,7 @@ class Session:
         self.polled_stamp: Stamp | None = None   # at the previous poll
         self.polls_without_file = 0  # in a row
         self.note = ""  # shown below the page
+        self.signpost: list[str] = []  # lines below each task, which name other commands
         self.has_file_grown = False  # Opening the exercise added functions to an existing file.
         self.is_reading = False  # A hint or another screen is shown, and must not be replaced.
         self.has_unseen_update = False  # A result has arrived while is_reading was set.
@@ -242,8 +243,9 @@ class Session:
             reload = ("The function is new in your file: reload the file in "
                       "your editor. " if self.has_file_grown else "")
             missing = pages.still_to_write(exercise, verdict) if verdict else []
+            order = f"{reload}Write it in {pages.file_name(exercise)}, and save."
             return page_of([*pages.where(exercise), "", *missing, *pages.task(exercise)], "hsenlq",
-                           f"{reload}Write it in {pages.file_name(exercise)}, and save.")
+                           "\n".join([order, *self.signpost]))
         lines = [*(pages.file_row(exercise) if is_short else pages.where(exercise)), ""]
         if self.question:
             lines += pages.unjudged(exercise, verdict)
