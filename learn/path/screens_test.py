@@ -10,7 +10,7 @@ import tempfile
 import unittest
 from unittest import mock
 
-from learn.path import cards, commands, site
+from learn.path import cards, commands, lesson_text, site
 from learn.path.lesson import Lesson
 from learn.practice import rendering
 from learn.practice.mine import Mine
@@ -89,8 +89,20 @@ class ScreensTest(unittest.TestCase):
         for step in LESSONS.values():
             headings = [rendering.wrapped(one, Window({}))[-1]
                         for one in re.findall(r"(?m)^##+ (.*)", step.stretch.text)]
-            for screen in self.take(step):
+            screens = self.take(step)
+            self.assertIn("\n\n", screens[0].text, "The step's title is alone.")
+            for screen in screens:
                 self.assertNotIn(screen.text.split("\n")[-1], headings, step.id)
+
+    def test_no_picture_and_no_row_of_a_table_is_cut(self):
+        for step in LESSONS.values():
+            texts = [screen.text for screen in self.take(step)]
+            markdown = "\n".join(lesson_text.passages_of(step, ROOT))
+            for picture in rendering.PICTURE.finditer(markdown):
+                lines, = rendering.paragraphs(picture[0], Window({}), (ROOT / step.page).parent)
+                self.assertTrue(any("\n".join(lines) in text for text in texts), picture[0])
+        for screen in self.take(LESSONS["test-kinds"]):  # Its table is taller than the window.
+            self.assertEqual(screen.text.count("- Kind:"), screen.text.count("  Where:"))
 
     def test_a_verdict_is_on_one_screen_with_its_reasons(self):
         for step in LESSONS.values():

@@ -5,6 +5,8 @@ scrolls in below the one before it, so that a question stays visible while it ru
 """
 import dataclasses
 import functools
+import itertools
+import re
 from collections.abc import Callable, Iterable
 
 from learn.path.sources import Source, linked_by
@@ -15,7 +17,7 @@ _ONWARD = "\n "  # Enter and Space
 _SOURCE_KEYS = "efijkmuvwxyz"  # They open a screen's source files. No action has one of them.
 _LONGEST_PROMPT = ["Your prediction: 1 to 9", "n skip the rest"]
 _KEY_ROWS_MIN = 2  # A run adds a key while its screen is printed, so keep a row for it.
-_FIRST_ROWS_MIN = 6  # A block that fits no screen begins only where this many rows are left.
+_FIRST_LINES = 6  # A paragraph that fits no screen begins only where this many of its lines fit.
 
 
 class StepLeft(Exception):
@@ -37,6 +39,7 @@ class Scroll:
         # The extra keys, each by its label. A label begins with the key's letter.
         self.actions: dict[str, Callable[[], object]] = {}
         self._rows = 0  # of the current screen
+        self._has_only_title = True  # No block has been shown since begin().
         self._held: list[str] = []  # the lines of stream() for which the screen had no room
         self._written: list[str] = []  # all lines since begin()
         self._on_screen: list[Source] = []
@@ -47,7 +50,7 @@ class Scroll:
         self._terminal.show(heading)
         self._written = [self._terminal.with_place(heading[0]), *heading[1:]]
         self._rows = self._terminal.rows(self._written)
-        self._named_last = []
+        self._has_only_title, self._named_last = True, []
 
     def redraw(self) -> None:
         """Restores the window, after another program has used it."""
@@ -56,27 +59,34 @@ class Scroll:
             self._terminal.write("\x1b[H\x1b[2J" + "\n".join(visible) + "\n")
 
     def show(self, blocks: list[Block]) -> None:
-        """Prints the blocks. A block is cut only if it fits no screen."""
+        """Prints the blocks. A block is cut only if it fits no screen, and then between the items
+        of its list. A heading stays with the block after it, and so does a lead-in if it can."""
         held, self._held = self._held, []
         self._print(held)
-        for block in self._kept_together(blocks):
-            rows = self._terminal.rows(block.lines)
-            needed = rows if rows <= self._room() else _FIRST_ROWS_MIN
+        for block, following in itertools.pairwise([*_with_headings(blocks), Block([])]):
             named = [one for target in block.links if (one := linked_by(target, self._page))]
-            if self._rows and self._rows + 1 + needed > self._room(named):
-                self._turn()
+            first, *rest = [block.lines] if self._fits(block.lines) else _items_of(block.lines)
+            both = [*block.lines, "", *following.lines]
+            # The first lead-in stays with the step's title, which would otherwise be alone.
+            if block.is_lead_in and self._fits(both) and not self._has_only_title:
+                self._make_room(["", *both], named)
+            self._make_room(["", *(first if self._fits(first) else first[:_FIRST_LINES])], named)
+            self._has_only_title = False
             self._on_screen += named
             if named or block.is_heading:
                 self._named_last = named
             self._write([""])
             if self._rows:  # An empty line at the top of a screen may leave the window.
                 self._rows += 1
-            self._print(block.lines)
+            self._print(first)
+            for item in rest:
+                self._make_room(item)
+                self._print(item)
 
     def stream(self, line: str) -> None:
         """Prints a line of a running program. A wait would disturb that program, so a line for
         which the screen has no room is held until the next show()."""
-        if self._held or not self._has_room_for(line):
+        if self._held or self._rows + self._terminal.rows([line]) > self._room():
             self._held.append(line)
         else:
             self._print([line])
@@ -98,18 +108,14 @@ class Scroll:
         if self._read_key(["Enter or n next step", "r repeat"], _ONWARD + "r") != "r":
             raise StepLeft("n")
 
-    def _kept_together(self, blocks: list[Block]) -> list[Block]:
-        """Joins each heading with the block after it. Likewise a lead-in, if both fit a screen."""
-        joined = blocks[-1:]
-        for block in reversed(blocks[:-1]):
-            both = dataclasses.replace(block, lines=[*block.lines, "", *joined[0].lines],
-                                       links=block.links + joined[0].links)
-            fits = self._terminal.rows(both.lines) <= self._room()
-            if block.is_heading or (block.is_lead_in and fits):
-                joined[0] = both
-            else:
-                joined.insert(0, block)
-        return joined
+    def _fits(self, lines: list[str]) -> bool:
+        """Whether the lines fit an empty screen."""
+        return self._terminal.rows(lines) <= self._room()
+
+    def _make_room(self, lines: list[str], named: Iterable[Source] = ()) -> None:
+        """Waits for the next screen, unless this one has room for the lines and their files."""
+        if self._rows and self._rows + self._terminal.rows(lines) > self._room(named):
+            self.wait("Enter continues", _ONWARD)
 
     def _room(self, further: Iterable[Source] = ()) -> int:
         """Returns how many rows the screen may have, if it also links to the `further` files."""
@@ -125,22 +131,15 @@ class Scroll:
         return [*self._terminal.key_lines(self._source_actions(further)),
                 *self._terminal.key_lines([*labels, "b back", *self.actions, "q quit"])]
 
-    def _has_room_for(self, line: str) -> bool:
-        return self._rows + self._terminal.rows([line]) <= self._room()
-
     def _print(self, lines: list[str]) -> None:
         for line in lines:
-            if not self._has_room_for(line):
-                self._turn()
+            self._make_room([line])
             self._write([line])
             self._rows += self._terminal.rows([line])
 
     def _write(self, lines: list[str]) -> None:
         self._written += lines
         self._terminal.write("\n".join(lines) + "\n")
-
-    def _turn(self) -> None:
-        self.wait("Enter continues", _ONWARD)
 
     def _read_key(self, labels: list[str], keys: str) -> str:
         """Lists the keys, beginning with `labels`, and runs the actions until one of `keys` is
@@ -160,3 +159,25 @@ class Scroll:
                 self._rows, self._on_screen = 0, []
                 return key
             actions[key]()
+
+
+def _with_headings(blocks: list[Block]) -> list[Block]:
+    """Joins each heading with the block after it."""
+    joined: list[Block] = []
+    for block in reversed(blocks):
+        if block.is_heading and joined:
+            text = joined.pop(0)
+            block = dataclasses.replace(text, lines=[*block.lines, "", *text.lines],
+                                        is_heading=True)
+        joined.insert(0, block)
+    return joined
+
+
+def _items_of(lines: list[str]) -> list[list[str]]:
+    """Divides a rendered list into its items. A heading stays with the first one."""
+    items = [lines[:1]]
+    for before, line in itertools.pairwise(lines):
+        if before and re.match(r"(?:-|\d+\.) ", line):
+            items.append([])
+        items[-1].append(line)
+    return items
