@@ -149,8 +149,9 @@ class Walk:
         counted = [one for one in self.counted if one.chapter == step.chapter]
         counter = f"step {counted.index(step) + 1} of {len(counted)}" if len(counted) > 1 else ""
         chapter = step.chapter.replace("-", " ")
+        both = ", ".join(filter(None, [chapter, counter]))
         is_in_title = chapter == step.label.lower()
-        return counter if is_in_title else ", ".join(filter(None, [chapter, counter]))
+        return counter if is_in_title or len(f"{step}   {both}") > self.terminal.width else both
 
     def _chapter_0(self) -> int:
         """Returns the index of the first step after the evening; 0 if there is none."""

@@ -74,7 +74,7 @@ class Pages:
         lines = wrapped(exercise.task, self.terminal, "  ")
         lines += [line for rule in exercise.rules for line in self._list_item("-", rule)]
         for helper in contracts.helpers(self.course, exercise):
-            lines += ["", f"  You can call {helper.signature}",
+            lines += ["", *self.terminal.wrap(f"You can call {helper.signature}"),
                       *self.terminal.wrap(helper.comment.replace("\n", " "), 4)]
         return lines
 

@@ -135,13 +135,16 @@ def _styled(text: str) -> str:
 def _code(info: str, lines: list[str], terminal: Terminal) -> list[str]:
     """Renders a code block; `info` is the text after its opening fence. Long lines are not wrapped,
     so that a reader can copy a command."""
+    # Drop the indent if only that keeps the code from fitting, as with 80 columns of source.
+    columns = terminal.width + 1
+    indent = "" if columns - 2 < max(map(len, lines), default=0) <= columns else "  "
     lines = [diff_line(line, terminal) if info == "diff" else line for line in lines]
     if info.startswith("playground"):
         lines = [_playground_line(line, terminal) for line in lines]
     # A page marks a block so if its output appears only after the cluster has had some time.
     if info.endswith("eventually"):
         lines.append(terminal.paint("dim", "(If you see something else, repeat the command.)"))
-    return [f"  {line}".rstrip() for line in lines]
+    return [(indent + line).rstrip() for line in lines]
 
 
 def _playground_line(line: str, terminal: Terminal) -> str:
