@@ -24,7 +24,7 @@ _SOURCES = code_in(["common", "library", "operations", "stage8_membership"]) + [
 [
     python_test(
         name = name,
-        size = "large",  # most of it for compilers
+        size = "large",  # compiling takes most of the time
         data = _SOURCES + data,
         tags = needs_stage(8),
     )
@@ -34,7 +34,8 @@ _SOURCES = code_in(["common", "library", "operations", "stage8_membership"]) + [
     }.items()
 ]
 
-# These two keep the promises to earlier releases. CI runs them; a learner need not wait for them.
+# The next two tests check compatibility with earlier releases. CI runs them; a learner need not
+# wait for them.
 python_test(
     name = "earlier_paths_test",
     size = "large",

@@ -17,11 +17,11 @@
 
 constexpr int kEntries = 200'000;
 constexpr std::size_t kCommandBytes = 100;
-constexpr int kTurnsPerTick = 64;  // once there is a leader
+constexpr int kTurnsPerTick = 64;  // applies once a leader is elected
 
 std::map<raft::NodeId, raft::RaftNode> nodes;
 std::deque<raft::Envelope> network;
-std::array<int, 3> commands_committed;  // at each node
+std::array<int, 3> commands_committed;  // one count per node
 
 void send(std::vector<raft::Envelope>& messages) {
   for (auto& message : messages) network.push_back(std::move(message));

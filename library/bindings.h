@@ -45,7 +45,8 @@ inline constexpr std::size_t kAddedFields = 0;
   struct std::tuple_size<raft::Struct>             \
       : std::integral_constant<std::size_t, count> {}
 
-// Lists, inside the struct, the fields to which those names refer.
+// Lists the fields to which the names of a structured binding refer. Use it
+// inside the struct.
 #define RAFT_BOUND_FIELDS(...)                      \
   template <std::size_t kField>                     \
   auto& get() {                                     \

@@ -9,7 +9,10 @@ def _is_library():
     return native.repository_name() != "@"
 
 def built_in_guard():
-    """Returns what the core depends on for that, and declares it. Call it once."""
+    """Declares a target with the guard's sources, and returns it as the core's dependency.
+
+    Returns no dependency in the course's own workspace. Call it once.
+    """
     if not _is_library():
         return []
     raft_cc_library(

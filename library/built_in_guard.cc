@@ -148,7 +148,8 @@ bool BuiltInGuard::has_heard(NodeId id) const {
   return state_->guard.has_heard(id);
 }
 
-// A node that does not lead knows only its own format.
+// A node that does not lead knows only the command format that it supports
+// itself.
 std::uint32_t BuiltInGuard::common_format(const RaftNode& node) const {
   return node.is_leader() ? state_->guard.common_format(node)
                           : node.options_.format;

@@ -50,19 +50,21 @@ class Disk {
   // `last`. REQUIRES: node.snapshot_index() <= last <= node.last_applied()
   static SnapshotLabel begin_snapshot(const RaftNode& node, Index last);
 
-  // The second step makes that state durable. It takes long, and the node may
-  // go on meanwhile. Fails, with nothing changed, for a state of 4 GiB or more.
+  // The second step of a snapshot: makes `state` durable. This takes long, and
+  // the node may keep running meanwhile. Fails, with nothing changed, for a
+  // state of 4 GiB or more.
   Result<void> write_snapshot(const SnapshotLabel& label,
                               std::string_view state);
 
-  // The third step compacts the log: it drops the entries that the snapshot
-  // replaces, except for up to `kept_bytes_max` that other nodes may need.
-  // REQUIRES: the second step has succeeded.
+  // The third step of a snapshot compacts the log: it drops the entries that
+  // the snapshot replaces, except for up to `kept_bytes_max` that other nodes
+  // may need.
+  // REQUIRES: write_snapshot() has succeeded.
   void finish_snapshot(RaftNode& node,
                        const SnapshotLabel& label,
                        std::size_t kept_bytes_max = 16 * 1024 * 1024);
 
-  // Performs all three steps, for node.last_applied().
+  // Begins, writes and finishes a snapshot at node.last_applied().
   // REQUIRES: all entries of the last Output::committed are applied to `state`.
   Result<void> save_snapshot(RaftNode& node,
                              std::string_view state,

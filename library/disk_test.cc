@@ -152,7 +152,8 @@ void test_directory_of_an_earlier_release(const fs::path& stored) {
   EXPECT(node.state == "ab");
   EXPECT(node.raft.current_term() == 1 && node.raft.voted_for() == 1);
 
-  // A follower of that release can read today's snapshot: it is the same file.
+  // Today's code writes the same snapshot file as the earlier release, so a
+  // follower of that release can read it.
   const std::string snapshot = "00000000000000000003.snapshot";
   EXPECT(node.disk.save_snapshot(node.raft, "ab"));
   EXPECT(text_of("stored1/" + snapshot) == text_of(stored / snapshot));

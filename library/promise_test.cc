@@ -34,7 +34,8 @@ void test_encodings() {
     EXPECT(encode(envelope) == text);
     EXPECT(decode_envelope(text) == envelope);
   }
-  // A later program has one more field, and an earlier one has one less.
+  // A vote decodes with one more field, as from a later release, and with one
+  // field less, as from an earlier release.
   const Envelope vote{3, 2, RequestVoteResult{2, true}};
   EXPECT(decode_envelope("1:3,1:2,20:1:3,12:1:2,1:1,1:9,,,") == vote);
   const Envelope no_vote{3, 2, RequestVoteResult{2}};
@@ -43,20 +44,22 @@ void test_encodings() {
   Envelope with_cluster_id = vote;
   with_cluster_id.cluster_id = "shop";
   EXPECT(encode(with_cluster_id) == encode(vote) + "4:shop,");
-  // The fifth is what the receiver of an AppendEntries has acknowledged.
+  // The fifth field of an envelope is the index that the receiver of an
+  // AppendEntries has acknowledged.
   Envelope acked{3, 2, AppendEntries{.term = 1, .leader_id = 3}};
   const std::string without = encode(acked);
   std::get<AppendEntries>(acked.message).acked_index = 7;
   EXPECT(encode(acked) == without + "0:,1:7,");
   EXPECT(decode_envelope(encode(acked) + "5:later,") == acked);
-  // A message, and an entry, that only a later program knows.
+  // Decoding fails for a type of message or entry that only a later release
+  // knows.
   EXPECT(!decode_envelope("1:3,1:2,12:2:10,4:1:1,,,"));
   Envelope entries{3, 2, kEncodings[0].first};
   std::get<AppendEntries>(entries.message).entries[0].type = EntryType{77};
   EXPECT(!decode_envelope(encode(entries)));
 }
 
-// Node 2 of three, which has committed an entry of node 1.
+// Returns node 2 of three, which has committed an entry of its leader, node 1.
 RaftNode follower() {
   RaftLog log({}, {.members = {{.id = 1}, {.id = 2}, {.id = 3}}});
   log.append({1, 1, "x"});
@@ -109,7 +112,7 @@ void test_lost_disk() {
 // Calls the functions of RaftNode that examples/queue does not use.
 void test_remaining_functions() {
   RaftNode node = follower();
-  EXPECT(!node.change_members({{.id = 1}}));  // It does not lead.
+  EXPECT(!node.change_members({{.id = 1}}));  // It is no leader.
   EXPECT(!node.transfer_leadership(3));
   EXPECT(node.take_output().committed.size() == 1);
   node.compact(1, 0);

@@ -50,7 +50,8 @@ class Disk::Snapshots {
   void restart_transfers(RaftNode& node);
 
  private:
-  // A read error may be transient, so fill() tries that file again.
+  // Why a snapshot file can't be sent. A read error may be transient, so fill()
+  // tries such a file again.
   enum class Damage { kReadError, kContent };
 
   std::unique_ptr<File> open(Index last);  // null if there is no such file
