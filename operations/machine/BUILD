@@ -1,4 +1,4 @@
-# A program of somebody's own as a replicated state machine.
+# Runs a user's program as a replicated state machine.
 load("//tools:cc.bzl", "layer", "raft_cc_library")
 load("//tools:suites.bzl", "test_program")
 load("//tools:tree.bzl", "package_files")
@@ -35,7 +35,7 @@ test_program(
     shard_count = 4,
 )
 
-# For //common/machine.
+# //common/machine offers these headers under their earlier include path.
 filegroup(
     name = "headers",
     srcs = glob(["*.h"]),

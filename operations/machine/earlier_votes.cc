@@ -7,8 +7,8 @@
 
 namespace raft {
 
-// Until a majority agrees, an answer counts before a failure: a client may have
-// got it.
+// Until a majority agrees, a vote with an answer outranks a refusal, because a
+// client may have received that answer.
 std::string EarlierVotes::count(std::uint64_t index, const Vote& vote) {
   auto& votes = votes_[index];
   if (vote.voters == 1) votes.clear();

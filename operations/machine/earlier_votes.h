@@ -1,10 +1,10 @@
-// Reads votes: notes in an older format, which no node writes, but which a log
-// may still hold. In a vote, a node reports its answer after the client has
-// one, and a majority can refuse a command afterwards:
+// Counts *votes*: notes (outcomes.h) in an older format, which no node writes,
+// but which a log may still hold. In a vote, each node reports its own answer
+// after the client has got one, so a majority can still refuse the command:
 //
-//   \n3 2\n15 =ada\n16 !     node 2, of 3 that vote: see outcomes.h
+//   \n3 2\n15 =ada\n16 !     the votes of node 2, which is one of 3 voters
 //
-// Belongs to the thread of its MachineState.
+// Not thread-safe: only the thread that owns the MachineState may call.
 #pragma once
 
 #include <cstdint>
@@ -15,8 +15,8 @@
 
 namespace raft {
 
-// Votes do not cover all commands. A command that was passed over is
-// applied, unless the program fails at it.
+// The outcome of a command that no vote has covered, although the log has moved
+// past it. Such a command counts as applied, unless the program fails at it.
 inline constexpr std::string_view kAssumedOutcome = "~";
 
 struct Vote {
@@ -30,24 +30,26 @@ class EarlierVotes {
   // Whether the command at `index` has votes, and no majority yet.
   bool is_counting(std::uint64_t index) const { return votes_.contains(index); }
 
-  // The command's outcome with this vote. That of a single voter is final.
+  // Records the vote on the command at `index`, and returns the command's
+  // outcome so far. If there is only one voter, its vote is final.
   std::string count(std::uint64_t index, const Vote& vote);
 
   void forget(std::uint64_t index) { votes_.erase(index); }
 
-  // An outcome was changed, so a process may have applied the wrong commands.
+  // Records that a vote has changed an outcome, so the running process may have
+  // applied the wrong commands.
   void note_revision() { is_revised_ = true; }
   bool take_revision() { return std::exchange(is_revised_, false); }
 
  private:
-  // By the command's index, and then by node.
+  // The outcomes that nodes have voted for, by log index and then by node id.
   std::map<std::uint64_t, std::map<std::uint64_t, std::string>> votes_;
   bool is_revised_ = false;
 };
 
 struct MachineState;
 
-// Gives kAssumedOutcome to the open commands up to that entry.
+// Gives kAssumedOutcome to the undecided commands up to log index `through`.
 void assume_applied(MachineState& state, std::uint64_t through);
 
 // Counts a vote on the command at `index`, unless its outcome is final.

@@ -1,4 +1,4 @@
-// A program's text in a message.
+// Shortens a command, or the output of a user's program, for use in a message.
 #pragma once
 
 #include <cstddef>
@@ -9,7 +9,8 @@
 
 namespace raft {
 
-// One line of valid UTF-8, and "…" if `text` has more.
+// Returns at most `bytes_max` of the first line of `text`, as valid UTF-8.
+// Appends "…" if anything was cut off.
 inline std::string beginning_of(std::string_view text,
                                 std::size_t bytes_max = 80) {
   std::string_view begin = text.substr(0, bytes_max);
@@ -18,7 +19,7 @@ inline std::string beginning_of(std::string_view text,
   return std::string(begin) + (begin.size() < text.size() ? "…" : "");
 }
 
-// The same in quotes.
+// Returns beginning_of(text) in double quotes.
 inline std::string excerpt(std::string_view text, std::size_t bytes_max = 80) {
   return "\"" + beginning_of(text, bytes_max) + "\"";
 }

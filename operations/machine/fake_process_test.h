@@ -1,6 +1,6 @@
-// A user's program without a process, for seeded tests of operations/machine.
-// It speaks either protocol, is killed now and then, and prints more than
-// responses.
+// A fake of a user's program, for seeded tests of operations/machine that start
+// no process. It speaks either protocol, is killed at random, and prints stray
+// lines between its responses.
 #pragma once
 
 #include <algorithm>
@@ -17,14 +17,16 @@ namespace raft {
 
 struct Dice {
   std::uint64_t below(std::uint64_t end) { return random() % end; }
-  bool one_in(std::uint64_t count) { return is_rough && below(count) == 0; }
+  bool one_in(std::uint64_t count) {
+    return injects_faults && below(count) == 0;
+  }
 
   std::mt19937_64 random;
-  bool is_rough = true;
+  bool injects_faults = true;
 };
 
-// The program's state depends on each command, on their order, and on the
-// version that applied them.
+// The fake program's state: a hash that depends on each command, on their
+// order, and on the program version that applied them.
 struct Account {
   std::string apply(const std::string& command, std::uint64_t version) {
     for (const char c : command) sum = sum * 31 + static_cast<std::uint8_t>(c);
@@ -35,7 +37,8 @@ struct Account {
   std::uint64_t sum = 0;
 };
 
-// What the program does before, during or after its response.
+// These commands make the fake program exit or hang before, during or after its
+// response.
 inline constexpr std::array<const char*, 6> kFatalCommands = {"exit before",
                                                               "exit during",
                                                               "exit after",
@@ -99,7 +102,8 @@ class FakeProcess : public PlainChannel {
  private:
   enum State { kRuns, kExited, kHangs, kKilled };
 
-  // An operator kills a program that hangs where no time limit applies.
+  // Returns the failure that a real Process would report. If the program hangs
+  // where no time limit applies, the fake assumes that an operator kills it.
   ProgramFailure failure(const Wait& wait) const {
     CHECK(state_ != kRuns);
     if (state_ == kExited) {
@@ -146,9 +150,11 @@ class FakeProcess : public PlainChannel {
     if (state_ == kRuns && dice_.one_in(9)) output_ += response.text() + "\n";
   }
 
-  // `command` is empty for any other request.
+  // Prints the response, or simulates a failure. `command` is empty if the
+  // request is no command.
   void respond(std::string command, const std::string& response) {
-    // Also on one node alone, as when that has no memory.
+    // A harmless command may also fail on a single node, as when that node runs
+    // out of memory.
     if (!command.empty() && !is_fatal(command) && dice_.one_in(30)) {
       command = kFatalCommands.at(dice_.below(kFatalCommands.size()));
     }
@@ -168,7 +174,7 @@ class FakeProcess : public PlainChannel {
   const bool is_plain_;
   Account account_;
   State state_ = kRuns;
-  bool has_begun_ = false;  // to read the last request
+  bool has_begun_ = false;  // whether it began to read the last request
   std::string input_;
   std::string output_;
 };

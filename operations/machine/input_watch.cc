@@ -18,11 +18,12 @@
 namespace raft {
 namespace {
 
-// The usual reader is asked so often before all threads are.
+// After this many checks in which the last known reader thread was not waiting,
+// all threads are searched for another reader.
 constexpr int kMissesMax = 3;
 
 constexpr std::array kPolls = {
-#ifdef SYS_poll  // newer architectures lack some
+#ifdef SYS_poll  // newer architectures lack these two system calls
     SYS_poll,
     SYS_select,
 #endif
@@ -39,10 +40,11 @@ constexpr std::array kEpolls = {
 
 struct SystemCall {
   std::int64_t number = -1;
-  std::uint64_t argument = 0;  // the first one
+  std::uint64_t argument = 0;  // the call's first argument
 };
 
-// The file has "running", or the call's number and its arguments in
+// Returns the system call in which the thread is blocked. Its file `syscall` in
+// /proc has "running", or the call's number and then its arguments in
 // hexadecimal.
 SystemCall system_call_of(const std::string& thread) {
   std::array<char, 256> text = {};
@@ -76,7 +78,8 @@ FileId id_of(int descriptor) {
   return {file.st_dev, file.st_ino};
 }
 
-// Whether the epoll instance watches `input`. It has a line for each file.
+// Whether the epoll instance watches `input`. Its fdinfo file in /proc has a
+// line for each watched file.
 bool watches(const std::string& thread,
              std::uint64_t epoll,
              const FileId& input) {
@@ -102,10 +105,11 @@ bool waits_for(const std::string& thread, const FileId& input) {
          file_of(thread, STDIN_FILENO).id == input;
 }
 
-// A thread of the process, or of a descendant, that waits for `input`.
+// Returns the /proc folder of a thread that waits for `input`, in the process
+// `root` or in a descendant.
 std::optional<std::string> find_reader(pid_t root, const FileId& input) {
   for (std::vector<pid_t> left = {root}; !left.empty();) {
-    std::error_code error;  // then the process has ended
+    std::error_code error;  // an error means that the process has exited
     std::filesystem::directory_iterator thread(
         "/proc/" + std::to_string(left.back()) + "/task", error);
     left.pop_back();
@@ -144,7 +148,9 @@ InputWatch::State InputWatch::state() {
                                                                    : kBusy;
     }
     const OpenFile output = file_of(reader.thread, STDOUT_FILENO);
-    // A program may respond elsewhere, and have made its stdout its stderr.
+    // The pipeline ends here, unless stdout is a pipe to a further part. A
+    // program may also have redirected its stdout to stderr, and respond on
+    // another descriptor.
     if (!output.is_pipe || output.id == output_ ||
         output.id == file_of(reader.thread, STDERR_FILENO).id) {
       break;

@@ -1,8 +1,9 @@
-// Tells whether a program sleeps until its next input, without sending it any.
-// Linux shows the system call of each sleeping thread in /proc, to a process
-// that may trace it. Where it does not, no program is ever seen waiting.
+// Tells whether a program is blocked waiting for input, without sending it any.
+// Linux shows the system call of each sleeping thread in /proc, but only to a
+// process that may trace the thread. Without that permission, a program always
+// appears busy.
 //
-// Belongs to one thread.
+// Not thread-safe.
 #pragma once
 
 #include <array>
@@ -16,8 +17,9 @@ class InputWatch {
  public:
   enum State {
     kBusy,
-    // A thread sleeps in read() on the input, or in an event loop's wait. In a
-    // pipeline, such as `tee log | program`, this holds for each part.
+    // A thread of the program is blocked on its input, in read() or in an event
+    // loop. In a pipeline, such as `tee log | program`, this holds for each
+    // part.
     kWaiting,
     kBroken,  // a later part of the pipeline has ended
   };
@@ -30,10 +32,11 @@ class InputWatch {
  private:
   using FileId = std::pair<dev_t, ino_t>;
 
-  // The thread that last waited in one part of a pipeline.
+  // The thread that was last seen waiting for input in one part of a shell
+  // pipeline.
   struct Reader {
     std::string thread = {};  // its folder in /proc
-    int misses = 0;  // since then
+    int misses = 0;  // checks in a row that did not find it waiting
   };
 
   bool is_waiting(Reader& reader, const FileId& input) const;

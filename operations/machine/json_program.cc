@@ -15,7 +15,8 @@
 namespace raft {
 namespace {
 
-constexpr std::uint64_t kMany = 4;  // responses that are still to come
+// Wait::expects_many is set while at least this many more responses are due.
+constexpr std::uint64_t kManyResponses = 4;
 
 Response content_of(const std::string& path) {
   std::error_code error;
@@ -26,8 +27,9 @@ Response content_of(const std::string& path) {
   return failed(ProgramFailure::kDeclined, "the program did not write " + path);
 }
 
-// Reads the usual response without a parser, which would cost more than all the
-// rest: an id, and a result that has no escape.
+// The fast path for the usual response, which has only an id and a result
+// without escapes. A JSON parser would cost more than all other work on a
+// command. Returns nothing for any other line.
 std::optional<std::pair<std::uint64_t, std::string_view>> usual_response_in(
     std::string_view line) {
   const auto skip = [&](std::string_view text) {
@@ -77,12 +79,13 @@ std::vector<Response> JsonProgram::apply(
   Wait wait = {.what = "a command", .is_ahead = turn == CommandTurn::kAhead};
   std::vector<Response> responses;
   for (std::uint64_t id = first_id; id <= last_id_; ++id) {
-    wait.expects_many = last_id_ - id >= kMany;
+    wait.expects_many = last_id_ - id >= kManyResponses;
     responses.push_back(response_to(id, wait));
     if (responses.back()) continue;
     ProgramFailure failure = responses.back().error();
     if (failure.cause == ProgramFailure::kDeclined) return responses;
-    // The program reads ahead, so it may have ended after the response before.
+    // The program reads requests ahead, so it may have exited because of the
+    // previous command. Report the failure there.
     if (responses.size() > 1) responses.pop_back();
     if (commands.size() > 1 && failure.cause == ProgramFailure::kRequest) {
       failure.cause = ProgramFailure::kUnclear;
@@ -153,7 +156,8 @@ Response JsonProgram::response_to(std::uint64_t id, const Wait& wait) {
   return std::move(responses_.extract(id).mapped());
 }
 
-// False if the line responds to no request from `first_id` on.
+// Stores the response in `line`. Returns false if the line responds to no
+// pending request from `first_id` on.
 bool JsonProgram::take_response(std::string_view line, std::uint64_t first_id) {
   if (const auto usual = usual_response_in(line)) {
     const auto [id, result] = *usual;

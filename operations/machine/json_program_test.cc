@@ -1,4 +1,4 @@
-// The lines that the explicit protocol takes for a response.
+// Tests which output lines JsonProgram accepts as a response.
 #include "operations/machine/json_program.h"
 
 #include <utility>
@@ -31,7 +31,8 @@ class OneLine : public LineChannel {
   Response line_;
 };
 
-// The request has the id 1.
+// Sends a query with the id 1 to a program that prints `line`, and returns the
+// result.
 Response response_in(const std::string& line) {
   return JsonProgram(std::make_unique<OneLine>(line), "", 0).query("q");
 }
@@ -81,7 +82,7 @@ TEST(a_line_without_the_id_of_the_request_or_a_result_is_no_response) {
   }
 }
 
-TEST(of_the_other_lines_only_the_greeting_is_not_logged) {
+TEST(ignored_output_is_logged_except_for_the_greeting) {
   const CapturedStderr log;
   CPPUNIT_ASSERT(init_logging("information"));
 

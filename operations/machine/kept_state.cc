@@ -34,7 +34,8 @@ std::vector<KeptState::Part> KeptState::parts() {
   return all;
 }
 
-// As add_entry() appends them.
+// Concatenates the state and its later entries, in the format that add_entry()
+// produces.
 std::string KeptState::join(const std::vector<Part>& parts) {
   std::string text;
   if (parts.size() > 1 && parts.front().text->empty()) text += '\n';

@@ -15,16 +15,18 @@ namespace raft {
 class KeptState {
  public:
   struct Part {
-    std::uint64_t last = 0;  // the index of the last entry in it
+    std::uint64_t last = 0;  // the last log index that `text` covers
     std::shared_ptr<const std::string> text = {};
   };
 
   void add(std::uint64_t index, const std::string& entry);
 
-  // `state` replaces all up to its last entry, unless a later state is here.
+  // Replaces the kept state, and the entries up to state.last, with `state`.
+  // Does nothing if a later state is already kept.
   void replace(const Part& state);
 
-  // Everything so far; quick, because the texts are shared.
+  // Returns the kept state, followed by all later entries. This is cheap,
+  // because the texts are shared and not copied.
   std::vector<Part> parts();
 
   static std::string join(const std::vector<Part>& parts);
@@ -34,8 +36,8 @@ class KeptState {
 
  private:
   Part state_ = {.text = std::make_shared<std::string>()};
-  std::vector<Part> entries_;  // after the state
-  std::string latest_;  // entries after those
+  std::vector<Part> entries_;  // the log entries after state_
+  std::string latest_;  // the entries added since the last call of parts()
   std::uint64_t last_ = 0;
   bool is_empty_ = true;
 };

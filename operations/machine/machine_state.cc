@@ -11,10 +11,11 @@
 namespace raft {
 namespace {
 
-// What is remembered for clients that retry.
+// The limits of the cache of replies, which serves clients that retry.
 constexpr std::size_t kRepliesMax = 10'000;
 constexpr std::size_t kReplyBytesMax = std::size_t{64} << 20;
-constexpr std::size_t kStoredReplyBytesMax = 4096;  // of one, in a snapshot
+// A snapshot omits any reply that is larger than this.
+constexpr std::size_t kStoredReplyBytesMax = 4096;
 
 std::size_t bytes_of(const MachineCommand& command) {
   return sizeof command + command.text.size();
@@ -28,7 +29,7 @@ std::optional<std::string> take_dump(std::string_view& text) {
   return dump;
 }
 
-// The text that add_line() was given.
+// Undoes the escaping of add_line(), and returns the original text.
 std::string unescaped(std::string_view line) {
   if (!line.starts_with('%')) return std::string(line);
   std::string text;
@@ -40,7 +41,8 @@ std::string unescaped(std::string_view line) {
   return text;
 }
 
-// Takes a line from after the empty one.
+// Decodes one "INDEX TEXT" line of a snapshot into `state`. The line is a log
+// entry, a command's outcome, or a cached reply.
 void take_indexed(MachineState& state,
                   std::uint64_t index,
                   const std::string& text) {
@@ -71,7 +73,8 @@ std::string name_of(const MachineCommand& command) {
               : " (entry " + std::to_string(command.index) + ")");
 }
 
-// A note begins with one line feed, so such a command gets a second one.
+// A note begins with exactly one line feed. So a command that begins with a
+// line feed gets a second one, to tell the two apart.
 std::string MachineState::entry_of(const std::string& command) {
   return command.starts_with('\n') ? "\n" + command : command;
 }
@@ -105,7 +108,8 @@ MachineState MachineState::decode(std::string_view text) {
     if (word == "0" && rest.starts_with('=')) outcomes.emplace_back(rest);
     if (word == "0" && rest == kAppliedOutcome) outcomes.emplace_back(rest);
   }
-  // An earlier release may have passed on only some of them.
+  // Use the outcomes only if each unindexed command has one, because an earlier
+  // release may have passed on only some of them.
   for (std::size_t at = 0; outcomes.size() == unindexed && at < unindexed;
        ++at) {
     state.commands[at].outcome = std::move(outcomes[at]);
@@ -115,7 +119,8 @@ MachineState MachineState::decode(std::string_view text) {
 }
 
 std::string MachineState::encode(std::uint64_t last) const {
-  // Without a program, an older server must be able to read the snapshot.
+  // A cluster without a program writes nothing here, so that an older server
+  // can read its snapshot.
   if (is_empty()) return "";
   std::string text;
   text.reserve(base_bytes + log_bytes + reply_bytes + 32 * replies.size() + 32);
@@ -162,7 +167,8 @@ void MachineState::remember(std::uint64_t index, std::string reply) {
   const std::size_t bytes = reply.size();
   if (index == 0 || !replies.emplace(index, std::move(reply)).second) return;
   reply_bytes += bytes;
-  // The latest one stays, however large: its client still waits.
+  // Never evict the latest reply, however large, because its client still
+  // waits.
   while (replies.size() > kRepliesMax ||
          (reply_bytes > kReplyBytesMax && replies.size() > 1)) {
     forget(replies.begin()->first);

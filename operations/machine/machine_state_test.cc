@@ -1,4 +1,5 @@
-// What the log and the snapshots make of a program's commands.
+// Tests how MachineState decides commands from the log, and how it encodes and
+// decodes snapshots.
 #include "operations/machine/machine_state.h"
 
 #include <random>
@@ -10,7 +11,7 @@
 
 namespace raft::machine_state_test {
 
-// Each command, and its outcome.
+// Lists the state's commands as "COMMAND:OUTCOME ".
 std::string text_of(const MachineState& state) {
   std::string text;
   for (const MachineCommand& command : state.commands) {
@@ -49,7 +50,8 @@ TEST(in_the_notes_of_release_15384488_a_majority_decides) {
   CPPUNIT_ASSERT(state.votes.take_revision());
 }
 
-// That release may have stopped before it reported an answer.
+// A node of an earlier release may have stopped before it reported a command's
+// answer.
 TEST(a_command_before_a_decided_one_does_not_stay_open) {
   const auto state = after(
       {"a", "b", "c", "d", note_of(1, 0, {{2, "=x"}}), note_of(1, 3, {})});
@@ -67,7 +69,7 @@ TEST(a_malformed_note_decides_nothing) {
   CPPUNIT_ASSERT_EQUAL(std::string("a: b: "), text_of(state));
 }
 
-// The client of the latest one still waits.
+// The latest reply is kept because its client still waits for it.
 TEST(replies_beyond_64_mib_are_forgotten_except_for_the_latest) {
   MachineState state;
   state.remember(1, "=a");
@@ -93,12 +95,13 @@ TEST(the_snapshot_of_release_15384488_is_read_whole) {
   CPPUNIT_ASSERT(state.replies[7] == "=x" && state.replies[8] == "!why");
 }
 
-// So an older server can read it.
+// The empty encoding lets an older server read the snapshot.
 TEST(a_snapshot_says_nothing_of_a_program_if_there_is_none) {
   CPPUNIT_ASSERT(MachineState().encode(9).empty());
 }
 
-// With any text, and also with entries that a store has appended.
+// The state survives encoding and decoding with arbitrary bytes in its texts,
+// and also with entries that a store has appended to the encoding.
 TEST(a_snapshot_has_the_whole_state_7) {
   for_each_seed(300, [](std::uint64_t seed) {
     std::mt19937_64 random(seed);
@@ -122,7 +125,7 @@ TEST(a_snapshot_has_the_whole_state_7) {
   });
 }
 
-TEST(any_text_is_read_without_harm) {
+TEST(decoding_random_text_does_not_crash) {
   for_each_seed(2000, [](std::uint64_t seed) {
     std::mt19937_64 random(seed);
     const std::string text = random_text(random) + random_text(random);

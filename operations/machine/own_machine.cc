@@ -42,7 +42,7 @@ OwnMachine::~OwnMachine() {
 }
 
 void OwnMachine::stop() {
-  bell_.close();
+  wake_up_.close();
   if (thread_.joinable()) thread_.join();
 }
 
@@ -66,7 +66,7 @@ void OwnMachine::apply(std::uint64_t index, const std::string& command) {
   std::unique_lock lock(mutex_);
   kept_.add(index, command);
   if (MachineState::is_note(command) && standing_.leads_in_term == 0) {
-    // Another leader's program works.
+    // This note comes from another leader, so that leader's program works.
     supervision_.is_overtaken = true;
     handed_over_in_term_ = 0;
   }
@@ -90,7 +90,9 @@ void OwnMachine::set_standing(Standing standing) {
   if (hands_over) hand_over_();
 }
 
-// A transfer may fail. Then this node still leads in the same term.
+// Whether to transfer the leadership now, because the program fails here. If
+// this node still leads in the term of its last attempt, that transfer has
+// failed, and is retried.
 bool OwnMachine::must_hand_over() {
   if (!health_.is_sick && !is_stuck() && !is_missing()) return false;
   const std::uint64_t term = standing_.leads_in_term;
@@ -132,7 +134,8 @@ std::optional<ProgramAnswer> OwnMachine::objection_to(const std::string& text,
         "for a program with plain lines, a command, or ?query=TEXT, "
         "is one line"};
   }
-  // A follower only redirects a command.
+  // A follower only redirects a command, so its program's health does not
+  // matter.
   if (!is_query && standing_.leads_in_term == 0) return std::nullopt;
   if (health_.is_sick) {
     return ProgramAnswer{ProgramAnswer::kUnavailable, health_.problem};
@@ -205,20 +208,22 @@ void OwnMachine::post(Task task) {
   post(std::move(task), lock);
 }
 
-// The server posts a whole batch of entries in one iteration. If the first one
-// woke the thread, the batch would fall apart.
+// Queues the task, but defers waking the thread. The server posts a whole batch
+// of entries in one iteration, and waking at the first entry would split the
+// batch.
 void OwnMachine::post(Task task, std::unique_lock<std::mutex>& lock) {
   tasks_.push_back(std::move(task));
   if (tasks_.size() > 1) return;
   lock.unlock();
-  DeferredTasks::at_end([this] { bell_.push({}); });
+  DeferredTasks::at_end([this] { wake_up_.push({}); });
 }
 
 void OwnMachine::run() {
-  // Clients wait for each of this thread's sleeps, which take microseconds.
+  // Reduce the kernel's timer slack to a microsecond, because clients wait for
+  // each of this thread's sleeps, which should take only microseconds.
   prctl(PR_SET_TIMERSLACK, 1000);
   TimePoint next = TimePoint::max();
-  while (bell_.pop_all(next)) {
+  while (wake_up_.pop_all(next)) {
     std::unique_lock lock(mutex_);
     std::vector<Task> tasks = std::exchange(tasks_, {});
     supervision_.is_overtaken = false;

@@ -18,7 +18,8 @@
 namespace raft {
 namespace {
 
-// The program's end reads, and changes no byte.
+// Opens a pseudo-terminal in raw mode, so that it changes no byte. `read` is
+// the program's end, and `write` is ours.
 std::optional<Pipe> open_terminal() {
   constexpr int kFlags = O_RDWR | O_NOCTTY | O_CLOEXEC;
   const int ours = posix_openpt(kFlags);
@@ -38,10 +39,10 @@ std::optional<Pipe> open_terminal() {
   return Pipe{.read = its, .write = ours};
 }
 
-// A shell in the background waits for the end of descriptor 3, and then kills
-// the process group. Only the node has the other end. The program gets the
-// limit of open files that the node was started with: select() fails above
-// 1,024.
+// Returns a script that runs `command` with a watchdog: a background shell that
+// kills the process group at EOF on descriptor 3. Only the node has the other
+// end of that pipe. The program gets the limit of open files that the node was
+// started with, because select() fails above 1,024.
 std::string script_for(const std::string& command) {
   return "( (read -r _ <&3; kill -KILL 0) >/dev/null 2>&1 & ); ulimit -Sn " +
          std::to_string(inherited_limit_of_open_files()) + "; cd " +
@@ -62,7 +63,8 @@ PipedChild::PipedChild(const std::string& command,
                                    .write = fcntl(in.read, F_DUPFD_CLOEXEC, 0)}
                             : make_pipe();
   const Pipe lifeline = make_pipe();
-  // A pipe of one page is writable only when it is empty, which poll() tells.
+  // A pipe of one page is writable only when it is empty, so poll() tells when
+  // the child has read everything.
   if (!terminal && input != Input::kPipe) fcntl(in.write, F_SETPIPE_SZ, 1);
   if (keeps_errors) errors_ = memfd_create("stderr", MFD_CLOEXEC);
   const int errors = errors_ >= 0 ? errors_ : STDERR_FILENO;
@@ -76,17 +78,18 @@ PipedChild::PipedChild(const std::string& command,
   close(out.write);
   close(lifeline.read);
   input_ = in.write;
-  its_input_ = in.read;
+  child_input_ = in.read;
   output_end_ = out.read;
   lifeline_ = lifeline.write;
-  input_watch_.emplace(child_->pid(), its_input_, output_end_);
+  input_watch_.emplace(child_->pid(), child_input_, output_end_);
   CHECK(fcntl(input_, F_SETFL, O_NONBLOCK) == 0);
   CHECK(fcntl(output_end_, F_SETFL, O_NONBLOCK) == 0);
 }
 
 PipedChild::~PipedChild() {
   child_.reset();
-  for (const int end : {input_, its_input_, output_end_, errors_, lifeline_}) {
+  for (const int end :
+       {input_, child_input_, output_end_, errors_, lifeline_}) {
     if (end >= 0) close(end);
   }
 }
@@ -134,7 +137,9 @@ bool PipedChild::read_output() {
   return true;
 }
 
-// After its end, a terminal or a process of its own keeps its output open.
+// The output counts as closed once the child has exited and nothing is left to
+// read. EOF may never come, because a terminal or a grandchild keeps the output
+// open.
 std::optional<ExitStatus> PipedChild::wait(Deadline deadline) {
   const auto status = child_->wait(deadline);
   if (status && !read_output()) is_closed_ = true;
@@ -142,11 +147,12 @@ std::optional<ExitStatus> PipedChild::wait(Deadline deadline) {
 }
 
 std::uint64_t PipedChild::read_bytes() const {
-  // A terminal counts its input only after a poll() has let it through.
-  pollfd wanted{.fd = its_input_, .events = POLLIN, .revents = 0};
+  // On a terminal, FIONREAD counts new input only after a poll() has made the
+  // kernel deliver it.
+  pollfd wanted{.fd = child_input_, .events = POLLIN, .revents = 0};
   if (is_terminal_) poll(&wanted, 1, 0);
   int unread = 0;
-  ioctl(its_input_, FIONREAD, &unread);
+  ioctl(child_input_, FIONREAD, &unread);
   return sent_bytes_ - (unsent_.size() - unsent_at_) -
          static_cast<std::uint64_t>(unread);
 }

@@ -20,8 +20,8 @@ std::string in_words(const std::string& outcome) {
   return outcome.starts_with('=') ? excerpt(outcome.substr(1)) : "accepted";
 }
 
-// Lets the program decide again on each accepted command but a dump. Returns
-// their outcomes so far, by position.
+// Resets the outcome of each accepted command, except for a dump, so that the
+// program decides it again. Returns the previous outcomes, by position.
 std::map<std::size_t, std::string> reopen(MachineState& state,
                                           const ProgramKind& kind) {
   std::map<std::size_t, std::string> before;
@@ -56,7 +56,8 @@ Result<std::uint32_t> accept_present_responses(const ProgramKind& kind,
     const bool is_rejected = command.outcome == kRefusedOutcome;
     const std::string now = is_rejected ? command.outcome : present[&command];
     const bool differs = is_rejected || (old.starts_with('=') && old != now);
-    // A response that has changed once may do so again, so any will do.
+    // A response that has changed once may change again, so accept any response
+    // to that command from now on.
     if (!is_rejected) command.outcome = old == now ? old : kAppliedOutcome;
     if (is_rejected) rejected += std::to_string(at) + " ";
     if (!differs) continue;

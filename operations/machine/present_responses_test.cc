@@ -1,4 +1,4 @@
-// What --accept-responses makes of the state in a backup.
+// Tests how --accept-responses rewrites the program's state in a backup.
 #include "operations/machine/present_responses.h"
 
 #include "common/logging.h"
@@ -9,7 +9,7 @@
 
 namespace raft::present_responses_test {
 
-// Prints how many commands it has had.
+// Returns options with a program that prints how many commands it has had.
 ServerOptions options_for(const std::string& dump_query = "") {
   return {.request_timeout_ms = 100'000,
           .accepts_responses = true,
@@ -19,7 +19,7 @@ ServerOptions options_for(const std::string& dump_query = "") {
           .dump_query = dump_query};
 }
 
-TEST(other_responses_count_and_fatal_commands_are_rejected) {
+TEST(changed_responses_are_accepted_and_fatal_commands_are_rejected) {
   std::string state =
       "a\nquit\n\n5 ?b\n5 =7\n6 ?crash\n6 =ok\n7 ?c\n7 =3\n8 ?open\n";
   const CapturedStderr log;
@@ -43,7 +43,8 @@ TEST(a_state_without_differences_stays_as_it_is) {
   CPPUNIT_ASSERT_EQUAL(before, state);
 }
 
-// To reject it would lose the whole state.
+// The restore fails, because rejecting the dump like a command would lose the
+// whole state.
 TEST(a_dump_that_does_not_load_is_refused) {
   expect_part("cannot restore", death_message([] {
                 std::string state = "crash\n\n";

@@ -10,24 +10,26 @@
 namespace raft {
 namespace {
 
-// Time is counted in such steps. So a machine or a server that stands still for
-// a while takes no time from the program.
+// Timeouts are counted in steps of this length, and not read from the clock. So
+// a pause of the machine or the server does not use up the program's time.
 constexpr std::int64_t kStepMs = 50;
 constexpr std::int64_t kSlowMs = 5'000;
 
 // How long a node that stops still waits for a dump.
 constexpr std::chrono::minutes kDumpTimeAtStop(10);
 
-// A Python program answers about ten commands in this time.
+// How long to let responses accumulate before reading them. A Python program
+// answers about ten commands in this time.
 constexpr std::chrono::microseconds kGatherTime(100);
 
-// Endless output must not take all memory.
+// These limits keep a program's endless output from taking all memory.
 constexpr std::size_t kLineBytesMax = std::size_t{256} << 20;
 constexpr std::size_t kUnaskedBytesMax = std::size_t{4} << 20;
 
 constexpr const char* kHasEnded = "a part of the program's pipeline has ended";
 
-// Whether somebody else has ended the process. A shell reports 128 + signal.
+// Whether a signal from outside has killed the process. A shell reports that as
+// the exit status 128 + signal.
 bool was_killed(const ExitStatus& status) {
   const int signal = status.signal != 0 ? status.signal : status.code - 128;
   return signal == SIGKILL || signal == SIGTERM || signal == SIGINT ||
@@ -78,7 +80,8 @@ std::optional<ProgramFailure> Process::wait_until_idle(const Wait& wait) {
     state = child_.input_state();
     return state != InputWatch::kBusy || is_flooding();
   };
-  // The response has woken this thread, perhaps on the program's core.
+  // Let the program run on: its response has woken this thread, perhaps on the
+  // program's own core.
   std::this_thread::yield();
   auto failure = wait_until(is_done, wait, Wake::kTime);
   if (state == InputWatch::kBroken) {
@@ -98,8 +101,8 @@ std::optional<ProgramFailure> Process::wait_until_idle(const Wait& wait) {
   return failure;
 }
 
-// A wrapper may notice the end of its program only when it has something to
-// pass on. So the process gets the beginning of a line, slowly.
+// A wrapper may notice that its program has exited only when it has input to
+// forward. So this slowly sends spaces, which complete no request.
 std::optional<ProgramFailure> Process::end_without_request() {
   constexpr int kSteps = 6;
   for (int step = 0; step < kSteps && !child_.is_closed(); ++step) {
@@ -117,7 +120,7 @@ std::optional<ProgramFailure> Process::end_without_request() {
 
 std::optional<ProgramFailure> Process::wait_until_read(const Wait& wait) {
   const auto is_done = [&] { return has_read_all() || is_flooding(); };
-  // Nothing signals that a terminal's input is read.
+  // No event signals that a terminal's input has been read, so poll for that.
   const Wake wake = child_.is_terminal() ? Wake::kTime : Wake::kEmptyInput;
   if (auto failure = wait_until(is_done, wait, wake)) return failure;
   while (!is_flooding() && child_.read_output()) {
@@ -165,7 +168,8 @@ std::optional<ProgramFailure> Process::wait_until(
     if (Clock::now() < step || is_done()) continue;
     step = deadline_in_ms(kStepMs);
     child_.wait(Clock::now());
-    // The rest of a broken pipeline has had a step to pass on its output.
+    // Report a broken pipeline one step late, so that its remaining parts can
+    // pass on their output.
     if (std::exchange(is_broken, child_.input_state() == InputWatch::kBroken)) {
       return ProgramFailure{ProgramFailure::kRequest, kHasEnded};
     }
@@ -183,7 +187,8 @@ std::optional<ProgramFailure> Process::wait_until(
     const bool lingers = wait.follows_response && !has_begun();
     if (has_read_all() || lingers) {
       silent_ms += kStepMs;
-      // A wait whose limit is running ends by itself: it is not stuck.
+      // While a timeout runs, the wait will end by itself, so the program does
+      // not count as stuck.
       if (wait.limit_ms > 0) note_response();
     }
     is_silent_ = wait.limit_ms > 0 && silent_ms >= wait.limit_ms;
@@ -197,7 +202,9 @@ std::optional<ProgramFailure> Process::wait_until(
   return std::nullopt;
 }
 
-// A program that does not even read its request is not writing a dump.
+// Whether the node's shutdown ends this wait. A wait for a dump gets extra
+// time, but a program that does not even read its request is not writing a
+// dump.
 bool Process::must_stop(const Wait& wait, std::int64_t unread_ms) const {
   const Deadline stop = spec_.supervision->stop;
   if (Clock::now() < stop) return false;

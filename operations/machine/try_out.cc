@@ -13,12 +13,13 @@
 namespace raft {
 namespace {
 
-// For a program that does not end with its input.
+// How long try_out() waits for a program that does not exit when its stdin is
+// closed.
 constexpr std::int64_t kEndMs = 2'000;
 
-// A program may log a command that looks like a response. So no client must be
-// able to guess an id. From a million on, some programs would print it as
-// 1e+06.
+// A program may log a command that looks like a response, so clients must not
+// be able to guess a request id. The first id is well below a million, which
+// some programs would print as 1e+06.
 std::uint64_t random_first_id() {
   std::random_device random;
   return std::uniform_int_distribution<std::uint64_t>(10'000, 199'999)(random);
@@ -27,7 +28,7 @@ std::uint64_t random_first_id() {
 ProgramKind json_kind(const ServerOptions& options,
                       const Process::Spec& spec,
                       std::int64_t trial_ms) {
-  // The node removes a file of such a name at its start.
+  // The node removes a leftover file of this name when it starts.
   const std::string file = std::filesystem::absolute(
       options.data_dir + "/node-" + std::to_string(options.id.value_or(0)) +
       "/program.part");
@@ -41,7 +42,8 @@ ProgramKind json_kind(const ServerOptions& options,
 Result<ProgramKind> plain_kind(const ServerOptions& options,
                                const Process::Spec& spec,
                                std::int64_t trial_ms) {
-  // A client asks the next node soon, and would never hear why a query failed.
+  // A query's timeout is short, because its client soon tries the next node,
+  // and would never learn why the query failed.
   const auto setup = std::make_shared<LineSetup>(
       LineSetup{.spec = spec,
                 .dump_query = options.dump_query,
@@ -86,7 +88,8 @@ Result<ProgramKind> try_out(const ServerOptions& options,
         trial->last_errors());
   }
   spec.manners = *manners;
-  // The trial of a dump includes a start, and two have just taken this long.
+  // Verifying a dump includes starting a process, so its timeout includes the
+  // time that the two starts above have taken.
   const std::int64_t trial_ms =
       2 * options.request_timeout_ms +
       (Clock::now() - began) / std::chrono::milliseconds(1);
@@ -102,7 +105,8 @@ Result<ProgramKind> try_out(const ServerOptions& options,
     }
     return false;
   };
-  // Something like `docker run -i` reads for the program before that has begun.
+  // A wrapper such as `docker run -i` reads input before its program has
+  // started, so the JSON greeting may still come.
   if (!is_json()) trial->wait_for_end(deadline_in_ms(kEndMs));
   if (is_json()) return json_kind(options, spec, trial_ms);
   trial.reset();
