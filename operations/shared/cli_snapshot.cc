@@ -12,7 +12,8 @@ Reply run_snapshot_command(Client& client, const ClientOptions& options) {
     return client.snapshot(file, options.stale);
   };
   const auto read = [](const std::string& file) -> Result<BackupOrigin> {
-    const auto backup = read_backup(file, /*is_whole=*/false);  // its start
+    // Only the beginning of the backup is needed to identify it.
+    const auto backup = read_backup(file, /*is_whole=*/false);
     if (!backup) return tl::make_unexpected(backup.error());
     return BackupOrigin{
         backup->cluster_id, backup->last.term, backup->last.index};

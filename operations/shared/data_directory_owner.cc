@@ -12,7 +12,7 @@ bool is_built_in(const std::string& cluster_id) {
   return cluster_id == kBuiltInClusterId;
 }
 
-bool is_restored_built_in(const std::string& cluster_id) {  // from a backup
+bool is_restored_built_in(const std::string& cluster_id) {
   return cluster_id.starts_with(std::string(kBuiltInClusterId) + "-");
 }
 

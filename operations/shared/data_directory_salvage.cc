@@ -96,7 +96,7 @@ void Salvage::read_snapshot() {
   std::erase_if(names, [&](const std::string& name) {
     return name != wanted && is_overruled(read_over(name).stored.last);
   });
-  if (names.empty()) return;  // entries are missing, too
+  if (names.empty()) return;  // the lost data is reported later
   const std::string name =
       std::ranges::count(names, wanted) > 0 ? wanted : names.back();
   if (!base_ && log_.empty()) {
@@ -117,15 +117,17 @@ void Salvage::read_snapshot() {
   });
 }
 
-// Notes the loss of the snapshot after which the log begins, unless other files
-// make up for it. A damaged one is noted already.
+// Records that the snapshot after which the log begins is lost, unless other
+// files make up for it. read_snapshot() has already recorded a damaged
+// snapshot.
 void Salvage::check_base() {
   if (!base_ || found_.last.index >= base_->index) return;
   if (has_log_after(found_.last) || !missing_.empty()) return;
   note_missing(snapshot_name(base_->index));
 }
 
-// Reads the snapshot `name`, whose file number is 0, over the keys of `older`.
+// Reads the intact records of the snapshot `name`, on top of the keys of
+// `older`. A snapshot's records have the file number 0.
 SnapshotFound Salvage::read_over(const std::string& name,
                                  KvSnapshot older) const {
   SnapshotFound found;
@@ -181,7 +183,8 @@ bool Salvage::has_log_after(EntryId last) const {
   const EntryId shared = is_newer ? last : *base_;
   const auto entry = log_.find(shared.index);
   if (entry == log_.end()) return is_newer;
-  // The leader's snapshot replaces entries of earlier terms.
+  // A snapshot from the leader supersedes a log entry of an earlier term at its
+  // index, so such an entry is no conflict.
   if (is_newer) return entry->second.term <= shared.term;
   return entry->second.term == shared.term &&
          std::distance(log_.upper_bound(last.index), entry) + 1 ==
@@ -207,7 +210,8 @@ Result<StoredSnapshot> Salvage::result() {
     const bool is_command =
         entry.type == EntryType::kCommand && !entry.command.empty();
     auto command = is_command ? raft::decode(entry.command) : std::nullopt;
-    // The store would refuse a session whose beginning is missing (§8).
+    // After a gap, apply commands without their session, because the store
+    // would refuse a session whose beginning is missing (§8).
     if (command && !missing_.empty()) command->client_id.clear();
     if (command) store.apply(*command, index, entry.term);
     if (!command) store.skip(index);
