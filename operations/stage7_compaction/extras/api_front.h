@@ -24,7 +24,8 @@ class Front {
   Front(Api& api, Server& server)
       : api_(api), server_(server), downloads_(server) {}
 
-  // Returns true if it handles the request, now or later; else the Api must.
+  // Returns true if the Front responds to the request, now or later. Otherwise
+  // the Api must handle it.
   bool take(const HttpRequest& request, const Respond& respond);
 
   // Updates the metrics that belong to the features for operators.

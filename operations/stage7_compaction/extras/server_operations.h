@@ -18,7 +18,8 @@ class Operations {
   Operations(Replica& replica, Transport& transport)
       : replica_(replica), transport_(transport) {}
 
-  // Takes the former clusters from the loaded store, before the loop starts.
+  // Reads the ids of this cluster's predecessors from the loaded store. Call it
+  // before the event loop starts.
   void start();
 
   // To be called after each run of the replica, before any of `output` is sent

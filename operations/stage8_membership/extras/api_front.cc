@@ -50,8 +50,8 @@ void Front::handle_download(const HttpRequest& request,
                             const Respond& respond) {
   const auto part = snapshot_part_in(request);
   if (!part) return respond(bad_request(part.error().message));
-  // No backup is given while an unheard member may have more keys. For a
-  // download in parts, handle_snapshot() has checked.
+  // Refuse a backup while an unheard member may have more keys. For a download
+  // in parts, handle_snapshot() has already checked that.
   const bool is_whole_backup = part->index == 0 && part->has_rest;  // 0: newest
   if (is_whole_backup) {
     if (const auto error = missing_keys_error(server_)) return respond(*error);

@@ -31,7 +31,8 @@ class Front {
   Front(Api& api, Server& server)
       : api_(api), server_(server), downloads_(server) {}
 
-  // Returns true if it handles the request, now or later; else the Api must.
+  // Returns true if the Front responds to the request, now or later. Otherwise
+  // the Api must handle it.
   bool take(const HttpRequest& request, const Respond& respond);
 
   // Calls `on_ready` once the store is as fresh as the request asks. A long
@@ -49,8 +50,8 @@ class Front {
   HttpResponse status_response(const HttpRequest& request,
                                JsonWriter body) const;
 
-  // The response of /readyz or /leaderz if the node does not lead, can't
-  // commit, or has a failing program. Nothing otherwise.
+  // Returns the error for /readyz or /leaderz if the node does not lead, can't
+  // commit, or has a failing program. Otherwise returns nothing.
   std::optional<HttpResponse> readiness_error(const HttpRequest& request,
                                               const ServerStatus& status) const;
 

@@ -18,7 +18,8 @@ HttpResponse unknown_outcome(int status,
   return json(status, error(code, message).add("outcome", "unknown"));
 }
 
-// `index` is the command's log index, or 0 if nothing was appended to the log.
+// Converts the program's answer to an HTTP response. `index` is the command's
+// log index, or 0 if nothing was appended to the log.
 HttpResponse response_of(const ProgramAnswer& answer, Index index = 0) {
   switch (answer.kind) {
     case ProgramAnswer::kDone: {
@@ -62,7 +63,8 @@ void Front::handle_run(const HttpRequest& request, const Respond& respond) {
   const auto objection =  // why the program can't take the command, if so
       server_.operations().machine().objection_to(write->value,
                                                   /*is_query=*/false);
-  // A retry must not hear "not executed" if its command is in the log.
+  // A retry whose command is already in the log must not be refused, because
+  // its client would conclude that the command was not applied.
   if (objection && !server_.store().known_result(command)) {
     return respond(response_of(*objection));
   }

@@ -48,7 +48,8 @@ std::optional<HttpResponse> Front::readiness_error(
     return unavailable("this node does not lead");
   }
   if (status.operations.is_stalled) return unavailable(stall_warning(status));
-  // A leader serves keys, even if the user's program, the machine(), fails.
+  // /leaderz ignores the health of the user's program, because a leader serves
+  // keys even if that program fails.
   if (asks_for_leader || !status.is_ready) return std::nullopt;
   const std::string problem = server_.operations().machine().health().problem;
   if (problem.empty()) return std::nullopt;

@@ -36,7 +36,8 @@ void write_as_snapshot(const ProgramFile& file,
     if (!base) refuse("cannot start: " + base.error().message);
     store.restore(std::move(*base));
   }
-  // The program has applied the file's last entry, so all these are committed.
+  // The program has applied the entry at file.index, so all entries up to it
+  // are committed.
   for (Index index = log.first_index(); index <= file.index; ++index) {
     const Entry entry = log.at(index);
     const auto command = raft::decode(entry.command);
@@ -93,9 +94,9 @@ std::optional<ProgramFile> read_program_file(
     const auto command = decode(command_at(index));
     if (!command || format_of(*command) != kMachineFormat) return std::nullopt;
   }
-  // A note begins with exactly one line feed. The file lists undecided
-  // commands, but no notes, and the snapshot will replace those, so copy them
-  // into the state.
+  // Copy the log's notes into the state, because the snapshot will replace
+  // their entries, and the file lists undecided commands but no notes. A note
+  // begins with exactly one line feed.
   for (Index index = base + 1; index <= file.index; ++index) {
     const auto command = decode(command_at(index));
     const bool is_note = command && format_of(*command) == kMachineFormat &&

@@ -13,10 +13,11 @@
 namespace raft {
 
 struct ProgramFile {
-  Index index = 0;  // of the last entry that the state includes
+  Index index = 0;  // the last log entry that the state includes
   std::string state = {};
 
-  // Returns `store`'s snapshot plus `state`. REQUIRES: it has applied `index`.
+  // Returns a snapshot of `store` that includes the program's `state`.
+  // REQUIRES: `store` has applied the entry at `index`.
   KvSnapshot put_into(KvStore& store) const;
 };
 

@@ -17,6 +17,7 @@ Extras::Extras(Replica& replica, DataLimit data_limit)
 void Extras::before_output() {
   leave_to_others();
   // A node that may be outdated takes no writes, so nobody can renew a lease.
+  // Pause the leases' clock meanwhile.
   if (may_be_outdated()) {
     next_second_ = now_ + kSecond;
   } else {
@@ -86,12 +87,14 @@ void Extras::note_changes(const Command& command, Index index) {
 // begins when the previous one is committed. So time stands still while no
 // owner could renew its lease: without a leader, or while disks are stuck.
 void Extras::count_seconds() {
-  // A new leader's log may still hold an unapplied second of its predecessor.
+  // A new leader counts only after it has applied an entry of its own term,
+  // because its log may still hold an unapplied kSecond of its predecessor.
   const bool is_settled =
       node_.role() == Role::kLeader &&
       node_.log().term_at(node_.last_applied()) == node_.current_term();
   const bool must_count = is_settled && store_.keys_with_ttl() > 0;
-  // A leader that was paused must first read the renewals in its sockets.
+  // A leader that was paused waits another second, so that it reads the lease
+  // renewals in its sockets first.
   const bool is_late = next_second_ < now_ - kSecond;
   if (!must_count || is_late) next_second_ = now_ + kSecond;
   if (now_ < next_second_) return;

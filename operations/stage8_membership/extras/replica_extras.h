@@ -67,7 +67,7 @@ class Extras {
     return command && command->key.empty();
   }
 
-  // False while this leader's note is not committed.
+  // Returns false while this leader's latest Note is not committed.
   bool is_batch_done() const { return note_index_ == 0; }
 
   // Returns when the replica must run again, even if no event arrives.
@@ -94,16 +94,18 @@ class Extras {
   std::uint64_t data_bytes_max() const;
 
  private:
-  // replica_extras.cc: leases, watches and notes.
+  // replica_extras.cc defines these functions, for leases, watches and notes.
   void count_seconds();
   void note_changes(const Command& command, Index index);
   void expect_requests(const Entry& entry, bool is_for_machine);
 
-  // replica_stall.cc: a leader that can't commit, or whose disk hangs.
+  // replica_stall.cc defines these functions, for a leader that can't commit,
+  // or whose disk hangs.
   void note_progress();  // records the time of the last commit
   void leave_to_others();  // transfers leadership if the disk hangs
 
-  // replica_refusals.cc: writes that a leader refuses.
+  // replica_refusals.cc defines this function, for writes that a leader
+  // refuses.
   void update_unheard_member();
 
   Replica& replica_;  // owns the next four members
@@ -113,7 +115,8 @@ class Extras {
   const TimePoint& now_;
 
   Watches watches_;
-  TimePoint next_second_ = {};  // when to propose; max() while one is pending
+  // When to propose the next Operation::kSecond; max() while one is pending.
+  TimePoint next_second_ = {};
   Index note_index_ = 0;  // this leader's uncommitted note; 0 if none
   std::size_t note_clients_ = 0;  // Note::clients of that note
   bool expects_note_ = false;  // the next batch already waits for a note

@@ -8,7 +8,8 @@
 
 namespace raft {
 
-// Exits if a member still runs at its old address. Logs if the options differ.
+// Exits if a member still runs at its old address. Prints a line if the options
+// name other members than the log.
 void Operations::check_members() const {
   const std::vector<NodeAddress> members =
       replica_.node().log().configuration().all();
@@ -17,8 +18,8 @@ void Operations::check_members() const {
   log_other_members(server_.options(), {.members = after_moves(members)});
 }
 
-// The log has the old addresses until a leader proposes the new ones, through
-// the replica's input `events`.
+// On a leader, adds a membership change with the new addresses to `events`, the
+// replica's input. Until that change, the log has the old addresses.
 void Operations::propose_moves(std::vector<Event>& events) const {
   if (!has_moves()) return;  // none left: end_moves() drops committed moves
   const RaftNode& node = replica_.node();

@@ -48,7 +48,7 @@ void Operations::after_run(const ReplicaOutput& output) {
   if (replica_.may_be_outdated() && !was_outdated_) {
     log_warning(unheard_member_warning(status()));
   }
-  was_outdated_ = replica_.may_be_outdated();  // the backup may lack writes
+  was_outdated_ = replica_.may_be_outdated();
 }
 
 // Exits on a fatal objection. Otherwise warns once per sender, not per message.
