@@ -17,19 +17,19 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr char kTime[] = "%Y-%m-%d-%H%M%S";
-constexpr std::string_view kDigits = "0000-00-00-000000";  // of such a time
+constexpr std::string_view kDigits = "0000-00-00-000000";  // the shape of kTime
 
-// A client that was killed leaves an unfinished file: nobody has written to it
-// for so long.
-constexpr std::chrono::hours kSilenceMax(24);
+// An unfinished file that has not been written for this long counts as the
+// leftover of a killed client.
+constexpr std::chrono::hours kUnfinishedAgeMax(24);
 
-// What the names of the cluster's backups have before the time.
+// Returns the part of a backup's file name before the timestamp.
 std::string prefix_of(std::string cluster_id) {
   std::ranges::replace(cluster_id, '/', '_');
   return "raft-kv-" + cluster_id + "-";
 }
 
-// What they have after the time.
+// Returns the part of a backup's file name after the timestamp.
 std::string suffix_of(const BackupDirectory& directory) {
   return directory.log_origin.empty() ? "" : "-" + directory.log_origin;
 }
@@ -38,7 +38,8 @@ std::string new_file(const BackupDirectory& directory) {
   const std::string start =
       fs::path(directory.path) / prefix_of(directory.cluster_id);
   const std::string end = suffix_of(directory);
-  // A clock that was put back gives a name again.
+  // Advance the timestamp until the name is unused, because a clock that was
+  // set back would repeat a name.
   for (std::time_t now = std::time(nullptr);; ++now) {
     std::tm local = {};
     char time[kDigits.size() + 1];
@@ -49,7 +50,8 @@ std::string new_file(const BackupDirectory& directory) {
   }
 }
 
-// The files that were made here for the cluster, unfinished ones or the others.
+// Lists the cluster's backup files: the unfinished ones if `is_unfinished`, and
+// otherwise the complete ones.
 std::vector<fs::path> files_in(const BackupDirectory& directory,
                                bool is_unfinished) {
   const std::string prefix = prefix_of(directory.cluster_id);
@@ -62,7 +64,8 @@ std::vector<fs::path> files_in(const BackupDirectory& directory,
     const std::string end = name.substr(std::min(name.size(), kDigits.size()));
     std::ranges::replace_if(
         name, [](char c) { return '0' <= c && c <= '9'; }, '0');
-    // An older program has saved the files without an origin.
+    // Older clients put no log origin into the name, so also accept an empty
+    // suffix.
     const bool is_right = is_unfinished
                               ? end.ends_with(".part")
                               : end.empty() || end == suffix_of(directory);
@@ -76,7 +79,7 @@ void delete_unfinished(const BackupDirectory& directory) {
   for (const fs::path& file : files_in(directory, true)) {
     std::error_code error;
     const auto written = fs::last_write_time(file, error);
-    if (!error && now - written > kSilenceMax) fs::remove(file, error);
+    if (!error && now - written > kUnfinishedAgeMax) fs::remove(file, error);
   }
 }
 
@@ -84,8 +87,8 @@ void add_note(std::string& notes, const std::string& note) {
   notes += (notes.empty() ? "" : "; ") + note;
 }
 
-// Leaves the latest backups, with `saved`. Adds to `notes` what a person should
-// know.
+// Deletes all but the latest directory.keep backups, of which `saved` is one.
+// Appends warnings for the operator to `notes`.
 void delete_old(const BackupDirectory& directory,
                 const BackupFiles& files,
                 const fs::path& saved,
@@ -121,7 +124,7 @@ void delete_old(const BackupDirectory& directory,
 }  // namespace
 
 Reply save_in(const BackupDirectory& directory, const BackupFiles& files) {
-  // First: they may take the room.
+  // Delete leftovers first, because the new backup may need their disk space.
   delete_unfinished(directory);
   const std::string file = new_file(directory);
   Reply reply = files.save(file);
@@ -155,7 +158,8 @@ Reply save_backup(Client& client,
   } else {
     reply = files.save(output);
   }
-  // An older server does not know this.
+  // Report the backup to the leader. Ignore the response, because an older
+  // server lacks this route.
   if (reply.outcome == Outcome::kDone && !output.empty() && !options.stale) {
     client.ask_leader({.method = "POST", .target = "/v1/backups"});
   }

@@ -1,4 +1,5 @@
-// Here, a backup is the line "CLUSTER INDEX", or "CLUSTER INDEX TERM".
+// Tests the rotation of backups. A fake backup is a file with the line "CLUSTER
+// INDEX" or "CLUSTER INDEX TERM".
 #include "common/cli/backup_directory.h"
 
 #include <filesystem>
@@ -25,7 +26,7 @@ Result<BackupOrigin> read(const std::string& file) {
 }
 
 struct Fixture : Test {
-  // Of the cluster a, up to entry `index`.
+  // Saves a backup of the cluster "a" that covers the log up to `index`.
   Reply save(std::uint64_t index,
              std::uint64_t keep,
              const std::string& log_origin = "") {
@@ -40,7 +41,7 @@ struct Fixture : Test {
                    {.save = write, .read = read});
   }
 
-  // The contents of all files.
+  // Returns the contents of all files that remain in the directory.
   std::multiset<std::string> left() const {
     std::multiset<std::string> texts;
     for (const auto& entry :
@@ -55,13 +56,14 @@ struct Fixture : Test {
 
 using Texts = std::multiset<std::string>;
 
-TEST(backups_of_one_second_have_names_of_their_own) {
+TEST(backups_within_one_second_get_distinct_names) {
   for (std::uint64_t index = 1; index <= 3; ++index) save(index, 0);
 
   CPPUNIT_ASSERT(left() == Texts({"a 1", "a 2", "a 3"}));
 }
 
-// The clock was a year ahead, and is right again.
+// The existing backups got their names from a wrong clock, which is now right
+// again.
 TEST(the_latest_backups_stay_whatever_the_clock_says) {
   directory_.write("raft-kv-a-2999-01-01-030000", "a 1");
   directory_.write("raft-kv-a-2999-01-02-030000", "a 2");
@@ -74,7 +76,7 @@ TEST(the_latest_backups_stay_whatever_the_clock_says) {
   CPPUNIT_ASSERT(left() == Texts({"a 3", "a 4"}));
 }
 
-// No write came between them.
+// Two backups are equal if the cluster had no write between them.
 TEST(of_equal_backups_the_new_one_stays) {
   directory_.write("raft-kv-a-2999-01-01-030000", "a 5");
 
@@ -84,7 +86,7 @@ TEST(of_equal_backups_the_new_one_stays) {
   CPPUNIT_ASSERT_EQUAL("a 5"s, text_of_file(reply.value.value()));
 }
 
-TEST(what_is_no_backup_of_the_cluster_neither_counts_nor_goes) {
+TEST(damaged_and_foreign_files_are_neither_counted_nor_deleted) {
   directory_.write("raft-kv-a-2020-01-01-030000", "a 1");
   directory_.write("raft-kv-a-2020-01-02-030000", "a 2");
   const std::string damaged =
@@ -102,7 +104,8 @@ TEST(what_is_no_backup_of_the_cluster_neither_counts_nor_goes) {
       left() == Texts({"a 1", "a 1", "a 2", "a 6", "a-b 4", "b 3", "damaged"}));
 }
 
-// Both have the id of the manual. One of them has a hundred times more writes.
+// Both clusters have copied their id from the manual. One has a hundred times
+// as many writes as the other.
 TEST(two_clusters_with_one_id_keep_their_own_backups) {
   for (std::uint64_t night = 1; night <= 3; ++night) {
     for (const bool is_large : {false, true}) {
@@ -115,8 +118,8 @@ TEST(two_clusters_with_one_id_keep_their_own_backups) {
   CPPUNIT_ASSERT(left() == Texts({"a 3", "a 300"}));
 }
 
-// It had no origin in its names.
-TEST(backups_by_an_older_program_go_in_their_turn) {
+// An older client put no log origin into the names of its backups.
+TEST(backups_of_an_older_client_are_also_rotated) {
   directory_.write("raft-kv-a-2020-01-01-030000", "a 1");
   directory_.write("raft-kv-a-2020-01-02-030000", "a 2");
 
@@ -137,7 +140,8 @@ TEST(a_failure_deletes_nothing) {
   CPPUNIT_ASSERT(left() == Texts({"a 1"}));
 }
 
-// Its nodes have started over, and are in the same term again.
+// The cluster's nodes have started over, and have reached the old backup's term
+// again.
 TEST(a_backup_with_more_entries_than_the_new_one_stays) {
   directory_.write("raft-kv-a-2020-01-01-030000", "a 50");
 
@@ -146,7 +150,8 @@ TEST(a_backup_with_more_entries_than_the_new_one_stays) {
   CPPUNIT_ASSERT(left() == Texts({"a 2", "a 50"}));
 }
 
-// Its nodes have begun anew, on empty disks. Later, they have as many entries.
+// The nodes have started over on empty disks. The old backup stays even when
+// the new log has grown longer, because it has a later term.
 TEST(a_cluster_that_has_lost_its_data_replaces_no_backup) {
   directory_.write("raft-kv-a-2020-01-01-030000", "a 50 3");
 
@@ -158,8 +163,9 @@ TEST(a_cluster_that_has_lost_its_data_replaces_no_backup) {
   CPPUNIT_ASSERT(left() == Texts({"a 2", "a 50 3", "a 70"}));
 }
 
-// Even root cannot delete a directory with a file in it.
-TEST(each_backup_that_cannot_be_deleted_is_named_and_the_others_go) {
+// The undeletable backups are non-empty directories, which even root cannot
+// remove.
+TEST(undeletable_backups_are_reported_and_the_others_are_deleted) {
   directory_.write("raft-kv-a-2020-01-01-030000", "a 1");
   const std::string second = directory_.file("raft-kv-a-2020-01-02-030000");
   const std::string third = directory_.file("raft-kv-a-2020-01-03-030000");
@@ -188,7 +194,7 @@ TEST(each_backup_that_cannot_be_deleted_is_named_and_the_others_go) {
       !std::filesystem::exists(directory_.file("raft-kv-a-2020-01-01-030000")));
 }
 
-TEST(what_a_killed_client_has_left_goes_after_a_day) {
+TEST(an_unfinished_backup_is_deleted_after_a_day) {
   const std::string name = "raft-kv-a-2020-01-01-030000.a1b2c3.part";
   const std::string file = directory_.write(name, "unfinished");
   save(1, 0);

@@ -15,14 +15,14 @@
 namespace raft {
 namespace {
 
-// Who leads, and how far the others are.
+// Returns the status table, which shows the leader and each node's progress.
 Reply all_nodes(const ClientOptions& options) {
   const auto table = node_table(options.servers, options.timeout_ms);
   if (table) return {.outcome = Outcome::kDone, .value = *table};
   return {.outcome = Outcome::kNotExecuted, .message = table.error().message};
 }
 
-// The words after the first one.
+// Joins the command's arguments, without its name, into one line.
 std::string line_of(const std::vector<std::string>& words) {
   std::string line = words[1];
   for (std::size_t i = 2; i < words.size(); ++i) line += " " + words[i];
@@ -71,7 +71,8 @@ int run_client(const std::string& stage,
   if (!options.command.empty() && options.command[0] == "watch") {
     return run_watch(options);
   }
-  // A limit for the size of files (ulimit -f) is an error like others.
+  // Ignore SIGXFSZ, so that exceeding the file size limit (ulimit -f) is an
+  // ordinary write error.
   std::signal(SIGXFSZ, SIG_IGN);
   Client client(options.servers, options.timeout_ms);
   if (options.command.empty()) {

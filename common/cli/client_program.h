@@ -1,5 +1,5 @@
-// The client program of every stage whose servers speak HTTP: one command, its
-// answer, an exit status; or a prompt.
+// The client program of the stages whose servers speak HTTP. It runs one
+// command and exits, or offers an interactive prompt.
 #pragma once
 
 #include <functional>
@@ -10,11 +10,12 @@
 
 namespace raft {
 
-// Does what a command asks for, by a client that is connected already.
+// Runs the command in the options, with an existing Client.
 using ClientCommand = std::function<Reply(Client&, const ClientOptions&)>;
 
-// The whole of main(). `snapshot` is for a stage that has snapshots: it reads
-// their files. Returns the exit status.
+// The body of a client's main(). Returns the exit status. A stage with
+// snapshots passes its command `snapshot`, because only the stage can read
+// their files.
 int run_client(const std::string& stage,
                int argc,
                char** argv,

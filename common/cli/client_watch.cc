@@ -12,7 +12,8 @@ namespace raft {
 
 Reply watch(const ClientOptions& options,
             const std::function<void(const Reply&)>& show) {
-  // A server that is silent for longer than it was to wait is frozen.
+  // A long poll asks the server to wait for kWaitS. A server that stays silent
+  // for kSilenceMs counts as frozen.
   constexpr std::int64_t kWaitS = 10;
   constexpr std::int64_t kSilenceMs = 15'000;
   const auto servers = static_cast<std::int64_t>(options.servers.size());
@@ -24,7 +25,7 @@ Reply watch(const ClientOptions& options,
     Reply reply =
         options.prefix ? client.list(key, time) : client.get(key, time);
     if (reply.index == 0) return reply;
-    // A wait may end without a change.
+    // A long poll may end without a change, so compare with the last reply.
     const bool is_new =
         !last || reply.value != last->value || reply.entries != last->entries;
     if (is_new) show(reply);
@@ -39,10 +40,11 @@ int run_watch(const ClientOptions& options) {
   const Reply last = watch(options, [&](const Reply& reply) {
     show(reply, options);
     const bool has_value = reply.outcome == Outcome::kDone;
-    // It ends a list, and stands for a value that was deleted.
+    // An empty line ends a list, or shows that the key was deleted.
     const bool must_end = options.prefix || (had_value && !has_value);
     if (must_end && !options.json) print_line("");
-    // On a full disk, a script would wait for ever.
+    // Exit if the output is lost, as on a full disk. Otherwise a script would
+    // wait for it forever.
     if (end_output(0) != 0) std::exit(kExitOutputLost);
     had_value = has_value;
   });

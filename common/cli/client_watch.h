@@ -1,4 +1,5 @@
-// The client command watch.
+// The client's command `watch`, which follows a key or a prefix by long
+// polling.
 #pragma once
 
 #include <functional>
@@ -8,12 +9,12 @@
 
 namespace raft {
 
-// Passes what the command reads to `show`, at first and after each change.
-// Returns only when no server answers any more.
+// Passes the watched value or list to `show`, at the start and after each
+// change. Returns only when no server responds any more.
 Reply watch(const ClientOptions& options,
             const std::function<void(const Reply&)>& show);
 
-// Prints that, and returns an exit status.
+// Runs watch(), prints each value, and returns an exit status.
 int run_watch(const ClientOptions& options);
 
 }  // namespace raft

@@ -69,7 +69,8 @@ const std::vector<CommandSpec>& all_commands() {
   return table;
 }
 
-// The complaint about an option that goes with other commands than `spec`.
+// Returns an error if a given option belongs only to other commands than
+// `spec`, and otherwise "".
 std::string misplaced_option(const Options& given, const CommandSpec& spec) {
   for (const CommandSpec& other : all_commands()) {
     for (const std::string& option : other.options) {

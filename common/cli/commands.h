@@ -1,4 +1,4 @@
-// The commands of every stage's client, the same in each.
+// The table of the client's commands, which all stages share.
 #pragma once
 
 #include <cstddef>
@@ -9,22 +9,24 @@
 
 namespace raft {
 
-// Described as an option is: "put K V", its help, and the stage that brings it.
+// Describes a command in the same way as an option: by its usage, such as "put
+// K V", its help text, and its first stage.
 struct CommandSpec : OptionSpec {
   std::size_t arguments_min = 0;
-  std::vector<std::string> options = {};  // that not all commands have: "ttl-s"
-  std::size_t arguments_more = 0;  // it may have so many more
+  std::vector<std::string> options = {};  // its specific options, like "ttl-s"
+  std::size_t arguments_more = 0;  // how many further arguments are allowed
 };
 
 // The commands that a client of `stage` has.
 std::vector<CommandSpec> client_commands(const std::string& stage);
 
-// Those that have `option`: "put, cas and lock". Empty if all do, or none.
+// Lists the commands that take `option`, as in "put, cas and lock". Returns ""
+// if all commands take it, or none.
 std::string commands_with(const std::string& option);
 
-// Why `command`, a name and its arguments, is invalid in `stage` or with the
-// options `given`, in one line that also says what to do. Empty if it is valid.
-// REQUIRES: there is a name.
+// Checks `command`, a name and its arguments, against `stage` and the options
+// `given`. Returns a one-line error that also says what to do, or "" if the
+// command is valid. REQUIRES: `command` is not empty.
 std::string command_complaint(const std::string& stage,
                               const Options& given,
                               const std::vector<std::string>& command);

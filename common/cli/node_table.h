@@ -1,4 +1,4 @@
-// `client status` for people: all nodes of a cluster, one a line.
+// Formats `client status` for people, as a table with one row per node:
 //
 // node  role         clients        applied  behind  snapshot  term
 // 1     leader       10.0.0.1:7001  60012    0       50000     7
@@ -16,9 +16,9 @@
 
 namespace raft {
 
-// The members as the cluster knows them, and who else answers at `servers`
-// (HOST:PORT each). All are asked at the same time, for `timeout_ms` at most.
-// Fails if nobody answers; then the error has the table.
+// Returns a table of the cluster's members, and of any other node that responds
+// at `servers` (each HOST:PORT). Asks the nodes in parallel, with the timeout
+// `timeout_ms`. Fails if none responds; the error then contains the table.
 Result<std::string> node_table(const std::vector<std::string>& servers,
                                std::int64_t timeout_ms);
 

@@ -5,9 +5,9 @@
 
 namespace raft {
 
-// From now on, all requests of this process name the cluster of `options`, and
-// use its TLS. Ends the process with kBadRequest and one clear line when a
-// certificate can't be used. To be called before the first request.
+// Makes all HTTP requests of this process name the cluster of `options`, and
+// use their TLS settings. Exits with kBadRequest and a one-line error if a
+// certificate can't be used. Call it before the first request.
 void set_up_http(const ClientOptions& options);
 
 }  // namespace raft

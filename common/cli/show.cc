@@ -12,7 +12,8 @@ int show(const Reply& reply, const ClientOptions& options) {
   if (is_done && !reply.message.empty()) {
     std::fprintf(stderr, "note: %s\n", reply.message.c_str());
   }
-  // A backup on stdout must stay one.
+  // If the backup has gone to stdout, any further output there would corrupt
+  // it.
   if (is_done && is_stdout(options.output_file))
     return exit_status(Outcome::kDone);
   const std::string& command = options.command[0];

@@ -1,4 +1,4 @@
-// How a client shows what came of a command.
+// Prints the result of a client's command.
 #pragma once
 
 #include "common/api/reply.h"
