@@ -5,7 +5,8 @@
 
 namespace raft {
 
-// Why this process may not read all of the directory; empty if it may.
+// Returns why this process may not read the directory or one of its files, or
+// "" if it may.
 std::string denied_in(const std::string& directory);
 
 }  // namespace raft

@@ -25,11 +25,13 @@ std::optional<struct stat> status_of(const fs::path& file) {
   return status;
 }
 
-// What root may give to `user` so that it can use `denied`. Empty if others may
-// need that, as they need /root and the keys in /etc/ssl.
-fs::path gift_to(const std::string& user, const fs::path& denied) {
+// Returns the path that root can safely chown to `user` to make `denied`
+// usable. Returns an empty path if others may need it, as with /root or the
+// keys in /etc/ssl.
+fs::path path_to_chown(const std::string& user, const fs::path& denied) {
   for (fs::path at = denied; at.has_relative_path(); at = at.parent_path()) {
-    // All files of a node, as after one start by hand.
+    // Suggest the node's whole directory, because one start as root may have
+    // affected all its files.
     if (at.filename().string().starts_with("node-")) return at;
     if (at.filename() == user) return denied;
   }
@@ -45,7 +47,7 @@ bool has_no_inode(const std::string& path) {
 }
 
 fs::path existing_part_of(const std::string& path) {
-  std::error_code error;  // then there is none
+  std::error_code error;  // on an error, the result is empty
   fs::path part = fs::absolute(path, error);
   while (!status_of(part) && part.has_relative_path()) {
     part = part.parent_path();
@@ -65,7 +67,8 @@ std::string file_error(const std::string& path, int error, uid_t user) {
            "LimitFSIZE)";
   }
   if (error != EACCES) return reason;
-  // Without permission for its directory, nothing is known of a file.
+  // A file in an inaccessible directory can't be examined, so look at its
+  // nearest visible ancestor.
   const fs::path denied = existing_part_of(path);
   const auto status = status_of(denied);
   if (!status || status->st_uid == user) return reason;
@@ -73,11 +76,12 @@ std::string file_error(const std::string& path, int error, uid_t user) {
   const std::string found = reason + ": " + denied.string() +
                             " belongs to the user " + name_of(status->st_uid) +
                             ", and this process runs as " + name;
-  // It may be the directory in which another one can't be made.
+  // If `denied` is only an accessible parent in which `path` can't be created,
+  // give no advice.
   const bool is_closed = access(denied.c_str(), X_OK) != 0;
   if (denied != wanted && !is_closed) return found;
-  if (const fs::path gift = gift_to(name, denied); !gift.empty()) {
-    return found + ". As root: chown -R " + name + " " + gift.string();
+  if (const fs::path target = path_to_chown(name, denied); !target.empty()) {
+    return found + ". As root: chown -R " + name + " " + target.string();
   }
   if (wanted.filename().string().starts_with("node-")) {
     return found + ". Choose a folder that it may enter";

@@ -1,4 +1,4 @@
-// Why a file can't be used, in words for an operator.
+// Explains to an operator why a file can't be used.
 #pragma once
 
 #include <filesystem>
@@ -7,17 +7,18 @@
 
 namespace raft {
 
-// As strerror(3). If the file belongs to another user, it says so, and what
-// helps: one start of a service by hand, as root, is enough for that.
-// `user` is the one of this process.
+// Describes the errno value `error`, like strerror(3). If the file belongs to
+// another user than `user`, this process's, it also says so and suggests a fix.
+// Starting a service once by hand, as root, is enough to cause that.
 std::string file_error(const std::string& path,
                        int error,
                        uid_t user = geteuid());
 
-// Whether its disk can have no more files, though `df` may show much room.
+// Whether the file system of `path` has run out of inodes, although `df` may
+// show free space.
 bool has_no_inode(const std::string& path);
 
-// `path`, or the nearest directory above it that exists.
+// Returns `path` if it exists, and otherwise its nearest existing ancestor.
 std::filesystem::path existing_part_of(const std::string& path);
 
 }  // namespace raft

@@ -1,4 +1,5 @@
-// What an operator reads of a file that he may not use.
+// Tests the messages that an operator gets for files that the server may not
+// use.
 #include "common/files/file_error.h"
 
 #include <cerrno>
@@ -21,8 +22,8 @@ namespace raft::file_error_test {
 
 constexpr uid_t kServer = 61'234;
 
-// Gives a file another mode while it lives. From then on, modes also bind root
-// in the process of this test, which gives up its capabilities.
+// Changes a file's mode for the lifetime of this object. It also drops the test
+// process's capabilities for good, so that modes apply even to root.
 class Restricted {
  public:
   Restricted(std::string path, mode_t mode) : path_(std::move(path)) {
@@ -37,8 +38,9 @@ class Restricted {
   const std::string path_;
 };
 
-// As after one start of a service by sudo.
-TEST(folder_of_a_node_is_named_with_what_helps) {
+// The node's files belong to another user, as after one start of the service
+// with sudo.
+TEST(error_advises_a_chown_of_the_directory_of_a_node) {
   const TemporaryDirectory directory;
   const std::string node = directory.file("node-1");
   std::filesystem::create_directory(node);
@@ -48,8 +50,9 @@ TEST(folder_of_a_node_is_named_with_what_helps) {
               file_error(file, EACCES, kServer));
 }
 
-// Other services may need it, or refuse it when it belongs to somebody else.
-TEST(file_of_others_is_copied) {
+// The advice is to copy the file, because other services may need it, or refuse
+// it after a chown.
+TEST(error_advises_a_copy_of_a_file_of_another_user) {
   const std::string said = file_error("/etc/passwd", EACCES, kServer);
 
   expect_part("Permission denied: /etc/passwd belongs to the user ", said);
@@ -57,7 +60,7 @@ TEST(file_of_others_is_copied) {
   CPPUNIT_ASSERT_EQUAL(std::string::npos, said.find("chown"));
 }
 
-TEST(file_that_others_keep_closed_is_copied) {
+TEST(error_advises_a_copy_of_an_unreadable_file_of_another_user) {
   const TemporaryDirectory directory;
   const std::string key = directory.write("host.key", "");
   const Restricted closed(key, 0);
@@ -68,8 +71,8 @@ TEST(file_that_others_keep_closed_is_copied) {
                        denied_in(directory.path()));
 }
 
-// As in /home/NAME: no other user needs it.
-TEST(file_in_a_folder_with_the_name_of_the_user_is_given_to_that_user) {
+// The file is in a folder like /home/NAME, so no other user needs it.
+TEST(error_advises_a_chown_in_a_folder_that_is_named_after_the_user) {
   const TemporaryDirectory directory;
   std::filesystem::create_directory(directory.file("61234"));
   const std::string key = directory.write("61234/host.key", "");
@@ -78,7 +81,7 @@ TEST(file_in_a_folder_with_the_name_of_the_user_is_given_to_that_user) {
               file_error(key, EACCES, kServer));
 }
 
-// As with --data-dir /root.
+// This happens with --data-dir /root.
 TEST(data_in_a_closed_folder_of_others_needs_another_folder) {
   const TemporaryDirectory directory;
   const Restricted closed(directory.path(), 0);
@@ -89,7 +92,8 @@ TEST(data_in_a_closed_folder_of_others_needs_another_folder) {
                        denied_in(directory.path()));
 }
 
-// Without the advice to choose another one: the node would lose its data.
+// The error must not advise choosing another directory, because the node would
+// lose its data.
 TEST(data_directory_without_permission_is_refused) {
   const TemporaryDirectory directory;
   for (const mode_t mode : {0000U, 0500U}) {
@@ -102,7 +106,8 @@ TEST(data_directory_without_permission_is_refused) {
   }
 }
 
-// Without the advice to fix the disk.
+// The error must not advise fixing the disk, because only a permission is
+// missing.
 TEST(log_file_without_permission_stops_the_node) {
   const TemporaryDirectory directory;
   const std::string log = directory.write("00000001.log", "");
@@ -113,7 +118,7 @@ TEST(log_file_without_permission_stops_the_node) {
       death_message([&] { PosixDirectory data(directory.path()); }));
 }
 
-// It can't be opened for fsync.
+// A folder without read permission can't be opened for fsync.
 TEST(folder_that_may_not_be_listed_takes_data_and_backups) {
   const TemporaryDirectory directory;
   const Restricted unlisted(directory.path(), 0300);
@@ -129,7 +134,8 @@ TEST(folder_that_may_not_be_listed_takes_data_and_backups) {
                        text_of_file(directory.file("backup")));
 }
 
-// For a device, that is the folder for temporary files.
+// A backup to a device is first written to the folder for temporary files, so
+// the error names that folder.
 TEST(backup_names_the_place_that_it_may_not_write) {
   const TemporaryDirectory directory;
   const Restricted read_only(directory.path(), 0500);
@@ -142,19 +148,19 @@ TEST(backup_names_the_place_that_it_may_not_write) {
               complaint_of(AtomicFile::create("/dev/null")));
 }
 
-// Nobody may be told to give /etc away.
-TEST(directory_that_can_not_be_made_has_no_such_advice) {
+// The error must never advise a chown of /etc.
+TEST(error_advises_no_chown_for_a_directory_that_cannot_be_created) {
   const std::string said = file_error("/etc/none/node-1", EACCES, kServer);
 
   expect_part("Permission denied: /etc belongs to the user ", said);
   CPPUNIT_ASSERT_EQUAL(std::string::npos, said.find("chown"));
 }
 
-TEST(limit_of_files_is_named) {
+TEST(error_names_the_file_size_limit) {
   expect_part("(ulimit -f, LimitFSIZE)", file_error("/none", EFBIG));
 }
 
-TEST(own_file_and_other_errors_have_the_usual_words) {
+TEST(own_files_and_other_errors_get_the_text_of_strerror) {
   const TemporaryDirectory directory;
 
   CPPUNIT_ASSERT_EQUAL(std::string("Permission denied"),

@@ -10,7 +10,7 @@
 
 namespace raft {
 
-// Not std::ifstream, which does not say why it fails.
+// This uses stdio, because std::ifstream does not report why it fails.
 InputFile::InputFile(std::string name)
     : name_(std::move(name)),
       file_(std::fopen(name_.c_str(), "re"), &std::fclose),

@@ -5,7 +5,7 @@
 //   for (std::string data = in.read(1000); !data.empty(); data = in.read(1000))
 //   if (!in.error().empty()) return failure("cannot read " + in.error());
 //
-// Belongs to one thread.
+// Not thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -25,13 +25,15 @@ class InputFile {
   explicit InputFile(std::string name);
   ~InputFile();
 
-  // The next `size` bytes, and fewer at the end, or where an error is.
+  // Returns the next `size` bytes, or fewer at the end of the file or after an
+  // error.
   std::string read(std::size_t size);
 
-  // The name and the reason; empty if all is well.
+  // Returns "NAME: REASON" if opening or reading has failed, and otherwise "".
   const std::string& error() const { return error_; }
 
-  // That of files.h, of all bytes so far.
+  // The CRC-32 of all bytes that read() has returned, as crc32() in files.h
+  // computes it.
   std::uint32_t crc32() const;
 
  private:

@@ -1,4 +1,4 @@
-// Files that are read piece by piece.
+// Tests that InputFile reads a file in pieces, and reports its errors.
 #include "common/files/input_file.h"
 
 #include <fstream>

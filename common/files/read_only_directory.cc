@@ -32,7 +32,7 @@ class ReadOnlyFile : public File {
 }  // namespace
 
 std::vector<std::string> ReadOnlyDirectory::list() {
-  std::error_code error;  // then there are no files
+  std::error_code error;  // on an error, the list is empty
   return files_in(path_, error);
 }
 

@@ -23,10 +23,11 @@ class ReadOnlyDirectory : public Directory {
   std::vector<std::string> list() override;
   std::string note() override { return note_in(path_); }
 
-  // An absent file is empty. REQUIRES: the file is only read.
+  // Opens a file, which reads as empty if it is absent. REQUIRES: the caller
+  // only reads it.
   std::unique_ptr<File> open(const std::string& name) override;
 
-  // None of these may be called.
+  // These functions would change the directory, so they must not be called.
   std::unique_ptr<File> create(const std::string&) override { CHECK(false); }
   void rename(const std::string&, const std::string&) override { CHECK(false); }
   void remove(const std::string&) override { CHECK(false); }
