@@ -12,7 +12,8 @@
 namespace raft {
 namespace {
 
-// Nodes of one machine may share a directory.
+// Whether the node `other` belongs to another machine. Nodes of the same
+// machine may share a data directory.
 bool is_elsewhere(const ServerOptions& options, NodeId other) {
   const auto host_of = [](const NodeAddress& node) {
     return node.peer.substr(0, node.peer.rfind(':'));
@@ -23,10 +24,10 @@ bool is_elsewhere(const ServerOptions& options, NodeId other) {
           host_of(*node) != host_of(*options.cluster.find(*options.id)));
 }
 
-// The node that has left `directory`, as its log says. Empty if there is none,
-// or if it runs.
-std::string left_owner(const std::string& directory) {
-  std::error_code error;  // then there is none
+// Returns the owner that the log in `directory` names, such as "node 2 of
+// cluster c". Returns "" if there is no log, or if that node is running.
+std::string stopped_owner_of(const std::string& directory) {
+  std::error_code error;  // on an error, no log is found
   if (is_in_use(directory)) return "";
   for (const std::string& name : files_in(directory, error)) {
     if (number_of(name) == 0) continue;
@@ -42,7 +43,7 @@ std::string left_owner(const std::string& directory) {
 void check_disk(const ServerOptions& options) {
   const NodeId id = *options.id;
   const std::string own = options.data_dir + "/node-" + std::to_string(id);
-  std::error_code error;  // then there is nothing
+  std::error_code error;  // on an error, a directory counts as empty
   if (options.join || !files_in(own, error).empty()) return;
   for (const auto& entry :
        std::filesystem::directory_iterator(options.data_dir, error)) {
@@ -51,9 +52,9 @@ void check_disk(const ServerOptions& options) {
         number_in(name.substr(name.rfind('-') + 1)).value_or(kNoNode);
     if (name != "node-" + std::to_string(other) || other == id ||
         !is_elsewhere(options, other) ||
-        left_owner(entry.path()) != "node " + std::to_string(other) +
-                                        " of cluster " +
-                                        options.cluster.cluster_id) {
+        stopped_owner_of(entry.path()) != "node " + std::to_string(other) +
+                                              " of cluster " +
+                                              options.cluster.cluster_id) {
       continue;
     }
     refuse("this machine runs as node " + std::to_string(id) +

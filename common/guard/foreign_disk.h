@@ -1,13 +1,14 @@
-// A machine with the disk of another one would begin without data. If all do,
-// their cluster is empty, and says that no key exists.
+// Detects a machine that has been given another node's disk. Its own node would
+// start without data. If that happens on all machines, their cluster is empty,
+// and says that no key exists.
 #pragma once
 
 #include "common/server/server_options.h"
 
 namespace raft {
 
-// Ends the process if the node that `options` name has no data, and the disk
-// has that of a node which belongs to another machine.
+// Exits if the node that `options` name has no data, but the disk has the data
+// of a node that belongs to another machine.
 void check_disk(const ServerOptions& options);
 
 }  // namespace raft

@@ -1,4 +1,5 @@
-// Node 1 starts on a disk that has the data of node 2.
+// Tests check_disk() for node 1, which starts on a disk that has the data of
+// node 2.
 #include "common/guard/foreign_disk.h"
 
 #include <filesystem>
@@ -18,7 +19,7 @@ using namespace std::string_literals;
 constexpr char kRefusal[] = "its disk has the data of node 2";
 
 struct Fixture : Test {
-  // A log file that begins with the name of its owner.
+  // Writes a log file whose first record names `owner`.
   void write_log(const std::string& folder,
                  const std::string& owner,
                  std::uint64_t number = 1) const {
@@ -27,7 +28,8 @@ struct Fixture : Test {
     PosixDirectory(disk_.file(folder)).open(file_name(number))->write(0, data);
   }
 
-  // Empty if node 1 may start.
+  // Returns the message with which check_disk() exits, or "" if node 1 may
+  // start.
   std::string refusal() const {
     return death_message([this] { check_disk(options_); });
   }
@@ -58,7 +60,7 @@ TEST(owner_is_found_behind_a_damaged_file_and_one_that_is_no_log) {
   expect_part(kRefusal, refusal());
 }
 
-// Neither would begin an empty cluster.
+// A node that joins, or has its own data, would not create an empty cluster.
 TEST(node_that_joins_or_has_its_own_data_starts) {
   write_log("node-2", "node 2 of cluster c");
 
@@ -86,7 +88,7 @@ TEST(empty_folders_copies_and_other_clusters_do_not_count) {
   CPPUNIT_ASSERT_EQUAL(""s, refusal());
 }
 
-// Node 3 is no member.
+// Node 2 has the same host as node 1, and node 3 is not a member.
 TEST(nodes_of_one_machine_may_share_a_disk) {
   write_log("node-2", "node 2 of cluster c");
   write_log("node-3", "node 3 of cluster c");

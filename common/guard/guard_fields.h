@@ -1,6 +1,6 @@
-// What the guards of two nodes tell each other (guard/raft_guard.h), beside the
-// messages of the paper. On the wire each field stands, under the same name, in
-// those messages of raft.proto that have it.
+// The fields that the guards of two nodes (guard/raft_guard.h) add to the
+// paper's messages. On the wire, a field travels under the same name in each
+// message of raft.proto that declares it.
 #pragma once
 
 #include <cstdint>
@@ -13,20 +13,21 @@ namespace raft {
 
 struct GuardFields {
   std::uint64_t acked_index = 0;  // the last entry that the receiver has stored
-  std::uint64_t common_index = 0;  // of a committed entry that both have stored
+  std::uint64_t common_index = 0;  // a committed entry that both have stored
   std::uint64_t common_term = 0;
-  std::uint32_t process = 0;  // of the sender; drawn when it started
+  std::uint32_t process = 0;  // a random id that the sender drew at startup
   std::uint32_t suspect = 0;  // asks whether the receiver is this process
   std::uint32_t candidate = 0;  // the process that a vote is for
-  std::uint32_t format = 0;  // of the commands that the sender's program knows
-  std::uint64_t data_bytes_max = 0;  // that the sender can store; 0: unknown
+  std::uint32_t format = 0;  // the newest command format that the sender knows
+  std::uint64_t data_bytes_max = 0;  // the sender's data limit; 0 if unknown
   bool is_stalled = false;  // the sender leads, and commits nothing
   std::string answers = {};  // obsolete: sent empty, and ignored
 
-  // By each member:
-  std::map<NodeId, std::uint64_t> stored = {};  // of what is committed
-  std::map<NodeId, std::uint32_t> processes = {};  // that run as the members
-  std::map<NodeId, std::uint32_t> formats = {};  // that their programs know
+  // For each member, these three maps have the last committed index that it has
+  // stored, the id of its process, and the newest command format that it knows.
+  std::map<NodeId, std::uint64_t> stored = {};
+  std::map<NodeId, std::uint32_t> processes = {};
+  std::map<NodeId, std::uint32_t> formats = {};
   bool operator==(const GuardFields&) const = default;
 };
 
@@ -45,7 +46,8 @@ struct GuardFields {
   MAP(processes)                    \
   MAP(formats)
 
-// Sets those that `message`, one of raft.proto, has.
+// Copies into `message`, a message of raft.proto, each of the `fields` that it
+// declares.
 template <typename Message>
 void set_guard_fields(const GuardFields& fields, Message& message) {
 #define RAFT_ONE_FIELD(name) \

@@ -13,8 +13,9 @@
 namespace raft {
 namespace {
 
-// systemd names all StateDirectories, with colons between them, and an operator
-// may have added some. In a unit that has other names, ours is the second.
+// Returns the directory for KnownData's file. $STATE_DIRECTORY lists all of the
+// unit's StateDirectories, separated by colons, and an operator may have added
+// some. If none is named raft-kv-seen, this takes the second.
 std::string state_directory() {
   const char* const variable = std::getenv("STATE_DIRECTORY");
   std::istringstream directories(variable == nullptr ? "" : variable);
@@ -27,7 +28,8 @@ std::string state_directory() {
   return second;
 }
 
-// After a power cut, the file has the old number or the new one.
+// Replaces the file atomically, so that after a power cut it has either the old
+// index or the new one.
 Result<void> save(const std::string& path, std::uint64_t stored) {
   const auto file = AtomicFile::create(path);
   if (!file) return tl::make_unexpected(file.error());
@@ -65,7 +67,8 @@ void KnownData::check(const std::string& path,
                   " and not to " + std::to_string(known)
             : "none") +
       "; nothing was changed. Is its disk mounted?";
-  // A member that was removed may come back without its data.
+  // With --join, only warn, because a removed member may come back without its
+  // data.
   if (may_begin_anew_) return log_warning(found);
   refuse(found +
          " If its data is lost, replace the machine, with a new node id. Only "

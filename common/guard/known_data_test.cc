@@ -1,4 +1,4 @@
-// Where a service notes how far its node has stored the log, and how.
+// Tests where and how KnownData records how far its node has stored the log.
 #include "common/guard/known_data.h"
 
 #include <cstdlib>
@@ -17,7 +17,8 @@ namespace raft::known_data_test {
 struct Fixture : Test {
   void setUp() override { CPPUNIT_ASSERT(init_logging("information")); }
 
-  // As systemd starts a service that has these StateDirectories.
+  // Returns a KnownData in the environment that systemd gives a service with
+  // these StateDirectories.
   KnownData start_with(std::initializer_list<const char*> names,
                        bool joins = false) const {
     std::string paths;
@@ -58,7 +59,8 @@ TEST(further_state_directories_do_not_hide_the_file) {
   CPPUNIT_ASSERT_EQUAL(std::uint64_t{8}, number_in(file_));
 }
 
-// A file that is written in place is empty for a moment.
+// The file must not be overwritten in place, because it would be empty for a
+// moment.
 TEST(a_new_number_replaces_the_file_as_a_whole) {
   KnownData known = start_with({"raft-kv", "raft-kv-seen"});
   note(known, 7);

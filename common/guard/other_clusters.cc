@@ -9,7 +9,8 @@
 namespace raft {
 namespace {
 
-// Before the caller's own cluster, at the end of an error: so it knows.
+// An error response ends with this text and the caller's cluster id, from which
+// the caller learns that its cluster was replaced.
 constexpr char kRestored[] = ", which was restored from a backup of ";
 
 constexpr char kDanger[] =
@@ -31,7 +32,7 @@ bool OtherClusters::is_meant_by(const std::string& cluster_id) {
 
 std::string OtherClusters::note_call(NodeId from, const std::string& other) {
   ++calls_;
-  if (is_news(other)) {
+  if (should_log(other)) {
     log_warning("node " + std::to_string(from) + " of cluster " + other +
                 " calls this node, which belongs to cluster " + own_ + kDanger);
   }
@@ -57,12 +58,12 @@ void OtherClusters::note_error(NodeId id, const std::string& error) {
            ". This node stops, with its data unchanged. Keep it off or, if you "
            "have given up the other cluster, stop that one first");
   }
-  if (is_news(error)) log_warning(found + kDanger);
+  if (should_log(error)) log_warning(found + kDanger);
 }
 
-// One line for each cluster, and not one for each call. Whoever can connect may
-// call, with any words.
-bool OtherClusters::is_news(const std::string& other) {
+// Whether to log `other`: once per cluster, and not once per call. Anyone who
+// can connect may send any text, so its characters, size and count are limited.
+bool OtherClusters::should_log(const std::string& other) {
   constexpr std::size_t kReportedMax = 10;
   constexpr std::size_t kBytesMax = 1000;
   const bool is_text = std::ranges::none_of(

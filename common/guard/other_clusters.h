@@ -1,11 +1,12 @@
-// Two clusters that know the same address. Most machines of a cluster were
-// lost, for example, and it was restored from a backup. Then they come back.
-// Clients that know both clusters would write now here, now there.
+// Detects two clusters that use the same address. For example, most machines of
+// a cluster are lost, the cluster is restored from a backup, and then the lost
+// machines come back. Clients that know both clusters would write to either
+// (split brain).
 //
-// So a node that starts ends when the address of a member belongs to a cluster
-// that was restored from its own. One that is in use goes on. Both log it, and
-// count it. A backup that is only tried, while its cluster serves, has taken
-// the place of none.
+// So a starting node exits if a member's address belongs to a cluster that was
+// restored from its own. A node that already serves clients keeps running. Both
+// clusters log and count such calls. A backup that is only restored as a test,
+// while its cluster serves, replaces no cluster.
 //
 // Any thread may call.
 #pragma once
@@ -29,35 +30,37 @@ class OtherClusters {
  public:
   explicit OtherClusters(std::string own) : own_(std::move(own)) {}
 
-  // From whose backups this node's cluster was restored.
+  // Sets the ids of the clusters from whose backups this cluster was restored.
   void set_former(std::vector<std::string> former);
 
-  // Whether a client whose file names this cluster looks for the caller's: for
-  // itself, or for one whose place it has taken.
+  // Whether a client that names `cluster_id` means this cluster: the id is this
+  // cluster's, or that of a cluster that it has replaced.
   bool is_meant_by(const std::string& cluster_id);
 
-  // Node `from` of the cluster `other` has called this node. The result goes to
-  // the end of the error that it gets.
+  // Records that node `from` of the cluster `other` has called this node.
+  // Returns text to append to the error response.
   std::string note_call(NodeId from, const std::string& other);
 
-  // The cluster as one of which node `id` has called; empty if it has not.
+  // Returns the former cluster from which node `id` has called, or "" if there
+  // was no such call.
   std::string cluster_of(NodeId id);
 
-  // The address of the member `id` has answered with an error. This may end the
-  // process.
+  // Records that the address of member `id` has responded with `error`. Exits
+  // if the error shows that this cluster was replaced, unless the cluster is in
+  // use.
   void note_error(NodeId id, const std::string& error);
 
-  // This node's cluster serves clients at `now`. So it is in use, unless the
-  // node has just started.
+  // Records that this node's cluster serves clients at `now`. It then counts as
+  // in use, unless the node has just started.
   void note_service(TimePoint now) {
     if (!is_in_use_ && now > start_ + kStart) is_in_use_ = true;
   }
 
-  // Calls to and from other clusters, so far.
+  // Returns the number of RPCs to and from other clusters so far.
   std::uint64_t calls() const { return calls_; }
 
  private:
-  bool is_news(const std::string& other);
+  bool should_log(const std::string& other);
 
   static constexpr std::chrono::seconds kStart{10};
 
@@ -65,10 +68,10 @@ class OtherClusters {
   const TimePoint start_ = Clock::now();
   std::atomic<bool> is_in_use_ = false;
   std::atomic<std::uint64_t> calls_ = 0;
-  std::mutex mutex_;  // guards the rest
+  std::mutex mutex_;  // guards the members below
   std::vector<std::string> former_;
-  std::set<std::string> reported_;  // what the log output has
-  std::map<NodeId, std::string> callers_;  // and their clusters
+  std::set<std::string> reported_;  // the cluster ids and errors logged
+  std::map<NodeId, std::string> callers_;  // each caller's former cluster
 };
 
 }  // namespace raft

@@ -1,4 +1,5 @@
-// A cluster was restored, and nodes of the old one come back.
+// Tests what happens when a cluster was restored from a backup, and nodes of
+// the old cluster come back.
 #include "common/guard/other_clusters.h"
 
 #include <string>
@@ -18,7 +19,8 @@ struct Fixture : Test {
     restored_.set_former({"production", "production-2"});
   }
 
-  // What a node of the cluster `own` hears at the address of a member.
+  // Returns the error that the restored cluster sends to a node of the cluster
+  // `own`.
   std::string answer_to(const std::string& own) {
     return "not a message to a node of cluster production-3" +
            restored_.note_call(2, own);
@@ -27,7 +29,7 @@ struct Fixture : Test {
   OtherClusters restored_{"production-3"};
 };
 
-// Also if there were several since.
+// The old node also exits if the cluster has been restored several times since.
 TEST(node_that_starts_ends_when_its_cluster_was_restored) {
   for (const std::string own : {"production", "production-2"}) {
     OtherClusters old(own);
@@ -42,8 +44,8 @@ TEST(node_that_starts_ends_when_its_cluster_was_restored) {
   }
 }
 
-// Somebody tries a backup on one of its machines.
-TEST(node_of_a_cluster_in_use_goes_on_and_says_so_once) {
+// Somebody tests a backup on one of the running cluster's machines.
+TEST(node_of_a_cluster_in_use_keeps_running_and_warns_once) {
   OtherClusters old("production");
   old.note_service(Clock::now() + std::chrono::minutes(1));
   const std::string answer = answer_to("production");
@@ -58,7 +60,7 @@ TEST(node_of_a_cluster_in_use_goes_on_and_says_so_once) {
   CPPUNIT_ASSERT_EQUAL(std::uint64_t{2}, old.calls());
 }
 
-TEST(node_whose_cluster_serves_since_a_moment_has_just_started) {
+TEST(node_that_has_just_started_exits_although_its_cluster_serves) {
   OtherClusters old("production");
   old.note_service(Clock::now());
 
@@ -66,7 +68,8 @@ TEST(node_whose_cluster_serves_since_a_moment_has_just_started) {
       death_message([&] { old.note_error(1, answer_to("production")); }) != "");
 }
 
-// Its list of members may be wrong.
+// An unrelated cluster must not stop a node, because a list of members may just
+// have a wrong address.
 TEST(other_cluster_ends_no_node_that_it_was_not_restored_from) {
   OtherClusters staging("staging");
 
@@ -100,8 +103,9 @@ TEST(only_members_of_a_former_cluster_are_remembered) {
   CPPUNIT_ASSERT_EQUAL(std::string(), restored_.cluster_of(1000));
 }
 
-// A stranger may call, again and again.
-TEST(log_output_has_a_few_names_and_no_other_text) {
+// A stranger may call repeatedly with any cluster id, and must not flood the
+// logging.
+TEST(only_a_few_short_printable_cluster_ids_are_logged) {
   const CapturedStderr log;
 
   restored_.note_call(2, "a\nb");

@@ -16,7 +16,7 @@ namespace {
 
 constexpr std::int64_t kCallTimeoutMs = 500;
 
-// The call that has such a request.
+// Returns the RPC method whose input has the type of `request`.
 const google::protobuf::MethodDescriptor& method_of(
     const google::protobuf::Message& request) {
   const auto& service = *request.GetDescriptor()->file()->service(0);
@@ -34,9 +34,10 @@ void OwnAddress::check(NodeId called,
   const std::string name(method.name());
   const std::unique_ptr<google::protobuf::Message> response(own_request.New());
   const std::string address = members_.peer_address(id_);
-  // More than once, for this process may have stood still during a call.
+  // Try several times, because this process may have been paused during a call.
   for (int tries = 0; tries < 3 && !is_reached_; ++tries) {
-    // Whatever the response, only is_reached_ tells who has got the call.
+    // Ignore the response: only is_reached_ tells whether this node has
+    // received the call.
     std::ignore =
         ConnectClient(address, service)
             .call(name, own_request, *response, deadline_in_ms(kCallTimeoutMs));
@@ -48,8 +49,8 @@ void OwnAddress::check(NodeId called,
                               ", and is at the address of node " + other +
                               ", not at " + address + ". Is its --id wrong";
     if (is_numeric(address)) refuse(found + "?");
-    // After a power cut, DNS may still have former addresses. The next start
-    // asks it again.
+    // After a power cut, DNS may still have old addresses. So exit with
+    // fatal(), which allows a restart that resolves the name again.
     fatal(found + ", or does DNS have an old address?");
   }
   log_warning("the address of node " + other + " is that of node " + id +

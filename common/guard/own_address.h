@@ -1,7 +1,6 @@
-// A machine that runs under a wrong number, or a member with a wrong address: a
-// node calls another member, and reaches itself. Either its own number is
-// wrong, or the address of the other one. In the second case it reaches itself
-// at its own address, too.
+// Diagnoses a node that calls another member and reaches itself. Either this
+// machine runs with a wrong node id, or the other member's address is wrong. In
+// the second case, the node also reaches itself at its own address.
 //
 // Any thread may call.
 #pragma once
@@ -21,12 +20,13 @@ namespace raft {
 
 class OwnAddress {
  public:
-  // Of node `id`. `members` must outlive this.
+  // `id` is this node's id. `members` must outlive this object.
   OwnAddress(NodeId id, const Members& members) : id_(id), members_(members) {}
 
-  // This node has got a request of its own. Returns what finds out which of the
-  // two is wrong, or nothing if that is known. It may take seconds, and ends
-  // the process if it is the number.
+  // Call this when the node receives a request that it has sent itself. Returns
+  // a task that finds out whether the node id or an address is wrong, or an
+  // empty function if no check is needed. The task may take seconds, and exits
+  // the process if the id is wrong.
   template <typename Request>
   std::function<void()> note_call(const Request& request) {
     const NodeId called = request.to();
@@ -44,7 +44,8 @@ class OwnAddress {
 
   const NodeId id_;
   const Members& members_;
-  std::atomic<bool> is_reached_ = false;  // by itself, at its own address
+  // Whether this node has reached itself at its own address.
+  std::atomic<bool> is_reached_ = false;
   std::atomic<bool> has_checked_ = false;
 };
 
