@@ -23,7 +23,7 @@ bool has_log_file(Directory& directory, std::uint64_t number) {
   return std::ranges::binary_search(directory.list(), file_name(number));
 }
 
-// 0 if there is no log file.
+// Returns the highest number of a log file, or 0 if there is no log file.
 std::uint64_t last_log_number(Directory& directory) {
   std::uint64_t last = 0;
   for (const std::string& name : directory.list()) {
@@ -43,16 +43,16 @@ std::string truncated_to(std::uint64_t size) {
   return "was truncated to " + std::to_string(size) + " bytes";
 }
 
-// The bytes after the last whole record of a file, if they begin with the
-// length of a record that does not fit into the file. Otherwise none.
+// Returns the bytes after the file's last complete record, if they begin with
+// the length of a record that does not fit into the file. Otherwise returns "".
 std::string overlong_record_in(const std::string& data, std::uint64_t number) {
   FilePosition end{.file = number, .offset = 0};
   while (const auto record = record_at(data, end)) end.offset += record->bytes;
   std::string rest = data.substr(end.offset);
   if (rest.find_first_not_of('\0') == rest.npos) return "";
 
-  // A file that was saved without its trailing zeros is whole, although these
-  // include the last bytes of its last marker.
+  // A file that was copied without its trailing zeros is intact, even if its
+  // last marker ended in some of those zeros.
   const std::string padded_rest = rest + std::string(marker_bytes(), '\0');
   const auto record = record_at(padded_rest, end, end.offset);
   if (record && record->type == RecordType::kSyncMarker) return "";
@@ -60,9 +60,11 @@ std::string overlong_record_in(const std::string& data, std::uint64_t number) {
   return record_bytes(u32_at(padded_rest, 0)) > rest.size() ? rest : "";
 }
 
-// No checksum confirms the length of an overlong record, and a torn write may
-// leave any bytes. But a cut leaves a true header. And a torn write leaves the
-// zeros at the end of the file, where each batch keeps room for a marker.
+// Whether a record that extends past the end of its file may be a torn write,
+// and not a truncation. No checksum confirms its length, and a torn write may
+// leave any bytes. But a truncation leaves a valid header, and a torn write
+// leaves the zeros at the end of the file, where each batch keeps room for a
+// marker.
 bool may_be_torn(std::string_view overlong) {
   const std::size_t header_bytes = record_bytes(0);
   if (overlong.size() < header_bytes) return false;
@@ -76,15 +78,17 @@ bool has_first_records(Directory& directory, std::uint64_t number) {
   return read_first_records(directory, number, [](const Record&) {});
 }
 
-// Whether a crash may have interrupted the creation of the last file. The file
-// before it is never deleted until then.
+// Whether a crash may have interrupted the creation of the last file. If so,
+// the previous file exists, because it is never deleted before that creation is
+// complete.
 bool may_be_unfinished(Directory& directory, std::uint64_t last) {
   if (last > 1 && !has_log_file(directory, last - 1)) return false;
   return !has_first_records(directory, last);
 }
 
-// The end of the file before `number`, as the first marker of `number` names
-// it. File 0 if the log begins in `number`, or if damage hides the marker.
+// Returns where the previous file ends, according to the first marker of file
+// `number`. The result has file 0 if the log begins in `number`, or if damage
+// hides the marker.
 FilePosition end_before(Directory& directory, std::uint64_t number) {
   FilePosition end;
   read_first_records(directory, number, [&end](const Record& record) {
@@ -93,8 +97,8 @@ FilePosition end_before(Directory& directory, std::uint64_t number) {
   return end.file < number ? end : FilePosition{};
 }
 
-// Judges a log that must reach `last`: that file, and each earlier one for
-// which the next file vouches.
+// Checks that the log reaches the position `last`. Walks back through the
+// files: each must exist, and be as long as its successor's first marker says.
 DirectoryVerdict judge_files(Directory& directory, FilePosition last) {
   if (last.file == 0) return {.state = DirectoryState::kNew};
   for (FilePosition end = last; end.file != 0;
@@ -116,9 +120,9 @@ DirectoryVerdict judge_files(Directory& directory, FilePosition last) {
   return {.state = DirectoryState::kWhole};
 }
 
-// Judges a log whose `last` file is later than the noted one. A crash has come
-// before the note, an earlier release has written the file, or the note is
-// lost.
+// Judges a log whose `last` file is later than the one in the directory's note.
+// Either a crash came before the note was updated, an earlier release wrote the
+// file, or the note is lost.
 DirectoryVerdict judge_unnoted(Directory& directory,
                                std::uint64_t last,
                                FilePosition noted) {

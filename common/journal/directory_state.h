@@ -1,5 +1,5 @@
-// Decides what a data directory is: new, in use, whole or damaged. A start, a
-// restore and a salvage all ask here, before they read the records.
+// Classifies a data directory as new, in use, whole or damaged. A start, a
+// restore and a salvage all call this before they read the records.
 //
 // The note (last_file.h) vouches for the last file of the log, and each file's
 // first marker vouches for the file before it. The first row that fits decides:
@@ -54,8 +54,8 @@ DirectoryVerdict judge_directory(Directory& directory);
 // read-only. An absent directory is new.
 DirectoryVerdict judge_directory(const std::string& path);
 
-// For a start: fails if the directory is damaged, with an error that ends with
-// `advice`. Logs a warning if it is in doubt.
+// Checks the directory when a node starts. Fails if it is damaged, with an
+// error that ends with `advice`. Logs a warning if the verdict has a doubt.
 Result<void> check_directory(Directory& directory, const std::string& advice);
 
 }  // namespace raft

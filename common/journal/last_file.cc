@@ -4,7 +4,8 @@
 
 namespace raft {
 
-// The note is a marker that names the end of the file, so it has a checksum.
+// The note is encoded as a sync marker that names the end of the file, which
+// gives it a checksum.
 void note_last_file(Directory& directory,
                     std::uint64_t number,
                     std::uint64_t bytes) {
@@ -17,7 +18,8 @@ void note_last_file(Directory& directory,
 
 std::optional<FilePosition> noted_end(Directory& directory) {
   const std::string note = directory.note();
-  // A crash may come after the first note has got its space, and leave zeros.
+  // Zeros count as no note, because a crash may have come between allocating
+  // and writing the first note.
   if (note.empty() || note == std::string(marker_bytes(), '\0')) {
     return FilePosition{};
   }

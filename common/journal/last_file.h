@@ -16,14 +16,16 @@
 
 namespace raft {
 
-// Notes that the log ends in file `number`, which has `bytes`; 0 for no file.
+// Records in the directory's note that the log ends in file `number`, whose
+// size is `bytes`. A `number` of 0 means that there is no file.
 // REQUIRES: the file's name, size and first records are durable.
 void note_last_file(Directory& directory,
                     std::uint64_t number,
                     std::uint64_t bytes);
 
-// The noted file, with its size as the offset. File 0 if no note was ever
-// written, and nothing if the note is lost or damaged.
+// Returns the last log file according to the directory's note, with its size as
+// the offset. Returns file 0 if no note was ever written, and nothing if the
+// note is lost or damaged.
 std::optional<FilePosition> noted_end(Directory& directory);
 
 }  // namespace raft

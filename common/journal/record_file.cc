@@ -5,14 +5,15 @@
 namespace raft {
 namespace {
 
-// Written and synced together.
+// RecordWriter writes and syncs its buffer when it has reached this size.
 constexpr std::size_t kSyncBytes = 4 * 1024 * 1024;
 
-// Read together.
+// RecordReader reads this many bytes at a time.
 constexpr std::size_t kReadBytes = 256 * 1024;
 
-// No record is larger: a part of the store has 64 KiB, and one value more. So a
-// damaged length is no reason to read all of the file.
+// An upper bound on a record's size: a chunk of the store has 64 KiB plus one
+// value. It keeps a damaged length field from making the reader load the whole
+// file.
 constexpr std::size_t kRecordBytesMax = 2 * 1024 * 1024;
 
 }  // namespace
@@ -39,7 +40,7 @@ RecordReader::RecordReader(File& file)
 
 std::optional<Record> RecordReader::next() {
   auto record = record_at(data_, next_, start_);
-  // The rest of the record may be after `data_`.
+  // The record may extend beyond the buffer, so read more and retry.
   while (!record && start_ + data_.size() < next_.offset + kRecordBytesMax) {
     data_.erase(0, next_.offset - start_);
     start_ = next_.offset;
@@ -63,8 +64,8 @@ bool salvage_records(const std::string& path,
   const std::size_t used = data.find_last_not_of('\0') + 1;
   while (at.offset < used) {
     const auto record = record_at(data, at);
-    // A damaged one does not tell where the next one begins. So each place is
-    // tried.
+    // A damaged record does not tell where the next one begins, so try every
+    // byte offset.
     at.offset += record ? record->bytes : 1;
     if (record) take(*record);
     lacks_record |= record && has_skipped;

@@ -1,5 +1,5 @@
-// A file of records that is written once, from its beginning to its end: a
-// snapshot, say. Nobody reads it before all of it is durable.
+// Writes and reads a file of records that is written once, sequentially, such
+// as a snapshot. Nobody reads the file before all of it is durable.
 #pragma once
 
 #include <cstdint>
@@ -17,24 +17,27 @@ class RecordWriter {
  public:
   explicit RecordWriter(std::unique_ptr<File> file) : file_(std::move(file)) {}
 
-  // Records are appended here, at this position of the file.
+  // The caller appends encoded records to the buffer records(), which will be
+  // written at the file position start().
   std::string& records() { return records_; }
   FilePosition start() const { return end_; }
 
-  // Makes them durable: all at once would hold up the syncs of the log. False
-  // if the disk has no room.
+  // These two write and sync the buffered records, and return false if the disk
+  // is full. Call flush_if_large() often, because one large sync at the end
+  // would delay the log's syncs.
   bool flush_if_large();
   bool flush();
 
  private:
   const std::unique_ptr<File> file_;
-  // Of what is durable. The number is 0 in all such files, which may get any
-  // name.
+  // The end of the durable part of the file. Its file number is always 0,
+  // because such a file may get any name.
   FilePosition end_;
   std::string records_;
 };
 
-// Reads the records one by one. All of a file at once may need much memory.
+// Reads a file's records one by one, because loading the whole file could need
+// too much memory.
 class RecordReader {
  public:
   // Reads the next `size` bytes of the file, or fewer at its end.
@@ -50,13 +53,14 @@ class RecordReader {
 
  private:
   const Read read_;
-  std::string data_;  // of the file, from `start_` on
+  std::string data_;  // the buffered bytes, from file offset `start_` on
   std::uint64_t start_ = 0;
   FilePosition next_;
 };
 
-// Gives `take` each record of a damaged file that is whole. Returns whether one
-// is missing between them. `number` is that of the file, 0 if it has none.
+// Passes each intact record of a damaged file to `take`. Returns whether a
+// record is missing before an intact one. `number` is the log file's number, or
+// 0 for any other file.
 bool salvage_records(const std::string& path,
                      std::uint64_t number,
                      const std::function<void(const Record&)>& take);
