@@ -5,7 +5,8 @@
 
 namespace raft::earlier_paths_test {
 
-// The linker also finds the code behind the headers.
+// Calling a function shows that the earlier Bazel label also links the headers'
+// code.
 TEST(the_earlier_label_has_the_headers_and_their_code) {
   CPPUNIT_ASSERT(agrees("42", outcome_of("42")));
 }
