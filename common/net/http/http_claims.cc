@@ -3,7 +3,8 @@
 namespace raft {
 namespace {
 
-// What a server keeps for any request, and a small response.
+// The memory that a server needs for any request's bookkeeping and a small
+// response.
 constexpr std::size_t kOverheadBytes = 4096;
 
 }  // namespace
@@ -19,7 +20,8 @@ std::shared_ptr<HttpClaims> HttpClaims::of(const HttpRequest& request,
                                            const HttpServerOptions& options,
                                            int socket,
                                            Clock::duration waited) {
-  // A read may wait for a minute, but nobody keeps its bytes.
+  // A read claims nothing for its request: it may wait for a minute, but the
+  // server does not keep its bytes.
   std::size_t bytes =
       request.is_read() ? 0 : request.target.size() + request.body.size();
   const bool is_small = !overlaps && bytes <= MemoryBudget::kOwnBytes;
@@ -52,9 +54,9 @@ HttpClaims::HttpClaims(const std::shared_ptr<MemoryBudget>& budget,
           socket),
       response_(budget, MemoryBudget::kResponses, socket) {}
 
-// The result will count among the responses once it is made, and so do small
-// ones that come together. So the request does not begin while those have no
-// room.
+// A large result counts towards kResponses once it is built, and so do the
+// small responses of pipelined requests. So such a request does not begin while
+// kResponses has no room.
 bool HttpClaims::take(const std::function<void()>& wake) {
   return request_.take(request_bytes_, wake, deadline_) &&
          result_.take(room_.bytes, wake, deadline_) &&

@@ -1,5 +1,5 @@
-// What one request holds of its server's MemoryBudget, from before the handler
-// gets it until its response is made.
+// The memory that one HTTP request reserves in its server's MemoryBudget, from
+// before the handler gets it until its response is built.
 //
 // Inside common/ only; belongs to one thread at a time.
 #pragma once
@@ -14,13 +14,15 @@
 
 namespace raft {
 
-// For a request that has waited too long for room in the budget.
+// Returns the error 503, for a request that has waited too long for memory.
 HttpError overloaded_error();
 
 class HttpClaims {
  public:
-  // Null if the connection's own bytes are enough: for a small request with a
-  // small response, unless it `overlaps` with others. It has `waited` already.
+  // Returns the claims that `request` needs, or null if the connection's own
+  // allowance is enough. That holds for a small request with a small response,
+  // unless it `overlaps` with other pipelined requests. The time that it has
+  // already `waited` counts towards its deadline.
   static std::shared_ptr<HttpClaims> of(const HttpRequest& request,
                                         bool overlaps,
                                         const HttpServerOptions& options,
@@ -34,10 +36,11 @@ class HttpClaims {
              Deadline deadline = Deadline::max(),
              bool overlaps = false);
 
-  // True once it holds all. See MemoryBudget::Claim::take().
+  // Tries to reserve the memory, and returns true once all of it is reserved.
+  // MemoryBudget::Claim::take() explains `wake`.
   bool take(const std::function<void()>& wake);
 
-  // True if it has waited until its deadline.
+  // True if the request has waited for memory until its deadline.
   bool is_refused() const {
     return request_.is_refused() || result_.is_refused() ||
            response_.is_refused();

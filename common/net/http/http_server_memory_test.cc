@@ -1,4 +1,5 @@
-// Requests and responses beyond a connection's own bytes, with a small budget.
+// Tests an HTTP server with a small MemoryBudget, and with requests and
+// responses that exceed a connection's own allowance.
 // tests/greedy_clients_test.py measures real nodes.
 #include <memory>
 #include <optional>
@@ -18,7 +19,8 @@ using namespace std::string_literals;
 
 constexpr std::size_t kMiB = std::size_t{1} << 20;
 
-// Each use has room for two large claims. "/wait/large" needs one.
+// Each pool of the budget has room for two claims of 1 MiB. A request for
+// "/wait/large" needs one such claim.
 struct Fixture : Test {
   HttpServerOptions options(std::int64_t patience_ms) {
     HttpServerOptions made = http_on_any_port(held.handler());
@@ -59,7 +61,8 @@ TEST(pipelined_requests_begin_only_with_room_for_their_responses) {
   }
 }
 
-// A thousand small responses are a large one.
+// Small pipelined requests also need the budget, because a thousand small
+// responses take as much memory as a large one.
 TEST(small_requests_overlap_only_while_responses_have_room) {
   HttpServer server(options(50'000));
   MemoryBudget::Claim all(budget, MemoryBudget::kResponses);
@@ -78,7 +81,8 @@ TEST(small_requests_overlap_only_while_responses_have_room) {
   CPPUNIT_ASSERT_EQUAL("200 PUT /wait 2"s, client.answer());
 }
 
-// Or a client could start requests without a limit, by reconnecting.
+// If a disconnect freed the memory, a client could start unlimited requests by
+// reconnecting.
 TEST(a_request_keeps_its_room_when_its_client_has_gone) {
   HttpServer server(options(50'000));
   RawConnection client(server.port());
@@ -94,8 +98,9 @@ TEST(a_request_keeps_its_room_when_its_client_has_gone) {
              [&] { return budget->used_bytes(MemoryBudget::kResults) == 0; });
 }
 
-// The pipelined requests are answered at once, and the budget has room for
-// three of them. The other one arrives while the first is handled.
+// The handler responds to pipelined requests at once, and the budget has room
+// for three of them. Another client's request arrives while the first is
+// handled.
 TEST(a_request_waits_for_no_more_pipelined_ones_than_the_budget_holds) {
   HttpServerOptions counting = options(50'000);
   std::optional<RawConnection> other;
@@ -138,8 +143,9 @@ TEST(a_large_request_waits_for_room_and_a_small_one_does_not) {
   CPPUNIT_ASSERT_EQUAL("200 PUT /b " + body, large.answer());
 }
 
-// The silent client shows when the time for a request has passed.
-TEST(a_wait_for_room_does_not_count_as_the_time_of_the_client) {
+// A second client sends an incomplete request. Its 408 shows that the request
+// timeout has passed.
+TEST(a_wait_for_memory_does_not_count_towards_the_request_timeout) {
   HttpServerOptions impatient = options(50'000);
   impatient.request_timeout_ms = 500;
   HttpServer server(impatient);
@@ -157,10 +163,10 @@ TEST(a_wait_for_room_does_not_count_as_the_time_of_the_client) {
   CPPUNIT_ASSERT_EQUAL("200 PUT /b " + body, large.answer());
 }
 
-// The handler keeps the server's thread for longer than a request may take. The
-// server then finds only a part of the request, as after a pause of its
-// process.
-TEST(a_server_that_is_held_up_blames_no_client) {
+// The handler blocks the server's thread for longer than the request timeout.
+// The server then finds only a part of another client's request, as after a
+// pause of its process.
+TEST(a_pause_of_the_server_does_not_time_out_a_client) {
   HttpServerOptions impatient =
       http_on_any_port([](const HttpRequest& request, const auto& respond) {
         if (request.target == "/block") ::poll(nullptr, 0, 1200);
@@ -190,7 +196,8 @@ TEST(a_client_that_stops_sending_makes_room_for_another) {
   CPPUNIT_ASSERT_EQUAL("closed"s, stalled.answer());
 }
 
-// The kernel takes a few megabytes of the response.
+// The response is large, because the kernel's buffers take a few megabytes of
+// it.
 TEST(a_client_that_does_not_read_makes_room_for_another) {
   HttpServer server(options(10));
   RawConnection stalled(server.port());

@@ -1,4 +1,4 @@
-// The HTTP server with TLS, and what it says to clients without.
+// Tests the HTTP server with TLS, and its responses to clients without TLS.
 #include <future>
 #include <openssl/ssl.h>
 #include <optional>
@@ -23,14 +23,15 @@ namespace raft::http_server_tls_test {
 
 using namespace std::string_literals;
 
-// The beginning of a client's first message.
+// The first bytes of a TLS ClientHello.
 const std::string kHalfHello = "\x16\x03\x01\x02";
 
 std::string address_of(const HttpServer& server) {
   return "127.0.0.1:" + std::to_string(server.port());
 }
 
-// Its status and body, or why there is none.
+// Sends the request, and returns the response's status and body, or the error
+// message.
 std::string ask(HttpConnection& connection, const HttpRequest& request) {
   const auto sent = connection.send(request, patience());
   if (!sent) return sent.error().message;
@@ -51,7 +52,7 @@ struct Fixture : Test {
   const TemporaryDirectory directory_;
 };
 
-// Many on one connection, small and large.
+// One TLS connection carries several requests, both small and large.
 TEST(requests_are_answered) {
   use_tls();
   HttpServer server(http_on_any_port());
@@ -67,7 +68,7 @@ TEST(requests_are_answered) {
   }
 }
 
-// The server never has all of it.
+// The server streams the response, and never holds all of it in memory.
 TEST(a_long_response_arrives_part_by_part) {
   use_tls();
   HttpServer server(http_on_any_port(
@@ -86,7 +87,8 @@ TEST(a_long_response_arrives_part_by_part) {
                  ask(*connection, {}));
 }
 
-// And then its end.
+// With "Connection: close", the client gets the response, and then the end of
+// the connection.
 TEST(the_last_response_of_a_connection_arrives) {
   use_tls();
   HttpServer server(http_on_any_port());
@@ -97,9 +99,9 @@ TEST(the_last_response_of_a_connection_arrives) {
   CPPUNIT_ASSERT(!connection->is_quiet());
 }
 
-// Otherwise somebody between the two ends could shorten a response that has no
-// length (RFC 9112 §9.8).
-TEST(a_response_lasts_until_its_sender_ends_it) {
+// A response without a length is complete only after TLS's close_notify.
+// Otherwise an attacker between the two ends could truncate it (RFC 9112 §9.8).
+TEST(a_response_without_a_length_needs_close_notify) {
   use_tls();
   std::promise<bool> client_has_ended;
   const auto respond = [](ScriptedServer::Connection& connection, bool ends) {
@@ -137,8 +139,8 @@ TEST(a_response_lasts_until_its_sender_ends_it) {
   CPPUNIT_ASSERT_EQUAL("the connection was cut off"s, response());
 }
 
-// Also that of an idle one.
-TEST(the_server_says_that_a_connection_ends) {
+// A stopping server sends close_notify even on an idle connection.
+TEST(a_stopping_server_sends_close_notify) {
   use_tls();
   HttpServer server(http_on_any_port());
   auto connection = HttpConnection::connect(address_of(server), patience());
@@ -149,7 +151,7 @@ TEST(the_server_says_that_a_connection_ends) {
                        connection->receive(patience()).error().message);
 }
 
-// A client that follows it goes on with TLS.
+// The redirect names https, so a client that follows it keeps using TLS.
 TEST(a_redirection_leads_to_a_server_with_tls) {
   use_tls();
   HttpServer server(http_on_any_port(
@@ -166,7 +168,7 @@ TEST(a_redirection_leads_to_a_server_with_tls) {
   CPPUNIT_ASSERT_EQUAL("other:1"s, redirected_to(*response));
 }
 
-// In the client's own language.
+// The refusal is sent as plain HTTP, so that the client can read it.
 TEST(a_plain_request_is_refused_with_the_reason) {
   use_tls();
   HttpServer server(http_on_any_port());
@@ -182,7 +184,8 @@ TEST(a_plain_request_is_refused_with_the_reason) {
   CPPUNIT_ASSERT_EQUAL("closed"s, client.answer());
 }
 
-// The client need not wait for more.
+// A server without TLS rejects the first bytes of a ClientHello, so the client
+// need not wait for a timeout.
 TEST(a_server_without_tls_says_so_at_once) {
   HttpServer server(http_on_any_port());
   RawConnection client(server.port());
@@ -191,8 +194,8 @@ TEST(a_server_without_tls_says_so_at_once) {
   CPPUNIT_ASSERT_EQUAL("closed"s, client.answer());
 }
 
-// Whatever it sends.
-TEST(a_client_that_is_no_node_is_not_heard_by_nodes) {
+// No request of such a client reaches the handler, with or without TLS.
+TEST(a_server_for_nodes_refuses_all_other_clients) {
   use_tls();
   int heard = 0;
   auto options = http_on_any_port();
@@ -213,22 +216,23 @@ TEST(a_client_that_is_no_node_is_not_heard_by_nodes) {
   RawConnection plain(server.port());
   CPPUNIT_ASSERT_EQUAL("426 bad_request"s, plain.ask(http_get("/a")));
 
-  // Nodes are those that this one calls.
+  // A host counts as a node while this process has an RPC client for it.
   std::optional<ConnectClient> call(std::in_place, address_of(server), "it");
   auto node = HttpConnection::connect(address_of(server), patience());
   CPPUNIT_ASSERT_EQUAL(0, heard);
   CPPUNIT_ASSERT_EQUAL("200 "s, ask(*node, {}));
   CPPUNIT_ASSERT_EQUAL(1, heard);
 
-  // One that has left the cluster is none.
+  // A host that has left the cluster no longer counts as a node.
   call.reset();
   CPPUNIT_ASSERT(ask(*node, {}) != "200 ");
   CPPUNIT_ASSERT(!HttpConnection::connect(address_of(server), patience()));
   CPPUNIT_ASSERT_EQUAL(1, heard);
 }
 
-// A client can't keep connections from others with it, nor by silence.
-TEST(half_a_handshake_ends_in_time) {
+// A client can't occupy the server's connections with an incomplete handshake,
+// or by sending nothing.
+TEST(an_incomplete_handshake_times_out) {
   use_tls();
   auto options = http_on_any_port();
   options.request_timeout_ms = 50;
@@ -242,7 +246,8 @@ TEST(half_a_handshake_ends_in_time) {
   CPPUNIT_ASSERT_EQUAL("closed"s, silent.answer());
 }
 
-// Each makes the server's end respond (RFC 8446 §4.6.3).
+// Each TLS KeyUpdate makes the server respond (RFC 8446 §4.6.3), so the server
+// must stop reading when these responses pile up.
 TEST(key_updates_whose_responses_are_not_read_wait_in_the_kernel) {
   use_tls();
   int ends[2];
@@ -269,7 +274,7 @@ TEST(key_updates_whose_responses_are_not_read_wait_in_the_kernel) {
   ::close(ends[1]);
 }
 
-// For as long as one without TLS.
+// After its handshake, a TLS connection may stay idle as long as a plain one.
 TEST(an_idle_client_keeps_its_connection) {
   use_tls();
   auto options = http_on_any_port();
@@ -284,7 +289,7 @@ TEST(an_idle_client_keeps_its_connection) {
   CPPUNIT_ASSERT_EQUAL("200 GET / "s, ask(*connection, {}));
 }
 
-// By the first byte.
+// The server tells TLS from plain HTTP by the connection's first byte.
 TEST(where_tls_is_optional_both_kinds_are_served) {
   use_tls({.is_optional = true});
   HttpServer server(http_on_any_port());

@@ -12,9 +12,10 @@ namespace raft {
 namespace {
 
 constexpr std::chrono::minutes kBetweenLines(1);
-constexpr std::size_t kLinesMax = 100;  // in that time, of all clients
+constexpr std::size_t kLinesMax = 100;  // per kBetweenLines, for all clients
 
-// False if the same line was printed a short time ago.
+// Whether to log `line` now. False if the same line, or too many others, were
+// logged within kBetweenLines.
 bool is_due(const std::string& line) {
   static std::mutex mutex;
   static std::map<std::string, TimePoint> printed;

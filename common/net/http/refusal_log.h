@@ -9,11 +9,12 @@ namespace raft {
 // Logs `line` as a warning, at most once a minute. Any thread may call.
 void log_now_and_then(const std::string& line);
 
-// The numeric address at the other end of `descriptor`; empty when it has gone.
+// Returns the IP address of the socket's peer, or "" if the peer has
+// disconnected.
 std::string host_of(int descriptor);
 
-// Logs in this way that the connection from the other end of `descriptor` is
-// refused, and `why`. A client tries again and again.
+// Logs that the connection from the socket's peer is refused, and `why`. It
+// uses log_now_and_then(), because a refused client keeps retrying.
 void log_refusal(int descriptor, const std::string& why);
 
 }  // namespace raft

@@ -1,5 +1,5 @@
-// How often the servers of this process had no room for one more client, since
-// its start. Any thread may use it; metrics show it.
+// Counts the connections that this process's servers have refused for lack of
+// room, for the metrics. Any thread may use it.
 #pragma once
 
 #include <atomic>

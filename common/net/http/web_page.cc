@@ -11,7 +11,8 @@
 namespace raft {
 namespace {
 
-// Of "name", "name:80" or "[::1]:80".
+// Strips the port, if any, from an address such as "name", "name:80" or
+// "[::1]:80".
 std::string_view host_of(std::string_view address) {
   const std::size_t colon = address.rfind(':');
   const bool has_port =
@@ -19,8 +20,8 @@ std::string_view host_of(std::string_view address) {
   return colon != address.npos && has_port ? address.substr(0, colon) : address;
 }
 
-// Whether a site on the Internet can have this name. Those without a dot are
-// local: localhost, a machine's, a container's.
+// Whether a site on the Internet can have this host name. Names without a dot
+// are local, such as localhost or the name of a machine or a container.
 bool is_name_of_site(std::string_view host) {
   const std::size_t last = std::min(host.rfind('.'), host.size());
   return !host.starts_with('[') &&
@@ -29,7 +30,8 @@ bool is_name_of_site(std::string_view host) {
          host.find_first_not_of("0123456789.") != host.npos;
 }
 
-// If /etc/hosts gives an address to `name`, no site does.
+// Whether /etc/hosts lists `name`. If so, no web site can rebind it through
+// DNS.
 bool is_in_hosts_file(std::string_view name) {
   std::ifstream file("/etc/hosts");
   for (std::string line; std::getline(file, line);) {
@@ -62,7 +64,7 @@ std::optional<std::string> refusal_of_page(const HttpRequest& request,
                                            const std::string& address,
                                            bool is_local) {
   const auto site = header_in(request.headers, "Sec-Fetch-Site");
-  const bool is_link =  // which a person has followed
+  const bool is_link =  // a person has followed a link
       request.method == "GET" &&
       header_in(request.headers, "Sec-Fetch-Mode") == "navigate";
   if (header_in(request.headers, "Origin") ||

@@ -1,12 +1,13 @@
-// Requests that a web page makes a browser send. Any page can, to each server
-// that the browser reaches: one on this machine, or in the company's network.
+// Refuses requests that a web page makes a browser send (cross-site request
+// forgery). Any page can target every server that the browser reaches, on this
+// machine or in the company's network.
 //
 // - A browser names the page's site in the header Origin, which programs don't
-//   send. Only a GET may lack it, and Sec-Fetch-Site may tell then.
-// - A site can give its own name the address of a server (DNS rebinding). To
-//   the browser, page and server are one site then. But the request has that
-//   name in its header Host, and on this machine a server is known by other
-//   names. What else a request says, a page may have written.
+//   send. Only a GET may lack it, and then Sec-Fetch-Site may reveal the page.
+// - A site can point its own name at a server's address (DNS rebinding). The
+//   browser then treats page and server as one site. But the header Host has
+//   that name, and on this machine a server is known by other names. No other
+//   header helps then, because the page may have written it.
 #pragma once
 
 #include <optional>
@@ -17,15 +18,15 @@
 
 namespace raft {
 
-// The servers of this process are also known by `names`, with commas between
-// them, as to the clients of a proxy. Fails for what is no name. To be called
-// before the first thread.
+// Allows the comma-separated `names`, such as a proxy's, in the Host header of
+// requests to this process. Fails if one is no plain host name. Call it before
+// starting any thread.
 Result<void> allow_hosts(const std::string& names);
 
-// Why a server for programs refuses `request`; nothing if it does not.
-// `address` is that of the server, as clients are told: HOST:PORT. `is_local`:
-// the request comes from this machine, where a browser, a tunnel or a proxy may
-// have sent it. Any thread may call.
+// Returns why `request` is refused as coming from a web page, or nothing if it
+// is accepted. `address` is the HOST:PORT that the server announces to clients.
+// `is_local` says that the request comes from this machine, where a browser, a
+// tunnel or a proxy may have sent it. Any thread may call.
 std::optional<std::string> refusal_of_page(const HttpRequest& request,
                                            const std::string& address,
                                            bool is_local);

@@ -1,12 +1,12 @@
-// What a browser sends for a web page is refused, and what programs and people
-// send is not.
+// Tests that the requests of web pages are refused, and that those of programs
+// and people are not.
 #include "common/net/http/web_page.h"
 
 #include "tests/support/test.h"
 
 namespace raft::web_page_test {
 
-// Where a request comes from.
+// Whether a request comes from this machine or from another.
 constexpr bool kLocal = true;
 constexpr bool kRemote = false;
 
@@ -38,7 +38,7 @@ TEST(programs_and_links_are_served) {
   }
 }
 
-TEST(no_site_is_a_server_on_this_machine) {
+TEST(a_local_request_whose_host_is_a_web_site_is_refused) {
   for (const char* host : {"evil.example:7001",
                            "evil.example",
                            "evil.example:9000",
@@ -64,8 +64,8 @@ TEST(no_site_is_a_server_on_this_machine) {
   }
 }
 
-// A page may write all that a proxy adds, but not the header Host.
-TEST(operator_names_a_proxy_and_no_request_does) {
+// A web page can forge every header that a proxy adds, but not the header Host.
+TEST(only_allowed_hosts_admit_a_proxy_and_forwarding_headers_do_not) {
   const auto is_refused_at = [](const char* host) {
     return is_refused({{"Host", host},
                        {"X-Forwarded-For", "10.0.0.9"},
@@ -83,14 +83,14 @@ TEST(operator_names_a_proxy_and_no_request_does) {
   }
 }
 
-TEST(what_is_no_name_of_a_proxy_is_told) {
+TEST(allow_hosts_refuses_ports_urls_and_wildcards) {
   for (const char* names :
        {"db.example:8080", "https://db.example", "*", "kv,*.example"}) {
     CPPUNIT_ASSERT_MESSAGE(names, !allow_hosts(names));
   }
 }
 
-// A form can send a POST, and is no link.
+// A form's POST is also a navigation, but must not count as a followed link.
 TEST(only_a_get_can_be_a_link) {
   const HttpHeaders headers = {{"Sec-Fetch-Site", "cross-site"},
                                {"Sec-Fetch-Mode", "navigate"}};

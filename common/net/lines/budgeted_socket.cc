@@ -31,7 +31,8 @@ BudgetedSocket::Received BudgetedSocket::receive(std::string& input) {
   return Received::kBytes;
 }
 
-// Small responses leave together, later. A large one leaves at once.
+// Small responses are buffered, and sent together later. A large one is sent at
+// once.
 void BudgetedSocket::answer(std::string_view line) {
   const auto flush = [this] { send(); };
   const bool has_room = claims_.take(line, flush);
@@ -75,7 +76,8 @@ void BudgetedSocket::respond_and_close(const std::string& response) {
   }
 }
 
-// Only a long line waits for room, and may be refused.
+// Returns how many bytes may be read now, or 0 if no memory became free in
+// time. Only a long line has to wait for memory.
 std::size_t BudgetedSocket::room_for_input(std::string& input) {
   const bool is_long = input.size() >= MemoryBudget::kOwnBytes;
   if (is_long) connections_.spare(&socket_);

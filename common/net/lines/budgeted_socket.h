@@ -22,10 +22,10 @@ class BudgetedSocket {
   enum class Received {
     kBytes,
     kEnd,  // The client sends no more.
-    kNoRoom,  // for the rest of a long line, in time
+    kNoRoom,  // The wait for memory for a long line has timed out.
   };
 
-  // All three must outlive this.
+  // All three arguments must outlive this object.
   BudgetedSocket(Poco::Net::StreamSocket& socket,
                  const LineServerOptions& options,
                  OpenConnections& connections);
@@ -33,16 +33,18 @@ class BudgetedSocket {
   // Waits for bytes, and appends them to `input`, the beginning of a line.
   Received receive(std::string& input);
 
-  // Has the server's handler answer `line`, and keeps the response for send().
+  // Passes `line` to the server's handler, and buffers the response for send().
   void answer(std::string_view line);
 
-  // Sends the responses so far.
+  // Sends the buffered responses.
   void send();
 
-  // No further line is read.
+  // Releases the memory reserved for input. Call it when no further line will
+  // be read.
   void end_input() { claims_.end_input(); }
 
-  // Sends an error response, and closes the connection after the client has.
+  // Sends an error response, and drains the client's input, so that the
+  // connection closes only after the client's end has.
   void respond_and_close(const std::string& response);
 
  private:

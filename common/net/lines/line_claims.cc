@@ -19,7 +19,8 @@ LineClaims::~LineClaims() {
   options_.budget->count_connection(-1);
 }
 
-// Nobody knows how long a line will be.
+// A long line reserves the maximum line size, because its length is not known
+// in advance.
 std::size_t LineClaims::room_for_input(std::string& input) {
   is_refused_ = false;
   if (input.size() >= kOwnBytes) {

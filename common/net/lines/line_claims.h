@@ -1,4 +1,5 @@
-// What one connection of a LineServer holds of the server's MemoryBudget.
+// The memory that one connection of a LineServer reserves in the server's
+// MemoryBudget.
 //
 // Inside common/ only; belongs to the connection's thread.
 #pragma once
@@ -20,20 +21,23 @@ class LineClaims {
   LineClaims(const LineServerOptions& options, int socket);
   ~LineClaims();
 
-  // How many bytes may be appended to `input`, the beginning of a line. Waits
-  // for room if the line is long; 0 if none has come in time.
+  // Returns how many bytes may be appended to `input`, an incomplete line. If
+  // the line is long, waits for memory, and returns 0 after a timeout.
   std::size_t room_for_input(std::string& input);
 
-  // Takes room for `line` and its response, and calls `flush` before it waits.
-  // False if none has come in time: also for the lines that arrived with it.
+  // Reserves memory for `line` and its response, and calls `flush` before it
+  // waits. Returns false after a timeout, and then also for the other lines
+  // that arrived with this one.
   bool take(std::string_view line, const std::function<void()>& flush);
 
-  // The line is answered. Holds `answers` until they are sent, and calls
-  // `flush` unless they fit into the connection's own bytes.
+  // Releases the memory of a line that has been answered. If the buffered
+  // `answers` fill the connection's own allowance, it calls `flush`, and counts
+  // them in the budget until they are sent.
   void finish(const std::string& answers, const std::function<void()>& flush);
 
-  // Returns the result of `call`, which waits for these `events` of poll(), and
-  // returns how many bytes it has moved. Meanwhile, the client holds up others.
+  // Runs `call`, which blocks until the socket has these `events` of poll(),
+  // and returns the number of bytes that it has transferred. Meanwhile, the
+  // budget blames the client for the memory that this connection holds.
   int await_client(int events, const auto& call) {
     set_awaited(events);
     const int bytes = call();
@@ -42,7 +46,8 @@ class LineClaims {
     return bytes;
   }
 
-  // No further line follows.
+  // Releases the memory reserved for input, because no further line will be
+  // read.
   void end_input() { input_.set(0); }
 
  private:
@@ -53,7 +58,7 @@ class LineClaims {
   MemoryBudget::Claim request_;
   MemoryBudget::Claim output_;
   std::uint64_t moved_bytes_ = 0;  // sent and received
-  bool is_refused_ = false;  // since the last input
+  bool is_refused_ = false;  // a wait has timed out since the last read
 };
 
 }  // namespace raft

@@ -13,8 +13,8 @@ namespace raft {
 
 class LineSplitter {
  public:
-  // Append to it what arrives. Once next() has returned nothing, it holds only
-  // the beginning of an incomplete line.
+  // The input buffer, to which the caller appends received bytes. Once next()
+  // has returned nothing, it holds only the beginning of an incomplete line.
   std::string& bytes() { return bytes_; }
 
   // The next complete line, without its newline; valid until the next call.
@@ -33,8 +33,8 @@ class LineSplitter {
 
  private:
   std::string bytes_;
-  std::size_t start_ = 0;  // of the next line
-  std::size_t searched_ = 0;  // no newline of that line is before this place
+  std::size_t start_ = 0;  // the offset of the next line in bytes_
+  std::size_t searched_ = 0;  // the search for its newline resumes here
 };
 
 }  // namespace raft

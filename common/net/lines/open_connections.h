@@ -20,8 +20,8 @@ class OpenConnections {
   explicit OpenConnections(int connections_max)
       : connections_max_(connections_max) {}
 
-  // False when `connections_max` are served already, and this one is not. It
-  // has to be removed in either case.
+  // Registers a connection. Returns false if it must not be served, because
+  // `connections_max` already are. Call remove() in either case.
   bool add(Poco::Net::StreamSocket* socket) {
     const std::lock_guard lock(mutex_);
     sockets_.insert(socket);
@@ -39,9 +39,9 @@ class OpenConnections {
     removed_.notify_all();
   }
 
-  // For a connection that may have to refuse a line which is still arriving:
-  // stop() does not end its input. Otherwise the kernel would reset the client
-  // before it has read the refusal.
+  // Keeps stop() from shutting down this connection's input, because it may
+  // have to refuse a line that is still arriving. Otherwise the kernel would
+  // reset the connection before the client has read the refusal.
   void spare(Poco::Net::StreamSocket* socket) {
     const std::lock_guard lock(mutex_);
     spared_.insert(socket);
@@ -71,7 +71,8 @@ class OpenConnections {
   }
 
  private:
-  // Fails when the client has closed the connection: nothing is left to end.
+  // Ignores errors: shutdown() fails if the client has already closed the
+  // connection, and then nothing is left to do.
   static void shut(const Poco::Net::StreamSocket& socket, int how) {
     ::shutdown(socket.impl()->sockfd(), how);
   }

@@ -1,4 +1,5 @@
-// Errors of accept() that no test can make the kernel report.
+// Tests accept_all() with a fake accept4(), for errors that no test can make
+// the kernel report.
 #include "common/net/loop/accept.h"
 
 #include <cerrno>
@@ -10,7 +11,7 @@
 
 namespace {
 
-// What the next calls return: a descriptor, or the negative of an error.
+// The results of the next calls of accept4(): a descriptor, or a negated errno.
 std::deque<int> results;
 
 }  // namespace
@@ -28,7 +29,7 @@ extern "C" int accept4(int /*socket*/,
 namespace raft {
 namespace {
 
-// accept(2) lists them.
+// accept(2) lists these errors, which concern only one new connection.
 TEST(a_network_error_of_one_connection_does_not_stop_the_next) {
   results = {-EPROTO, 5, -ENETDOWN, -EHOSTUNREACH, -ECONNABORTED, 6, -EAGAIN};
   std::vector<int> taken;

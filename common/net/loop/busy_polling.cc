@@ -6,17 +6,18 @@
 namespace raft {
 namespace {
 
-// After so many short waits in a row, the next event is likely to come soon
-// too. Clients under load make such a sequence; heartbeats are too rare for it.
+// Busy polling begins after kShortWaits short waits in a row, because the next
+// event is then likely to come soon. Clients under load cause such a sequence;
+// heartbeats are too rare for it.
 constexpr int kShortWaitMs = 1;
 constexpr int kShortWaits = 16;
 
-// So long it is better to ask again and again than to sleep.
+// How long the thread spins before it goes to sleep.
 constexpr std::chrono::microseconds kPolling(100);
 
-// A thread that did not get the core for kPreempted while it polled has used up
-// its share of the processor, as in a container with a limit. Then it sleeps in
-// each wait, for the time kPause.
+// A thread that was preempted for kPreempted while it polled has used up its
+// CPU quota, as in a container with a limit. Busy polling is then turned off
+// for kPause.
 constexpr std::chrono::milliseconds kPreempted(20);
 constexpr std::chrono::seconds kPause(10);
 
@@ -35,7 +36,7 @@ int BusyPolling::wait(int timeout_ms, const Poll& poll) {
   return count;
 }
 
-// Asks again and again until an event has come or kPolling has passed.
+// Polls without blocking until an event has come or kPolling has passed.
 int BusyPolling::poll_without_sleep(const Poll& poll) {
   const Deadline end = Clock::now() + kPolling;
   int count = poll(0);

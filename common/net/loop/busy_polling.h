@@ -4,7 +4,7 @@
 // events follow each other closely, the thread does not sleep at once: for
 // 100 µs it asks again and again, and yields the core in between.
 //
-// Belongs to one thread.
+// Not thread-safe.
 #pragma once
 
 #include <functional>
@@ -18,7 +18,8 @@ class BusyPolling {
   // Waits for events, `timeout_ms` at most, and returns how many there are.
   using Poll = std::function<int(int timeout_ms)>;
 
-  // Has the effect of `poll(timeout_ms)`.
+  // Behaves like `poll(timeout_ms)`, but spins first if events have been
+  // frequent.
   int wait(int timeout_ms, const Poll& poll);
 
  private:

@@ -15,7 +15,8 @@ void Reactor::run(const ReactorHooks& hooks) {
   }
 }
 
-// Until the first task is due, rounded up: a wait that ends early would spin.
+// Returns the time until the first task is due. It is rounded up, because the
+// loop would spin if a wait ended early.
 int Reactor::timeout_ms() const {
   if (tasks_.empty()) return INT_MAX;
   const std::int64_t ms = microseconds_until(tasks_.begin()->first) / 1000 + 1;
@@ -26,7 +27,7 @@ void Reactor::dispatch(WatchId id, std::uint32_t events) {
   // An earlier handler of this iteration may have closed the connection.
   const auto found = watches_.find(id);
   if (found == watches_.end()) return;
-  // A copy, because the handler may forget its own watch.
+  // Copy the handler, because it may forget its own watch while it runs.
   const Handler handler = found->second.handler;
   handler(id, events);
 }

@@ -28,9 +28,9 @@ namespace raft {
 // kernel gives it to the next connection as soon as it is closed.
 using WatchId = std::uint64_t;
 
-// Work for each iteration of the loop. In between the two, the reactor touches
-// no watch: another thread may add, change and forget them, under a lock that
-// `before_wait` releases and `after_wait` takes.
+// Callbacks around each wait of the event loop. Between the two, the reactor
+// touches no watch. So another thread may add, change and forget watches, under
+// a lock that `before_wait` releases and `after_wait` takes.
 struct ReactorHooks {
   std::function<void()> before_wait = [] {};
   std::function<void()> after_wait = [] {};
@@ -46,10 +46,12 @@ class Reactor {
   // would not block. EPOLLOUT: send() would not.
   WatchId watch(int descriptor, std::uint32_t events, Handler handler);
 
-  // Waits for other events from now on; with 0, only for a failure.
+  // Replaces the events that the watch waits for. With 0, it reports only
+  // failures.
   void change(WatchId id, std::uint32_t events);
 
-  // The handler is not called again. It may call this itself.
+  // Removes the watch, so its handler is not called again. A handler may remove
+  // its own watch.
   // REQUIRES: the descriptor is still open.
   void forget(WatchId id);
 
@@ -60,7 +62,8 @@ class Reactor {
   void run(const ReactorHooks& hooks = {});
   void stop() { is_stopped_ = true; }
 
-  // Ends the present wait, or the next one if there is none.
+  // Interrupts the reactor's current wait for events, or its next wait if it is
+  // not waiting.
   void wake() { poller_.wake(); }
 
  private:

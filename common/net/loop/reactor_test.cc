@@ -1,4 +1,4 @@
-// The reactor and the accept loop, on real sockets.
+// Tests the reactor and the accept loop, on real sockets.
 #include "common/net/loop/reactor.h"
 
 #include <arpa/inet.h>
@@ -33,7 +33,7 @@ struct Readable {
   int far = -1;
 };
 
-// Runs so many iterations, none of which sleeps.
+// Runs the reactor's loop `iterations` times, without sleeping.
 void iterate(Reactor& reactor, int iterations) {
   reactor.run({.before_wait = [&] {
     if (iterations-- == 0) reactor.stop();
@@ -124,8 +124,8 @@ TEST(another_thread_wakes_a_reactor_that_has_nothing_to_do) {
   CPPUNIT_ASSERT_EQUAL(std::string("before after before "), order);
 }
 
-// A listening socket with `clients` connections in its queue. The test's
-// process ends before it has too many descriptors.
+// Returns a listening socket with `clients` connections in its queue. The
+// descriptors are never closed, because the test's process ends soon.
 int listening_with(int clients) {
   const int listening = ::socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK, 0);
   sockaddr_in address = {};

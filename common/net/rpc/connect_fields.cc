@@ -12,8 +12,8 @@ namespace {
 using google::protobuf::FieldDescriptor;
 using google::protobuf::Message;
 
-// "AppendEntries" in small letters: "append_entries".
-std::string in_small_letters(std::string_view name) {
+// Converts a name such as "AppendEntries" to "append_entries".
+std::string to_snake_case(std::string_view name) {
   std::string small;
   for (const char letter : name) {
     const bool is_capital = 'A' <= letter && letter <= 'Z';
@@ -27,9 +27,9 @@ std::string type_of(std::string_view name) {
   constexpr std::string_view kRequest = "Request";
   constexpr std::string_view kResponse = "Response";
   if (name.ends_with(kRequest)) {
-    return in_small_letters(name.substr(0, name.size() - kRequest.size()));
+    return to_snake_case(name.substr(0, name.size() - kRequest.size()));
   }
-  return in_small_letters(name.substr(0, name.size() - kResponse.size())) +
+  return to_snake_case(name.substr(0, name.size() - kResponse.size())) +
          "_result";
 }
 

@@ -1,4 +1,4 @@
-// The fields of a message of protobuf, for a trace.
+// Converts a protobuf message to JSON, for a trace.
 #pragma once
 
 #include "common/json_writer.h"
@@ -9,9 +9,10 @@ class Message;
 
 namespace raft {
 
-// The fields of `message` from `first` on, under their own names. Of a field
-// with bytes there is the size: "bytes". An AppendEntriesRequest has the type
-// "append_entries", its response "append_entries_result".
+// Returns the fields of `message` as JSON, from the field named `first` on. A
+// bytes field appears only as its size, under "bytes". The added field "type"
+// is "append_entries" for an AppendEntriesRequest, and "append_entries_result"
+// for its response.
 JsonWriter fields_from(const char* first,
                        const google::protobuf::Message& message);
 

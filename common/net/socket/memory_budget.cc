@@ -17,24 +17,27 @@ namespace {
 
 constexpr std::int64_t kProgressBytesMin = std::int64_t{32} * 1024;
 
-// A receiver acknowledges what its program reads only in large steps. So a
-// client can save up this many periods of patience.
+// A client can save up credit for this many periods of patience_ms, because TCP
+// reveals a receiver's reading only in large steps.
 constexpr int kPeriodsMax = 8;
 
 // The budget's thread looks at the clients at least this often.
 constexpr std::chrono::seconds kRoundMax(1);
 
-// When so much less is in use than before, the system gets it back.
+// When usage has fallen by this much, free memory is returned to the operating
+// system.
 constexpr std::size_t kShrinkBytes = std::size_t{8} << 20;
 
-// What was sent, and has not reached the client.
+// Returns the bytes in the socket's send queue, which have not reached the
+// client yet.
 std::int64_t undelivered_bytes(int socket) {
   int bytes = 0;
   return socket >= 0 && ::ioctl(socket, SIOCOUTQ, &bytes) == 0 ? bytes : 0;
 }
 
-// Wakes every call that waits on the socket. From now on send() fails, recv()
-// returns only what has arrived, and close() discards the send buffer.
+// Aborts the connection, which wakes every call that waits on the socket. From
+// now on send() fails, recv() returns only what has arrived, and close()
+// discards the send buffer.
 void break_off(int socket) {
   const linger reset = {.l_onoff = 1, .l_linger = 0};
   ::setsockopt(socket, SOL_SOCKET, SO_LINGER, &reset, sizeof reset);
@@ -76,7 +79,8 @@ void log_shortages() {
 
 }  // namespace
 
-// The usual limits let clients take up to 768 MiB: see docs/api.md.
+// Scales down the default limits, which let clients take up to 768 MiB: see
+// docs/api.md.
 MemoryLimits memory_limits_for(std::uint64_t memory_bytes) {
   constexpr std::uint64_t kEnoughMiB = std::uint64_t{4} * 768;
   const std::uint64_t mebibytes = std::min(memory_bytes >> 20, kEnoughMiB);
@@ -84,7 +88,8 @@ MemoryLimits memory_limits_for(std::uint64_t memory_bytes) {
   for (std::size_t& bytes : limits.bytes) {
     bytes = bytes * mebibytes / kEnoughMiB;
   }
-  // The room for one value, with all its escapes, must not overdraw a budget.
+  // Even in a tiny budget, the response for a single value, with all its JSON
+  // escapes, must not make is_overdrawn() true.
   std::size_t& overdraft = limits.bytes[MemoryBudget::kSlowResults];
   overdraft = std::max(overdraft, std::size_t{8} << 20);
   return limits;
@@ -155,9 +160,9 @@ void MemoryBudget::Claim::await_client(int events, std::uint64_t moved_bytes) {
       kPeriodsMax * std::chrono::milliseconds(budget_->limits_.patience_ms);
 }
 
-// A client earns time with its bytes, and spends only time that is its own: a
-// socket that is ready waits for the server, and so does each socket while the
-// process is held up.
+// Whether the client has run out of credit. It earns credit by transferring
+// bytes, and spends credit only while the server waits for it: not while its
+// socket is ready, and at most kRoundMax for a pause of this process.
 bool MemoryBudget::Claim::is_stalled(TimePoint now) {
   const Clock::duration patience =
       std::chrono::milliseconds(budget_->limits_.patience_ms);
@@ -227,7 +232,8 @@ void MemoryBudget::hold(Claim& claim, std::size_t bytes) {
   recent_peak_ = std::max(recent_peak_, used_);
 }
 
-// A client that has not read its last responses is in no hurry for the next.
+// A client that has not read its last responses queues behind the others,
+// because it does not need the next one yet.
 void MemoryBudget::enqueue(Claim& claim) {
   ++memory_shortages.waits;
   if (refuse_if_late(claim)) return;
@@ -241,7 +247,7 @@ void MemoryBudget::enqueue(Claim& claim) {
   serve_queue(claim.use_);
 }
 
-// It gets its place back once it has read them.
+// Moves a client ahead of the slow readers once it has read its responses.
 void MemoryBudget::sort_queue(Pool& pool) {
   for (Claim* const claim : pool.queue) {
     claim->is_behind_ = claim->is_behind_ &&
@@ -311,8 +317,9 @@ void MemoryBudget::drop_stalled_clients() {
   });
 }
 
-// Once a second: whether that has needed much less than an earlier one. Other
-// threads free their copies later, on a busy machine much later. So this is
+// Whether to return free memory to the operating system; called once a second.
+// True if the last second has needed much less than an earlier one. Other
+// threads free their copies later, on a busy machine much later, so this is
 // also true after 1, 2, 4, … further seconds.
 bool MemoryBudget::is_time_to_give_back() {
   const std::size_t recent = std::exchange(recent_peak_, used_);

@@ -30,30 +30,32 @@
 namespace raft {
 
 struct MemoryLimits {
-  // In the order of MemoryBudget::Use. A single claim may exceed its limit.
-  // Requests in progress and their results get little: the server has several
-  // copies of each, and a small request has to wait while it works on them.
+  // The limit of each pool, in the order of MemoryBudget::Use. A claim that is
+  // alone in its pool may exceed the limit. Requests in progress and their
+  // results get little, because the server has several copies of each, and a
+  // small request has to wait while it works on them.
   std::array<std::size_t, 5> bytes = {
       128 << 20, 8 << 20, 128 << 20, 16 << 20, 128 << 20};
-  // While others wait, a client must send or read 32 KiB in this time, on the
-  // average over eight such periods.
+  // While others wait for memory, a client that holds some must send or read 32
+  // KiB per period of this length, averaged over eight periods.
   std::int64_t patience_ms = 500;
   // How long a request may wait for memory.
   std::int64_t wait_ms = 5000;
 };
 
-// The limits of a budget that is given none. A program may lower them before it
+// The default limits of a MemoryBudget. A program may lower them before it
 // starts a server.
 inline MemoryLimits usual_memory_limits;
 
-// Limits with which clients take about a quarter of `memory_bytes`.
+// Returns limits under which clients use at most about a quarter of
+// `memory_bytes`.
 MemoryLimits memory_limits_for(std::uint64_t memory_bytes);
 
 // How often the budgets of this process were short of memory, for metrics.
 struct MemoryShortages {
   std::atomic<std::uint64_t> waits = 0;
-  std::atomic<std::uint64_t> refusals = 0;  // waits that have ended in vain
-  std::atomic<std::uint64_t> cuts = 0;  // connections of slow clients
+  std::atomic<std::uint64_t> refusals = 0;  // waits that got no memory
+  std::atomic<std::uint64_t> cuts = 0;  // slow clients that were disconnected
 };
 inline MemoryShortages memory_shortages;
 
@@ -61,47 +63,54 @@ class MemoryBudget {
  public:
   static constexpr std::size_t kOwnBytes = std::size_t{16} * 1024;
 
-  // Each has its own limit. A request claims them in this order, and never
-  // waits for more of one that it holds. So there is no deadlock.
+  // The pools of the budget, each with its own limit. A request claims from
+  // them in this order, and never waits for a pool from which it already holds
+  // memory, so there is no deadlock.
   enum Use {
     kInput,  // requests that are still arriving
-    kRequests,  // that are in progress
+    kRequests,  // requests that are in progress
     kSlowResults,  // room for slow results; also see is_overdrawn()
-    kResults,  // room for the others
-    kResponses,  // that are being written out, or are not sent yet
+    kResults,  // room for all other results
+    kResponses,  // responses that are being built, or are not sent yet
   };
 
   class Claim {
    public:
-    // `socket` is the client's, and must be open while this waits; -1 for none.
+    // `socket` is the client's socket, or -1 for none. It must stay open while
+    // the claim waits.
     Claim(std::shared_ptr<MemoryBudget> budget, Use use, int socket = -1)
         : budget_(std::move(budget)), use_(use), socket_(socket) {}
     ~Claim() { set(0); }
 
-    // True if it holds `bytes`, or can take them now. Otherwise it joins the
-    // queue if there is a `wake`, which is called once the bytes are its own,
-    // or it is refused at `deadline`. That call may come from any thread, and
-    // must not use the budget. REQUIRES: it holds nothing, or `bytes` at least.
+    // Returns true if the claim holds `bytes`, or can reserve them now.
+    // Otherwise, if `wake` is given, the claim joins the queue. `wake` is
+    // called when the bytes are granted, or refused at `deadline`. It may run
+    // on any thread, and must not use the budget.
+    // REQUIRES: the claim holds nothing, or at least `bytes`.
     bool take(std::size_t bytes,
               const std::function<void()>& wake = {},
               Deadline deadline = Deadline::max());
 
-    // The same, but sleeps until it holds them; false if it is refused.
+    // Like take(), but blocks until the bytes are granted. Returns false if
+    // they are refused.
     bool wait(std::size_t bytes, Deadline deadline = Deadline::max());
 
-    // These describe its wait, if that has ended, until the next set().
+    // The result and the duration of the claim's finished wait. The next set()
+    // resets both.
     bool is_refused() const { return is_refused_; }
     Clock::duration waited() const { return waited_; }
 
-    // Leaves the queue, and holds `bytes` whatever the limit: they exist.
+    // Leaves the queue, and makes the claim hold exactly `bytes`. This ignores
+    // the limit, because the memory is already allocated.
     void set(std::size_t bytes);
 
     std::size_t bytes() const { return bytes_; }
 
-    // Says that the memory stays until the client makes the socket ready for
-    // these events of poll(); 0 if the client is not the cause. `moved_bytes`
-    // is all that was ever sent and received. REQUIRES: set(0) is called, or
-    // the claim is destroyed, before the socket is closed.
+    // Declares that the memory stays in use until the client makes the socket
+    // ready for these `events` of poll(); 0 means that the client is not the
+    // cause. `moved_bytes` is the total sent and received on the connection.
+    // REQUIRES: set(0) is called, or the claim is destroyed, before the socket
+    // is closed.
     void await_client(int events, std::uint64_t moved_bytes);
 
    private:
@@ -120,15 +129,15 @@ class MemoryBudget {
     std::atomic<Clock::duration> waited_ = {};
     bool is_unused_ = true;  // neither holds nor waits
     bool is_watched_ = false;
-    // The budget's mutex guards the rest.
-    std::size_t wanted_ = 0;  // while it is in the queue
+    // The budget's mutex guards the members below.
+    std::size_t wanted_ = 0;  // the bytes that it is queued for, or 0
     bool is_behind_ = false;  // its client has unread responses
     std::function<void()> wake_;
     TimePoint queued_at_ = {};
     Deadline deadline_ = {};
-    std::int64_t progress_bytes_ = 0;  // of its client, at judged_at_
+    std::int64_t progress_bytes_ = 0;  // the bytes transferred by judged_at_
     TimePoint judged_at_ = {};
-    Clock::duration credit_ = {};  // so long its client may still do nothing
+    Clock::duration credit_ = {};  // how long its client may still stay idle
   };
 
   explicit MemoryBudget(MemoryLimits limits = usual_memory_limits)
@@ -138,18 +147,19 @@ class MemoryBudget {
   // While a server stops, each wait that has a deadline is refused at once.
   void set_stopping(bool is_stopping);
 
-  // A connection has begun (+1) or ended (-1). Its own bytes need no claim, but
-  // the system must get them back when many connections have ended.
+  // Records that a connection has opened (+1) or closed (-1). Its kOwnBytes
+  // need no claim, but are counted so that they are returned to the operating
+  // system after many connections have closed.
   void count_connection(int change);
 
-  // For a request that begins to wait now.
+  // Returns the deadline for a request that begins to wait for memory now.
   Deadline deadline() const { return deadline_in_ms(limits_.wait_ms); }
 
   std::size_t used_bytes(Use use) const;
 
-  // A response whose size was not known in advance may exceed the limit of
-  // kResponses by that of kSlowResults. True beyond that: then a large one must
-  // be dropped, although it exists.
+  // Responses whose size was not known in advance may exceed the limit of
+  // kResponses by the limit of kSlowResults. Returns true if they exceed even
+  // that. Then a large response must be dropped, although it is already built.
   bool is_overdrawn() const;
 
  private:
@@ -173,16 +183,16 @@ class MemoryBudget {
 
   const MemoryLimits limits_;
   mutable std::mutex mutex_;
-  std::condition_variable changed_;  // a queue has begun, or this ends
+  std::condition_variable changed_;  // signals a new queue, or the destructor
   std::array<Pool, 5> pools_;
-  std::set<Claim*> watched_;  // that have waited for their clients
-  std::size_t used_ = 0;  // of all pools, and the connections' own bytes
-  std::size_t recent_peak_ = 0;  // in this second
-  std::size_t peak_ = 0;  // since memory was last given back
+  std::set<Claim*> watched_;  // the claims that have waited for their clients
+  std::size_t used_ = 0;  // the sum of all pools and the connections' own bytes
+  std::size_t recent_peak_ = 0;  // the maximum of used_ in this second
+  std::size_t peak_ = 0;  // its maximum since memory was last given back
   std::optional<std::uint64_t> seconds_since_shrink_;
   bool is_stopping_ = false;
   bool is_ending_ = false;
-  std::thread thread_;  // once it is needed; last: it uses the rest
+  std::thread thread_;  // started on demand; last, because it uses the rest
 };
 
 }  // namespace raft

@@ -1,4 +1,5 @@
-// Who gets memory, who waits for it, and who loses a connection.
+// Tests which claims a MemoryBudget grants, which must wait, and which clients
+// it disconnects.
 #include "common/net/socket/memory_budget.h"
 
 #include <array>
@@ -48,7 +49,7 @@ struct Fixture : Test {
   std::string woken;
 };
 
-// Otherwise small claims could keep a large one waiting forever.
+// Without FIFO order, small claims could starve a large one.
 TEST(claims_get_their_bytes_in_the_order_of_asking) {
   Claim first(budget, kUse);
   Claim large(budget, kUse);
@@ -100,7 +101,8 @@ TEST(a_client_with_unread_responses_waits_behind_the_others) {
   CPPUNIT_ASSERT_EQUAL(std::string("lb"), woken);
 }
 
-// The three have waited equally long when the first one is dropped.
+// When the stalled client is dropped, the other three have held their memory
+// just as long.
 TEST(only_a_client_that_holds_up_others_loses_its_connection) {
   const std::array<Connection, 4> clients;
   Claim for_server(budget, kUse, clients[1].socket());
@@ -117,15 +119,15 @@ TEST(only_a_client_that_holds_up_others_loses_its_connection) {
   waiting.take(5, [] {});
 
   CPPUNIT_ASSERT(clients[0].is_broken(50'000));
-  budget->used_bytes(kUse);  // returns when the budget has looked at all
+  budget->used_bytes(kUse);  // blocks until the budget has checked all clients
   CPPUNIT_ASSERT_EQUAL(std::uint64_t{1}, memory_shortages.cuts.load());
   for (std::size_t i = 1; i < clients.size(); ++i) {
     CPPUNIT_ASSERT(!clients[i].is_broken());
   }
 }
 
-// A client seems to do nothing between two steps of its receive window. A step
-// of eight times 32 KiB earns it eight periods of patience.
+// A reading client seems idle between two updates of its TCP receive window.
+// Transferring 8 × 32 KiB at once earns it eight periods of patience_ms.
 TEST(a_client_is_judged_by_its_average_rate) {
   const auto slow = std::make_shared<MemoryBudget>(
       MemoryLimits{.bytes = {10, 10, 10, 10, 10}, .patience_ms = 50});

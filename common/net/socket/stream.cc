@@ -37,7 +37,8 @@ class TcpStream : public Stream {
   }
 
   Result<void> send(std::string_view data, Deadline deadline) override {
-    // Each piece that the server takes ends a silence.
+    // With a silence limit, send in pieces, so that each piece that the server
+    // accepts restarts that timeout.
     const std::size_t piece_bytes = silence_max_ms_ ? 64 * 1024 : data.size();
     for (std::size_t at = 0; at < data.size(); at += piece_bytes) {
       if (Clock::now() >= deadline) return failure("cannot send: timed out");
@@ -72,7 +73,7 @@ class TcpStream : public Stream {
 
 }  // namespace
 
-// Not by Poco, which creates an epoll set for each such call.
+// Calls poll() directly, because Poco would create an epoll set for each call.
 bool Stream::is_quiet() const {
   pollfd socket = {.fd = descriptor(), .events = POLLIN, .revents = 0};
   return ::poll(&socket, 1, 0) == 0;
@@ -86,7 +87,8 @@ Result<std::unique_ptr<Stream>> connect_by_tcp(const std::string& address,
   std::string why;
   auto untried = std::ssize(*resolved);
   for (const Poco::Net::SocketAddress& to : *resolved) {
-    // A silent address does not use up the time of the others.
+    // Divide the remaining time among the untried addresses, so that a silent
+    // one does not use it all.
     const TimePoint now = Clock::now();
     const Deadline end = now + (deadline - now) / untried--;
     auto stream = std::make_unique<TcpStream>();

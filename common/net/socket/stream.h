@@ -33,7 +33,7 @@ class Stream {
   // milliseconds, even before its deadline.
   virtual void set_silence_max(std::int64_t ms) = 0;
 
-  // For poll(2).
+  // Returns the socket's descriptor, for use with poll(2).
   virtual int descriptor() const = 0;
 
   // True if there is nothing to receive and the connection has not ended.

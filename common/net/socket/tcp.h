@@ -1,5 +1,5 @@
-// TCP by the system calls themselves: wait, connect, send and receive. Each
-// function has a deadline, and sleeps while it waits.
+// Waits, connects, sends and receives on TCP sockets, with plain system calls.
+// Each function has a deadline, and sleeps while it waits.
 //
 // `socket` is always the descriptor of a non-blocking socket: a system call
 // that would have to wait fails at once with EAGAIN. One thread at a time uses
