@@ -15,18 +15,20 @@ namespace raft {
 namespace {
 
 bool is_read_once(const std::string& file) {
-  // Another process has other files there.
+  // These paths also need a copy, because they name other files in another
+  // process.
   for (const char* own : {"/dev/stdin", "/dev/fd/", "/proc/self/fd/"}) {
     if (file.starts_with(own)) return true;
   }
-  std::error_code error;  // then it is none
+  std::error_code error;  // on an error, the file counts as no pipe
   return std::filesystem::is_fifo(file, error);
 }
 
 std::string copy_of(const std::string& file) {
   std::ifstream in(file, std::ios::binary);
   if (!in) return file;
-  // It stays open on exec: the process may become the launcher.
+  // The copy must stay open across exec, because this process may become the
+  // launcher.
   const int copy = memfd_create("input", 0);
   CHECK(copy >= 0);
   const std::string path =
@@ -40,7 +42,7 @@ std::string copy_of(const std::string& file) {
 void keep_input_files(const std::vector<std::string>& options,
                       int argc,
                       char** argv) {
-  static std::deque<std::string> kept;  // as long as the process
+  static std::deque<std::string> kept;  // owns the new strings in argv
   for (int i = 1; i < argc; ++i) {
     const std::string argument = argv[i];
     const std::size_t equals = std::min(argument.find('='), argument.size());

@@ -1,9 +1,10 @@
-// Files of the command line that can be read only once, like a pipe:
+// Copies the files on the command line that can be read only once, such as
+// pipes:
 //
 //   server --config <(make-options) --tls-key /dev/stdin
 //
-// A server reads some of its files again, and the nodes of a local cluster read
-// them, too.
+// The copies are needed because a server reads some of its files again, and the
+// nodes of a local cluster also read them.
 #pragma once
 
 #include <string>
@@ -11,9 +12,10 @@
 
 namespace raft {
 
-// Puts a copy in the place of each such file that one of `options` ("config")
-// names. It lasts as long as this process, and is on no disk. A file that can't
-// be read stays: whoever opens it next says why.
+// If one of `options`, such as "config", names a file that can be read only
+// once, replaces its path in `argv` with that of a copy in memory. The copy
+// lasts as long as this process. An unreadable file is left alone, so the code
+// that opens it next reports the error.
 void keep_input_files(const std::vector<std::string>& options,
                       int argc,
                       char** argv);

@@ -1,5 +1,6 @@
-// Compiled at each link, when Bazel's --stamp makes it define this macro: so a
-// commit that changes no source has nothing built again.
+// Embeds the git commit in a program. Bazel compiles this file at each link,
+// and defines this macro with --stamp. So a commit that changes no source
+// rebuilds nothing.
 #ifndef BUILD_SCM_REVISION
 #define BUILD_SCM_REVISION "0"
 #endif

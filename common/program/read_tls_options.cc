@@ -12,7 +12,7 @@
 namespace raft {
 namespace {
 
-// Those of a comma-separated list.
+// Splits the option's comma-separated value into names.
 std::vector<std::string> names_in(const Options& options,
                                   const std::string& option) {
   const Poco::StringTokenizer names(
@@ -23,8 +23,8 @@ std::vector<std::string> names_in(const Options& options,
   return {names.begin(), names.end()};
 }
 
-// OpenSSL writes a label before a name, and people copy both. No certificate
-// has the label in its name.
+// Fails if `name` begins with a label such as "CN=". OpenSSL prints a label
+// before a name, and people copy both, but the result matches no certificate.
 Result<void> check_for_label(const std::string& option,
                              const std::string& name) {
   static const std::string kLabels[] = {
@@ -44,7 +44,8 @@ Result<void> check_for_label(const std::string& option,
   return {};
 }
 
-// A name that matches nothing would leave its client in no list.
+// Refuses labelled names in all lists of clients, because such a name matches
+// nothing, and would leave its client unlisted.
 Result<void> check_names(const Options& options) {
   for (const char* option : {"tls-client-names",
                              "tls-user-names",
@@ -133,7 +134,8 @@ std::string tls_options_for_clients(const TlsOptions& options) {
   if (options.authority_file.empty()) return "";
   std::string text = "--tls-ca " + quoted(options.authority_file) + " ";
   if (!options.needs_client_certificates) return text;
-  // Operators have certificates of their own, but this one works, too.
+  // Suggest the node's certificate, which also works for a client, although
+  // operators have their own.
   text += "--tls-cert " + quoted(options.certificate_file) + " ";
   if (options.key_file.empty()) return text;
   text += "--tls-key " + quoted(options.key_file) + " ";

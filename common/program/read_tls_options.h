@@ -10,15 +10,16 @@
 
 namespace raft {
 
-// Those of a server. Fails when one needs another.
+// Returns a server's TLS options. Fails if an option lacks another one that it
+// requires.
 Result<TlsOptions> server_tls_options(const Options& options);
 
-// Those of a client. An operator would need them again and again: in place of
-// --tls-ca, the variable RAFT_TLS_CA will do, and so on.
+// Returns a client's TLS options. So that an operator need not repeat them,
+// each falls back to an environment variable, such as RAFT_TLS_CA for --tls-ca.
 Result<TlsOptions> client_tls_options(const Options& options);
 
-// What a client needs on its command line for servers with `options`, with a
-// blank at the end: "--tls-ca FILE ". Empty without TLS.
+// Returns the options that a client needs to reach servers with `options`, with
+// a trailing space: "--tls-ca FILE ". Returns "" without TLS.
 std::string tls_options_for_clients(const TlsOptions& options);
 
 }  // namespace raft

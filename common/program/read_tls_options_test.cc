@@ -55,7 +55,8 @@ TEST(client_command_has_certificate_and_key_only_if_they_are_demanded) {
                        tls_options_for_clients(options));
 }
 
-// A reader could leave its certificate out, and write.
+// If certificates were optional, a read-only client could omit its certificate,
+// and write.
 TEST(roles_need_client_certificates) {
   std::vector<std::string> arguments = {
       "--tls-ca=ca", "--tls-cert=node", "--tls-reader-names=reports"};
@@ -70,7 +71,8 @@ TEST(roles_need_client_certificates) {
                  server_tls_options(parsed(arguments)).value().reader_names);
 }
 
-// As copied from the output of `openssl x509`, or from a line of our log.
+// People copy such names from the output of `openssl x509`, or from the
+// server's logging.
 TEST(a_name_with_its_label_is_refused_in_each_list) {
   for (const std::string option : {"--tls-client-names",
                                    "--tls-user-names",
@@ -105,7 +107,7 @@ TEST(key_of_a_client_needs_its_certificate) {
                        client_tls_options(parsed(arguments)).value().key_file);
 }
 
-// And each of them is demanded.
+// Listing client names also makes client certificates mandatory.
 TEST(client_names_are_a_list) {
   const std::string ca = directory_.write("ca", authority_.pem());
   const std::string node =
@@ -123,8 +125,8 @@ TEST(client_names_are_a_list) {
                  options->client_names);
 }
 
-// `bazel run` starts the client elsewhere.
-TEST(file_of_the_environment_is_where_the_user_is) {
+// `bazel run` starts the client in another directory than the user's.
+TEST(a_relative_ca_path_is_resolved_from_the_users_directory) {
   const std::string file = directory_.write("ca", authority_.pem());
   ::setenv("BUILD_WORKING_DIRECTORY", directory_.path().c_str(), 1);
   ::setenv("RAFT_TLS_CA", "ca", 1);
@@ -134,7 +136,7 @@ TEST(file_of_the_environment_is_where_the_user_is) {
   CPPUNIT_ASSERT_EQUAL(file, options.value().authority_file);
 }
 
-TEST(empty_variable_is_none) {
+TEST(an_empty_environment_variable_counts_as_unset) {
   ::setenv("RAFT_TLS_CA", "", 1);
 
   const auto options = client_tls_options(parsed({}));

@@ -18,7 +18,7 @@ bool is_running_child(pid_t id) {
          end.si_pid == 0;
 }
 
-// Whether the numbers there are those that this process sees.
+// Whether the procfs at `proc` belongs to this process's pid namespace.
 bool is_ours(const std::string& proc) {
   std::error_code error;
   return std::filesystem::read_symlink(proc + "/self", error) ==
@@ -37,10 +37,10 @@ void visit_running_children(const std::function<void(pid_t)>& visit,
     for (pid_t id = 0; list >> id;) visit_child(id);
     return;
   }
-  // The kernel numbers processes and threads one after the other, and begins
-  // anew after the last number. So children are between this process and a new
+  // The kernel assigns ids to processes and threads sequentially, and wraps
+  // around. So the children's pids lie between this process's and that of a new
   // thread.
-  constexpr pid_t kLast = 1 << 22;  // of the largest machine
+  constexpr pid_t kLast = 1 << 22;  // the highest pid_max that Linux allows
   pid_t newest = 0;
   // glibc 2.28 has no gettid().
   std::thread([&newest] {

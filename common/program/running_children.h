@@ -1,5 +1,5 @@
-// Which children of this thread still run: those that it has started and, if
-// the process is a subreaper, what has outlived its parent.
+// Finds this thread's running child processes: those that it has started and,
+// if the process is a subreaper, the orphans that it has adopted.
 #pragma once
 
 #include <functional>
@@ -8,12 +8,12 @@
 
 namespace raft {
 
-// Calls `visit` with the number of each, in most cases the oldest one first.
+// Calls `visit` with the pid of each running child, usually the oldest first.
 //
-// `proc` is where the kernel shows processes. In a chroot it may be missing. In
-// a container it may be that of the whole machine, where the same numbers
-// belong to others. Then this asks for each number that a child can have. That
-// takes milliseconds, or seconds when the machine has started millions
+// `proc` is the mount point of procfs. In a chroot it may be missing, and in a
+// container it may be the host's, where the same pids belong to other
+// processes. Then this probes every pid that a child can have. That takes
+// milliseconds, or seconds if the machine has started millions of processes
 // meanwhile.
 void visit_running_children(const std::function<void(pid_t)>& visit,
                             const std::string& proc = "/proc");

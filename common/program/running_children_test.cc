@@ -12,7 +12,8 @@ namespace raft::running_children_test {
 
 using Ids = std::vector<pid_t>;
 
-// The kernel's list, and a chroot that has none.
+// The paths of procfs to test with: the real one, and a missing one, as in a
+// chroot.
 const std::vector<std::string> kProcs = {"/proc", "/nowhere"};
 
 Ids running_children(const std::string& proc) {
@@ -36,8 +37,8 @@ TEST(a_child_is_found_as_long_as_it_runs) {
   }
 }
 
-// As a daemon, whose parent ends at once.
-TEST(what_has_outlived_its_parent_is_found) {
+// The orphan is like a daemon, whose parent exits at once.
+TEST(an_adopted_orphan_is_found) {
   CPPUNIT_ASSERT_EQUAL(0, prctl(PR_SET_CHILD_SUBREAPER, 1));
   ChildProcess parent({.command = {"/bin/sh", "-c", "sleep 60 & echo $!"},
                        .captures_stdout = true});

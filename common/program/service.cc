@@ -14,14 +14,14 @@
 namespace raft {
 namespace {
 
-// As sd_notify(3) does it: by one datagram.
+// Sends `news` to $NOTIFY_SOCKET in one datagram, as sd_notify(3) does.
 void notify(const std::string& news, int flags) {
   const char* const variable = std::getenv("NOTIFY_SOCKET");
   const std::string name = variable == nullptr ? "" : variable;
   sockaddr_un address = {.sun_family = AF_UNIX, .sun_path = {}};
   if (name.empty() || name.size() > sizeof address.sun_path) return;
   std::ranges::copy(name, address.sun_path);
-  if (name.front() == '@') address.sun_path[0] = '\0';  // in no file system
+  if (name.front() == '@') address.sun_path[0] = '\0';  // an abstract socket
   const int descriptor = socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0);
   sendto(descriptor,
          news.data(),
@@ -34,11 +34,13 @@ void notify(const std::string& news, int flags) {
 
 }  // namespace
 
-// Whatever a service starts has the variable, too, but another process id.
+// A service's child processes inherit $SYSTEMD_EXEC_PID, so it must also match
+// this process's id.
 bool is_service() {
   const char* service = std::getenv("SYSTEMD_EXEC_PID");
   if (service != nullptr) return service == std::to_string(getpid());
-  // Before systemd 248, there was only this.
+  // Before version 248, systemd sets no $SYSTEMD_EXEC_PID, but only
+  // $INVOCATION_ID.
   return std::getenv("INVOCATION_ID") != nullptr && getppid() == 1;
 }
 

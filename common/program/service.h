@@ -1,5 +1,5 @@
-// What a server does differently when systemd has started it, and not a person
-// or a script; and what it tells systemd.
+// A server's integration with systemd: detects that it runs as a service,
+// chooses its exit status accordingly, and sends notifications.
 #pragma once
 
 #include <string>
@@ -11,19 +11,21 @@ namespace raft {
 // Whether systemd says that this very process is a service.
 bool is_service();
 
-// Ends the process, with one clear line, like fatal(): for what only a person
-// can mend, such as wrong options, the data of another node, or a damaged log.
-// A service ends with status 78. By that systemd knows that another start would
-// be no help, see packaging/raft-kv.service.
+// Exits with a one-line error, like fatal(), for a problem that only a person
+// can fix, such as wrong options, another node's data, or a damaged log. A
+// service exits with status 78, which tells systemd not to restart it: see
+// packaging/raft-kv.service.
 [[noreturn]] void refuse(std::string message);
 
-// The same if `result` is a failure, which has changed nothing.
+// Calls refuse() if `result` is a failure. REQUIRES: the failed step has
+// changed nothing, because the message says so.
 void or_refuse(const Result<void>& result);
 
-// Tells whoever has started this process, and waits for that, that it serves.
+// Tells systemd, or another parent that listens on $NOTIFY_SOCKET, that this
+// server is ready.
 void notify_ready();
 
-// What `systemctl status` shows. Never waits.
+// Sets the status line that `systemctl status` shows. Never blocks.
 void notify_status(const std::string& status);
 
 }  // namespace raft

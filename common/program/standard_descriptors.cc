@@ -1,9 +1,9 @@
-// Each program has a standard input, output and error before it does anything
-// else. Nothing calls this file: linked into a program, it runs by itself.
+// Ensures that stdin, stdout and stderr are open before a program does anything
+// else. Nothing calls this file: once it is linked in, it runs before main().
 //
 // A program can be started without them, as by `server <&- >&- 2>&-`. The next
-// file that it opens gets the lowest free number. If the Raft log were number
-// 2, messages for people would be written over its entries.
+// file that it opens gets the lowest free descriptor. If the Raft log got
+// descriptor 2, error messages would overwrite its entries.
 #include <array>
 #include <fcntl.h>
 #include <unistd.h>
@@ -13,8 +13,8 @@
 namespace raft {
 namespace {
 
-// As a closed descriptor does, these refuse to be read or written. So a program
-// still notices that its output is lost.
+// Each replacement is opened in the wrong direction, so using it fails as on a
+// closed descriptor. So a program still notices that its output is lost.
 constexpr std::array<int, 3> kUselessModes = {O_WRONLY, O_RDONLY, O_RDONLY};
 
 constexpr int kFirstPriority = 101;  // lower ones belong to the compiler

@@ -14,14 +14,15 @@
 namespace raft {
 namespace {
 
-// Some limits also count what is reserved and never used, as most of the
-// threads' stacks.
+// Subtracts an allowance from a limit that also counts memory that is reserved
+// but never used, such as most of the threads' stacks.
 std::uint64_t without_reserved(std::uint64_t bytes) {
   constexpr std::uint64_t kReserved = 128 * 1024 * 1024;
   return bytes - std::min(kReserved, bytes / 2);
 }
 
-// The line `name` of /proc/meminfo; UINT64_MAX if there is none.
+// Returns the value of `name` in /proc/meminfo, in bytes, or UINT64_MAX if it
+// is missing.
 std::uint64_t bytes_in_meminfo(const std::string& root,
                                const std::string& name) {
   std::ifstream lines(root + "/proc/meminfo");
@@ -33,44 +34,47 @@ std::uint64_t bytes_in_meminfo(const std::string& root,
   return UINT64_MAX;
 }
 
-// In a container of LXC, only this file has the container's memory: lxcfs makes
-// it. The system tells that of the whole machine.
+// Also reads /proc/meminfo, because in an LXC container only that file, which
+// lxcfs provides, has the container's memory. sysconf() reports the host's.
 std::uint64_t memory_of_machine(const std::string& root) {
   const auto total = static_cast<std::uint64_t>(sysconf(_SC_PHYS_PAGES)) *
                      static_cast<std::uint64_t>(sysconf(_SC_PAGESIZE));
   return std::min(total, bytes_in_meminfo(root, "MemTotal"));
 }
 
-// A system that promises no more memory than it has: proc_sys_vm(5).
-std::uint64_t limit_of_promises(const std::string& root) {
-  constexpr int kNeverMore = 2;
+// Returns the kernel's commit limit if overcommit is disabled, and otherwise
+// UINT64_MAX: see proc_sys_vm(5).
+std::uint64_t commit_limit(const std::string& root) {
+  constexpr int kNeverOvercommit = 2;
   int mode = 0;
   std::ifstream(root + "/proc/sys/vm/overcommit_memory") >> mode;
-  if (mode != kNeverMore) return UINT64_MAX;
+  if (mode != kNeverOvercommit) return UINT64_MAX;
   return without_reserved(bytes_in_meminfo(root, "CommitLimit"));
 }
 
-// The smallest limit of the group `name`, or of a group around it. A container
-// may see its own group as the root, whatever its name says.
+// Returns the smallest memory limit of the cgroup `name` and its ancestors. A
+// container may see its own cgroup as the root, whatever its name says.
 std::uint64_t limit_of_group(const std::filesystem::path& groups,
                              std::filesystem::path name) {
   std::uint64_t least = UINT64_MAX;
   while (true) {
-    // Beyond "high", the system slows the process down until it stands still.
-    // The last one is that of version 1.
+    // memory.high counts as a limit, because beyond it the kernel throttles the
+    // process to a standstill. memory.limit_in_bytes is the file of cgroup v1.
     for (const char* file :
          {"memory.high", "memory.max", "memory.limit_in_bytes"}) {
       std::uint64_t bytes = 0;
       std::ifstream limit(groups / name.relative_path() / file);
-      if (limit >> bytes) least = std::min(least, bytes);  // or the word "max"
+      // A cgroup without a limit has the word "max" in place of a number.
+      if (limit >> bytes) least = std::min(least, bytes);
     }
     if (!name.has_relative_path()) return least;
     name = name.parent_path();
   }
 }
 
-// Each line is NUMBER:CONTROLLERS:NAME. Without controllers, it is a group of
-// version 2.
+// Returns the smallest memory limit of this process's cgroups. Each line of
+// /proc/self/cgroup is NUMBER:CONTROLLERS:NAME, without controllers for cgroup
+// v2.
 std::uint64_t limit_of_groups(const std::string& root) {
   const std::string groups = root + "/sys/fs/cgroup";
   std::uint64_t least = UINT64_MAX;
@@ -100,7 +104,7 @@ std::uint64_t limit_of_process(__rlimit_resource resource) {
 
 std::uint64_t usable_memory_bytes(const std::string& root) {
   return std::min({memory_of_machine(root),
-                   limit_of_promises(root),
+                   commit_limit(root),
                    limit_of_groups(root),
                    limit_of_process(RLIMIT_DATA),
                    limit_of_process(RLIMIT_AS)});
@@ -108,14 +112,15 @@ std::uint64_t usable_memory_bytes(const std::string& root) {
 
 std::uint64_t usual_data_bytes(std::uint64_t memory_bytes,
                                std::uint64_t disk_bytes) {
-  constexpr std::uint64_t kRest = 256 * 1024 * 1024;  // of the process, at most
+  // The process needs at most this much memory besides its data.
+  constexpr std::uint64_t kRest = 256 * 1024 * 1024;
   const std::uint64_t for_data = memory_bytes - std::min(memory_bytes, kRest);
   const std::uint64_t bytes = std::max(for_data / 6, memory_bytes / 16);
   return disk_bytes == 0 ? bytes : std::min(bytes, disk_bytes / 4);
 }
 
 bool fits_into_memory(const std::string& file) {
-  std::error_code error;  // then it is for others to say
+  std::error_code error;  // the code that reads the file reports an error
   const std::uintmax_t bytes = std::filesystem::file_size(file, error);
   const std::uint64_t usable = usable_memory_bytes();
   if (error || bytes < usable / 3) return true;

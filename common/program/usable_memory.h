@@ -1,4 +1,4 @@
-// How much memory this process can have.
+// Finds out how much memory this process may use.
 #pragma once
 
 #include <cstdint>
@@ -6,22 +6,23 @@
 
 namespace raft {
 
-// That of the machine, or less: as much as the limits of a container, a service
-// (both are control groups) or a shell (ulimit) leave. `root` is for tests: the
+// Returns the machine's memory, or less if a container or a service (both by
+// cgroups) or a shell (by ulimit) sets a lower limit. For tests, `root` is the
 // directory that has /proc and /sys.
 std::uint64_t usable_memory_bytes(const std::string& root = "");
 
-// False if `file` has more bytes than that, so this process can't load it. From
-// a third on, it logs a line: where the system kills a process that needs too
-// much, no word comes later.
+// Returns false if `file` is larger than the usable memory, so that this
+// process can't load it. Warns if it has at least a third of that size, because
+// the OOM killer would leave no chance to explain later.
 bool fits_into_memory(const std::string& file);
 
-// Ends the process if the backup does not fit.
+// Exits if the file `backup` does not fit into memory.
 void refuse_beyond_memory(const std::string& backup);
 
-// How large the data may become if nobody says it. While clients replace all of
-// it, a snapshot is taken, and the log begins anew, memory and disk have it
-// four times. See "Memory" in operating.md. Some disks tell no size, but 0.
+// Returns the default limit of the store's data. It leaves room for four copies
+// in memory and on disk, which exist if clients replace all data while a
+// snapshot is taken and the log is rewritten: see "Memory" in operating.md.
+// `disk_bytes` is 0 for a disk that reports no size.
 std::uint64_t usual_data_bytes(std::uint64_t memory_bytes,
                                std::uint64_t disk_bytes);
 

@@ -39,21 +39,21 @@ TEST(without_limits_it_is_the_memory_of_the_machine) {
   CPPUNIT_ASSERT_EQUAL(machine, usable());
 }
 
-// As lxcfs writes it, in a container of Proxmox.
+// lxcfs provides such a /proc/meminfo, for example in a Proxmox container.
 TEST(a_container_that_has_its_own_meminfo_has_that_memory) {
   write("proc/self/cgroup", "0::/\n");
   write("proc/meminfo", "MemTotal:          65536 kB\nMemFree:       1 kB\n");
   CPPUNIT_ASSERT_EQUAL(64 * kMiB, usable());
 }
 
-TEST(a_system_that_promises_no_more_than_it_has_is_a_limit) {
+TEST(the_commit_limit_applies_if_overcommit_is_disabled) {
   write("proc/sys/vm/overcommit_memory", "2\n");
   write("proc/meminfo", "MemTotal:  4194304 kB\nCommitLimit:   1048576 kB\n");
   CPPUNIT_ASSERT_EQUAL(896 * kMiB, usable());
 }
 
-// As systemd's MemoryMax sets it, for a service or for all services.
-TEST(a_limit_counts_for_all_groups_inside) {
+// systemd's MemoryMax sets these limits, for one service or for all services.
+TEST(the_limit_of_a_cgroup_applies_to_its_descendants) {
   write("proc/self/cgroup", "0::/system.slice/raft-kv.service\n");
   write("sys/fs/cgroup/system.slice/raft-kv.service/memory.max", "max\n");
   write("sys/fs/cgroup/system.slice/memory.max", "33554432\n");
@@ -62,7 +62,8 @@ TEST(a_limit_counts_for_all_groups_inside) {
   CPPUNIT_ASSERT_EQUAL(16 * kMiB, usable());
 }
 
-// systemd's MemoryHigh: nobody is killed there, but the process stands still.
+// Beyond systemd's MemoryHigh, the process is not killed, but throttled to a
+// standstill.
 TEST(a_limit_that_only_slows_down_counts) {
   write("proc/self/cgroup", "0::/system.slice/raft-kv.service\n");
   write("sys/fs/cgroup/system.slice/raft-kv.service/memory.max", "33554432\n");
@@ -72,7 +73,8 @@ TEST(a_limit_that_only_slows_down_counts) {
   CPPUNIT_ASSERT_EQUAL(8 * kMiB, usable());
 }
 
-// The name is that on the machine, and the files are those of the container.
+// /proc names the cgroup by its path on the host, but the container sees that
+// cgroup's files at the root.
 TEST(a_container_with_groups_of_version_1_has_its_limit) {
   write("proc/self/cgroup", "12:cpu,cpuacct:/docker/a1\n5:memory:/docker/a1\n");
   write("sys/fs/cgroup/memory/memory.limit_in_bytes", "33554432\n");
@@ -109,7 +111,7 @@ TEST(a_large_backup_has_a_warning_and_one_beyond_the_memory_is_refused) {
               death_message([&] { refuse_beyond_memory(backup); }));
 }
 
-// A sanitizer needs more than the limit.
+// A sanitizer needs more memory than the limit that this test sets.
 #if !defined(__SANITIZE_ADDRESS__) && !defined(__SANITIZE_THREAD__)
 TEST(a_limit_of_the_process_counts) {
   const rlimit limit = {.rlim_cur = 1024 * kMiB, .rlim_max = RLIM_INFINITY};

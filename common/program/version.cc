@@ -6,11 +6,12 @@
 
 namespace raft {
 
-extern const char kLinkedCommit[];  // "0" if nobody has said which
+extern const char kLinkedCommit[];  // "0" if the build was not stamped
 
 namespace {
 
-// `bazel run` has just built this program from the tree that it names.
+// Under `bazel run`, returns the commit of the workspace, from which Bazel has
+// just built this program. Otherwise returns "".
 std::string commit_of_tree() {
   if (std::getenv("BUILD_WORKSPACE_DIRECTORY") == nullptr) return "";
   std::FILE* git = popen(
@@ -27,7 +28,8 @@ std::string commit_of_tree() {
 }
 
 std::string revision() {
-  // Another workspace has built this program, and knows what it has fetched.
+  // If another Bazel workspace has built this program, RAFT_FETCHED names the
+  // version that it has fetched.
   const std::string fetched = RAFT_FETCHED;
   if (!fetched.empty()) return fetched;
   const std::string linked = kLinkedCommit;

@@ -1,4 +1,4 @@
-// Which program this is, for --version and for operators.
+// Reports this program's release and commit, for --version and for operators.
 #pragma once
 
 #include <string>
@@ -9,7 +9,8 @@ namespace raft {
 // and the commit that the program was built from.
 void print_version(const std::string& stage);
 
-// "0.9.0+964c94b": the release, and the beginning of the commit if it is known.
+// Returns the release and, if it is known, the abbreviated commit:
+// "0.9.0+964c94b".
 std::string short_version();
 
 }  // namespace raft
