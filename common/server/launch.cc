@@ -13,14 +13,15 @@
 namespace raft {
 namespace {
 
-// Where Bazel builds it, and where the package has it, seen from the server.
+// The launcher's path relative to the server: in Bazel's output, and in the
+// installed package.
 constexpr const char* kPlaces[] = {"../learn/console/launcher",
                                    "../lib/raft-kv/console/launcher"};
 
 std::string launcher_beside(const std::filesystem::path& server) {
   for (const char* place : kPlaces) {
     const auto file = (server.parent_path() / place).lexically_normal();
-    std::error_code error;  // then it is not there
+    std::error_code error;  // on an error, the file counts as missing
     if (std::filesystem::exists(file, error)) return file;
   }
   const auto file = (server.parent_path() / kPlaces[0]).lexically_normal();
@@ -32,7 +33,7 @@ std::string launcher_beside(const std::filesystem::path& server) {
 }  // namespace
 
 std::filesystem::path this_program() {
-  // Not argv[0], which may be relative to another directory.
+  // argv[0] would not do, because it may be relative to another directory.
   std::error_code error;
   auto file = std::filesystem::read_symlink("/proc/self/exe", error);
   if (error) {
@@ -42,12 +43,13 @@ std::filesystem::path this_program() {
   return file;
 }
 
-// Weak: see learn/console/launch_here.cc.
+// This definition is weak, so that the one in learn/console/launch_here.cc
+// replaces it.
 [[gnu::weak]] int launch(const ServerOptions& options, int argc, char** argv) {
   std::string server = this_program();
   const std::string launcher = launcher_beside(server);
-  // What the launcher can't know by the arguments: which stage this is, and
-  // which members are in the data directory.
+  // Pass the launcher what the arguments don't tell it: which stage this is,
+  // and which members are in the data directory.
   JsonWriter more = JsonWriter().add("stage", options.stage);
   if (options.has_stored_addresses) {
     more.add("join", options.join)

@@ -13,11 +13,11 @@
 
 namespace raft {
 
-// The file of this program.
+// Returns the path of this program's executable.
 std::filesystem::path this_program();
 
-// Goes on as the launcher, in the same process, until the cluster has ended.
-// Returns the exit status. REQUIRES: `options` are those in the arguments.
+// Turns this process into the launcher, and runs until the cluster has ended.
+// Returns the exit status. REQUIRES: `options` were parsed from `argv`.
 int launch(const ServerOptions& options, int argc, char** argv);
 
 }  // namespace raft

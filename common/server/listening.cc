@@ -48,7 +48,8 @@ void listen_where_others_connect(const std::string& address, bool has_others) {
       ", where no other machine can connect (see /etc/hosts)";
   if (!has_others) return log_information(why + "; --listen can change this");
   constexpr auto kIpv6 = Poco::Net::SocketAddress::IPv6;
-  // Those of IPv4 come first, if the name has one.
+  // resolve() lists IPv4 addresses first, so the first one is IPv6 only if the
+  // name has no IPv4 address.
   const bool is_ipv6 = found->front().family() == kIpv6 ||
                        std::ranges::any_of(*found, [](const auto& one) {
                          return one.family() == kIpv6 &&

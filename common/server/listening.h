@@ -1,4 +1,5 @@
-// Where a server listens: at the addresses of its node, or where --listen says.
+// Decides where a server listens: at the addresses of its node, or where
+// --listen says.
 #pragma once
 
 #include <optional>
@@ -11,20 +12,20 @@
 
 namespace raft {
 
-// Has the servers of this process listen where `listen` says, the value of
-// --listen: "HOST" or "HOST:PORT" for clients, and after a comma the same for
-// the other nodes. Without an id, the process starts all nodes, and `listen` is
-// a host. Fails when it is something else.
+// Chooses the addresses that this process's servers bind to. `listen` is the
+// value of --listen: "HOST" or "HOST:PORT" for clients, optionally followed by
+// a comma and the same for the other nodes. Without an `id`, the process starts
+// all nodes, so no port is allowed. Fails for any other value.
 //
 // Without `listen`, a node listens at the addresses in `cluster`. If its own
-// name leads only to this machine, as in Debian's /etc/hosts, and other nodes
-// are elsewhere, it listens on all addresses, and logs why.
+// name resolves to a loopback address, as in Debian's /etc/hosts, and other
+// nodes are elsewhere, it listens on all addresses, and logs why.
 Result<void> choose_listening(const std::optional<std::string>& listen,
                               const Cluster& cluster,
                               std::optional<NodeId> id);
 
-// The same for the options of a server; a failure ends the process. See
-// set_up.h.
+// Calls choose_listening() with a server's options, and exits if that fails.
+// set_up.h says when to call it.
 void set_up_listening(const ServerOptions& options);
 
 // Ends the process with one clear line if another process listens on an address

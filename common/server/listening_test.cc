@@ -1,4 +1,5 @@
-// Where a node listens, on a machine whose own name is a loopback address.
+// Tests where a node listens, also on a machine whose own name resolves to a
+// loopback address.
 #include "common/server/listening.h"
 
 #include <dlfcn.h>
@@ -8,9 +9,9 @@
 #include "tests/support/reserved_port.h"
 #include "tests/support/test.h"
 
-// In place of the C library's: this machine is "debian", as if its installer
-// had written /etc/hosts, or "debian12", with a second line for the real
-// address, or "debian6", with a loopback address of IPv6.
+// Replaces the C library's getaddrinfo(). "debian" resolves to 127.0.1.1, as in
+// the /etc/hosts of Debian's installer. "debian12" also has a real address, and
+// "debian6" resolves to the loopback address of IPv6.
 extern "C" int getaddrinfo(const char* node,
                            const char* service,
                            const addrinfo* hints,
@@ -43,7 +44,8 @@ struct Ports {
   }
 };
 
-// The hosts at which a node listens that others know by `address`.
+// Opens the client and peer ports of the node at `address`, and returns the two
+// hosts to which they are really bound.
 std::string hosts_of(const NodeAddress& address) {
   const auto client = listen_on(address.client);
   const auto peer = listen_on(address.peer);
@@ -58,7 +60,7 @@ struct Fixture : Test {
       .id = 2, .client = "10.0.0.2:1", .peer = "10.0.0.2:2"};
 };
 
-// Unless it is told otherwise.
+// Without --listen, a node binds to its addresses in the cluster file.
 TEST(a_node_listens_at_its_addresses) {
   const Ports ports;
   const NodeAddress self = ports.at("127.0.0.1");
@@ -68,8 +70,8 @@ TEST(a_node_listens_at_its_addresses) {
   CPPUNIT_ASSERT_EQUAL("127.0.0.1 127.0.0.1"s, hosts_of(self));
 }
 
-// With the ports that others know.
-TEST(one_host_is_for_clients_and_nodes) {
+// --listen names only a host, so the ports stay those of the cluster file.
+TEST(a_single_listen_host_applies_to_clients_and_nodes) {
   const Ports ports;
   const NodeAddress self = ports.at("elsewhere.test");
 
@@ -78,8 +80,9 @@ TEST(one_host_is_for_clients_and_nodes) {
   CPPUNIT_ASSERT_EQUAL("127.0.0.2 127.0.0.2"s, hosts_of(self));
 }
 
-// Clients first.
-TEST(a_port_is_for_one_of_them) {
+// --listen has two addresses: the first is for clients, and the second for
+// nodes.
+TEST(clients_and_nodes_can_each_have_a_listen_port) {
   const Ports inside;
   const NodeAddress own = inside.at("127.0.0.1");
   const NodeAddress self{.id = 1, .client = "nat.test:1", .peer = "nat.test:2"};
@@ -93,7 +96,8 @@ TEST(a_port_is_for_one_of_them) {
   CPPUNIT_ASSERT_EQUAL(own.peer, peer->address().toString());
 }
 
-// By the address that the other machines know for it.
+// The node listens on all addresses, so other machines reach it at the address
+// that they know for it.
 TEST(a_machine_whose_name_is_a_loopback_address_is_reached) {
   for (const std::string name : {"debian", "debian12", "debian6"}) {
     const Ports ports;
@@ -106,8 +110,8 @@ TEST(a_machine_whose_name_is_a_loopback_address_is_reached) {
   }
 }
 
-// It need not be open to the network.
-TEST(a_cluster_on_one_machine_stays_there) {
+// A cluster on one machine need not be open to the network.
+TEST(a_cluster_on_one_machine_listens_only_on_loopback) {
   const Ports ports;
   const NodeAddress self = ports.at("debian");
   const NodeAddress second{

@@ -23,7 +23,8 @@ std::vector<Move>& moves() {
   return moves;
 }
 
-// True if both addresses lead to one place: the machine has only got a name.
+// True if both addresses resolve to the same endpoint, as when a host name has
+// only replaced an IP address.
 bool are_the_same(const std::string& one, const std::string& other) {
   const Deadline deadline = deadline_in_ms(kAnswerMs);
   const auto first = resolve(one, deadline);
@@ -65,7 +66,7 @@ void end_moves(const std::vector<NodeAddress>& members) {
 
 void check_old_addresses(const std::vector<NodeAddress>& stored,
                          const std::string& cluster_id) {
-  std::vector<std::string> addresses;  // that clients no longer use
+  std::vector<std::string> addresses;  // the old client addresses
   for (const Move& move : moves()) {
     const bool is_stored = std::ranges::count(stored, move.from) > 0;
     if (is_stored && !are_the_same(move.from.client, move.to.client)) {

@@ -1,5 +1,5 @@
-// Which addresses a server uses after all members have moved. What a whole
-// cluster does then is in story_moved_cluster_test.cc.
+// Tests which addresses a server uses after all members have moved.
+// story_moved_cluster_test.cc tests a whole cluster.
 #include "common/server/moved_members.h"
 
 #include "tests/support/expect_part.h"
@@ -22,7 +22,7 @@ struct Fixture : Test {
   const TemporaryDirectory directory_;
 };
 
-// Node 1 has moved once. Later it was somewhere else, and that counts.
+// If node 1 has later moved to a third address, that address is kept.
 TEST(only_an_old_address_in_both_files_becomes_a_new_one) {
   const NodeAddress elsewhere = {.id = 1, .client = "z:1", .peer = "z:2"};
   const std::vector<NodeAddress> former = parse_cluster(kFormer)->nodes;
@@ -37,7 +37,8 @@ TEST(only_an_old_address_in_both_files_becomes_a_new_one) {
                  after_moves({elsewhere}));
 }
 
-// A machine may go back, while the others still run with the option.
+// A machine may return to its old address while the others still run with
+// --moved-from.
 TEST(move_is_over_when_the_log_has_no_old_address) {
   const std::vector<NodeAddress> former = parse_cluster(kFormer)->nodes;
   CPPUNIT_ASSERT(
@@ -51,7 +52,7 @@ TEST(move_is_over_when_the_log_has_no_old_address) {
   CPPUNIT_ASSERT(former == after_moves(former));
 }
 
-// The option may stay when a backup becomes a new cluster.
+// --moved-from may still be set when a backup is restored as a new cluster.
 TEST(file_of_another_cluster_moves_nobody) {
   Cluster other = kNow;
   other.cluster_id = "d";
@@ -63,7 +64,8 @@ TEST(file_of_another_cluster_moves_nobody) {
   CPPUNIT_ASSERT(former == after_moves(former));
 }
 
-// Otherwise the node would silently call the old addresses.
+// If a missing file were ignored, the node would silently call the old
+// addresses.
 TEST(missing_file_is_an_error) {
   const std::string file = directory_.file("none");
 

@@ -18,8 +18,9 @@
 namespace raft {
 namespace {
 
-// The system makes a disk read-only when it fails, and systemd makes those so
-// that a unit does not name. Both wait for a person.
+// Exits if the data directory is on a read-only file system. The kernel makes a
+// failing disk read-only, and systemd does so for paths that the unit does not
+// name. Only a person can fix either.
 void refuse_read_only_disk(const std::string& data_dir) {
   const std::string path = existing_part_of(data_dir);
   if (access(path.c_str(), W_OK) == 0 || errno != EROFS) return;
@@ -29,8 +30,8 @@ void refuse_read_only_disk(const std::string& data_dir) {
          "the server, its unit must name the directory in ReadWritePaths");
 }
 
-// As for a backup that was made on a larger machine. There is no memory left
-// for a longer way to say it.
+// Exits when an allocation fails, for example while loading a backup from a
+// larger machine. It uses write(), because no memory is left for logging.
 void end_without_memory() {
   constexpr std::string_view kWords =
       "error: this process is out of memory, and exits; what it has stored "
@@ -42,7 +43,9 @@ void end_without_memory() {
   std::_Exit(1);
 }
 
-// std::thread throws where nothing can go on without it.
+// Installs a terminate handler that explains a failure to start a thread.
+// std::thread throws then, and nobody catches that, because the server can't
+// run without its threads.
 void explain_lack_of_threads() {
   static const std::terminate_handler usual = std::get_terminate();
   std::set_terminate([] {
@@ -54,14 +57,15 @@ void explain_lack_of_threads() {
             "this process cannot start a thread, and exits; what it has stored "
             "is safe. Raise the limit (TasksMax, ulimit -u)");
       }
-    } catch (...) {  // for the usual one
+    } catch (...) {  // leave other exceptions to the previous handler
     }
     usual();
   });
 }
 
-// glibc has a heap for each few threads, and malloc_trim() does not reach the
-// free end of those. Left alone, it lets each of them grow to 64 MiB.
+// Limits the free memory that glibc keeps. It has one arena for every few
+// threads, and malloc_trim() does not reach their free ends. By default, each
+// of those may grow to 64 MiB.
 void limit_free_memory() {
   constexpr int kBytes = 4 * 1024 * 1024;
   mallopt(M_TRIM_THRESHOLD, kBytes);

@@ -6,8 +6,9 @@
 
 namespace raft {
 
-// Limits the memory that clients may use, and makes the process explain such an
-// end in one clear line. REQUIRES: there is no other thread yet.
+// Limits the memory that clients may use. Makes the process exit with a
+// one-line explanation if it runs out of memory or threads, or if its disk is
+// read-only. REQUIRES: there is no other thread yet.
 void prepare_for_scarce_resources(const ServerOptions& options);
 
 }  // namespace raft

@@ -1,4 +1,5 @@
-// The set-up of a server's process. All that is started afterwards obeys it.
+// Applies a server's process-wide settings, which affect all that is started
+// afterwards.
 //
 // Each stage's main() calls only the steps for what the stage has, in this
 // order, before the first thread. A step ends the process with one clear line

@@ -5,7 +5,7 @@
 
 namespace raft {
 
-// Takes the steps of set_up.h that the main() of `options.stage` takes.
+// Runs the same steps of set_up.h as the main() of `options.stage`.
 void set_up_any_stage(ServerOptions& options);
 
 }  // namespace raft

@@ -16,8 +16,8 @@
 namespace raft {
 namespace {
 
-// Backups are often compressed where they are kept. Says nothing of a pipe,
-// which can be read only once.
+// Exits if the backup is compressed, as archived backups often are. Does not
+// check a pipe, which can be read only once.
 void check_not_compressed(const std::string& backup) {
   constexpr std::pair<std::string_view, const char*> kKinds[] = {
       {"\x1f\x8b", "gzip"},
@@ -38,7 +38,8 @@ void check_not_compressed(const std::string& backup) {
 }
 
 void check_backup(const ServerOptions& options) {
-  // Nobody needs the backup any more when the node has its data.
+  // If the config file still names a backup, but the node has its data, the
+  // backup is no longer needed.
   if (options.restore_stays && has_stored_data(options)) return;
   check_not_compressed(options.restore_file);
   const std::string denied = denied_in(options.restore_file);
@@ -49,7 +50,7 @@ void check_backup(const ServerOptions& options) {
 }  // namespace
 
 void set_up_snapshots(ServerOptions& options) {
-  std::error_code error;  // then it has no end
+  std::error_code error;  // on an error, the disk counts as unlimited
   const auto disk =
       std::filesystem::space(existing_part_of(options.data_dir), error);
   const std::uint64_t usual_bytes =
@@ -65,7 +66,7 @@ void set_up_snapshots(ServerOptions& options) {
 bool has_stored_data(const ServerOptions& options) {
   const std::string node =
       options.id ? "/node-" + std::to_string(*options.id) : "";
-  std::error_code error;  // then there is none, or the node will say more
+  std::error_code error;  // counts as no data; the node reports it later
   return !files_in(options.data_dir + node, error).empty();
 }
 

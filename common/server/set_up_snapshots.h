@@ -5,8 +5,8 @@
 
 namespace raft {
 
-// Fits the limits that nobody has chosen to this machine's memory and disk, and
-// checks that the backup of --restore can be read.
+// Adapts the default limits of the data and the log to this machine's memory
+// and disk, and checks that the backup of --restore can be read.
 void set_up_snapshots(ServerOptions& options);
 
 // Whether the node has begun to keep data in its directory.

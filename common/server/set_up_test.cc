@@ -1,4 +1,5 @@
-// The last words of a server that can't go on.
+// Tests the messages with which a server exits when it runs out of memory, or
+// has an uncaught exception.
 #include "common/server/set_up.h"
 
 #include <cstdint>
@@ -16,7 +17,7 @@ struct Fixture : Test {
   void setUp() override { set_up_process({.stage = "stage0_kv"}); }
 };
 
-// A sanitizer has its own words.
+// A sanitizer reports a failed allocation itself, with another message.
 #if !defined(__SANITIZE_ADDRESS__) && !defined(__SANITIZE_THREAD__)
 TEST(a_lack_of_memory_is_named) {
   const std::string said = death_message([] {
@@ -28,7 +29,8 @@ TEST(a_lack_of_memory_is_named) {
 }
 #endif
 
-// It is a bug, and no lack of threads.
+// An uncaught exception with another cause than a lack of threads is a bug, and
+// must not be reported as such a lack.
 TEST(an_uncaught_exception_keeps_its_own_message) {
   const std::string said = death_message([] {
     std::thread([] {
