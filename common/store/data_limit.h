@@ -1,5 +1,5 @@
-// How large the keys and values of a store may become. A leader takes no write
-// that would make them larger.
+// The limit on the total size of a store's keys and values. A leader refuses a
+// write that would exceed it.
 #pragma once
 
 #include <algorithm>
@@ -9,15 +9,15 @@ namespace raft {
 
 struct DataLimit {
   std::uint64_t bytes_max = UINT64_MAX;
-  bool is_usual = false;  // nobody has asked for it
+  bool is_usual = false;  // the limit is a default, not an operator's choice
 
-  // How much may be added to `bytes`.
+  // Returns how many more bytes fit into a store that holds `bytes`.
   std::uint64_t room(std::uint64_t bytes) const {
     return bytes_max - std::min(bytes, bytes_max);
   }
 
-  // An earlier leader has allowed `bytes`. If the limit is only a usual one,
-  // the data may grow on, to twice its size.
+  // Records that an earlier leader has let the store grow to `bytes`. If that
+  // exceeds a default limit, the limit is raised to twice `bytes`.
   void allow(std::uint64_t bytes) {
     if (is_usual && bytes > bytes_max) bytes_max = 2 * bytes;
   }

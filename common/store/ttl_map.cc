@@ -7,7 +7,7 @@ namespace {
 
 constexpr std::size_t kDigits = 20;
 
-// With as many digits for each, seconds are in the order of their texts.
+// Pads the number with zeros, so that the texts sort in numeric order.
 std::string text_of(std::uint64_t second) {
   const std::string digits = std::to_string(second);
   return std::string(kDigits - digits.size(), '0') + digits;
@@ -18,7 +18,7 @@ std::string text_of(std::uint64_t second) {
 bool TtlMap::put(std::string_view key,
                  std::string_view value,
                  std::uint32_t ttl_s) {
-  // How long a key stays, its latest write says.
+  // Each write replaces the key's earlier TTL.
   keep(key);
   if (ttl_s > 0) set_seconds_left(key, ttl_s + 1);
   return SortedMap::put(key, value);
@@ -45,7 +45,7 @@ std::optional<TtlMap::Value> TtlMap::find_with_ttl(std::string_view key) const {
   const auto text = find(key);
   if (!text) return std::nullopt;
   Value found{.text = std::string(*text)};
-  // Without the present second.
+  // The reported TTL does not include the current, partial second.
   if (const auto seconds = seconds_left(key)) found.ttl_s = *seconds - 1;
   return found;
 }
@@ -64,7 +64,7 @@ std::optional<std::uint32_t> TtlMap::seconds_left(std::string_view key) const {
   return static_cast<std::uint32_t>(second - second_);
 }
 
-// The key has no ttl any more.
+// Removes the key's TTL, if it has one.
 void TtlMap::keep(std::string_view key) {
   const auto end = ends_.find(key);
   if (!end) return;

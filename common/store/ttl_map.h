@@ -1,9 +1,9 @@
-// A SortedMap whose keys may have a ttl: they vanish after so many seconds,
-// unless their owners write them again.
+// A SortedMap whose keys may have a TTL (time to live): they expire after that
+// many seconds, unless their owners write them again.
 //
-// Time comes from the log, one second an entry. So all nodes remove a key at
-// the same entry, whatever their clocks say. A second costs what vanishes in
-// it, however many keys wait.
+// Time comes from the log, with one entry per second. So all nodes remove a key
+// at the same entry, whatever their clocks say. The cost of a second depends on
+// the keys that expire in it, and not on how many have a TTL.
 #pragma once
 
 #include <cstdint>
@@ -20,7 +20,7 @@ class TtlMap : private SortedMap {
  public:
   struct Value {
     std::string text = {};
-    std::optional<std::uint32_t> ttl_s = {};  // what is left; nothing: it stays
+    std::optional<std::uint32_t> ttl_s = {};  // the seconds left, if it expires
   };
 
   using SortedMap::bytes;
@@ -28,26 +28,27 @@ class TtlMap : private SortedMap {
   using SortedMap::size;
   using SortedMap::visit_from;
 
-  // As in SortedMap. With a `ttl_s`, the key vanishes at the end of so many
-  // seconds. The present one does not count, for it may be over at once.
+  // These two work as in SortedMap. With a `ttl_s`, the key expires after that
+  // many whole seconds. The current second does not count, because it may be
+  // almost over.
   bool put(std::string_view key,
            std::string_view value,
            std::uint32_t ttl_s = 0);
   bool erase(std::string_view key);
 
-  // A second is over. Returns the keys that vanish, in the order of their
-  // bytes.
+  // Advances time by one second. Removes the keys that expire, and returns them
+  // in byte order.
   std::vector<std::string> end_second();
 
-  // Nothing for an absent key.
+  // Returns the key's value and remaining TTL, or nothing if the key is absent.
   std::optional<Value> find_with_ttl(std::string_view key) const;
 
   // How many keys have a ttl.
   std::size_t keys_with_ttl() const { return ends_.size(); }
 
-  // Calls `visit` with each key that has a ttl, and at the end of how many
-  // seconds it vanishes, in the order of the keys' bytes, until it returns
-  // false. True if it never has.
+  // Calls `visit(key, seconds)` for each key with a TTL, in byte order, until
+  // it returns false. The key expires after `seconds` calls of end_second().
+  // Returns true if `visit` never returned false.
   template <typename Visit>
   bool visit_ttls(const Visit& visit) const {
     bool goes_on = true;
@@ -57,19 +58,20 @@ class TtlMap : private SortedMap {
     return goes_on;
   }
 
-  // The same for one key, whatever was said of it before.
+  // Makes the key expire after `seconds` calls of end_second(), replacing any
+  // earlier TTL.
   void set_seconds_left(std::string_view key, std::uint32_t seconds);
 
-  // A copy, which does not change when this does.
+  // Returns a copy of the map that later writes do not affect.
   TtlMap freeze();
 
  private:
   std::optional<std::uint32_t> seconds_left(std::string_view key) const;
   void keep(std::string_view key);
 
-  std::uint64_t second_ = 0;  // how many have ended
-  SortedMap ends_;  // by key: the second at whose end it vanishes
-  SortedMap by_end_;  // the same the other way round: second, key; no values
+  std::uint64_t second_ = 0;  // the number of seconds that have ended
+  SortedMap ends_;  // maps a key to the second at whose end it expires
+  SortedMap by_end_;  // the reverse index: its keys are second + key
 };
 
 }  // namespace raft

@@ -6,8 +6,8 @@
 namespace raft {
 namespace {
 
-// More than a node has connections. A client that went away without a word
-// counts until its time is up.
+// The limit of watches exceeds a node's limit of connections, because the watch
+// of a disconnected client counts until it times out.
 constexpr std::size_t kWaitingMax = 20'000;
 
 constexpr std::size_t kChangesMax = 10'000;
@@ -18,12 +18,13 @@ constexpr std::chrono::seconds kSweepInterval(1);
 
 bool Watches::add(const Watch& watch, Index last_applied, TimePoint now) {
   const Index after = watch.changed_after;
-  // An entry that is not here yet is one of another history: the cluster was
-  // restored from a backup. A client that waited for a later one would miss all
-  // that happens until then.
+  // An index beyond last_applied comes from another history: the cluster was
+  // restored from a backup. If the client waited for a later index, it would
+  // miss all changes until then.
   const bool is_known = known_after_ <= after && after <= last_applied;
-  // A client that has seen nothing is told at once what is there. But before
-  // the first entry, it would ask again and again.
+  // A client that has seen nothing gets the current state at once, but not
+  // before the first entry is applied, because it would then poll in a busy
+  // loop.
   const bool is_new = after == 0 && last_applied > 0;
   if (is_new || !is_known || has_changed(watch.range, after)) {
     due_.push_back(watch.done);

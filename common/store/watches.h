@@ -1,9 +1,10 @@
-// The clients that wait until a key changes, or any key with some prefix.
+// Long polling: tracks the clients that wait for a change of a key, or of any
+// key with some prefix.
 //
-// A client says which entry it has seen. This remembers the latest changes, so
-// a client misses none while it is away between two requests. If it was away
-// for longer, or if the node has just started, nobody knows here: then the
-// client is told at once, and may find nothing new.
+// A client names the last log index that it has seen. Watches remembers the
+// latest changes, so a client misses none between two requests. If that history
+// does not reach back far enough, as after a restart of the node, the client is
+// notified at once, and may find nothing new.
 //
 // Not thread-safe: it belongs to its Replica.
 #pragma once
@@ -22,21 +23,22 @@
 
 namespace raft {
 
-using Index = std::uint64_t;  // of an entry in the log
+using Index = std::uint64_t;  // the index of a log entry
 
 struct KeyRange {
   std::string key = {};
-  bool is_prefix = false;  // then these are all keys that begin with it
+  bool is_prefix = false;  // if true, the range is all keys with this prefix
 };
 
-// Gets false if too many clients wait already.
+// Called when a watch ends. `is_taken` is false if the watch was refused
+// because too many clients already wait.
 using WatchDone = std::function<void(bool is_taken)>;
 
-// A client wants to know when something has changed.
+// A client's request to be notified of a change in `range`.
 struct Watch {
   KeyRange range = {};
   Index changed_after = 0;  // the client has seen all changes up to this entry
-  std::int64_t wait_s = 0;  // for further ones; may be a second more
+  std::int64_t wait_s = 0;  // the timeout, which may fire a second late
   WatchDone done = {};
 };
 
@@ -44,18 +46,22 @@ class Watches {
  public:
   std::size_t waiting() const { return waiting_; }
 
-  // `done` is due when something changes in the range, or when the time is up.
-  // It is due at once if something may have changed already. Otherwise, false
-  // if so many clients wait that no more are taken.
+  // Registers a watch. take_due() returns its `done` after a change in the
+  // range or after the timeout, and at once if the range may have changed
+  // already. Returns false if the watch would have to wait, but too many
+  // already do.
   bool add(const Watch& watch, Index last_applied, TimePoint now);
 
-  // The entry at `index` has changed the value of `key`, or removed it.
+  // Records that the entry at `index` has changed or removed `key`, which makes
+  // the key's watches due.
   void note_change(const std::string& key, Index index);
 
-  // Any key may have changed up to the entry at `index`: all clients are told.
+  // Forgets the history, and makes all watches due, because any key may have
+  // changed up to the entry at `index`.
   void restart(Index index);
 
-  // Moves out what is due.
+  // Removes and returns the callbacks of the watches that have fired or timed
+  // out.
   std::vector<WatchDone> take_due(TimePoint now);
 
  private:
@@ -85,11 +91,11 @@ class Watches {
   void tell_late(Clients& clients, TimePoint now);
   void tell(Client& client);
 
-  std::deque<Change> changes_;  // all after the entry known_after_
+  std::deque<Change> changes_;  // all changes after the entry known_after_
   Index known_after_ = 0;
   Clients of_keys_;
   Clients of_prefixes_;
-  std::size_t waiting_ = 0;  // clients in both
+  std::size_t waiting_ = 0;  // the number of clients in both maps
   std::vector<WatchDone> due_;
   TimePoint next_sweep_ = {};
 };
