@@ -13,12 +13,13 @@
 
 namespace raft {
 
+// Collects the thread's at_end() tasks during its lifetime.
 // REQUIRES: the thread has no other object of this class.
 class DeferredTasks {
  public:
   DeferredTasks() { tasks() = &own_; }
 
-  // Runs the tasks.
+  // Runs the deferred tasks, in the order in which they were added.
   ~DeferredTasks() {
     tasks() = nullptr;
     for (const auto& task : own_) task();
@@ -27,7 +28,8 @@ class DeferredTasks {
   DeferredTasks(const DeferredTasks&) = delete;
   DeferredTasks& operator=(const DeferredTasks&) = delete;
 
-  // Runs `task` when the thread's object ends, or now if there is none.
+  // Runs `task` when this thread's DeferredTasks is destroyed, or now if the
+  // thread has none.
   static void at_end(std::function<void()> task) {
     if (tasks() == nullptr) return task();
     tasks()->push_back(std::move(task));

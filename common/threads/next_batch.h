@@ -22,15 +22,16 @@ class NextBatch {
  public:
   void add(Request request) { requests_.push_back(std::move(request)); }
 
-  // To be called for each request of the last batch that is done. Its client
-  // may come again.
+  // Call this for each request of the last batch that is answered. The next
+  // batch briefly waits for that client's next request.
   void note_answer(TimePoint now) {
     ++answers_;
     last_answer_ = now;
   }
 
-  // When to take the batch if nothing else happens: never (max) if there is no
-  // request. `is_done`: so are all requests of the last batch.
+  // Returns when to take the next batch if nothing else happens, or max() if
+  // there is no request. `is_done` says whether all requests of the last batch
+  // are finished.
   TimePoint time(bool is_done) const {
     if (requests_.empty()) return TimePoint::max();
     if (!is_done) return taken_ + kBatchWaitMax;
@@ -51,8 +52,8 @@ class NextBatch {
   static constexpr std::chrono::milliseconds kBatchWaitMax{10};
 
   std::vector<Request> requests_;
-  TimePoint taken_ = {};  // the last batch
-  std::size_t answers_ = 0;  // since then
+  TimePoint taken_ = {};  // when the last batch was taken
+  std::size_t answers_ = 0;  // the requests answered since then
   TimePoint last_answer_ = {};
 };
 

@@ -1,5 +1,5 @@
-// Tells clients in time that their writes are late, also while the server's
-// loop is held up.
+// Times out clients' writes on a thread of its own, so that they get a timely
+// response even while the server's event loop is blocked.
 //
 //   WriteTimer<WriteResult> timer(1500, {.status = WriteStatus::kTimeout});
 //   loop.post(Proposal{.command = command, .done = timer.start(done)});
@@ -32,9 +32,9 @@ class WriteTimer {
     loop_.start();
   }
 
-  // From here on a client waits. `done` is called once: with the first result
-  // that the returned function gets, or with `late` when the time is up. The
-  // write itself goes on, and may still be applied.
+  // Starts the timeout for one client. `done` is called once: with the first
+  // result that is passed to the returned function, or with `late` at the
+  // timeout. The write itself goes on, and may still be applied.
   Done start(Done done) {
     const std::lock_guard lock(mutex_);
     const std::uint64_t id = ++last_id_;
@@ -42,7 +42,7 @@ class WriteTimer {
     return [this, id](const Result& result) { answer(id, result); };
   }
 
-  // No client waits longer than this any more.
+  // Makes all current and future clients time out at `deadline` at the latest.
   void set_last_deadline(Deadline deadline) {
     {
       const std::lock_guard lock(mutex_);
@@ -55,7 +55,7 @@ class WriteTimer {
   }
 
  private:
-  // The thread does not look for late clients more often than this.
+  // The minimum interval between two checks for timeouts.
   static constexpr std::int64_t kPauseMs = 10;
 
   struct Client {
@@ -70,8 +70,9 @@ class WriteTimer {
     if (!client.empty()) client.mapped().done(result);
   }
 
-  // Returns when the next client can be late. A client that starts to wait
-  // meanwhile is late after that, so it need not wake the thread.
+  // Times out the overdue clients, and returns when to check again. A client
+  // that starts to wait meanwhile has a later deadline, so it need not wake the
+  // thread.
   TimePoint expire() {
     std::unique_lock lock(mutex_);
     while (!clients_.empty() &&
@@ -92,11 +93,11 @@ class WriteTimer {
 
   const std::int64_t timeout_ms_;
   const Result late_;
-  std::mutex mutex_;  // guards the next three
+  std::mutex mutex_;  // guards the next three members
   std::map<std::uint64_t, Client> clients_;  // in the order of their deadlines
   std::uint64_t last_id_ = 0;
   Deadline last_deadline_ = Deadline::max();
-  EventLoop<std::monostate> loop_;  // last: its thread uses the rest
+  EventLoop<std::monostate> loop_;  // last, because its thread uses the rest
 };
 
 }  // namespace raft

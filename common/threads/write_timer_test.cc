@@ -17,10 +17,12 @@ const std::string kLate = "late";
 
 using Timer = WriteTimer<std::string>;
 
-// A second answer would be an exception of the promise.
+// A client that expects exactly one answer: a second one makes its promise
+// throw.
 class WaitingClient {
  public:
-  // Returns what is to be called with the result of its write.
+  // Starts the client's timeout, and returns the callback for the result of its
+  // write.
   Timer::Done begin(Timer& timer) {
     return timer.start(
         [this](const std::string& result) { promise_.set_value(result); });
@@ -72,7 +74,8 @@ TEST(result_that_comes_late_answers_nobody) {
   done(kDone);
 }
 
-// Be it that it waits already, or comes later.
+// The deadline applies both to clients that already wait and to those that come
+// later.
 TEST(no_client_waits_longer_than_the_last_deadline) {
   Timer timer(kLongMs, kLate);
   WaitingClient first;
