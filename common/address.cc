@@ -9,9 +9,10 @@
 namespace raft {
 namespace {
 
-constexpr std::size_t kHostBytesMax = 253;  // of a name, in DNS
+constexpr std::size_t kHostBytesMax = 253;  // the longest name that DNS allows
 
-// A name, or an IPv4 address. Whether the name exists is for a look-up to say.
+// Whether `host` has the syntax of a host name or an IPv4 address. Only a DNS
+// lookup can tell whether the name exists.
 bool is_name(const std::string& host) {
   constexpr std::string_view kSyntaxOfUrls = ":/?#[]@%,";
   return !host.empty() && std::ranges::none_of(host, [&](unsigned char c) {
@@ -20,7 +21,8 @@ bool is_name(const std::string& host) {
   });
 }
 
-// An IPv6 address in brackets, as "[::1]" or "[fe80::1%eth0]".
+// Whether `host` is an IPv6 address in brackets, such as "[::1]" or
+// "[fe80::1%eth0]".
 bool is_ipv6(const std::string& host) {
   if (!host.starts_with('[') || !host.ends_with(']')) return false;
   const std::string address = host.substr(1, host.find_first_of("%]") - 1);

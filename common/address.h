@@ -1,4 +1,4 @@
-// The syntax of HOST:PORT. Pure.
+// Checks the syntax of HOST:PORT addresses, without any I/O.
 #pragma once
 
 #include <string>
@@ -9,8 +9,8 @@ namespace raft {
 // address, and neither is an IPv6 address without its brackets.
 bool is_address(const std::string& address);
 
-// True if the host of HOST:PORT is no name: then no name server has to be
-// asked.
+// True if the host of HOST:PORT is an IP address, so that it needs no DNS
+// lookup.
 bool is_numeric(const std::string& address);
 
 }  // namespace raft

@@ -1,4 +1,4 @@
-// Numbers in texts that people and other programs write.
+// Parses unsigned numbers in input from people and from other programs.
 #pragma once
 
 #include <charconv>
@@ -9,7 +9,8 @@
 
 namespace raft {
 
-// All of `text` as a number from `min` to `max`; nothing if it is none.
+// Parses all of `text` as a number in [min, max]. Returns nothing if it is no
+// such number.
 inline std::optional<std::uint64_t> number_in(std::string_view text,
                                               std::uint64_t min = 0,
                                               std::uint64_t max = UINT64_MAX,
@@ -22,7 +23,8 @@ inline std::optional<std::uint64_t> number_in(std::string_view text,
   return number;
 }
 
-// MIN:MAX with 1 <= MIN <= MAX <= `max`; nothing if `text` is none.
+// Parses "MIN:MAX", with 1 <= MIN <= MAX <= `max`. Returns nothing for any
+// other text.
 inline std::optional<std::pair<std::uint64_t, std::uint64_t>> range_in(
     std::string_view text, std::uint64_t max) {
   const std::size_t colon = text.find(':');

@@ -1,4 +1,4 @@
-// Numbers in the texts that people write.
+// Tests the parsing of number ranges.
 #include "common/number.h"
 
 #include "tests/support/test.h"

@@ -1,4 +1,5 @@
-// 32 hexadecimal digits, which nobody guesses and no other program draws.
+// Returns 32 random hexadecimal digits, which are unguessable and practically
+// unique.
 #pragma once
 
 #include <random>

@@ -1,4 +1,4 @@
-// Commands as a person would type them. Pure.
+// Quotes commands so that a person can paste them into a shell. No I/O.
 #pragma once
 
 #include <string>
@@ -6,11 +6,11 @@
 
 namespace raft {
 
-// `command` for a POSIX shell: its program without the directory, and quotes
-// where a word needs them.
+// Returns `command` as a line for a POSIX shell. Strips the program's
+// directory, and quotes each word that needs it.
 std::string in_shell(const std::vector<std::string>& command);
 
-// One word of it.
+// Returns `word`, in single quotes if a shell needs them.
 std::string quoted(const std::string& word);
 
 }  // namespace raft
