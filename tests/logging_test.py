@@ -2,6 +2,7 @@
 """Real clusters, as a reader meets them: what the nodes log, and how a dead one is restarted."""
 import concurrent.futures
 import contextlib
+import http.client
 import json
 import os
 import pathlib
@@ -79,10 +80,19 @@ class Cluster(contextlib.ExitStack):
     def wait_for_value(self, node, key, value):
         wait_until(self.log, lambda: self.client(node, "get", key).stdout == value + "\n")
 
-    def kill(self, node):
+    def set_faults(self, node, **faults):
+        connection = http.client.HTTPConnection("127.0.0.1", self.ports.base + node)
+        with contextlib.closing(connection):
+            connection.request("PUT", "/v1/faults", json.dumps(faults))
+            assert connection.getresponse().status == 200
+
+    def pid(self, node):
+        return int(self.wait_for(rf"^{node} +\S+ +\S+ +\S+ +(\d+) ")[1])
+
+    def kill(self, node, how=signal.SIGKILL):
         """Returns the command that the launcher offers for a restart."""
         self.alive.remove(node)
-        os.kill(int(self.wait_for(rf"^{node} +\S+ +\S+ +\S+ +(\d+) ")[1]), signal.SIGKILL)
+        os.kill(self.pid(node), how)
         return self.wait_for(rf"^To restart it.*\n  (.* --id {node})$")[1]
 
 
@@ -162,6 +172,19 @@ class LoggingTest(unittest.TestCase):
 
             logged = re.findall(r"becomes a candidate in term (\d+)", cluster.log())
             self.assertLessEqual(max(map(int, logged)), term + 3)
+
+    def test_a_flaky_link_is_named_once_and_hides_no_real_outage(self):
+        with Cluster("stage5_rpc", "--enable-faults") as cluster:
+            cluster.set_faults(3, loss=0.3)
+            flaky = r"calls to node 3 fail now and then[\s\S]*"
+            cluster.wait_for(flaky)
+
+            command = cluster.kill(3)
+            cluster.wait_for(flaky + "node 3 does not respond")
+            cluster.start(["/bin/sh", "-c", command])
+
+            cluster.wait_for(flaky + "node 3 responds again")
+            self.assertEqual(cluster.log().count("node 3 fail now and then"), 1)
 
     @for_each_stage_with(None)
     def test_debug_and_trace_show_a_write_whose_value_forges_no_line(self, stage):

@@ -1,27 +1,112 @@
+// Which failed calls to another node get a line in the log output.
 #include "common/cluster/outage.h"
 
+#include <vector>
+
+#include "tests/support/captured_stderr.h"
 #include "tests/support/test.h"
 
 namespace raft::outage_test {
 
-using std::chrono::minutes;
+using namespace std::chrono_literals;
+
+const std::string kFails = "Warning node 2 does not respond as expected: ";
+const std::string kResponds = "Information node 2 responds again";
+const std::string kFlaky =
+    "Warning calls to node 2 fail now and then; while that lasts, only outages "
+    "of 2 s or more are logged";
+
+// There is one call each 50 ms.
+struct Fixture : Test {
+  void setUp() override { CPPUNIT_ASSERT(init_logging("information")); }
+
+  void fail_for(std::chrono::milliseconds time, const std::string& why) {
+    for (const TimePoint end = now_ + time; now_ < end; now_ += 50ms) {
+      outage_.note_failure(2, why, now_);
+    }
+  }
+
+  void respond_for(std::chrono::milliseconds time) {
+    for (const TimePoint end = now_ + time; now_ < end; now_ += 50ms) {
+      outage_.note_result(2, now_);
+    }
+  }
+
+  void be_flaky_for(std::chrono::milliseconds time) {
+    for (const TimePoint end = now_ + time; now_ < end;) {
+      fail_for(100ms, "reset");
+      respond_for(100ms);
+    }
+  }
+
+  // Returns the lines that were logged since the last call.
+  std::vector<std::string> take_lines() {
+    std::vector<std::string> lines = log_.lines();
+    lines.erase(lines.begin(), lines.begin() + taken_);
+    taken_ += std::ssize(lines);
+    return lines;
+  }
+
+  void expect_lines(const std::vector<std::string>& expected) {
+    CPPUNIT_ASSERT_MESSAGE(log_.text(), expected == take_lines());
+  }
+
+  const CapturedStderr log_;
+  std::ptrdiff_t taken_ = 0;
+  TimePoint now_ = {};
+  Outage outage_;
+};
 
 // In an outage, and again in the next one.
 TEST(each_reason_is_said_once) {
-  const TimePoint start = Clock::now();
-  Outage outage;
-  CPPUNIT_ASSERT(!outage.end());
+  respond_for(1s);
+  fail_for(1s, "refused");
+  fail_for(1s, "timed out");
+  fail_for(2min, "refused");
+  fail_for(2min, "certificate");
+  respond_for(1s);
+  fail_for(50ms, "refused");
 
-  CPPUNIT_ASSERT(outage.is_news("refused", start, true));
-  CPPUNIT_ASSERT(!outage.is_news("timed out", start, true));
-  CPPUNIT_ASSERT(!outage.is_news("refused", start + minutes(1), false));
-  CPPUNIT_ASSERT(outage.is_news("certificate", start + minutes(1), false));
-  CPPUNIT_ASSERT(!outage.is_news("refused", start + minutes(9), false));
+  expect_lines({kFails + "refused",
+                kFails + "certificate",
+                kResponds,
+                kFails + "refused"});
+}
 
-  CPPUNIT_ASSERT(outage.end());
-  CPPUNIT_ASSERT(!outage.end());
-  CPPUNIT_ASSERT(!outage.is_news("refused", start, false));
-  CPPUNIT_ASSERT(outage.is_news("refused", start, true));
+TEST(a_flaky_link_logs_only_its_first_outages) {
+  be_flaky_for(10min);
+
+  const std::string reset = kFails + "reset";
+  expect_lines({reset, kResponds, reset, kResponds, reset, kResponds, kFlaky});
+}
+
+TEST(a_long_outage_of_a_flaky_link_is_logged_with_its_end) {
+  be_flaky_for(10s);
+  take_lines();
+
+  fail_for(2050ms, "refused");
+  be_flaky_for(10s);
+
+  expect_lines({kFails + "refused", kResponds});
+}
+
+TEST(after_a_calm_minute_a_failure_is_logged_at_once) {
+  be_flaky_for(10s);
+  take_lines();
+
+  respond_for(1min);
+  fail_for(50ms, "refused");
+
+  expect_lines({kFails + "refused"});
+}
+
+TEST(long_outages_make_no_link_flaky) {
+  for (int restart = 0; restart < 10; ++restart) {
+    fail_for(2s, "refused");
+    respond_for(1s);
+
+    expect_lines({kFails + "refused", kResponds});
+  }
 }
 
 }  // namespace raft::outage_test

@@ -14,11 +14,11 @@
 #include <future>
 #include <map>
 #include <mutex>
-#include <set>
 #include <string>
 #include <string_view>
 
 #include "common/cluster/members.h"
+#include "common/cluster/outage.h"
 #include "common/json.h"
 #include "common/net/lines/line_connection.h"
 #include "common/net/lines/line_server.h"
@@ -78,7 +78,7 @@ class Transport {
 
   // For call().
   std::map<NodeId, LineConnection> connections_;
-  std::set<NodeId> unreachable_;  // whose last call failed
+  std::map<NodeId, Outage> outages_;
 
   // Requests that the receiver has, by their senders, oldest first.
   std::mutex mutex_;

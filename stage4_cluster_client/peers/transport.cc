@@ -3,8 +3,6 @@
 #include <thread>
 #include <utility>
 
-#include "common/logging.h"
-
 namespace raft {
 namespace {
 
@@ -111,9 +109,7 @@ CallResult Transport::call(const Envelope& request) {
     log_unreachable(request, result.error().message);
     return {.delivery = Delivery::kUnknown};
   }
-  if (unreachable_.erase(to) > 0) {
-    log_information("node " + std::to_string(to) + " responds again");
-  }
+  outages_[to].note_result(to, Clock::now());
   return {.delivery = Delivery::kAnswered, .result = std::move(*result)};
 }
 
@@ -148,7 +144,6 @@ Result<Envelope> Transport::exchange(const Envelope& request) {
   return result;
 }
 
-// One line when a node is lost, not one for each message that it misses.
 void Transport::log_unreachable(const Envelope& request,
                                 const std::string& why) {
   trace_.write("drop", [&] {
@@ -156,9 +151,7 @@ void Transport::log_unreachable(const Envelope& request,
         .add("to", request.to)
         .add_fields(fields_of(request.message));
   });
-  if (!unreachable_.insert(request.to).second) return;
-  log_warning("node " + std::to_string(request.to) +
-              " misses a message, and all others until it responds: " + why);
+  outages_[request.to].note_failure(request.to, why, Clock::now());
 }
 
 void Transport::answer(const Envelope& result) {

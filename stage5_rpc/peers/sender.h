@@ -76,7 +76,6 @@ class Sender {
   Poco::Event stopping_{Poco::Event::EVENT_MANUALRESET};
   std::uint64_t sent_clock_ = 0;  // of the last request
   Deadline deadline_ = {};  // the same
-  bool is_unreachable_ = false;  // the last call failed
   std::thread thread_;  // last: it uses the rest
 };
 

@@ -87,24 +87,33 @@ TEST(what_is_refused_does_not_move_the_clock) {
   CPPUNIT_ASSERT(peer.receive().number("clock").value() < 1000);
 }
 
-// On a busy machine there may be an outage more.
+// On a busy machine, the lines of another outage may follow.
 TEST(an_outage_is_one_line_in_the_log_and_its_end_another) {
   CapturedLog log;
   TransportNode one(1, ports_);
-  for (int outage = 0; outage < 2; ++outage) {
-    for (Index i = 1; i <= 3; ++i) one.transport().call(request(2, i));
-    const auto lost = log.take_lines();
-    CPPUNIT_ASSERT_EQUAL(std::size_t{1}, lost.size());
-    expect_part("node 2 misses a message", lost[0]);
+  for (Index i = 1; i <= 3; ++i) one.transport().call(request(2, i));
+  const auto lost = log.take_lines();
+  CPPUNIT_ASSERT_EQUAL(std::size_t{1}, lost.size());
+  expect_part("node 2 does not respond", lost[0]);
+  TransportNode two(2, ports_);
+  two.answer_all();
+  for (int i = 0; i < 3; ++i) one.call_until_answered(2, 100, "x");
+  const auto found = log.take_lines();
+  expect_part("node 2 responds again", found.at(0));
+}
+
+// On a busy machine, some of these outages are long, and those are all logged.
+TEST(a_peer_that_comes_and_goes_does_not_get_lines_each_time) {
+  CapturedLog log;
+  TransportNode one(1, ports_);
+
+  wait_until("an outage without a line", [&] {
+    one.transport().call(request(2, 1));
     TransportNode two(2, ports_);
     two.answer_all();
-    for (int i = 0; i < 3; ++i) one.call_until_answered(2, 100, "x");
-    const auto found = log.take_lines();
-    CPPUNIT_ASSERT(found.size() % 2 == 1);
-    for (std::size_t i = 0; i < found.size(); ++i) {
-      expect_part(i % 2 == 0 ? "again" : "misses", found[i]);
-    }
-  }
+    one.call_until_answered(2, 100, "x");
+    return log.take_lines().empty();
+  });
 }
 
 }  // namespace raft::transport_log_test
