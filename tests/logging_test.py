@@ -89,6 +89,12 @@ class Cluster(contextlib.ExitStack):
     def pid(self, node):
         return int(self.wait_for(rf"^{node} +\S+ +\S+ +\S+ +(\d+) ")[1])
 
+    def pause(self, node):
+        os.kill(self.pid(node), signal.SIGSTOP)
+        threads = pathlib.Path(f"/proc/{self.pid(node)}/task")
+        wait_until(self.log, lambda: all(
+            ") T " in stat.read_text() for stat in threads.glob("*/stat")))
+
     def kill(self, node, how=signal.SIGKILL):
         """Returns the command that the launcher offers for a restart."""
         self.alive.remove(node)
@@ -172,6 +178,29 @@ class LoggingTest(unittest.TestCase):
 
             logged = re.findall(r"becomes a candidate in term (\d+)", cluster.log())
             self.assertLessEqual(max(map(int, logged)), term + 3)
+
+    def test_a_write_that_times_out_is_called_unconfirmed_because_it_may_arrive(self):
+        with Cluster("stage2_naive_repl") as cluster:
+            for node in (2, 3):
+                cluster.pause(node)
+
+            cluster.client(1, "put", "color", "blue")
+            cluster.wait_for("write 1 was confirmed by 1 of 3 nodes")
+            os.kill(cluster.pid(2), signal.SIGCONT)
+
+            cluster.wait_for_value(2, "color", "blue")
+            cluster.wait_for("node 2 does not respond as expected: no response: timed out")
+
+    def test_unconfirmed_writes_cause_at_most_one_warning_a_second(self):
+        with Cluster("stage2_naive_repl", "--log-level", "debug") as cluster:
+            cluster.kill(2)
+            cluster.kill(3)
+            start = time.monotonic()
+
+            cluster.client(1, "bench", "--seconds", "1", "--connections", "20")
+
+            cluster.wait_for("write 10 was confirmed by 1 of 3 nodes")
+            self.assertLessEqual(cluster.log().count("Warning write"), 1 + time.monotonic() - start)
 
     def test_a_flaky_link_is_named_once_and_hides_no_real_outage(self):
         with Cluster("stage5_rpc", "--enable-faults") as cluster:

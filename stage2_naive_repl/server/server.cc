@@ -8,6 +8,8 @@
 namespace raft {
 namespace {
 
+constexpr std::int64_t kBetweenWarningsMs = 1000;
+
 RaftOptions raft_options_of(const ServerOptions& options,
                             const Members& members) {
   return {.id = *options.id,
@@ -89,10 +91,7 @@ void Server::handle(Proposal proposal) {
   // majority has acknowledged it, and none ever will.
   const auto failed = pending_writes_.extract(*index);
   if (failed.empty()) return;
-  log_warning("write " + std::to_string(*index) + " reached " +
-              std::to_string(node_.ack_count(*index)) + " of " +
-              std::to_string(members_.nodes().size()) +
-              " nodes, which is not a majority");
+  log_unconfirmed(*index);
   node_.forget(*index);
   failed.mapped().set_value({.status = may_have_arrived
                                            ? WriteStatus::kTimeout
@@ -140,6 +139,18 @@ bool Server::deliver(const Envelope& envelope) {
   const CallResult call = transport_.call(envelope);
   if (call.delivery == Delivery::kAnswered) node_.receive(call.result);
   return call.delivery != Delivery::kNotSent;
+}
+
+// While followers are down, each write fails, so most get only a debug line.
+void Server::log_unconfirmed(Index index) {
+  const std::string line = "write " + std::to_string(index) +
+                           " was confirmed by " +
+                           std::to_string(node_.ack_count(index)) + " of " +
+                           std::to_string(members_.nodes().size()) +
+                           " nodes, which is not a majority";
+  if (Clock::now() < next_warning_) return log_debug(line);
+  next_warning_ = deadline_in_ms(kBetweenWarningsMs);
+  log_warning(line);
 }
 
 }  // namespace raft

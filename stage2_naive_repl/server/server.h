@@ -72,6 +72,7 @@ class Server {
   bool process(Output output);
   void apply(const Entry& entry);
   bool deliver(const Envelope& envelope);
+  void log_unconfirmed(Index index);
 
   const ServerOptions options_;
   const Members members_;
@@ -79,6 +80,7 @@ class Server {
   KvStore store_;
   RaftNode node_;
   std::map<Index, std::promise<WriteResult>> pending_writes_;  // by their entry
+  TimePoint next_warning_ = {};  // the earliest, for an unconfirmed write
   EventLoop<Event> loop_;
   Transport transport_;
 };
