@@ -126,9 +126,8 @@ HttpResponse session_expired() {
       409,
       error("session_expired",
             "the session of this Raft-Client-Id has expired, so this attempt "
-            "changed "
-            "nothing. An earlier one may have been applied: read the key, and "
-            "continue with a new id")
+            "changed nothing. An earlier attempt may have been applied: read "
+            "the key, and continue with a new id")
           .add("outcome", "unknown")
           .add("attempt", "refused"));
 }

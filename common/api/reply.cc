@@ -68,6 +68,24 @@ Reply reply_to(const HttpResponse& answer) {
       is_done ? Outcome::kDone : outcome_of(*json, Outcome::kUnknown));
 }
 
+// Released servers have no field with the reason alone, and these are the words
+// that all of them use.
+std::string without_claim_of_no_change(std::string message) {
+  for (const char* claim :
+       {"nothing was changed", "Nothing was changed", "changed nothing"}) {
+    const std::size_t at = message.find(claim);
+    if (at == std::string::npos) continue;
+    const std::size_t begin = message.find_last_of(";.,", at);
+    const std::size_t end = message.find_first_of(";.:", at);
+    if (begin == std::string::npos) {
+      message.replace(0, end, "an attempt was refused");
+    } else {
+      message.erase(begin, end - begin);
+    }
+  }
+  return message;
+}
+
 Result<bool> take_page(const std::string& json,
                        std::vector<ListEntry>& entries) {
   const auto page = JsonObject::parse(json);

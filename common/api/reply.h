@@ -51,6 +51,11 @@ struct Reply {
 Reply reply_to(const std::string& line);
 Reply reply_to(const HttpResponse& answer);
 
+// Returns a server's `message` without the clause that says that nothing was
+// changed. That is true of one attempt, but an earlier attempt at the same
+// write may have been executed.
+std::string without_claim_of_no_change(std::string message);
+
 // Adds the entries of a list's page; true if more pages follow.
 Result<bool> take_page(const std::string& json,
                        std::vector<ListEntry>& entries);

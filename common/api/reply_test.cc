@@ -76,4 +76,38 @@ TEST(an_early_refusal_means_that_this_attempt_was_not_executed) {
   CPPUNIT_ASSERT(reply_to(response).outcome == Outcome::kNotExecuted);
 }
 
+TEST(a_message_without_its_claim_of_no_change_keeps_reason_and_advice) {
+  const std::vector<std::pair<std::string, std::string>> cases = {
+      {"busy; nothing was changed", "busy"},
+      {"busy; nothing was changed, try again; gave up", "busy; gave up"},
+      {"busy; this attempt changed nothing, try again", "busy"},
+      {"full. Nothing was changed. Delete a key", "full. Delete a key"},
+      {"removed, and changed nothing; ask h:1", "removed; ask h:1"},
+      {"nothing was changed: why", "an attempt was refused: why"},
+      {"nothing was changed", "an attempt was refused"},
+      {"h:1: no response: timed out", "h:1: no response: timed out"},
+      {"", ""}};
+  for (const auto& [message, expected] : cases) {
+    CPPUNIT_ASSERT_EQUAL(expected, without_claim_of_no_change(message));
+  }
+}
+
+TEST(each_refusal_of_a_retry_has_a_claim_that_a_client_can_remove) {
+  for (const HttpResponse& refusal :
+       {early_refusal(403, "forbidden", "its name is in no list", nullptr),
+        stale_serial(),
+        session_expired(),
+        overloaded(),
+        data_full(1),
+        old_member(),
+        unheard_member()}) {
+    const std::string message = reply_to(refusal).message;
+
+    const std::string rest = without_claim_of_no_change(message);
+
+    CPPUNIT_ASSERT_MESSAGE(rest, rest.find("changed") == std::string::npos);
+    CPPUNIT_ASSERT_EQUAL(message.substr(0, 20), rest.substr(0, 20));
+  }
+}
+
 }  // namespace raft::reply_test

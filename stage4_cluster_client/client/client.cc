@@ -52,7 +52,7 @@ Reply as_unknown(Reply reply, bool may_be_executed) {
   // What the last server said of its try is not true of all of them.
   if (reply.outcome != Outcome::kUnknown) reply.json.clear();
   reply.outcome = Outcome::kUnknown;
-  reply.message += kUnknownAdvice;
+  reply.message = without_claim_of_no_change(reply.message) + kUnknownAdvice;
   return reply;
 }
 
