@@ -1,5 +1,7 @@
 #include "common/api/api_response.h"
 
+#include "common/logging.h"
+
 namespace raft {
 namespace {
 
@@ -202,12 +204,16 @@ HttpResponse unsupported_encoding(const std::string& encoding) {
   return response;
 }
 
-HttpResponse unsupported_media_type() {
+// `curl -d` sends the type of a form, which its user has never typed.
+HttpResponse unsupported_media_type(const HttpRequest& request) {
+  const auto type = header_in(request.headers, "Content-Type");
   return error_response(
       415,
       "unsupported_media_type",
-      "send the header \"Content-Type: application/json\", or none; "
-      "nothing was changed");
+      "the Content-Type is " + quoted_for_log(type.value_or("")) +
+          ", but must be application/json, or absent; nothing was changed. "
+          "With curl, add -H 'Content-Type: application/json', or use --json "
+          "instead of -d (curl 7.82 or later)");
 }
 
 }  // namespace raft

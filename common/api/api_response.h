@@ -32,7 +32,7 @@ HttpResponse bad_request(const std::string& message);
 HttpResponse no_such_path();
 HttpResponse method_not_allowed(const std::string& method,
                                 const std::string& allowed);
-HttpResponse unsupported_media_type();
+HttpResponse unsupported_media_type(const HttpRequest& request);
 HttpResponse unsupported_encoding(const std::string& encoding);
 
 // To be tried again a little later.

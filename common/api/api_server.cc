@@ -72,7 +72,7 @@ HttpServerOptions api_server(
 
 HttpResponse answer_faults(const HttpRequest& request, Faults& faults) {
   if (request.method == "PUT") {
-    if (!is_json(request)) return unsupported_media_type();
+    if (!is_json(request)) return unsupported_media_type(request);
     const auto document = JsonObject::parse(request.body);
     if (!document) return bad_request(document.error().message);
     const auto done = faults.set(*document);

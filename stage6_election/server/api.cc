@@ -96,7 +96,7 @@ void Api::handle_write(const HttpRequest& request, const Respond& respond) {
   if (!key) return respond(bad_request(key.error().message));
   const bool is_delete = request.method == "DELETE";
   if ((!is_delete || !request.body.empty()) && !is_json(request)) {
-    return respond(unsupported_media_type());
+    return respond(unsupported_media_type(request));
   }
   auto write = write_in(request, is_delete ? "expected" : "value expected");
   if (!write) return respond(bad_request(write.error().message));

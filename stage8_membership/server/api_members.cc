@@ -60,7 +60,7 @@ void Api::handle_members(const HttpRequest&, const Respond& respond) {
 
 void Api::change_members(const HttpRequest& request, const Respond& respond) {
   if (request.method != "DELETE" && !is_json(request)) {
-    return respond(unsupported_media_type());
+    return respond(unsupported_media_type(request));
   }
   const auto update = members_update_in(request);
   if (!update) return respond(bad_request(update.error().message));
@@ -148,7 +148,7 @@ HttpResponse Api::answer_to_change(ChangeResult result,
 
 void Api::handle_leadership(const HttpRequest& request,
                             const Respond& respond) {
-  if (!is_json(request)) return respond(unsupported_media_type());
+  if (!is_json(request)) return respond(unsupported_media_type(request));
   const auto to = new_leader_in(request);
   if (!to) return respond(bad_request(to.error().message));
   const ServerStatus status = server_.status();
