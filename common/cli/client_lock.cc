@@ -107,7 +107,7 @@ class Lock {
     const Reply reply = Client(options_.servers, 5'000).remove(key_, owner_);
     if (reply.outcome < Outcome::kNotExecuted) return;
     std::fprintf(stderr,
-                 "error: the lock stays for up to %s s: %s\n",
+                 "error: the lock may stay for up to %s s: %s\n",
                  std::to_string(ttl_ms_ / 1000).c_str(),
                  reply.message.c_str());
   }

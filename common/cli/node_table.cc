@@ -99,7 +99,7 @@ std::string about_leader(const std::vector<NodeStatus>& nodes) {
            "a leader adds it. For a new cluster, start them without it, and "
            "with new data directories";
   }
-  return "no node leads: writes wait for a majority of the members";
+  return "no leader responds: writes need a majority of the members";
 }
 
 std::string in_gib(std::uint64_t bytes) {
@@ -125,8 +125,8 @@ std::string about(const std::vector<NodeStatus>& two_clusters) {
   const std::string other = "node " + std::to_string(two_clusters[1].id);
   if (two_clusters[0].cluster_id == two_clusters[1].cluster_id) {
     return one + " and " + other +
-           " have different data: one of them started without its disk. Keep "
-           "both disks, and see \"Lose a majority\" in operating.md";
+           " have different data: one of them may have started without its "
+           "disk. Keep both disks, and see \"Lose a majority\" in operating.md";
   }
   return "these are two clusters (split brain): clients that know both may "
          "write to either. Stop the nodes of the one that you have given up";

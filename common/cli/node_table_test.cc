@@ -213,7 +213,7 @@ TEST(last_line_says_that_no_node_leads) {
   CPPUNIT_ASSERT(
       table_of({one.address().client})
           .ends_with(
-              "\nno node leads: writes wait for a majority of the members"));
+              "\nno leader responds: writes need a majority of the members"));
 }
 
 // Node 2 has stepped down, and node 1 does not know it yet.
@@ -223,7 +223,7 @@ TEST(former_leader_that_responds_is_not_named_as_the_leader) {
   one.members = two.members = {one.address(), two.address()};
   one.more.add("leader", NodeId{2});
 
-  expect_part("\nno node leads: ", table_of({one.address().client}));
+  expect_part("\nno leader responds: ", table_of({one.address().client}));
 }
 
 TEST(last_line_says_that_all_nodes_wait_to_join) {

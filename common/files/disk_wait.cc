@@ -17,7 +17,8 @@ std::atomic<void (*)(double)> sync_observer = nullptr;
 constexpr std::chrono::milliseconds kSlowWait(500);
 
 // Other nodes see only responses that are late, as they would be on a slow
-// network. So this node says that it is the disk, once a minute at most.
+// network. So this node names its disk, once a minute at most. But the clock
+// also runs while the process or its virtual machine is paused.
 void log_slow_wait(std::string_view call,
                    std::string_view path,
                    DiskSeconds waited) {
@@ -26,10 +27,11 @@ void log_slow_wait(std::string_view call,
   if (now < next_line.load()) return;
   next_line = now + std::chrono::minutes(1);
   const auto ms = static_cast<std::int64_t>(waited.count() * 1000);
-  log_warning("the disk is slow: " + std::string(call) + " of " +
-              std::string(path) + " took " + std::to_string(ms) + " ms" +
-              for_operator(". Writes and votes wait for it, so an election "
-                           "needs a timeout of several times that"));
+  log_warning(
+      "the disk is slow, or this process was paused: " + std::string(call) +
+      " of " + std::string(path) + " took " + std::to_string(ms) + " ms" +
+      for_operator(". Writes and votes wait for a slow disk, so an election "
+                   "then needs a timeout of several times that"));
 }
 
 void report_wait(std::string_view call,

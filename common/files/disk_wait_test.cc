@@ -113,7 +113,9 @@ struct Fixture : Test {
 
     act();
 
-    expect_part("the disk is slow: " + words + " took 750 ms", log.text());
+    expect_part("the disk is slow, or this process was paused: " + words +
+                    " took 750 ms",
+                log.text());
     CPPUNIT_ASSERT_MESSAGE(words, Seconds{0.75} == observed);
   }
 

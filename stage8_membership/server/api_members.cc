@@ -103,7 +103,7 @@ HttpResponse Api::no_majority(const std::vector<NodeAddress>& wanted) const {
                     server_.options().election_timeout.max_ms) +
           " would be unreachable, and the others are not a majority: all "
           "writes would fail. Nothing was changed. First start or remove the "
-          "dead members");
+          "members that don't respond");
 }
 
 HttpResponse Api::answer_to_change(ChangeResult result,
@@ -129,12 +129,13 @@ HttpResponse Api::answer_to_change(ChangeResult result,
                             "was changed. GET /v1/members shows them");
     case ChangeResult::kNoMajority:
     case ChangeResult::kCatchUpTimeout:
-      return error_response(504,
-                            "catch_up_timeout",
-                            "a new member did not get the log in time; nothing "
-                            "was changed. Does it run with --join, and at "
-                            "these addresses?" +
-                                advice_on_cluster_id(server_.cluster_id()));
+      return error_response(
+          504,
+          "catch_up_timeout",
+          "a new member did not confirm the log in time; nothing was changed. "
+          "Does it run with --join, with an empty data directory, and at these "
+          "addresses?" +
+              advice_on_cluster_id(server_.cluster_id()));
     case ChangeResult::kLeadershipLost:
       return json(
           503,
@@ -163,11 +164,12 @@ void Api::handle_leadership(const HttpRequest& request,
       return respond(
           json(200, JsonWriter().add("ok", true).add("leader", *to)));
     }
-    respond(json(504,
-                 error("transfer_timeout",
-                       "the node did not take over in time; writes continue at "
-                       "the leader that GET /v1/status names")
-                     .add("outcome", "unknown")));
+    respond(
+        json(504,
+             error("transfer_timeout",
+                   "this node has not seen the other take over in time; writes "
+                   "continue at the leader that GET /v1/status names")
+                 .add("outcome", "unknown")));
   });
 }
 

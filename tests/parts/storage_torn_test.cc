@@ -45,7 +45,7 @@ TEST(a_cut_is_said_in_the_log_D_01) {
   must_start_on(disk_);
   CPPUNIT_ASSERT_EQUAL("cutting 5 bytes off disk/00000001.log at offset " +
                            std::to_string(start) +
-                           ": a torn write, acknowledged to nobody; the log "
+                           ": they look like a torn write; the log "
                            "ends at entry 3\n",
                        log_.take());
   must_start_on(disk_);

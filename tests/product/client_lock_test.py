@@ -213,7 +213,7 @@ class LockTest(unittest.TestCase):
         threads = f"/proc/{self.server.pid}/task/*/status"
         job = self.lock("sh", "-c", f"kill -STOP {self.server.pid}; while grep -L "
                         f"'State:.T' {threads} | grep -q .; do sleep 0.1; done")
-        self.assertIn("the lock stays", job.communicate(timeout=DEADLINE_S)[1])
+        self.assertIn("the lock may stay", job.communicate(timeout=DEADLINE_S)[1])
         self.assertEqual(0, job.returncode)
 
     def test_a_lock_with_the_name_of_a_key_says_what_it_waits_for(self):

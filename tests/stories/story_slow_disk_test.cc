@@ -160,7 +160,8 @@ TEST(a_vote_counts_although_its_sync_takes_longer_than_other_calls_5_2) {
   cluster.node(3).start();
 
   CPPUNIT_ASSERT_EQUAL(NodeId{2}, http.leader());
-  expect_part("the disk is slow: a sync of " + cluster.data_directory(3),
+  expect_part("the disk is slow, or this process was paused: a sync of " +
+                  cluster.data_directory(3),
               cluster.node(3).log());
 }
 
