@@ -105,4 +105,9 @@ JsonWriter absent_key() {
   return error("not_found", "no such key").add_or_null("value", {});
 }
 
+std::string conflict_message(const std::optional<std::string>& value) {
+  const std::string found = value ? "holds another value" : "is absent";
+  return "the key " + found + "; nothing was changed";
+}
+
 }  // namespace raft

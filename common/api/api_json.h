@@ -43,4 +43,7 @@ JsonWriter error(const std::string& code, const std::string& message);
 // it, JavaScript would leave the condition out.
 JsonWriter absent_key();
 
+// The message for a compare-and-swap that has found an unexpected `value`.
+std::string conflict_message(const std::optional<std::string>& value);
+
 }  // namespace raft

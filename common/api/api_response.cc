@@ -106,12 +106,11 @@ HttpResponse conflict(const std::optional<std::string>& value,
                       std::uint64_t index) {
   JsonWriter last;
   if (index != 0) last.add("index", index);
-  return json(
-      409,
-      error("conflict", "the key holds another value; nothing was changed")
-          .add_or_null("value", value)
-          .add("outcome", "not_executed")
-          .add_fields(last));
+  return json(409,
+              error("conflict", conflict_message(value))
+                  .add_or_null("value", value)
+                  .add("outcome", "not_executed")
+                  .add_fields(last));
 }
 
 HttpResponse stale_serial() {

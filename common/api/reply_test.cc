@@ -110,4 +110,11 @@ TEST(each_refusal_of_a_retry_has_a_claim_that_a_client_can_remove) {
   }
 }
 
+TEST(a_conflict_says_whether_the_key_has_a_value) {
+  CPPUNIT_ASSERT_EQUAL("the key holds another value; nothing was changed"s,
+                       reply_to(conflict("", 0)).message);
+  CPPUNIT_ASSERT_EQUAL("the key is absent; nothing was changed"s,
+                       reply_to(conflict(std::nullopt, 0)).message);
+}
+
 }  // namespace raft::reply_test

@@ -46,8 +46,7 @@ std::string answer_to(const ApplyResult& applied) {
     case ApplyStatus::kNotFound:
       return refusal("not_found", "no such key; nothing was changed");
     case ApplyStatus::kConflict:
-      return error("conflict",
-                   "the key holds another value; nothing was changed")
+      return error("conflict", conflict_message(applied.value))
           .add_or_null("value", applied.value)
           .add("outcome", "not_executed")
           .text();
