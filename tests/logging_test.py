@@ -128,6 +128,16 @@ class LoggingTest(unittest.TestCase):
             self.assertRegex(cluster.log(), r"node 3 starts with an empty log; .*/node-3\n")
             self.assertRegex(cluster.log(), r"node 3 starts with a log up to entry \d+")
 
+    @for_each_stage_with("peers")
+    def test_the_command_that_a_restarted_node_suggests_succeeds(self, stage):
+        with Cluster(stage) as cluster:
+            cluster.start(["/bin/sh", "-c", cluster.kill(3)])
+
+            words = cluster.wait_for(r"node 3 serves clients.*\n.*:client -- (.*)")[1].split()
+
+            subprocess.run([f"{stage}/client", "--timeout-ms", str(PATIENCE_S * 1000), *words],
+                           stdout=subprocess.DEVNULL, check=True)
+
     @for_each_stage_with("log")
     def test_a_follower_that_has_lost_its_entries_is_named_with_the_remedy(self, stage):
         # A new leader would repair the follower, so this one must stay.

@@ -39,7 +39,16 @@ std::string servers_option(const Cluster& cluster) {
   return options + " ";
 }
 
+// Such a node refuses writes, and its stage's client does not follow a
+// redirect.
+bool is_follower_without_redirect(const ServerOptions& options) {
+  return stage_has(options.stage, "peers") &&
+         !stage_has(options.stage, "sessions") && options.id &&
+         *options.id != options.cluster.leader;
+}
+
 std::string example_command(const ServerOptions& options) {
+  if (is_follower_without_redirect(options)) return "status";
   if (!options.join || !options.id) return "put greeting hello";
   const NodeAddress* self = options.cluster.find(*options.id);
   return "add-member " + std::to_string(self->id) + " " + self->client + " " +
