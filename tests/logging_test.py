@@ -33,7 +33,7 @@ def wait_until(what, condition):
 class Cluster(contextlib.ExitStack):
     """A stage's server without --id, in a directory whose name needs quotes."""
 
-    def __init__(self, stage, *options):
+    def __init__(self, stage, *options, until="Try, in another terminal"):
         super().__init__()
         self.stage, self.has = stage, what_has(stage)
         self.directory = pathlib.Path(self.enter_context(tempfile.TemporaryDirectory(" a'b")))
@@ -43,7 +43,7 @@ class Cluster(contextlib.ExitStack):
         self.server = [os.path.abspath(f"{stage}/server"), "--base-port", str(self.ports.base),
                        *(["--nodes", "3"] if self.has["peers"] else [])]
         self.start([*self.server, *options])
-        self.wait_for("Try, in another terminal")
+        self.wait_for(until)
 
     def start(self, command, **options):
         """All processes print into one file."""
@@ -127,6 +127,33 @@ class LoggingTest(unittest.TestCase):
             cluster.wait_for_value(3, "color", "green")
             self.assertRegex(cluster.log(), r"node 3 starts with an empty log; .*/node-3\n")
             self.assertRegex(cluster.log(), r"node 3 starts with a log up to entry \d+")
+
+    @for_each_stage_with("log")
+    def test_a_rolling_restart_by_the_printed_commands_keeps_the_data(self, stage):
+        with Cluster(stage) as cluster:
+            cluster.put("color", "blue")
+            for node in (3, 2, 1):
+                cluster.wait_for_value(node, "color", "blue")
+
+            for node in (3, 2, 1):
+                command = cluster.kill(node, signal.SIGTERM)
+                if not cluster.alive:
+                    cluster.wait_for("no node is left in this terminal")
+                cluster.start(["/bin/sh", "-c", command])
+                cluster.wait_for(f"node {node} serves clients")
+
+            logs = cluster.directory.glob("stage*/node-*/*.log")
+            self.assertEqual({log.parent.name for log in logs}, {"node-1", "node-2", "node-3"})
+            cluster.wait_for_value(1, "color", "blue")
+
+    def test_no_put_is_suggested_without_the_fixed_leader_or_a_majority(self):
+        for broken in ([1], [2, 3]):
+            with tempfile.TemporaryDirectory() as data:
+                for node in broken:
+                    pathlib.Path(data, f"node-{node}").write_text("no directory")
+
+                with Cluster("stage3_log_repl", "--data-dir", data, until="not ready") as cluster:
+                    self.assertNotIn("put greeting", cluster.log())
 
     @for_each_stage_with("peers")
     def test_the_command_that_a_restarted_node_suggests_succeeds(self, stage):

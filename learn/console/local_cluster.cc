@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 #include "common/check.h"
+#include "common/files/files.h"
 #include "common/net/lines/line_connection.h"
 #include "common/net/socket/socket.h"
 #include "common/program/signals.h"
@@ -27,6 +28,18 @@ namespace raft {
 namespace {
 
 constexpr std::int64_t kReadyTimeoutMs = 20'000;
+
+// Whether a running node has locked a directory below `path`.
+bool has_directory_in_use(const std::string& path) {
+  namespace fs = std::filesystem;
+  std::error_code error;
+  for (fs::recursive_directory_iterator entry(path, error);
+       entry != fs::recursive_directory_iterator();
+       entry.increment(error)) {
+    if (entry->is_directory(error) && is_in_use(entry->path())) return true;
+  }
+  return false;
+}
 
 class Launcher {
  public:
@@ -47,7 +60,7 @@ class Launcher {
     }
     nodes_.stop();
     clean_up();
-    say_on_stderr("no node is left: the cluster has ended");
+    say_on_stderr("no node is left in this terminal");
     return 1;
   }
 
@@ -183,11 +196,19 @@ class Launcher {
         }
       }
     }
-    if (nodes_.running() == 0) return;
+    if (!has_nodes_for_a_write()) {
+      return say_on_stderr("not ready: writes need the nodes that have ended");
+    }
     std::printf(
         "ready; Ctrl-C stops all nodes. Try, in another terminal:\n  %s\n",
         local_.client_command.c_str());
     std::fflush(stdout);
+  }
+
+  bool has_nodes_for_a_write() const {
+    if (2 * nodes_.running() <= std::ssize(nodes_.all())) return false;
+    return !local_.has_fixed_leader ||
+           nodes_.all().at(local_.cluster.leader).is_running;
   }
 
   // A signal to stop or SIGCHLD, whichever comes first; 0 at `deadline`.
@@ -220,15 +241,24 @@ class Launcher {
 
   void report_deaths() {
     if (console_) return console_->run_iteration();
-    while (const auto death = nodes_.take_death()) {
-      if (death->status != ExitStatus{}) has_crash_ = true;
-      say_on_stderr(
-          death->node->name() + " " + describe(death->status) +
-          "; it is not restarted, " + std::to_string(nodes_.running()) +
-          " of " + std::to_string(nodes_.all().size()) +
-          " nodes are still up\nTo restart it, run in another terminal:\n  " +
-          restart_command(death->node->address));
-    }
+    // All are taken first, so that no count includes a node that has ended.
+    std::vector<LocalNodes::Death> deaths;
+    while (const auto death = nodes_.take_death()) deaths.push_back(*death);
+    for (const LocalNodes::Death& death : deaths) report(death);
+  }
+
+  // The launcher knows nothing of nodes that were started in other terminals.
+  void report(const LocalNodes::Death& death) {
+    if (death.status != ExitStatus{}) has_crash_ = true;
+    has_offered_restart_ = true;
+    const bool has_error = death.status.signal == 0 && death.status.code != 0;
+    say_on_stderr(
+        death.node->name() + " " + describe(death.status) +
+        "; it is not restarted, and this terminal still runs " +
+        std::to_string(nodes_.running()) + " of its " +
+        std::to_string(nodes_.all().size()) + " nodes\nTo restart it, " +
+        (has_error ? "first fix the cause of its error, and then " : "") +
+        "run in another terminal:\n  " + restart_command(death.node->address));
   }
 
   int stop() {
@@ -238,14 +268,24 @@ class Launcher {
     return in_order ? 0 : 1;
   }
 
-  // Removes what was made for this run only: 16 MiB a node. After a crash it
-  // may be needed to find the cause.
+  // Returns why the temporary directory must stay, or "" if it can go.
+  // REQUIRES: the launcher's own nodes have ended.
+  std::string reason_to_keep_data() const {
+    if (has_directory_in_use(local_.data_dir)) {
+      return "a node that was started elsewhere still runs";
+    }
+    if (has_crash_) return "a node has crashed";  // The data may show why.
+    if (has_offered_restart_) return "a command above can restart a node";
+    return "";
+  }
+
+  // Removes what was made for this run only: 16 MiB a node.
   void clean_up() {
     if (local_.temporary_data_dir.empty()) return;
-    if (has_crash_) {
-      return say_on_stderr(
-          "a node has crashed, so the nodes' data is kept in " +
-          local_.data_dir + "; remove it when you don't need it");
+    if (const std::string reason = reason_to_keep_data(); !reason.empty()) {
+      return say_on_stderr(reason + ", so the nodes' data is kept in " +
+                           local_.data_dir +
+                           "; remove it when you don't need it");
     }
     std::error_code error;
     std::filesystem::remove_all(local_.data_dir, error);
@@ -257,6 +297,7 @@ class Launcher {
 
   LocalCluster local_;
   bool has_crash_ = false;
+  bool has_offered_restart_ = false;
   LocalNodes nodes_{{{kLauncherVariable, std::to_string(getpid())}}};
   std::optional<Console> console_;  // after what it uses
 };

@@ -32,7 +32,8 @@ struct LocalCluster {
   std::string data_dir = {};  // node N uses data_dir/node-N; empty: none
   // If not empty, the launcher creates a new data_dir. The name ends with
   // XXXXXX, which is replaced. The directory goes with the cluster, unless a
-  // node has crashed: then the launcher says where it is.
+  // node has crashed, a node still uses it, or a printed restart command needs
+  // it. Then the launcher says where it is.
   std::string temporary_data_dir = {};
   // With it, the launcher also serves a page that shows the cluster and breaks
   // it. Nodes can be started again there, so the cluster ends by a signal only.
@@ -40,7 +41,7 @@ struct LocalCluster {
 };
 
 // Runs the cluster. Returns 0 when a signal has ended it in order (signals.h),
-// and 1 when all nodes have died. If an address is in use, it starts no node
+// and 1 when its nodes have died. If an address is in use, it starts no node
 // and ends the process with one clear line. REQUIRES: prepare_stop_signal() was
 // called, and there is no other thread.
 int run_local_cluster(const LocalCluster& local);

@@ -10,6 +10,7 @@
 #include <unistd.h>
 #include <vector>
 
+#include "common/files/files.h"
 #include "common/json.h"
 #include "common/net/lines/line_connection.h"
 #include "common/net/lines/line_server.h"
@@ -159,12 +160,12 @@ TEST(a_dead_node_is_reported_and_the_others_go_on) {
 
   CPPUNIT_ASSERT_EQUAL(0, kill(cluster.pid(3), SIGKILL));
 
-  cluster.process().wait_for_error("nodes are still up\n");
+  cluster.process().wait_for_error("To restart it");
   CPPUNIT_ASSERT_EQUAL(
       1,
       count_in("node 3 (pid " + std::to_string(cluster.pid(3)) +
                    ") was killed by signal 9 (Killed); it is not restarted, "
-                   "2 of 3 nodes are still up\n",
+                   "and this terminal still runs 2 of its 3 nodes\n",
                cluster.process().error()));
   // patience() is a deadline so late that only a broken program misses it.
   for (const std::size_t id : {1U, 2U}) {
@@ -188,9 +189,10 @@ TEST(nodes_that_die_at_once_are_all_noticed) {
         finished.error,
         3,
         count_in(" exited with status 7; it is not restarted", finished.error));
+    CPPUNIT_ASSERT_EQUAL(3, count_in("first fix the cause", finished.error));
     CPPUNIT_ASSERT_EQUAL(0, count_in("talk to them", finished.output));
     CPPUNIT_ASSERT(
-        finished.error.ends_with("\nno node is left: the cluster has ended\n"));
+        finished.error.ends_with("\nno node is left in this terminal\n"));
   }
 }
 
@@ -229,7 +231,7 @@ TEST(after_a_crash_the_temporary_directory_is_kept_and_named) {
   Launched cluster("serve", /*taken=*/"", /*has_data=*/true);
   cluster.await_ready();
   CPPUNIT_ASSERT_EQUAL(0, kill(cluster.pid(3), SIGKILL));
-  cluster.process().wait_for_error("nodes are still up\n");
+  cluster.process().wait_for_error("To restart it");
 
   cluster.process().send_signal(SIGTERM);
 
@@ -240,6 +242,37 @@ TEST(after_a_crash_the_temporary_directory_is_kept_and_named) {
       error.ends_with("a node has crashed, so the nodes' data is kept in " +
                       cluster.data_dir() +
                       "; remove it when you don't need it\n"));
+}
+
+// The user may paste the command after the launcher has ended.
+TEST(no_signal_removes_a_directory_that_a_printed_command_needs) {
+  for (const int signal : {SIGTERM, SIGINT, SIGHUP}) {
+    Launched cluster("serve", /*taken=*/"", /*has_data=*/true);
+    cluster.await_ready();
+    CPPUNIT_ASSERT_EQUAL(0, kill(cluster.pid(3), SIGTERM));
+    cluster.process().wait_for_error("To restart it, run");
+
+    cluster.process().send_signal(signal);
+
+    const std::string error = cluster.process().finish().error;
+    CPPUNIT_ASSERT(!cluster.data_dir().empty());
+    CPPUNIT_ASSERT_EQUAL(1, count_in("a command above can restart", error));
+  }
+}
+
+// A node that has joined by hand is unknown to the launcher.
+TEST(no_signal_removes_a_directory_that_another_node_uses) {
+  for (const int signal : {SIGTERM, SIGINT, SIGHUP}) {
+    Launched cluster("serve", /*taken=*/"", /*has_data=*/true);
+    cluster.await_ready();
+    const PosixDirectory joined(cluster.data_dir() + "/more/node-4");
+
+    cluster.process().send_signal(signal);
+
+    const std::string error = cluster.process().finish().error;
+    CPPUNIT_ASSERT(std::filesystem::exists(joined.path()));
+    CPPUNIT_ASSERT_EQUAL(1, count_in("started elsewhere still runs", error));
+  }
 }
 
 // The launcher prints one error, instead of one from each node.
