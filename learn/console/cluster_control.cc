@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "common/check.h"
+#include "common/files/files.h"
 #include "common/net/lines/line_connection.h"
 #include "common/net/socket/socket.h"
 #include "common/program/signals.h"
@@ -99,6 +100,11 @@ ApiResult<std::string> ClusterControl::renew(const NewCluster& wanted) {
     const auto free = check_free(built_in_address(*options_.base_port, id));
     if (!free) return tl::make_unexpected(free.error());
   }
+  for (const auto& [id, node] : known_) {
+    if (is_alive(node)) continue;
+    const auto unused = check_data_unused(id);
+    if (!unused) return tl::make_unexpected(unused.error());
+  }
   nodes_.clear();
   for (const auto& [id, node] : known_) {
     events_.forget(id);
@@ -185,6 +191,8 @@ ApiResult<std::string> ClusterControl::join(NodeId id) {
   const NodeAddress address = built_in_address(*options_.base_port, id);
   const auto free = check_free(address);
   if (!free) return tl::make_unexpected(free.error());
+  const auto unused = check_data_unused(id);
+  if (!unused) return tl::make_unexpected(unused.error());
   remove_data(id);
   Node& node = known_[id];
   node = {.address = address, .joins = true, .faults = no_faults()};
@@ -192,12 +200,24 @@ ApiResult<std::string> ClusterControl::join(NodeId id) {
   return in_shell(command_for(node, options_.election_timeout_ms));
 }
 
+std::string ClusterControl::data_of(NodeId id) const {
+  return options_.data_dir + "/node-" + std::to_string(id);
+}
+
+// The page shows each node's command, so a learner may have run it by hand.
+// REQUIRES: the console's own process of this node has ended.
+ApiResult<void> ClusterControl::check_data_unused(NodeId id) const {
+  if (options_.data_dir.empty() || !is_in_use(data_of(id))) return {};
+  return refusal(409,
+                 "a node that was started elsewhere uses " + data_of(id) +
+                     ". Stop it first");
+}
+
 // REQUIRES: the data is temporary.
 void ClusterControl::remove_data(NodeId id) const {
-  if (options_.data_dir.empty()) return;
+  if (options_.data_dir.empty() || is_in_use(data_of(id))) return;
   std::error_code ignored;  // if it fails, the node reports the problem
-  std::filesystem::remove_all(options_.data_dir + "/node-" + std::to_string(id),
-                              ignored);
+  std::filesystem::remove_all(data_of(id), ignored);
 }
 
 ApiResult<std::string> ClusterControl::set_faults(NodeId id,

@@ -101,6 +101,8 @@ class ClusterControl {
              const std::vector<std::string>& more_options = {});
   std::vector<std::string> command_for(
       const Node& node, const std::string& election_timeout_ms) const;
+  std::string data_of(NodeId id) const;
+  ApiResult<void> check_data_unused(NodeId id) const;
   void remove_data(NodeId id) const;
   ApiResult<Node*> find(NodeId id);
   ApiResult<std::string> signal(NodeId id, int signal, State state);

@@ -7,6 +7,7 @@ import concurrent.futures
 import json
 import os
 import re
+import shlex
 import shutil
 import subprocess
 import tempfile
@@ -325,6 +326,24 @@ class LauncherTest(unittest.TestCase):
                 console.ask("GET", "/api/cluster")[2]["can"]["renew"])
         self.assertEqual(sorted(os.listdir(directory)),
                          ["node-1", "node-2", "node-3"])
+
+    def test_the_data_of_a_node_that_was_restarted_by_hand_is_never_removed(self):
+        with console_process.Console(console_process.STAGES[-1], "--nodes", "3") as console:
+            console.ask("POST", "/api/nodes/3/kill")
+            words = shlex.split(console.ask("POST", "/api/nodes/3/restart")[2]["command"])
+            if "--data-dir" not in words:
+                self.skipTest("this stage has no data directory")
+            data = words[words.index("--data-dir") + 1]
+            self.addCleanup(shutil.rmtree, data)
+            console.ask("POST", "/api/nodes/3/kill")
+            node = subprocess.Popen([f"{console.stage}/server", *words[1:]], stdout=subprocess.PIPE)
+            self.addCleanup(node.communicate)
+            self.addCleanup(node.kill)
+            self.assertIn(b"serves clients", node.stdout.readline())
+
+            self.assertEqual(console.ask("POST", "/api/cluster", {"nodes": 2})[0], 409)
+
+        self.assertIn("00000001.log", os.listdir(f"{data}/node-3"))
 
     def test_without_elections_a_dead_leader_stays_the_leader(self):
         with console_process.Console(console_process.STAGES[0],
