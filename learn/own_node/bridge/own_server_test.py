@@ -21,6 +21,17 @@ for line in sys.stdin:
           '"prev_log_index": 0, "prev_log_term": 0, "leader_commit": 0}]}', flush=True)
 """
 
+PRINTS_ITS_START = '#!/bin/sh\necho "$RAFT_OWN_NODE, $RAFT_OWN_PROGRAM, $*"\n'
+
+# A server that signals ./play. When it is stopped, it prints its data directory if that exists.
+SIGNALS_PLAY = """#!/usr/bin/env python3
+import os, signal, sys
+signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGTERM])
+os.kill(os.getppid(), signal.SIGTERM)
+if signal.sigtimedwait([signal.SIGTERM], 30) and os.path.isdir(sys.argv[-1]):
+    print(sys.argv[-1])
+"""
+
 
 class OwnServerTest(unittest.TestCase):
     def setUp(self) -> None:
@@ -99,7 +110,7 @@ class OwnServerTest(unittest.TestCase):
 class PlayTest(unittest.TestCase):
     """./play, in a tree where nothing is built and the server prints how it was started."""
 
-    def play(self, *words: str) -> str:
+    def play(self, *words: str, program: str = PRINTS_ITS_START) -> str:
         with tempfile.TemporaryDirectory() as directory:
             tree = pathlib.Path(directory)
             shutil.copy(TREE / "play", tree)
@@ -110,8 +121,11 @@ class PlayTest(unittest.TestCase):
                     for name in ("install_packages", "enter_tree", "say", "bazel")))
             server = tree / "bazel-bin/stage6_election/own_server"
             server.parent.mkdir(parents=True)
-            server.write_text('#!/bin/sh\necho "$RAFT_OWN_NODE, $RAFT_OWN_PROGRAM, $*"\n')
+            server.write_text(program)
             server.chmod(0o755)
+            server.with_name("server").symlink_to(server)
+            server.with_name("client").write_text("#!/bin/sh\n")
+            server.with_name("client").chmod(0o755)
             return subprocess.run(["bash", "play", *words], cwd=tree, text=True,
                                   stdout=subprocess.PIPE, check=True).stdout.strip()
 
@@ -120,6 +134,12 @@ class PlayTest(unittest.TestCase):
                          self.play("--console", "--relay", "cat -u"))
         self.assertEqual("3, cat, --nodes 3 --console",
                          self.play("--nodes", "3", "--node", "3", "cat", "--console"))
+
+    def test_an_added_node_is_stopped_before_its_data_is_removed(self) -> None:
+        data = self.play("--add", "6", program=SIGNALS_PLAY)
+
+        self.assertTrue(data)
+        self.assertFalse(os.path.exists(data))
 
     def test_relays_get_the_election_timeout_of_the_page_without_a_terminal(self) -> None:
         # The delays in docs/own_network.md assume the timeouts of the console's page, which does
