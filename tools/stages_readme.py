@@ -4,8 +4,9 @@ import re
 # The chapters link to these sections of the course's README, and they are true at each tag.
 KEPT_SECTIONS = ("What each stage survives", "A stage's folders")
 
-TEXT = """\
-# Raft, up to stage {number}
+OPENING = "# Raft, up to stage "
+
+TEXT = OPENING + """{number}
 
 This is the tag `{stage}` of a course on the Raft consensus algorithm, in C++20. It has the
 course's files without any stage after this one. The manual and the tools are those of the whole
@@ -36,6 +37,11 @@ python3 tools/stages.py diff {number}   # what this stage adds
 [docs/stages.md](docs/stages.md) says how to read, test and debug a stage, and
 [TESTS.md]({stage}/TESTS.md) lists this stage's tests.
 """
+
+
+def is_of_tag(readme: str) -> bool:
+    """Whether readme_of_tag() has written this README."""
+    return readme.startswith(OPENING)
 
 
 def readme_of_tag(titles: dict[str, str], readme: str) -> str:
