@@ -13,7 +13,7 @@ from unittest import mock
 
 from learn.bzl_tables import definitions
 from learn.practice import (claims, contracts, functions, given, fake_course, mistakes, paging,
-                            written)
+                            quotations, written)
 from learn.practice.course import TABLE, Course, Failure, in_one_program
 from learn.practice.mine import Mine
 from learn.practice.session import Session
@@ -41,16 +41,25 @@ KNOWN = set("""auto bool break case char const constexpr continue default else f
 
 class CourseTest(unittest.TestCase):
 
-    def test_each_function_is_in_its_file(self):
-        for exercise in COURSE.exercises:
-            COURSE.solution(exercise)
-            COURSE.start(exercise)
+    def test_the_course_has_each_function_test_and_line_that_an_exercise_quotes(self):
+        if complaints := list(quotations.in_course(COURSE)):
+            self.fail("\n".join(["These quotations are stale:", *complaints]))
 
-    def test_each_test_is_in_its_suite(self):
-        for exercise in COURSE.exercises:
-            for test in (*exercise.tests, exercise.question_test, *exercise.impossible_symptoms):
-                self.assertIsNotNone(claims.source(ROOT, test),
-                                     f"{exercise.id}: {test}")
+    def test_all_stale_quotations_of_an_exercise_are_named_with_their_lines(self):
+        with tempfile.TemporaryDirectory() as scratch:
+            root = fake_course.make(pathlib.Path(scratch)).root
+            folder = root / "exercises/0.1"
+            (folder / "wrong").mkdir()
+            (folder / "wrong/1.diff").write_text(
+                "a rule\n@@\n-  gone();\n@@\n-  // The rule.\n@@\n-  lost();\n")
+            (folder / "equal.md").write_text(
+                "## why\n\n- `a + ` becomes nothing\n- `b + ` becomes nothing\n")
+            course = Course(root, root / "exercises.bzl")
+
+            complaints = list(quotations.in_exercise(course, course.get("0.1"), folder))
+
+        self.assertEqual(["tests.md:1", "wrong/1.diff:3", "wrong/1.diff:7", "equal.md:4"],
+                         [one.split(": ")[0].removeprefix("exercises/0.1/") for one in complaints])
 
     def test_each_test_has_a_story_unless_the_simulated_kernel_tells_it(self):
         for exercise in COURSE.exercises:
@@ -168,11 +177,10 @@ class CourseTest(unittest.TestCase):
     def test_an_exercise_is_hashable(self):
         self.assertEqual(len(COURSE.exercises), len({*COURSE.exercises}))
 
-    def test_each_known_answer_applies_to_the_courses_code(self):
+    def test_each_closing_question_has_a_known_mistake(self):
         for exercise in COURSE.exercises:
             if exercise.impossible_symptoms:
                 mistakes.asked_about(COURSE, exercise)
-            mistakes.answers(COURSE, exercise, [*exercise.wrong, *exercise.right])
 
     def test_a_change_that_no_required_test_notices_is_no_known_mistake(self):
         names = [one.name for one in mistakes.of(COURSE, COURSE.get("7.12"))]

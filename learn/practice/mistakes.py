@@ -51,7 +51,7 @@ def answers(course: Course, exercise: Exercise, known: Sequence[Answer]) -> list
     """Applies an exercise's `wrong` or `right` answers to the course's functions."""
     found = []
     solution = course.bodies(exercise)
-    for rule, changes, whole in known:
+    for rule, changes, whole, _ in known:
         bodies = _with_changes(changes, solution | whole)
         if bodies is None or bodies.keys() != solution.keys():
             raise Failure(f"exercise {exercise.id}: its function has no code for "
