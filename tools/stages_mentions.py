@@ -1,0 +1,45 @@
+"""Searches the course for the names and sentences that a change has removed from its sources.
+
+The quick checks of stages_refresh.py read no prose, no starting code and no quoted output, so only
+a search finds an old name there. A match may be about something else, so it fails no check.
+"""
+import pathlib
+import subprocess
+from collections.abc import Iterator
+
+import stages_parts
+
+# This file maps old names to today's, so it has them on purpose.
+TRANSLATIONS = "learn/practice/earlier.py"
+
+
+def defined_names(sources: list[str]) -> set[str]:
+    """Returns the names of the functions, types, members and constants that the texts define."""
+    return {name for text in sources for place in stages_parts.definitions(text.split("\n"))
+            for name in place.names if name}
+
+
+def sentences(sources: list[str]) -> set[str]:
+    """Returns the string literals that have several words, without punctuation at their ends."""
+    literals = (found[0] for text in sources for found in stages_parts.NOT_CODE.finditer(text)
+                if found[0].startswith('"'))
+    texts = (literal[1:-1].removesuffix(r"\n").strip(" ,.:;") for literal in literals)
+    return {text for text in texts if " " in text}
+
+
+def removed(before: list[str], after: list[str]) -> list[str]:
+    """Returns the names and sentences that the source texts `before` have, and `after` lack."""
+    names = defined_names(before) - defined_names(after)
+    kept = "\n".join(sentences(after))
+    return sorted(names | {text for text in sentences(before) if text not in kept})
+
+
+def reports(root: pathlib.Path, before: list[str], after: list[str]) -> Iterator[str]:
+    """Yields a paragraph for each text of removed() that the course still has, with its places."""
+    for text in removed(before, after):
+        found = subprocess.run(
+            ["git", "grep", "--untracked", "--no-color", "-I", "--line-number", "--word-regexp",
+             "--fixed-strings", "-e", text, "--", f":!{TRANSLATIONS}"],
+            cwd=root, stdout=subprocess.PIPE, encoding="utf-8", errors="replace", check=False)
+        if found.stdout:
+            yield f'\nThe change removes "{text}", but these lines still have it:\n{found.stdout}'
