@@ -17,7 +17,7 @@ declare -rA tests_of_group=(
   [firefox]='//book:walk_test + //book:write_test + //book:hunt_test + //book:pictures_test +
     //learn/levels:levels_test'
   [exercises]='//tests:practice + //learn/practice:experiments_test + //learn/path:finale_test +
-    //learn/own_node:wire_mistakes_test'
+    //learn/own_node:wire_mistakes_test + //tests:released_solutions'
   [mutants]='//tests:mutants'
   [seeds]='//tests:seeds + //tests:change_raft_test + //tests/playground:random_test'
   [builds]='//tests:examples + //tests:tags_test + //library:cmake_test + //tools:conda_test +

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Validates the exercises of a stage, by building and running answers as a learner would.
 
-  prove.py [--quick] KITS_DIRECTORY [ID ...]
+  prove.py [--quick | --released] KITS_DIRECTORY [ID ...]
 
 1. The starting code compiles, and fails at least one of the exercise's tests.
 2. The course's functions pass all tests. So does each other answer that is known to be
@@ -13,9 +13,13 @@
 6. Some test catches each generated mutant of the course's functions, unless equal.md
    explains why the mutant is right too. --quick skips this step.
 
+--released is the short form that CI runs for each push. It takes only the released solutions that
+differ from today's, and runs the suites that their exercises name.
+
 KITS_DIRECTORY has the stage's kits (see kit.bzl), such as bazel-bin/stage6_election.
 """
 import argparse
+import functools
 import pathlib
 import sys
 import tempfile
@@ -27,13 +31,30 @@ if not __package__:  # It was started by its path.
 
 from learn.practice import functions, mistakes, released, surviving_mutants, traces
 from learn.practice.course import Course, Exercise, Failure
-from learn.practice.kits import BuildError, Workbench, load_kits
+from learn.practice.kits import BuildError, Kits, Workbench, load_kits
 from learn.practice.regression import RegressionSuites
 from learn.practice.screen_check import ScreenCheck
 from learn.practice.verdicts import Checker
 from learn.practice.written import with_functions
 
 Bodies = dict[str, str]  # of an exercise's functions, by signature
+
+
+def released_answers(course: Course, exercise: Exercise,
+                     earlier: dict[str, released.Solutions]) -> dict[str, Bodies]:
+    """Returns the earlier releases' solutions that differ from the current one, by a label.
+    `earlier` has the solutions of each release."""
+    def code(bodies: Bodies) -> str:
+        return functions.code_of("\n".join(map("".join, bodies.items())))
+
+    known = {code(course.bodies(exercise))}
+    found = {}
+    for release, solutions in earlier.items():
+        bodies = solutions.get(exercise.id, {})
+        if bodies and code(bodies) not in known:
+            known.add(code(bodies))
+            found[f"the solution of {release}"] = bodies
+    return found
 
 
 class Prover:
@@ -43,12 +64,17 @@ class Prover:
                  bench: Workbench, earlier: dict[str, released.Solutions]) -> None:
         self.course = course
         self.exercise = exercise
-        self.earlier = earlier  # the solutions of each earlier release
-        # The kits of the exercise's own tests, and of the Raft core's tests and the simulator.
-        kits, self.core = (
-            load_kits((directory / f"practice_{name}.json").resolve(), exercise.stage)
-            for name in (exercise.id, "core"))
-        self.checker = Checker(course, exercise, kits, bench)
+        self.released = released_answers(course, exercise, earlier)
+        self.directory = directory
+        self.checker = Checker(course, exercise, self._kits(exercise.id), bench)
+
+    def _kits(self, name: str) -> Kits:
+        return load_kits((self.directory / f"practice_{name}.json").resolve(), self.exercise.stage)
+
+    @functools.cached_property
+    def core(self) -> Kits:
+        """The kits of the Raft core's tests and of the simulator."""
+        return self._kits("core")
 
     def failing(self, bodies: Bodies, tests: Iterable[str]) -> dict[str, str]:
         """Builds the bodies, runs the tests, and returns the message of each test that fails."""
@@ -61,19 +87,22 @@ class Prover:
         return {test: failed.message for test in tests
                 if (failed := checker.run_test(programs, test))}
 
-    def released_answers(self) -> dict[str, Bodies]:
-        """Returns the earlier releases' solutions that differ from the current one, by a label."""
-        def code(bodies: Bodies) -> str:
-            return functions.code_of("\n".join(map("".join, bodies.items())))
-
-        known = {code(self.course.bodies(self.exercise))}
-        found = {}
-        for release, solutions in self.earlier.items():
-            bodies = solutions.get(self.exercise.id, {})
-            if bodies and code(bodies) not in known:
-                known.add(code(bodies))
-                found[f"the solution of {release}"] = bodies
-        return found
+    def prove_released(self) -> list[str]:
+        """Checks that each released solution compiles, and passes the exercise's suites. Returns a
+        line for each failure."""
+        problems = []
+        for name, bodies in self.released.items():
+            try:
+                failed = self.failing(bodies, self.exercise.tests)
+            except BuildError as error:
+                problems.append(f"{name}: does not compile. If a name has changed, add the old one "
+                                f"to learn/practice/earlier.py.\n{str(error)[:2000]}")
+                continue
+            if not failed and (other := RegressionSuites(self.checker).run_suites()):
+                failed = {other.test: other.message}
+            problems += [f"{name}: fails {test}: {message[:300]}"
+                         for test, message in failed.items()]
+        return problems
 
     def prove_right(self, answers: dict[str, Bodies]) -> list[str]:
         """Checks that each answer passes the exercise's tests and the regression suites. Returns a
@@ -104,11 +133,11 @@ class Prover:
         """Returns a line for each problem with the exercise; [] if it is valid."""
         course, exercise = self.course, self.exercise
         if exercise.is_whole_file:  # Its parts are validated as exercises of their own.
-            return self.prove_right(self.released_answers())
+            return self.prove_right(self.released)
         failed = self.failing(course.start(exercise), exercise.tests)
         problems = [] if failed else ["passes at the start"]
         problems += self.prove_right({
-            "the course's functions": course.bodies(exercise), **self.released_answers(),
+            "the course's functions": course.bodies(exercise), **self.released,
             **{one.name: one.bodies for one
                in mistakes.answers(course, exercise, exercise.right)}})
         # The closing question's mistake must fail `question_test`, and pass the tests for the wrong
@@ -129,7 +158,9 @@ def main() -> int:
         description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("kits", type=pathlib.Path)
     parser.add_argument("ids", nargs="*", metavar="ID")
-    parser.add_argument("--quick", action="store_true")
+    extent = parser.add_mutually_exclusive_group()
+    extent.add_argument("--quick", action="store_true")
+    extent.add_argument("--released", action="store_true")
     options = parser.parse_args()
     directory = options.kits.resolve()
     course = Course(pathlib.Path(__file__).resolve().parent.parent.parent)
@@ -138,6 +169,8 @@ def main() -> int:
               and (not options.ids or one.id in options.ids)]
     earlier = {release: released.solutions(course.root, release)
                for release in released.RELEASES}
+    if options.released:
+        chosen = [one for one in chosen if released_answers(course, one, earlier)]
     failures = 0
     with tempfile.TemporaryDirectory() as scratch:
         bench = Workbench(course, pathlib.Path(scratch))
@@ -146,8 +179,11 @@ def main() -> int:
             began = time.monotonic()
             try:
                 prover = Prover(course, exercise, directory, bench, earlier)
-                bench.precompile(prover.checker.kits, exercise.file)
-                problems = prover.prove(options.quick)
+                if options.released:  # It compiles too little to gain from a precompiled header.
+                    problems = prover.prove_released()
+                else:
+                    bench.precompile(prover.checker.kits, exercise.file)
+                    problems = prover.prove(options.quick)
             except (BuildError, Failure) as error:
                 problems = [str(error)[:2000]]
             if problems:
