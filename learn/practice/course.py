@@ -137,6 +137,8 @@ class Course:
         return Exercise(
             id=name, stage=stage, file=file, title=f"All of {file}",
             paper=parts[0].paper.split(",")[0] if parts else "",
+            task="Write all functions of this file. The rules of these exercises also apply "
+                 f"here: {', '.join(part.id for part in parts)}.",
             functions=tuple(names),
             tests=tuple(test for part in parts for test in part.tests),
             sentences={test: part.claim(test) for part in parts for test in part.tests},

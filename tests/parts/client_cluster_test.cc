@@ -9,6 +9,7 @@
 #include "client/client.h"
 #include "common/api/api_response.h"
 #include "tests/support/equal.h"
+#include "tests/support/expect_part.h"
 #include "tests/support/http_script.h"
 #include "tests/support/reserved_port.h"
 #include "tests/support/test.h"
@@ -165,7 +166,8 @@ TEST(servers_that_point_at_each_other_are_not_followed_for_ever) {
   ASSERT_EQUAL(Outcome::kNotExecuted, reply.outcome);
   CPPUNIT_ASSERT_EQUAL("not_leader"s, reply.error);
   CPPUNIT_ASSERT_MESSAGE(
-      reply.message, reply.message.ends_with("; gave up, the limit is 400 ms"));
+      "The message does not say \"gave up\": " + reply.message,
+      reply.message.find("gave up") != std::string::npos);
   CPPUNIT_ASSERT(requests(a) + requests(b) >= 6);
   CPPUNIT_ASSERT(requests(a) + requests(b) < 100);
 }
@@ -363,10 +365,12 @@ TEST(a_read_without_an_answer_was_not_executed) {
   const ScriptedServer server({say_nothing});
   const Reply reply = Client({server.address()}, kShortMs).get("k");
   ASSERT_EQUAL(Outcome::kNotExecuted, reply.outcome);
-  CPPUNIT_ASSERT_EQUAL(
-      server.address() +
-          ": no response: timed out; gave up, the limit is 400 ms",
-      reply.message);
+  expect_part("timed out", reply.message);
+  expect_part("gave up", reply.message);
+#if RAFT_HAS_RPCS  // A learner's client need not say more.
+  expect_part(server.address(), reply.message);
+  expect_part("400 ms", reply.message);
+#endif
 }
 
 #if RAFT_HAS_RPCS
@@ -412,9 +416,8 @@ TEST(nobody_there_means_surely_not_executed) {
       Client({a.address(), b.address()}, kShortMs).put("k", "v");
 
   CPPUNIT_ASSERT(reply.outcome == Outcome::kNotExecuted);
-  CPPUNIT_ASSERT(reply.message.find("connection refused (no server there?)"
-                                    "; gave up, the limit is 400 ms") !=
-                 std::string::npos);
+  expect_part("connection refused (no server there?)", reply.message);
+  expect_part("gave up", reply.message);
   // The pauses grow, so the last of them ends well after the first.
   CPPUNIT_ASSERT(Clock::now() - start >= std::chrono::milliseconds(100));
 }
