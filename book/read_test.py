@@ -273,7 +273,7 @@ class ReadTest(SiteTest):
             # last.txt has the selection of steps, and the step at which ./practice resumes.
             self.assertEqual("all chapter-0a\n", pathlib.Path(home, "mine/.build/last.txt").read_text())
         self.assertEqual([LEVELS["twice"], LEVELS["two-votes"], "6.4", "full-buffers"],
-                         re.findall(r"\d \u2713 (\S+)", said[1]), said)
+                         re.findall(r"(?m)^  \u2713 (\S+)", said[1]), said)
 
 
 if __name__ == "__main__":
