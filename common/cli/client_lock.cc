@@ -31,12 +31,13 @@
 namespace raft {
 namespace {
 
-// A signal for a process group reaches all of it within the pause. A second
-// after an event, all that follows from it has happened.
+// A signal to a process group is assumed to reach all its members within
+// kPause, and the consequences of a signal or an exit to follow within
+// kAfterMs.
 constexpr timespec kPause = {.tv_sec = 0, .tv_nsec = 100'000'000};
 constexpr std::int64_t kAfterMs = 1000;
 
-// As waitpid(2) says it.
+// The exit status for an unknown outcome, encoded as waitpid(2) reports it.
 constexpr int kUnknown = W_EXITCODE(exit_status(Outcome::kUnknown), 0);
 
 const sigset_t kAllSignals = [] {
@@ -45,14 +46,15 @@ const sigset_t kAllSignals = [] {
   return all;
 }();
 
-// Unlike Clock, this one goes on while the machine sleeps.
+// Returns the time since boot. Unlike Clock, it advances while the machine is
+// suspended.
 std::int64_t now_ms() {
   timespec now = {};
   ::clock_gettime(CLOCK_BOOTTIME, &now);
   return now.tv_sec * 1000 + now.tv_nsec / 1'000'000;
 }
 
-// A key that nobody else can set, as long as it is renewed.
+// A lease: a key that no other client can acquire as long as it is renewed.
 class Lock {
  public:
   explicit Lock(const ClientOptions& options) : options_(options) {}
@@ -64,7 +66,8 @@ class Lock {
     bool has_looked = false;
     while (true) {
       Reply reply = set(client, {});
-      // A slow answer has left no time for the command.
+      // Renew at once if a slow response has left too little of the lease for
+      // the command.
       while (reply.outcome == Outcome::kDone && signal_due() != 0) {
         reply = set(client, owner_);
       }
@@ -78,12 +81,13 @@ class Lock {
     }
   }
 
-  // Renews the lock when a quarter of the ttl is over, unless the command is
-  // stopped. For a thread: a signal must not wait for a slow server.
+  // Renews the lock whenever a quarter of the TTL has passed, unless the
+  // command is stopped. Runs on its own thread, so that no signal waits for a
+  // slow server.
   //
-  // It also does so when the server has ended the connection. The cluster may
-  // be restored from a backup that does not know this owner, and gives the lock
-  // to the next one.
+  // It also renews when the server has closed the connection, because the
+  // cluster may have been restored from a backup that does not know this owner,
+  // and would give the lock to another client.
   void keep(const std::atomic<bool>& is_stopped) {
     constexpr std::int64_t kLookMs = 500;
     std::optional<Client> client(std::in_place, options_.servers, ttl_ms_ / 2);
@@ -92,12 +96,13 @@ class Lock {
       const bool is_due = end_ms_ - now_ms() <= ttl_ms_ * 3 / 4;
       if (is_stopped || (!is_due && client->is_connected())) continue;
       client.emplace(options_.servers, is_due ? ttl_ms_ / 2 : kLookMs);
-      // Another one has it, or nobody.
+      // A conflict means that the lock is lost: it has another owner, or none.
       if (set(*client, owner_).error == "conflict") end_ms_ = 0;
     }
   }
 
-  // What the command must get. It has the last quarter of the ttl to end.
+  // Returns the signal that the command must get now, or 0: SIGTERM in the last
+  // quarter of the TTL, and SIGKILL when the lease has ended.
   int signal_due() const {
     const std::int64_t left_ms = end_ms_ - now_ms();
     return left_ms > ttl_ms_ / 4 ? 0 : left_ms > 0 ? SIGTERM : SIGKILL;
@@ -113,7 +118,8 @@ class Lock {
   }
 
  private:
-  // Another program may use the name for a key that it never deletes.
+  // Warns if the key has no TTL: another program may use the lock's name for a
+  // key that it never deletes.
   void warn_of_key(Client& client) const {
     const auto key = JsonObject::parse(client.get(key_).json);
     if (!key || !key->has("key") || key->has("ttl_s")) return;
@@ -125,7 +131,8 @@ class Lock {
 
   // Holds the lock for another ttl if the key has the `expected` value.
   Reply set(Client& client, const std::optional<std::string>& expected) {
-    // For the servers it is later. The command needs a moment to end.
+    // Count from before the request, so the lease ends later on the servers
+    // than here. The margin gives the command time to end.
     const std::int64_t end_ms = now_ms() + ttl_ms_ - 200;
     const Reply reply = client.cas(key_, expected, owner_, ttl_ms_ / 1000);
     if (reply.outcome == Outcome::kDone) end_ms_ = end_ms;
@@ -136,7 +143,7 @@ class Lock {
   const std::int64_t ttl_ms_ =
       (options_.ttl_s > 0 ? options_.ttl_s : 10) * 1000;
   const std::string key_ = options_.command[1];
-  // For people, and different for each process.
+  // The key's value, which is readable for people and unique to this process.
   const std::string owner_ = Poco::Environment::nodeName() + " process " +
                              std::to_string(::getpid()) + " " +
                              std::to_string(std::random_device{}());
@@ -151,7 +158,7 @@ class Lock {
   sigset_t others = kAllSignals;
   sigdelset(&others, WTERMSIG(how));
   ::sigprocmask(SIG_SETMASK, &others, nullptr);
-  ::_exit(128 + WTERMSIG(how));  // the first process of a container
+  ::_exit(128 + WTERMSIG(how));  // process 1 of a container survives raise()
 }
 
 // The process between the client and the command. If the client is killed, the
@@ -161,15 +168,16 @@ struct Keeper {
   Lock& lock;
   const pid_t client;
   pid_t command;  // 0 when it has ended
-  int how = kUnknown;  // it has ended, as in waitpid(2)
+  int how = kUnknown;  // the command's wait status, as in waitpid(2)
   std::atomic<bool> is_stopped = false;
-  bool is_lost = false;  // the lock
-  Deadline late = {};  // for the end of what the command has started
-  std::map<int, Deadline> group_signals = {};  // what the whole group has got
+  bool is_lost = false;  // whether the lock was lost
+  Deadline late = {};  // until then, wait for the command's own children
+  std::map<int, Deadline> group_signals = {};  // signals to the whole group
   std::set<std::pair<pid_t, int>> sent = {};
 
-  // Gives the lock back when the command has exited. If a signal has ended it,
-  // what it has started must be gone first.
+  // Supervises the command, and releases the lock when it has exited. If a
+  // signal has killed the command, the processes that it started must be gone
+  // first.
   [[noreturn]] void run() {
     std::thread(&Lock::keep, &lock, std::ref(is_stopped)).detach();
     while (look_at_children()) {
@@ -196,7 +204,8 @@ struct Keeper {
       const char* state = signal == 0 ? "continues without the lock"
                           : is_sent   ? "must end"
                                     : "belongs to another user, and continues";
-      // Nobody may read this. The next signal must not wait for that.
+      // Skip the message if writing to stderr would block, because that would
+      // delay the next signal.
       pollfd output{.fd = STDERR_FILENO, .events = POLLOUT, .revents = 0};
       if (::poll(&output, 1, 0) != 1) return;
       const char* cause = is_lost ? "The lock can't be kept. " : "";
@@ -204,7 +213,8 @@ struct Keeper {
     });
   }
 
-  // False if there are none.
+  // Reaps children, and records whether the command has stopped or ended.
+  // Returns false if no child is left.
   bool look_at_children() {
     constexpr int kAll = WNOHANG | WUNTRACED | WCONTINUED;
     int change = 0;
@@ -221,15 +231,17 @@ struct Keeper {
     return child == 0;
   }
 
-  // The client passes on what it gets. If the keeper gets the same signal from
-  // somebody else, so does the command: it was sent to the whole group.
+  // Forwards to the command a signal that the client has relayed. If the keeper
+  // has also got that signal from another sender, it went to the whole process
+  // group, so the command already has it.
   void pass_signal_on() {
     siginfo_t info = {};
     const int signal = ::sigtimedwait(&kAllSignals, &info, &kPause);
     if (signal <= 0 || signal == SIGCHLD || command == 0) return;
     if (info.si_pid != client) {
       group_signals[signal] = deadline_in_ms(kAfterMs);
-      // The command has left the group, as timeout(1) does.
+      // Forward the signal if the command has left the process group, as
+      // timeout(1) does.
       const pid_t group = ::getpgid(command);
       if (group != ::getpgrp()) ::kill(-group, signal);
     } else if (Clock::now() > group_signals[signal]) {
@@ -238,10 +250,11 @@ struct Keeper {
   }
 };
 
-// Passes signals on to the keeper until that has ended. Returns how.
+// Relays signals to the keeper until it has ended. Returns its wait status.
 int follow(pid_t keeper) {
   sigset_t signals = kAllSignals;
-  // The keeper gets these, too, and stops this process when the command stops.
+  // Don't relay job-control signals. The keeper also gets them, and stops this
+  // process when the command stops.
   for (const int stop : {SIGTSTP, SIGTTIN, SIGTTOU}) sigdelset(&signals, stop);
   while (true) {
     int signal = 0;
@@ -252,7 +265,7 @@ int follow(pid_t keeper) {
       ::kill(keeper, signal);
     } else if (::waitpid(keeper, &how, WNOHANG | WUNTRACED) == keeper) {
       if (!WIFSTOPPED(how)) return how;
-      ::kill(keeper, SIGCONT);  // else nobody renews
+      ::kill(keeper, SIGCONT);  // a stopped keeper can't renew the lock
     }
   }
 }
@@ -281,7 +294,7 @@ int run_locked(const ClientOptions& options) {
   if (keeper < 0) fatal("cannot start a process: the limit is reached");
   if (keeper > 0) {
     const int how = follow(keeper);
-    // The keeper was killed, and has left children.
+    // If the keeper was killed and has left children, take over its job.
     const bool has_left = ::waitpid(-1, nullptr, WNOHANG) >= 0;
     if (WIFSIGNALED(how) && has_left) Keeper{lock, 0, 0}.run();
     end_like(how);
@@ -293,7 +306,7 @@ int run_locked(const ClientOptions& options) {
   if (child > 0) Keeper{lock, client, child}.run();
   ::sigprocmask(SIG_SETMASK, &usual, nullptr);
   ::execvp(words[2], &words[2]);
-  const int status = errno == ENOENT ? 127 : 126;  // as a shell has it
+  const int status = errno == ENOENT ? 127 : 126;  // the same as a shell's
   std::perror(words[2]);
   return status;
 }

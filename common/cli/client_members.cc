@@ -19,13 +19,16 @@ namespace {
 
 constexpr std::chrono::seconds kBetweenLines(1);
 
-// The command's end waits for a request that is under way.
+// The timeout of a status request. It is short, because the command can't exit
+// during such a request.
 constexpr std::int64_t kRequestMs = 1000;
 
-// A new member may be starting.
+// How long to wait for a new member to respond, because it may still be
+// starting.
 constexpr std::int64_t kStartMs = 10'000;
 
-// "node 6 has 1200 of 60000 entries", for each server without a vote.
+// Prints a line such as "node 6 has 1200 of 60000 entries" for each non-voting
+// member.
 void print_progress(const std::string& members) {
   const auto json = JsonObject::parse(members);
   if (!json) return;
@@ -41,7 +44,8 @@ void print_progress(const std::string& members) {
   }
 }
 
-// Prints a line now and then, on a thread of its own, as long as it lives.
+// Prints the progress of a membership change every second, on its own thread,
+// until it is destroyed.
 class Progress {
  public:
   explicit Progress(const ClientOptions& options)
@@ -69,7 +73,8 @@ class Progress {
     }
   }
 
-  // Only the leader knows what new members have. Empty if there is none.
+  // Returns the leader's list of members as JSON, or "" without a leader. Only
+  // the leader knows how many entries new members have.
   std::string members_at_leader() {
     const auto status = JsonObject::parse(client_.status().json);
     if (!status) return "";
@@ -82,10 +87,10 @@ class Progress {
   std::mutex mutex_;
   std::condition_variable changed_;
   bool is_over_ = false;
-  std::thread thread_;  // last: it uses the rest
+  std::thread thread_;  // declared last, because it uses the other members
 };
 
-// 0, which no node has, if `text` is no number.
+// Parses a node id. Returns kNoNode if `text` is no number.
 NodeId id_in(const std::string& text) {
   return number_in(text).value_or(kNoNode);
 }
@@ -94,8 +99,8 @@ Reply refusal(Outcome outcome, const std::string& why) {
   return {.outcome = outcome, .message = why + "; nothing was changed"};
 }
 
-// Asks a new member at its client address, unless that is known to be right. At
-// a wrong one, clients would look in vain for a leader, once this node leads.
+// Returns an error unless the new member responds at its client address. With a
+// wrong address, clients would not find the leader once this node leads.
 std::optional<Reply> refuse_address(const NodeAddress& node,
                                     const ClientOptions& options) {
   const std::string name = "node " + std::to_string(node.id);
@@ -115,8 +120,8 @@ std::optional<Reply> refuse_address(const NodeAddress& node,
                      ", not of " + name);
 }
 
-// Of the leader, if a server knows one: a server that is still to join does not
-// know the members.
+// Returns the leader's status if any server knows a leader, and otherwise any
+// server's. A server that has yet to join does not know the members.
 Reply latest_status(const ClientOptions& options) {
   for (const std::string& server : options.servers) {
     const auto status =
@@ -130,8 +135,8 @@ Reply latest_status(const ClientOptions& options) {
   return Client(options.servers, options.change_timeout_ms).status();
 }
 
-// Says whom the change removes: the file may lack a line by mistake. A person
-// at a terminal has the time to stop it.
+// Prints the members that the change removes, because the file may lack a line
+// by mistake. At a terminal, it then pauses so that the user can cancel.
 void announce_removal(const Cluster& cluster,
                       const std::vector<NodeAddress>& members) {
   std::string removed;
@@ -149,15 +154,15 @@ void announce_removal(const Cluster& cluster,
   if (has_reader) std::this_thread::sleep_for(std::chrono::seconds(5));
 }
 
-// Fails if `cluster` describes another one than that of the servers, or if a
-// new member has a wrong address.
+// Returns an error if the servers belong to another cluster than `cluster`, or
+// if a new member has a wrong address.
 std::optional<Reply> refuse_members(const Cluster& cluster,
                                     const ClientOptions& options) {
   const Reply reply = latest_status(options);
   const auto status = JsonObject::parse(reply.json);
   if (reply.outcome != Outcome::kDone || !status) return reply;
   const std::string id = status->string("cluster_id").value_or("");
-  // One that was restored has a suffix there.
+  // The id of a restored built-in cluster has a suffix that the file lacks.
   const std::string built_in = kBuiltInClusterId;
   const bool is_restored =
       cluster.cluster_id == built_in && id.starts_with(built_in + "-");
@@ -190,7 +195,7 @@ Reply change_cluster(const ClientOptions& options) {
   HttpRequest request{.method = "POST", .target = "/v1/members"};
   if (words[0] == "add-member") {
     const NodeAddress node{id_in(words[1]), words[2], words[3]};
-    // What is no address, the server refuses.
+    // A malformed address is left for the server to refuse.
     const auto refused =
         is_address(node.client) ? refuse_address(node, options) : std::nullopt;
     if (refused) return *refused;

@@ -28,8 +28,8 @@ Row titles(const std::vector<NodeStatus>& nodes) {
   return row;
 }
 
-// Of all that have answered and are together with `one`, the node that knows
-// most about their cluster. REQUIRES: `one` has answered.
+// Returns the most up-to-date node, by term and commit index, that has
+// responded and is in the same cluster as `one`. REQUIRES: `one` has responded.
 const NodeStatus* newest(const std::vector<NodeStatus>& nodes,
                          const NodeStatus& one) {
   const NodeStatus* newest = nullptr;
@@ -56,10 +56,10 @@ std::vector<NodeAddress> members_of(const std::vector<NodeStatus>& nodes) {
   return members;
 }
 
-// Asks all nodes that have answered once more, and with them the members that
-// were not asked. What has been silent stays so. Then `nodes` has all members,
-// and no address that is silent and no member's: a list of servers may be
-// older.
+// Asks the nodes that have responded again, and also the members that were not
+// asked yet. Silent nodes are not retried. Afterwards `nodes` has all members,
+// but no silent address of a non-member, because the list of servers may be
+// outdated.
 void ask_again(std::vector<NodeStatus>& nodes, std::int64_t timeout_ms) {
   const std::vector<NodeAddress> members = members_of(nodes);
   std::vector<std::string> addresses;
@@ -85,7 +85,8 @@ void ask_again(std::vector<NodeStatus>& nodes, std::int64_t timeout_ms) {
   std::ranges::stable_sort(nodes, {}, &NodeStatus::id);
 }
 
-// What there is to say when none of `nodes` has answered that it leads.
+// Returns the line below the table for the case that no node has responded as
+// the leader.
 std::string about_leader(const std::vector<NodeStatus>& nodes) {
   for (const NodeStatus& node : nodes) {
     const auto leader = std::ranges::find(nodes, node.leader, &NodeStatus::id);
@@ -109,7 +110,8 @@ std::string in_gib(std::uint64_t bytes) {
   return text;
 }
 
-// The first two nodes that are not together. Empty if all are.
+// Returns the first two nodes that belong to different clusters, or none if
+// there is only one cluster.
 std::vector<NodeStatus> two_clusters(const std::vector<NodeStatus>& nodes) {
   for (const NodeStatus& one : nodes) {
     for (const NodeStatus& other : nodes) {
@@ -132,13 +134,15 @@ std::string about(const std::vector<NodeStatus>& two_clusters) {
          "write to either. Stop the nodes of the one that you have given up";
 }
 
-// `before` are all nodes, as they were before this one was asked.
+// Returns the node's row. `before` has the statuses of the previous round,
+// against which the node's lag is measured.
 Row row_of(const NodeStatus& node,
            const std::vector<NodeStatus>& nodes,
            const std::vector<NodeStatus>& before) {
   const std::string id = node.id == kNoNode ? "?" : std::to_string(node.id);
   if (!node.failure.empty()) {
-    // Without "cannot connect to HOST:PORT": the row says that.
+    // Strip "cannot connect to HOST:PORT" from the error, because the row
+    // already says that.
     const std::size_t colon = node.failure.find(": ");
     const std::size_t begin = colon == std::string::npos ? 0 : colon + 2;
     return {id, "no response", node.address, node.failure.substr(begin)};
@@ -167,7 +171,7 @@ Row row_of(const NodeStatus& node,
   return row;
 }
 
-// In columns. The last cell of a row may be as long as it likes.
+// Aligns the rows in columns. The last cell of a row does not widen its column.
 std::string aligned(const std::vector<Row>& rows) {
   std::vector<std::size_t> widths(rows.front().size());
   for (const Row& row : rows) {
@@ -198,8 +202,8 @@ Result<std::string> node_table(const std::vector<std::string>& servers,
     return std::ranges::any_of(
         nodes, &std::string::empty, &NodeStatus::failure);
   };
-  // The first time, for the members; then for what all have committed, and for
-  // what each has applied of that.
+  // The nodes are asked three times: first for the members, then for the commit
+  // index, and then for how much of it each has applied.
   std::vector<NodeStatus> before;
   for (int i = 0; i < 2 && has_answer(); ++i) {
     before = nodes;

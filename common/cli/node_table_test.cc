@@ -1,4 +1,4 @@
-// The table of all nodes, made from what servers say of themselves.
+// Tests the table of `client status`, with fake servers.
 #include "common/cli/node_table.h"
 
 #include <functional>
@@ -16,7 +16,8 @@ namespace raft::node_table_test {
 
 using namespace std::string_literals;
 
-// A node that gives its members' addresses, and `more` of a status.
+// A fake node that serves /v1/status, with its members and the extra fields in
+// `more`.
 class Node {
  public:
   explicit Node(NodeId id) : id_(id) {}
@@ -55,10 +56,10 @@ class Node {
                               const HttpServerOptions::Respond& respond) {
         respond(request.target == "/v1/status" ? status()
                                                : HttpResponse{.status = 404});
-      })};  // last: it uses the rest
+      })};  // declared last, because it uses the other members
 };
 
-// With one blank between two words.
+// Collapses each run of spaces in `text` into one.
 std::string words_of(const std::string& text) {
   std::string words;
   for (const char c : text) {
@@ -96,7 +97,7 @@ TEST(each_member_has_a_row_with_what_it_lacks) {
       table);
 }
 
-// One silent address must not make the others wait, and then seem slow.
+// The wait for a silent address must not make the other nodes appear to lag.
 TEST(node_that_applies_all_the_time_is_not_behind) {
   const ReservedPort dead;
   Node one(1);
@@ -137,7 +138,7 @@ TEST(silent_member_has_a_row_with_the_reason) {
                  std::string::npos);
 }
 
-// As with the five built-in addresses, and a cluster of three.
+// This happens with the five built-in addresses and a cluster of three nodes.
 TEST(silent_address_of_no_member_has_no_row) {
   const ReservedPort nobody;
   Node one(1);
@@ -148,7 +149,7 @@ TEST(silent_address_of_no_member_has_no_row) {
   CPPUNIT_ASSERT_EQUAL(std::string::npos, table.find(nobody.address()));
 }
 
-// One that was removed, or that waits to be added.
+// Node 2 was removed from the cluster, or waits to be added.
 TEST(node_that_is_no_member_says_so) {
   Node one(1);
   Node two(2);
@@ -183,7 +184,8 @@ TEST(nodes_of_two_clusters_are_in_the_table_as_such) {
   expect_part("\nthese are two clusters (split brain): ", table);
 }
 
-// As when two of three nodes have begun without their disks.
+// The logs have different origins, as when two of three nodes have started
+// without their disks.
 TEST(last_line_says_that_nodes_of_one_name_have_different_data) {
   Node one(1);
   Node two(2);
@@ -254,7 +256,8 @@ TEST(last_line_names_the_node_whose_program_has_a_problem) {
                      .ends_with(" 0 0 7 2\nnode 2: it has exited"));
 }
 
-// It has no room for one more client, say. Those that are connected write on.
+// The leader has no room for another connection, but still serves its connected
+// clients.
 TEST(last_line_says_who_leads_if_another_node_knows) {
   HttpServer full(http_on_any_port([](const HttpRequest&, const auto& respond) {
     respond(unavailable("too many connections"));

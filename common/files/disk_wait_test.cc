@@ -21,7 +21,8 @@ namespace {
 
 long now_ms = 0;
 
-// By function of the C library: how long its next call takes.
+// How long the next call of each C library function takes, by the function's
+// name.
 std::map<std::string, long> next_call_ms;
 
 void spend_time_in(const char* function) {
@@ -31,7 +32,7 @@ void spend_time_in(const char* function) {
 
 }  // namespace
 
-// All in place of the C library's.
+// The following functions replace those of the C library.
 extern "C" int clock_gettime(clockid_t, timespec* time) noexcept {
   *time = {.tv_sec = now_ms / 1000, .tv_nsec = now_ms % 1000 * 1'000'000};
   return 0;
@@ -102,7 +103,8 @@ struct Fixture : Test {
     observe_syncs([](double seconds) { observed.push_back(seconds); });
   }
 
-  // The call of `function` in `act` takes 750 ms. The warning names it `words`.
+  // Runs `act`, whose call of `function` takes 750 ms, and expects a warning
+  // that describes the call as `words`.
   void expect_slow(const std::string& function,
                    const std::function<void()>& act,
                    const std::string& words) {
@@ -157,7 +159,8 @@ TEST(each_slow_call_on_a_directory_is_reported) {
       "fsync", [this] { directory_.sync(); }, "a sync of " + place_.path());
 }
 
-// None of the three is slow alone, but a client waits for all of them.
+// The allocation, the write and the sync are each fast enough, but a client
+// waits for their sum.
 TEST(a_sync_includes_the_writes_since_the_last_one) {
   const CapturedStderr log;
   next_call_ms = {
