@@ -246,6 +246,7 @@ TEST(late_message_of_a_failed_first_leader_does_no_harm) {
 
   CPPUNIT_ASSERT(output.objection.has_value());
   CPPUNIT_ASSERT(!output.objection->must_stop);
+  expect_part("unless that node has only", output.objection->reason);
   CPPUNIT_ASSERT_EQUAL(NodeId{kNoNode}, node.leader());
   const Message none = AppendEntriesResult{};
   CPPUNIT_ASSERT(messages_of(output).front().message == none);

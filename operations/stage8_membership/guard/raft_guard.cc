@@ -192,10 +192,16 @@ bool Guard::is_foreign(const Letter& request) {
   const bool must_stop =
       other.is_final && request.guard.stored.contains(options_.id);
   const std::string from = std::to_string(request.from);
+  const bool may_be_first_leader =
+      other.backup == origin_.backup && !other.is_final;
+  const std::string doubt = may_be_first_leader
+                                ? ", unless that node has only the uncommitted "
+                                  "log of a failed first leader"
+                                : "";
   return object(request.from,
                 "node " + std::to_string(options_.id) +
                     " has the data of another cluster than node " + from +
-                    ": its log began " + text_of(origin_) +
+                    doubt + ": its log began " + text_of(origin_) +
                     ", and that of node " + from + " began " + text_of(other) +
                     (must_stop ? kAdvice : ""),
                 must_stop);
