@@ -18,11 +18,11 @@ constexpr std::uint64_t kFirstAimed = 20'001;
 
 // A chain has one pattern for each such time. Those that are left over at the
 // end never strike.
-constexpr Microseconds kTimeAPattern = 40'000;
+constexpr Microseconds kTimePerPattern = 40'000;
 
 // Enough for an election or two.
-constexpr Microseconds kPatienceMin = 100'000;
-constexpr Microseconds kPatienceMax = 500'000;
+constexpr Microseconds kTimeoutMin = 100'000;
+constexpr Microseconds kTimeoutMax = 500'000;
 constexpr Microseconds kRestMax = 500'000;
 
 constexpr std::uint64_t kChainsMin = 2;
@@ -59,36 +59,45 @@ constexpr ActionKind kActionKinds[] = {
     {AimedAction::kHandOver, Fault::kHandOvers, RAFT_HAS_MEMBERS ? 1 : 0}};
 
 // What all chains of a run have in common.
-struct Manner {
+struct RunProfile {
   std::vector<SimMoment> focus = {};  // the moments that patterns wait for
-  std::uint64_t haste = 1;
+  std::uint64_t speedup = 1;
   // Some harm needs a fault that lasts, such as a partition with a leader on
   // each side.
   bool has_rests = false;
-  // In a hasty run, hardly any election begins by itself.
+  // In a fast run, hardly any election begins by itself.
   bool needs_nudges = false;
 };
 
 template <typename T>
-T one_of(const std::vector<T>& lots, Random& random) {
-  return lots[random.below(lots.size())];
+T one_of(const std::vector<T>& choices, Random& random) {
+  return choices[random.below(choices.size())];
 }
 
 // Some runs keep to one part of the protocol, so that several faults meet
 // there.
 std::vector<SimMoment> draw_focus(Random& random) {
   using enum SimMoment;
-  std::vector<std::vector<SimMoment>> lots(3, moments_of_stage());
+  std::vector<std::vector<SimMoment>> choices(3, moments_of_stage());
   if (RAFT_HAS_ELECTIONS) {
-    lots.push_back({kCandidacy, kVote});
-    lots.push_back({kSecondLeader, kCommit});
-    lots.push_back({kElection, kAppend, kPartialReplication, kCommit});
+    choices.push_back({kCandidacy, kVote});
+    choices.push_back({kSecondLeader, kCommit});
+    choices.push_back({kElection, kAppend, kPartialReplication, kCommit});
   }
   if (RAFT_HAS_SNAPSHOTS) {
-    lots.push_back({kSnapshotSent, kSnapshotInstalled, kRestart});
+    choices.push_back({kSnapshotSent, kSnapshotInstalled, kRestart});
   }
-  if (RAFT_HAS_MEMBERS) lots.push_back({kMemberChange, kTransfer, kElection});
-  return one_of(lots, random);
+  if (RAFT_HAS_MEMBERS)
+    choices.push_back({kMemberChange, kTransfer, kElection});
+  return one_of(choices, random);
+}
+
+AimedFault with_variant(AimedFault fault, Random& random) {
+  fault.pattern_seed = random.next();
+  fault.releases_messages = random.happens(500);
+  fault.restarts_at_once = random.happens(500);
+  fault.stops_clock = random.happens(500);
+  return fault;
 }
 
 AimedFault draw_fault(Random& random) {
@@ -107,14 +116,13 @@ AimedFault draw_fault(Random& random) {
                          kOutdated,
                          kAnother};
   if (kind.may_hit_several) targets.insert(targets.end(), {kAllOthers, kAll});
-  return {.action = kind.action,
-          .target = one_of(targets, random),
-          .style = random.next()};
+  const auto target = one_of(targets, random);
+  return with_variant({.action = kind.action, .target = target}, random);
 }
 
-Pattern draw_pattern(const Manner& manner, Random& random) {
+Pattern draw_pattern(const RunProfile& profile, Random& random) {
   Pattern pattern = {draw_fault(random)};
-  pattern.front().moment = one_of(manner.focus, random);
+  pattern.front().moment = one_of(profile.focus, random);
   while (pattern.size() < kPatternLengthMax && random.happens(400)) {
     pattern.push_back(draw_fault(random));
   }
@@ -122,7 +130,7 @@ Pattern draw_pattern(const Manner& manner, Random& random) {
 }
 
 // The leader is cut off, or crashes, at some point in the life of an entry.
-Pattern draw_leaders_fall(const Manner& manner, Random& random) {
+Pattern draw_leader_failure(const RunProfile& profile, Random& random) {
   using enum SimMoment;
   using enum AimedFault::Target;
   std::vector moments = {RAFT_HAS_ELECTIONS ? kElection : kRestart,
@@ -131,12 +139,13 @@ Pattern draw_leaders_fall(const Manner& manner, Random& random) {
                          kCommit};
   if (RAFT_HAS_SNAPSHOTS) moments.push_back(kSnapshotSent);
   if (RAFT_HAS_MEMBERS) moments.push_back(kMemberChange);
-  Pattern pattern = {{.moment = one_of(moments, random),
-                      .action = random.happens(700) ? AimedAction::kPartition
-                                                    : AimedAction::kCrash,
-                      .target = kLeader,
-                      .style = random.next()}};
-  if (manner.needs_nudges) {
+  const AimedFault failure{.moment = one_of(moments, random),
+                           .action = random.happens(700)
+                                         ? AimedAction::kPartition
+                                         : AimedAction::kCrash,
+                           .target = kLeader};
+  Pattern pattern = {with_variant(failure, random)};
+  if (profile.needs_nudges) {
     pattern.push_back({.action = AimedAction::kElect, .target = kFollower});
   }
   return pattern;
@@ -144,36 +153,36 @@ Pattern draw_leaders_fall(const Manner& manner, Random& random) {
 
 // Adds one more instance of `pattern` to the chain, with times of its own.
 void add_pattern(Pattern pattern,
-                 const Manner& manner,
+                 const RunProfile& profile,
                  Random& random,
                  std::vector<AimedFault>& chain) {
-  pattern.front().patience =
-      (kPatienceMin + random.below(kPatienceMax - kPatienceMin)) / manner.haste;
-  pattern.front().nudges = manner.needs_nudges ? kNudges : 0;
-  if (manner.has_rests) {
-    pattern.back().rest = random.below(kRestMax) / manner.haste;
+  pattern.front().timeout =
+      (kTimeoutMin + random.below(kTimeoutMax - kTimeoutMin)) / profile.speedup;
+  pattern.front().nudges = profile.needs_nudges ? kNudges : 0;
+  if (profile.has_rests) {
+    pattern.back().rest = random.below(kRestMax) / profile.speedup;
   }
   for (AimedFault& fault : pattern) {
-    fault.die = random.next();
+    fault.seed = random.next();
     chain.push_back(fault);
   }
 }
 
-std::vector<AimedFault> draw_chain(bool fells_leaders,
+std::vector<AimedFault> draw_chain(bool fails_leaders,
                                    std::uint64_t patterns,
-                                   const Manner& manner,
+                                   const RunProfile& profile,
                                    Random random) {
   std::vector<Pattern> repeated(1 + random.below(kPatternsMax));
   for (Pattern& pattern : repeated) {
-    pattern = fells_leaders ? draw_leaders_fall(manner, random)
-                            : draw_pattern(manner, random);
+    pattern = fails_leaders ? draw_leader_failure(profile, random)
+                            : draw_pattern(profile, random);
   }
   std::vector<AimedFault> chain;
   for (std::uint64_t i = 0; i < patterns; ++i) {
     // A few patterns come only once, or many runs would go in circles.
-    const Pattern next = random.happens(100) ? draw_pattern(manner, random)
+    const Pattern next = random.happens(100) ? draw_pattern(profile, random)
                                              : one_of(repeated, random);
-    add_pattern(next, manner, random, chain);
+    add_pattern(next, profile, random, chain);
   }
   return chain;
 }
@@ -200,7 +209,7 @@ AimedFault nudge_for(const AimedFault& fault, std::uint64_t count) {
   return {.number = fault.number,
           .action = AimedAction::kElect,
           .target = AimedFault::Target::kFollower,
-          .die = Random({fault.die, count}).next()};
+          .seed = Random({fault.seed, count}).next()};
 }
 
 std::optional<std::size_t> draw_late_kind(const SimOptions& options) {
@@ -216,20 +225,20 @@ std::vector<std::vector<AimedFault>> draw_aimed_plan(
     const SimOptions& options, const FaultPlan& fault_plan) {
   if (!options.is_aimed) return {};
   Random random({options.seed});
-  const Manner manner{
+  const RunProfile profile{
       .focus = draw_focus(random),
-      .haste = fault_plan.haste,
+      .speedup = fault_plan.speedup,
       .has_rests = random.happens(500),
-      .needs_nudges = RAFT_HAS_ELECTIONS && fault_plan.haste > 1};
-  const bool fells_leaders = random.happens(500) || manner.needs_nudges;
-  const std::uint64_t patterns =
-      std::min(kChainLengthMax / kPatternLengthMax,
-               1 + fault_plan.faults_end * fault_plan.haste / kTimeAPattern);
+      .needs_nudges = RAFT_HAS_ELECTIONS && fault_plan.speedup > 1};
+  const bool fails_leaders = random.happens(500) || profile.needs_nudges;
+  const std::uint64_t patterns = std::min(
+      kChainLengthMax / kPatternLengthMax,
+      1 + fault_plan.faults_end * fault_plan.speedup / kTimePerPattern);
   std::vector<std::vector<AimedFault>> chains(
       kChainsMin + random.below(kChainsMax - kChainsMin + 1));
   for (std::size_t i = 0; i < chains.size(); ++i) {
     chains[i] = draw_chain(
-        i == 0 && fells_leaders, patterns, manner, Random({options.seed, i}));
+        i == 0 && fails_leaders, patterns, profile, Random({options.seed, i}));
     std::uint64_t number = kFirstAimed + i * kChainLengthMax;
     for (AimedFault& fault : chains[i]) fault.number = number++;
     leave_out(options, chains[i]);

@@ -6,8 +6,8 @@
 //
 // A chain draws a few patterns, such as "cut off whoever wins an election, and
 // stall its disk", and repeats them in a random order. In most runs, one chain
-// only fells leaders, because most of Raft is about a change of leaders. No
-// pattern is written for a particular bug.
+// only makes leaders fail, because most of Raft is about a change of leaders.
+// No pattern is written for a particular bug.
 #pragma once
 
 #include <cstdint>
@@ -50,15 +50,23 @@ struct AimedFault {
   std::uint64_t number = 0;  // among the events of the plan
   // Without a moment, it follows the last fault at once.
   std::optional<SimMoment> moment = {};
-  Microseconds patience = 0;  // then it strikes without its moment
+  Microseconds timeout = 0;  // then it strikes without its moment
   // Before that, it tries so many *nudges*, and waits again after each. A nudge
   // starts an election, which brings about most moments.
   std::uint64_t nudges = 0;
   Microseconds rest = 0;  // after it, before the next fault begins to wait
   Action action = Action::kPartition;
   Target target = Target::kSubject;
-  std::uint64_t style = 0;  // decides how; the same throughout a pattern
-  std::uint64_t die = 0;  // decides on nodes and times
+  // Two seeds decide the details. The first is the same each time that the
+  // pattern repeats, and chooses the variant, such as what a partition stops.
+  // The second is new each time, and chooses nodes and durations.
+  std::uint64_t pattern_seed = 0;
+  std::uint64_t seed = 0;
+
+  // The variants of single actions.
+  bool releases_messages = false;  // kHeal
+  bool restarts_at_once = false;  // kCrash
+  bool stops_clock = false;  // kPause
 };
 
 // One of the fault's nudges. Each `count` may choose another node.

@@ -57,7 +57,7 @@ std::string setting_of(const Sim& sim) {
   add_if(plan.old_terms > 0, "Earlier leaders have left entries in the logs.");
   add_if(network.loss > 0, "Some messages are lost.");
   add_if(network.duplication > 0, "Some messages arrive twice.");
-  add_if(network.delay_max * plan.haste > 1'000,
+  add_if(network.delay_max * plan.speedup > 1'000,
          "Messages are slow, and overtake each other.");
   add_if(network.straying > 0, "Some messages arrive very late.");
   if (const auto kind = sim.late_kind()) {

@@ -50,7 +50,7 @@ class FaultChain {
   }
 
   void wait_for_moment(const AimedFault* fault, std::uint64_t nudges_left) {
-    schedule_.at(fault->patience, [this, fault, nudges_left] {
+    schedule_.at(fault->timeout, [this, fault, nudges_left] {
       if (awaited_ != fault) return;
       if (nudges_left == 0) return strike_soon();
       strike_(nudge_for(*fault, nudges_left), subject_);

@@ -157,14 +157,14 @@ void adapt_to_aimed_faults(Draw& draw,
   draw.favor_faults();
 }
 
-void make_hasty(const SimOptions& options, FaultPlan& fault_plan) {
-  constexpr std::uint64_t kHaste = 50;
-  fault_plan.haste = kHaste;
+void speed_up(const SimOptions& options, FaultPlan& fault_plan) {
+  constexpr std::uint64_t kSpeedup = 50;
+  fault_plan.speedup = kSpeedup;
   for (Microseconds* delay : {&fault_plan.network.delay_max,
                               &fault_plan.disk_delay_max,
                               &fault_plan.wake_delay_max,
                               &fault_plan.snapshot_time_max}) {
-    *delay = (*delay + kHaste - 1) / kHaste;
+    *delay = (*delay + kSpeedup - 1) / kSpeedup;
   }
   // The run is shorter, but has as many requests as any other.
   constexpr std::uint64_t kShortening = 10;
@@ -241,7 +241,7 @@ FaultPlan draw_fault_plan(const SimOptions& options) {
   draw_snapshots(draw, fault_plan);
   draw_members(draw, fault_plan);
   if (options.is_aimed) {
-    if (draw.below(2) == 0) make_hasty(options, fault_plan);
+    if (draw.below(2) == 0) speed_up(options, fault_plan);
     return fault_plan;
   }
   draw_new_disk(draw, options, fault_plan);

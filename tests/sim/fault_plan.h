@@ -23,10 +23,10 @@ inline constexpr Microseconds kSimTick = 10'000;
 struct FaultPlan {
   NodeId nodes = 3;
   Microseconds faults_end = 3'000'000;  // until then they happen
-  // A *hasty* run packs many more elections into the same CPU time: its
+  // A *fast* run packs many more elections into the same CPU time: its
   // messages, disks and faults are so many times as fast as usual. The nodes'
   // clocks keep their speed.
-  std::uint64_t haste = 1;
+  std::uint64_t speedup = 1;
   NetworkWeather network = {};
   bool has_power_loss = false;
   Microseconds disk_delay_max = 0;

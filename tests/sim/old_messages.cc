@@ -40,10 +40,10 @@ void OldMessages::add(const Transit& transit) {
 }
 
 std::vector<Transit> OldMessages::draw(NodeId receiver,
-                                       std::uint64_t die) const {
+                                       std::uint64_t seed) const {
   const auto found = by_receiver_.find(receiver);
   if (found == by_receiver_.end()) return {};
-  Random random({die});
+  Random random({seed});
   const ByTerm& of_a_kind = any_of(found->second, random).second;
   const BySender& of_a_term = recent_or_any_of(of_a_kind, random).second;
   std::vector<Transit> copies;

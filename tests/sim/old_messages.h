@@ -19,7 +19,7 @@ class OldMessages {
   // Some messages for `receiver`, all of one kind and one term. Empty if
   // nothing was sent to it. The kinds are equally likely, or nearly all would
   // be heartbeats.
-  std::vector<Transit> draw(NodeId receiver, std::uint64_t die) const;
+  std::vector<Transit> draw(NodeId receiver, std::uint64_t seed) const;
 
  private:
   using BySender = std::map<NodeId, std::vector<Transit>>;

@@ -42,9 +42,9 @@ std::string Partition::effect() const {
 
 Partition draw_partition(NodeId node,
                          NodeId nodes,
-                         std::uint64_t style,
-                         std::uint64_t die) {
-  Random how({style});
+                         std::uint64_t pattern_seed,
+                         std::uint64_t seed) {
+  Random how({pattern_seed});
   Partition partition{.group = {node}, .holds = how.happens(500)};
   if (how.happens(300)) {
     partition.direction = how.happens(500) ? Partition::Direction::kOutward
@@ -54,7 +54,7 @@ Partition draw_partition(NodeId node,
     partition.traffic = how.happens(500) ? Partition::Traffic::kEntries
                                          : Partition::Traffic::kResponses;
   }
-  Random who({die});
+  Random who({seed});
   const std::size_t size = 1 + how.below(std::max<NodeId>(nodes / 2, 1));
   while (partition.group.size() < size) {
     partition.group.insert(1 + who.below(nodes));

@@ -27,11 +27,11 @@ struct Partition {
   std::string effect() const;
 };
 
-// A partition whose group has `node`, and at most half of all `nodes`. `style`
-// decides what it stops, and `die` who else is in the group.
+// A partition whose group has `node`, and at most half of all `nodes`.
+// `pattern_seed` decides what it stops, and `seed` who else is in the group.
 Partition draw_partition(NodeId node,
                          NodeId nodes,
-                         std::uint64_t style,
-                         std::uint64_t die);
+                         std::uint64_t pattern_seed,
+                         std::uint64_t seed);
 
 }  // namespace raft

@@ -40,7 +40,8 @@ void Sim::notice(SimMoment moment, const SimServer& server) {
 std::set<NodeId> Sim::targets_of(const AimedFault& fault, NodeId subject) {
   using enum AimedFault::Target;
   if (fault.target == kSubject) return {subject};
-  if (fault.target == kLeader) return {victim(fault.die | kPresentLeader).id()};
+  if (fault.target == kLeader)
+    return {victim(fault.seed | kPresentLeader).id()};
   if (fault.target == kOutdated) return {outdated_node().value_or(subject)};
   std::set<NodeId> nodes;
   for (const SimServer& server : servers_) nodes.insert(server.id());
@@ -48,7 +49,7 @@ std::set<NodeId> Sim::targets_of(const AimedFault& fault, NodeId subject) {
   nodes.erase(fault.target == kFollower ? victim(kPresentLeader).id()
                                         : subject);
   if (fault.target == kAllOthers || nodes.empty()) return nodes;
-  const auto place = static_cast<std::ptrdiff_t>(fault.die % nodes.size());
+  const auto place = static_cast<std::ptrdiff_t>(fault.seed % nodes.size());
   return {*std::next(nodes.begin(), place)};
 }
 
@@ -71,33 +72,32 @@ void Sim::strike(const AimedFault& fault, SimServer& server) {
   if (schedule_.now() < opening_ends_) return;
   note({.what = "aimed",
         .fields = {{"event", fault.number}, {"node", server.id()}}});
-  Random random({fault.die, server.id()});
-  const bool is_second_style = fault.style % 2 == 1;
+  Random random({fault.seed, server.id()});
   switch (fault.action) {
     case kPartition:
       return partition(draw_partition(
-          server.id(), fault_plan_.nodes, fault.style, fault.die));
+          server.id(), fault_plan_.nodes, fault.pattern_seed, fault.seed));
     case kHeal:
       partition(std::nullopt);
-      if (is_second_style) release_messages();
+      if (fault.releases_messages) release_messages();
       return;
     case kRelease:
       return release_messages();
     case kRepeat:
       return repeat_messages(server, random.next());
     case kElect:
-      return hasten_election(server);
+      return force_election(server);
     case kCrash:
-      return crash_now(server, /*restarts_at_once=*/is_second_style);
+      return crash_now(server, fault.restarts_at_once);
     case kPause:
       return pause(server,
-                   random.below(kStallMax / fault_plan_.haste),
-                   /*forgets_ticks=*/is_second_style);
+                   random.below(kStallMax / fault_plan_.speedup),
+                   fault.stops_clock);
     case kTimeOut:
       return jump_ahead(server,
                         static_cast<std::uint64_t>(election_ticks_max()));
     case kStallDisk:
-      return stall_disk(server, random.below(kStallMax / fault_plan_.haste));
+      return stall_disk(server, random.below(kStallMax / fault_plan_.speedup));
     case kPut:
       return probes_.put(server.id());
     case kChangeMembers:
@@ -127,7 +127,7 @@ Microseconds Sim::lateness_of(const Letter& letter) const {
   if (is_calm_ || letter.message.index() != late_kind_) return 0;
   Random random({options_.seed, schedule_.now(), letter.from, letter.to});
   if (random.happens(500)) return 0;
-  return random.below(kLatenessMax / fault_plan_.haste);
+  return random.below(kLatenessMax / fault_plan_.speedup);
 }
 
 // A message has reached the end of its way.
@@ -143,7 +143,7 @@ void Sim::arrive(const Transit& transit) {
 void Sim::release_messages() {
   if (!held_.empty()) tell("the held messages are released.");
   for (const Transit& transit : std::exchange(held_, {})) {
-    schedule_.at(soon(kReleaseTimeMax / fault_plan_.haste), [this, transit] {
+    schedule_.at(soon(kReleaseTimeMax / fault_plan_.speedup), [this, transit] {
       const SimServer& receiver = servers_[transit.letter->to - 1];
       if (receiver.is_running()) notice(SimMoment::kLateMessage, receiver);
       deliver(transit);
@@ -151,8 +151,8 @@ void Sim::release_messages() {
   }
 }
 
-void Sim::repeat_messages(const SimServer& receiver, std::uint64_t die) {
-  const std::vector<Transit> copies = old_messages_.draw(receiver.id(), die);
+void Sim::repeat_messages(const SimServer& receiver, std::uint64_t seed) {
+  const std::vector<Transit> copies = old_messages_.draw(receiver.id(), seed);
   if (copies.empty() || !receiver.is_running()) return;
   tell(sentence_about(copies));
   notice(SimMoment::kLateMessage, receiver);
@@ -161,7 +161,7 @@ void Sim::repeat_messages(const SimServer& receiver, std::uint64_t die) {
 
 // A voter may ignore candidates for a while after it has heard a leader (§6),
 // so the voters' clocks jump too, but less far.
-void Sim::hasten_election(SimServer& candidate) {
+void Sim::force_election(SimServer& candidate) {
   tell("the followers' clocks jump ahead, and " + node_name(candidate.id()) +
        " times out.");
   const CoreSpec spec;
@@ -179,7 +179,7 @@ void Sim::crash_now(SimServer& server, bool restarts_at_once) {
   check_step(server);
   end_life(server);
   if (!restarts_at_once) return;
-  schedule_.at(soon(kQuickRestartMax / fault_plan_.haste),
+  schedule_.at(soon(kQuickRestartMax / fault_plan_.speedup),
                [this, &server] { start(server); });
 }
 

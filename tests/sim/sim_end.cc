@@ -6,7 +6,8 @@
 namespace raft {
 namespace {
 
-// A correct variant may be slower than the course's code: so many times.
+// The deadline for progress is multiplied by this, because a correct variant
+// may be slower than the course's code.
 constexpr Microseconds kSlowdownMax = 4;
 
 }  // namespace
@@ -104,7 +105,7 @@ void Sim::check_quiet() {
   if (fault_plan_.network.straying > 0 || options_.crash) return;
   // A late one may do so too, but its delay is short enough to wait for.
   if (late_kind_) {
-    schedule_.run_until(schedule_.now() + kLatenessMax / fault_plan_.haste);
+    schedule_.run_until(schedule_.now() + kLatenessMax / fault_plan_.speedup);
   }
   const auto timeout =
       static_cast<Microseconds>(election_ticks_max()) * kSimTick;

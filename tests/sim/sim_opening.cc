@@ -77,7 +77,7 @@ void Sim::use_opening(const Opening& opening) {
   }
   SimServer& candidate = servers_[opening.candidate - 1];
   const auto elect = [this, &candidate] {
-    if (!is_calm_ && !leads(candidate)) hasten_election(candidate);
+    if (!is_calm_ && !leads(candidate)) force_election(candidate);
   };
   for (std::uint64_t i = 0; i < kElectionsMax; ++i) {
     schedule_.at(1 + i * election_time(fault_plan_), elect);

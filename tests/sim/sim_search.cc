@@ -10,7 +10,7 @@ namespace raft {
 namespace {
 
 // Enough to make up for starting a process, and few enough to stop soon.
-constexpr std::uint64_t kSeedsAProcess = 25;
+constexpr std::uint64_t kSeedsPerProcess = 25;
 
 std::string table_of_moments(const SimReport& sum) {
   constexpr int kNameWidth = 40;
@@ -42,7 +42,7 @@ SeedsReport run_search(const SimSearch& search) {
     while (running.size() < processes_max && started < search.seeds_max &&
            Clock::now() < search.deadline) {
       const std::uint64_t count =
-          std::min(kSeedsAProcess, search.seeds_max - started);
+          std::min(kSeedsPerProcess, search.seeds_max - started);
       SimOptions options = search.first;
       options.seed += started;
       started += count;
