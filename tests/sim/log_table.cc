@@ -10,19 +10,19 @@ namespace {
 constexpr Index kEntriesShownMax = 10;
 constexpr Index kEntriesAfterFocus = 3;
 
-std::string role_of(const SimServer& server) {
-  if (!server.is_running()) return "down";
-  if (server.node().role() == Role::kLeader) return "leader";
-  return server.node().role() == Role::kFollower ? "follower" : "candidate";
+std::string role_of(const NodeState& node) {
+  if (!node.is_running) return "down";
+  if (node.leads()) return "leader";
+#if RAFT_HAS_MEMBERS
+  if (node.role == Role::kPreCandidate) return "pre-cand.";
+#endif
+  return node.role == Role::kFollower ? "follower" : "candidate";
 }
 
 // The entry's term, "s" if a snapshot has replaced it, or nothing.
-std::string cell_of(const SimServer& server, Index index) {
-  if (index > server.last_index()) return "";
-  const bool is_replaced = server.is_running()
-                               ? index < server.node().log().first_index()
-                               : index <= server.durable().base.index;
-  return is_replaced ? "s" : std::to_string(server.entry_at(index).term);
+std::string cell_of(const NodeState& node, Index index) {
+  if (index > node.last_index) return "";
+  return index < node.first_index ? "s" : std::to_string(node.term_at(index));
 }
 
 std::string row_of(const std::vector<std::string>& head,
@@ -39,10 +39,9 @@ std::string row_of(const std::vector<std::string>& head,
 
 }  // namespace
 
-std::string log_table(const std::vector<SimServer>& servers, Index focus) {
+std::string log_table(const std::map<NodeId, NodeState>& nodes, Index focus) {
   Index last = 0;
-  for (const SimServer& server : servers)
-    last = std::max(last, server.last_index());
+  for (const auto& [id, node] : nodes) last = std::max(last, node.last_index);
   if (focus > 0) {
     last =
         std::min(last, std::max(focus + kEntriesAfterFocus, kEntriesShownMax));
@@ -54,19 +53,16 @@ std::string log_table(const std::vector<SimServer>& servers, Index focus) {
   std::string table =
       row_of({"node", "role", "term", "commit", "index"}, cells);
   bool shows_snapshot = false;
-  for (const SimServer& server : servers) {
+  for (const auto& [id, node] : nodes) {
     for (Index index = first; index <= last; ++index) {
-      cells[index - first] = cell_of(server, index);
+      cells[index - first] = cell_of(node, index);
     }
     if (!cells.empty() && cells.front() == "s") shows_snapshot = true;
-    const bool runs = server.is_running();
-    const Term term = runs ? server.node().current_term()
-                           : server.durable().ballot.current_term;
     const std::string commit =
-        runs ? std::to_string(server.node().commit_index()) : "";
-    table += row_of({std::to_string(server.id()),
-                     role_of(server),
-                     std::to_string(term),
+        node.is_running ? std::to_string(node.commit_index) : "";
+    table += row_of({std::to_string(id),
+                     role_of(node),
+                     std::to_string(node.term()),
                      commit,
                      ""},
                     cells);

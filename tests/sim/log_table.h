@@ -1,15 +1,15 @@
 // The nodes of a simulated cluster and their logs, as a table for a person.
 #pragma once
 
+#include <map>
 #include <string>
-#include <vector>
 
-#include "tests/sim/sim_server.h"
+#include "tests/sim/run_record.h"
 
 namespace raft {
 
 // Of long logs it shows the entries around index `focus`, or the last ones if
 // that is 0. It fits 80 columns.
-std::string log_table(const std::vector<SimServer>& servers, Index focus);
+std::string log_table(const std::map<NodeId, NodeState>& nodes, Index focus);
 
 }  // namespace raft

@@ -1,252 +1,307 @@
 #include "tests/sim/narrator.h"
 
 #include <algorithm>
-#include <utility>
+#include <vector>
 
-#include "tests/sim/history_judge.h"
-#include "tests/sim/invariants_require.h"
-#include "tests/sim/log_table.h"
+#include "common/decisions/decision_text.h"
+#include "common/trace/message_fields.h"
+#include "tests/sim/message_words.h"
+#include "tests/sim/paragraph.h"
 
 namespace raft {
 namespace {
 
-using Topic = Story::Topic;
+// A story may exceed its lines by so many before it loses a cause.
+constexpr std::ptrdiff_t kExtraLinesMax = 14;
 
-std::string content_of(const Entry& entry) {
-  if (members_in(entry)) return "a change of the members";
-  const auto command = decode(entry.command);
-  if (!command) return "a no-op";
-  return command->key.empty() ? "a command"
-                              : "a write to the key " + command->key;
+// What a node does in one step, as in {"gets ...", "responds ..."}.
+using Actions = std::vector<std::string>;
+
+std::string entry_of(const NodeState& node, Index index) {
+  return entry_id(index, node.term_at(index));
 }
 
-// Of the last entry in the server's log that changes the members.
-Index configuration_index_of(const SimServer& server) {
-  Index index = server.last_index();
-  while (index > 0 && !members_in(server.entry_at(index))) --index;
-  return index;
+std::string disk_of(const NodeState& node) {
+  const std::string log =
+      node.last_index == 0 ? "an empty log"
+                           : "a log up to " + entry_of(node, node.last_index);
+  if (!RAFT_HAS_ELECTIONS) return log;
+  const NodeId vote = node.ballot.voted_for;
+  return term_name(node.term()) + ", " +
+         (vote == kNoNode ? "no vote" : "a vote for " + node_name(vote)) +
+         ", and " + log;
 }
 
-// The nodes whose votes the leader has counted.
-std::set<NodeId> voters_of([[maybe_unused]] const RaftNode& leader) {
-#if RAFT_HAS_ELECTIONS
-  return leader.votes_;
-#else
-  return {};
-#endif
+// The server's own sentence, without its subject.
+std::string logged_action(NodeId node, const Decision& decision) {
+  const std::string action =
+      sentence_of(node, decision).substr(node_name(node).size() + 1);
+  // The message and the state beside it show these reasons already.
+  const auto* vote = std::get_if<decision::Votes>(&decision);
+  const bool is_plain = (vote && vote->obstacle == decision::Votes::kNone) ||
+                        std::holds_alternative<decision::Campaigns>(decision);
+  return is_plain ? action.substr(0, action.find(':')) : action;
+}
+
+bool is_about_own_election(const RunEvent& event) {
+  return event.decided<decision::Wins>() ||
+         event.decided<decision::Campaigns>();
+}
+
+class Narrator {
+ public:
+  explicit Narrator(const Story& story) : story_(story) {}
+
+  std::string text() {
+    for (const auto& [number, step] : story_.steps) add(step);
+    std::string list;
+    for (std::size_t i = 0; i < items_.size(); ++i) {
+      const Item& item = items_[i];
+      std::string sentences =
+          "Node " + std::to_string(item.event->node) + item.predicate;
+      if (!item.others.empty()) {
+        sentences += item.others.size() == 1 ? " So does " : " So do ";
+        sentences += node_names(item.others) + ".";
+      }
+      const std::string place = (i < 9 ? " " : "") + std::to_string(i + 1);
+      list += paragraph(sentences,
+                        place + "  " + seconds_in(item.event->at) + "  ");
+    }
+    return story_.epilogue.empty() ? list : list + paragraph(story_.epilogue);
+  }
+
+ private:
+  // One item of the list. Nodes that do the same in a row share it.
+  struct Item {
+    const RunEvent* event = nullptr;
+    std::string predicate = {};
+    std::set<NodeId> others = {};
+  };
+
+  void add(const Story::Step& step) {
+    const RunEvent& event = *step.event;
+    const Actions actions = actions_of(event);
+    if (actions.empty()) return;
+    std::string predicate = state_before(event) + " " + actions.front() + ".";
+    for (std::size_t i = 1; i < actions.size(); ++i)
+      predicate += " It " + actions[i] + ".";
+    if (!step.remark.empty()) predicate += " " + step.remark;
+    if (!items_.empty() && items_.back().predicate == predicate &&
+        items_.back().event->node != event.node) {
+      items_.back().others.insert(event.node);
+    } else {
+      items_.push_back({.event = &event, .predicate = predicate});
+    }
+    places_[&event] = items_.size();
+  }
+
+  // The part of the node's state that the step depends on, in parentheses.
+  std::string state_before(const RunEvent& event) const {
+    const NodeState& node = *event.before;
+    const bool is_read =
+        event.kind == RunEvent::kResponse && event.answer.request.is_read;
+    const bool gets_request =
+        event.received && is_request(event.received->letter->message);
+    if (event.kind != RunEvent::kInput && !is_read) return "";
+    if (is_about_own_election(event) && !tells_message(event)) return "";
+    std::string text = (node.leads() ? "leads " : "") + term_name(node.term());
+    if (gets_request && !node.leads())
+      text += ", last " + entry_of(node, node.last_index);
+    if (const auto* args = event.message<AppendEntries>()) {
+      const Index prev = args->prev_log_index;
+      const bool has_other =
+          node.term_at(prev) != 0 && node.term_at(prev) != args->prev_log_term;
+      if (has_other && prev != node.last_index)
+        text += ", has " + entry_of(node, prev);
+    }
+    const bool changes_members = event.created && members_in(*event.created);
+    if (changes_members)
+      return " (" + text + ", commit " +
+             entry_of(node, event.after->commit_index) + ")";
+    if (is_read || (gets_request && node.leads())) {
+      text += ", commit " + entry_of(node, node.commit_index);
+    }
+    return " (" + text + ")";
+  }
+
+  Actions actions_of(const RunEvent& event) const {
+    const ClientAnswer& answer = event.answer;
+    switch (event.kind) {
+      case RunEvent::kStart:
+        return {"starts with " + disk_of(*event.after)};
+      case RunEvent::kCrash:
+        return {"crashes. Its disk has " + disk_of(*event.after)};
+      case RunEvent::kTimeFault:
+        return {event.fault};
+      case RunEvent::kApply:
+        return {logged_action(event.node, event.decisions.front())};
+      case RunEvent::kRequest:
+        return {"is asked for " + request_name(answer.request)};
+      case RunEvent::kResponse:
+        if (answer.request.is_read) {
+          return {"serves " + request_name(answer.request) +
+                  " from its store after " + entry_name(answer.index)};
+        }
+        return {"responds to " + request_name(answer.request) + ": " +
+                outcome_name(answer)};
+      case RunEvent::kInput:
+        break;
+    }
+    return actions_in_input(event);
+  }
+
+  Actions actions_in_input(const RunEvent& event) const {
+    using namespace decision;
+    Actions actions;
+    if (tells_message(event)) actions.push_back("gets " + message_of(event));
+    for (const Decision& one : event.decisions) {
+      const bool is_told_below =
+          std::holds_alternative<Appends>(one) ||
+          std::holds_alternative<Commits>(one) ||
+          (std::holds_alternative<UsesConfiguration>(one) && event.created);
+      const bool is_advice = std::holds_alternative<WaitsForEntry>(one) ||
+                             std::holds_alternative<FindsLoss>(one);
+      if (is_told_below || is_advice ||
+          std::holds_alternative<LearnsOfTerm>(one))
+        continue;
+      actions.push_back(logged_action(event.node, one));
+    }
+    add_changes(event, actions);
+    if (event.reply) {
+      actions.push_back(
+          "responds " + fields_text(*event.reply, story_.is_about_read) +
+          (event.replies_before_disk ? ", before its disk has that" : ""));
+    }
+    return actions;
+  }
+
+  // The changes of the node's state for which a server logs no reason.
+  void add_changes(const RunEvent& event, Actions& actions) const {
+    const NodeState& before = *event.before;
+    const NodeState& after = *event.after;
+    if (after.term() < before.term())
+      actions.push_back("returns to " + term_name(after.term()));
+    if (after.term() == before.term() && before.ballot.voted_for != kNoNode &&
+        after.ballot.voted_for == kNoNode) {
+      actions.push_back("forgets its vote for " +
+                        node_name(before.ballot.voted_for));
+    }
+    const bool counts_vote = after.votes.contains(event.sender()) &&
+                             !before.votes.contains(event.sender());
+    if (counts_vote && !is_about_own_election(event))
+      actions.push_back("counts it");
+    if (event.decided<decision::InstallsSnapshot>()) {
+      actions.push_back(
+          "had a log up to " + entry_of(before, before.last_index) +
+          ", and now has one up to " + entry_of(after, after.last_index));
+    }
+    for (const auto& [peer, progress] : after.peers) {
+      if (!after.leads() || progress.match_index == before.match_index(peer))
+        continue;
+      if (story_.is_about_read) continue;
+      actions.push_back("sets the matchIndex of " + node_name(peer) + " to " +
+                        std::to_string(progress.match_index));
+    }
+    if (before.commit_index < story_.focus &&
+        story_.focus <= after.commit_index) {
+      actions.push_back(commit_of(event));
+    }
+    if (event.created) {
+      actions.push_back("appends " +
+                        entry_id(event.created->index, event.created->term) +
+                        ", " + content_of(*event.created));
+    }
+  }
+
+  std::string commit_of(const RunEvent& event) const {
+    const NodeState& node = *event.after;
+    const std::string entry = entry_of(node, story_.focus);
+    std::string text = "commits up to " + entry_of(node, node.commit_index);
+    if (!node.leads()) {
+      return node.commit_index == story_.focus ? text
+                                               : text + ", and so " + entry;
+    }
+    std::set<NodeId> counted;
+    std::set<NodeId> holders;
+    for (const auto& [id, durable] : event.durable) {
+      if (event.before->match_index(id) >= story_.focus) counted.insert(id);
+      if (durable >= story_.focus) holders.insert(id);
+    }
+    return text + ". By its matchIndex, " + entry + " is on " +
+           (counted.empty() ? "no follower" : node_names(counted)) +
+           "; it is durable on " + node_names(holders);
+  }
+
+  // The last vote before a win or a candidacy is told only beside its request.
+  bool tells_message(const RunEvent& event) const {
+    if (event.received == nullptr) return false;
+    return !is_about_own_election(event) ||
+           is_request(event.received->letter->message) ||
+           places_.contains(event.received->request);
+  }
+
+  std::string message_of(const RunEvent& event) const {
+    const SentMessage& sent = *event.received;
+    const Message& message = sent.letter->message;
+    const std::string sender = node_name(event.sender());
+    std::string text =
+        event.detour == Transit::Detour::kRepeated ? "a late copy of " : "";
+    if (const auto request = places_.find(sent.request);
+        request != places_.end()) {
+      text += sender + "'s response to step " + std::to_string(request->second);
+      if (!sent.request->reply)
+        text += " " + fields_text(message, story_.is_about_read);
+    } else {
+      text += kind_name(message) + fields_text(message, story_.is_about_read) +
+              " from " + sender;
+      text += lateness_of(event);
+    }
+    if (event.detour == Transit::Detour::kHeld)
+      text += ", which a partition has held";
+    return text;
+  }
+
+  // Says so if the story has a later step of the message's sender.
+  std::string lateness_of(const RunEvent& event) const {
+    for (std::size_t i = 0; i < items_.size(); ++i) {
+      const RunEvent& told = *items_[i].event;
+      if (told.node == event.sender() &&
+          told.number > event.received->after->number) {
+        return ", sent before step " + std::to_string(i + 1);
+      }
+    }
+    return "";
+  }
+
+  const Story& story_;
+  std::vector<Item> items_;
+  std::map<const RunEvent*, std::size_t> places_;  // in the list, from 1
+};
+
+// Drops the earliest steps of this importance, until the story fits. Returns
+// how many it has dropped.
+std::size_t shorten(Story& story,
+                    Story::Importance importance,
+                    std::ptrdiff_t lines) {
+  const std::size_t steps = story.steps.size();
+  while (std::ranges::count(Narrator(story).text(), '\n') > lines) {
+    const auto first = std::ranges::find_if(story.steps, [&](const auto& step) {
+      return step.second.importance == importance;
+    });
+    if (first == story.steps.end()) break;
+    story.steps.erase(first);
+  }
+  return steps - story.steps.size();
 }
 
 }  // namespace
 
-Narrator::Narrator(const Sim& sim,
-                   ViolationSubject subject,
-                   std::function<void(const Story&)> on_change)
-    : sim_(sim),
-      subject_(std::move(subject)),
-      on_change_(std::move(on_change)) {
-  for (const ClientOperation& operation : subject_.operations) {
-    tell_response(operation);
-  }
-  // An entry that is in a log from the start has no story yet.
-  for (const SimServer& server : sim_.servers()) {
-    if (subject_.index == 0 || subject_.index > server.last_index()) continue;
-    const Term term = server.entry_at(subject_.index).term;
-    copies_[server.id()].term = term;
-    const std::string what =
-        " with " + entry_name(subject_.index) + " of " + term_name(term) + ".";
-    tell_of(server.id(), Topic::kSubject, "% starts" + what, "% start" + what);
-  }
-}
-
-void Narrator::hear(const std::string& sentence) {
-  tell(Topic::kOther, sentence);
-}
-
-void Narrator::hear_of_links(const std::string& sentence) {
-  tell(Topic::kLinks, sentence);
-}
-
-void Narrator::hear_of(NodeId node,
-                       const std::string& singular,
-                       const std::string& plural) {
-  tell_of(node, Topic::kOther, singular, plural);
-}
-
-void Narrator::see(SimMoment moment, const SimServer& server) {
-  const std::string node = node_name(server.id());
-  const auto [term, vote] = ballot_of(server.node());
-  if (moment == SimMoment::kVote && term == subject_.term) {
-    tell(Topic::kSubject,
-         node + " votes for " + node_name(vote) + " in " + term_name(term) +
-             ".");
-  } else if (moment == SimMoment::kCandidacy && term == subject_.term) {
-    tell(Topic::kSubject,
-         node + " stands for election in " + term_name(term) + ".");
-  } else if (moment == SimMoment::kElection) {
-    tell_election(server);
-  } else if (moment == SimMoment::kMemberChange) {
-    const MemberSets sets = latest_members(server.node()).value();
-    hear(node + " appends " + entry_name(configuration_index_of(server)) +
-         ", the configuration of " + node_names(sets.members) +
-         (sets.is_joint() ? ", jointly with " + node_names(sets.new_members)
-                          : "") +
-         ".");
-  } else if (moment == SimMoment::kSnapshotInstalled) {
-    hear(node + " installs a snapshot up to " + entry_name(server.restored()) +
-         ".");
-  }
-}
-
-void Narrator::see_sent(const Letter& letter) {
-  const Claims claims = claims_in(letter.message, letter.to);
-  if (claims.vote == letter.to)
-    votes_.emplace(letter.from, claims.term, letter.to);
-}
-
-void Narrator::look_at(const SimServer& server) {
-  if (is_over()) return;
-  const std::string logs = log_table(sim_.servers(), subject_.index);
-  if (std::exchange(story_.logs, logs) != logs) on_change_(story_);
-  if (subject_.index == 0 || !server.is_running()) return;
-  const RaftLog& log = server.node().log();
-  if (subject_.index < log.first_index()) return;  // it is in a snapshot
-  const bool has_it = subject_.index <= log.last_index();
-  const Copy now = {
-      .term = has_it ? log.term_at(subject_.index) : 0,
-      .is_committed = has_it && subject_.index <= server.node().commit_index()};
-  const Copy before = std::exchange(copies_[server.id()], now);
-  if (now.term != before.term) {
-    tell_change_of_entry(server, before.term, now.term);
-  }
-  if (now.is_committed && !before.is_committed) tell_commit(server);
-}
-
-// A history is judged after the run, but its story ends with the impossible
-// get.
-bool Narrator::is_over() const {
-  return !subject_.operations.empty() &&
-         sim_.now() > subject_.operations.back().returned;
-}
-
-// A new event is not always the last one, because the responses are told before
-// the run begins.
-std::vector<Story::Event>::iterator Narrator::first_after(Microseconds at) {
-  return std::ranges::upper_bound(story_.events, at, {}, &Story::Event::at);
-}
-
-void Narrator::add(Story::Event event) {
-  const auto place = first_after(event.at);
-  story_.events.insert(place, std::move(event));
-  on_change_(story_);
-}
-
-void Narrator::tell(Topic topic, const std::string& sentence) {
-  if (!is_over()) add({.at = sim_.now(), .topic = topic, .sentence = sentence});
-}
-
-void Narrator::tell_of(NodeId node,
-                       Topic topic,
-                       const std::string& singular,
-                       const std::string& plural) {
-  if (is_over()) return;
-  auto event = first_after(sim_.now());
-  const bool joins_last = event != story_.events.begin() &&
-                          std::prev(event)->plural == plural &&
-                          !std::prev(event)->nodes.contains(node);
-  event =
-      joins_last
-          ? std::prev(event)
-          : story_.events.insert(
-                event, {.at = sim_.now(), .topic = topic, .plural = plural});
-  event->nodes.insert(node);
-  event->sentence = joins_last ? plural : singular;
-  event->sentence.replace(
-      event->sentence.find('%'), 1, node_names(event->nodes));
-  on_change_(story_);
-}
-
-void Narrator::tell_response(const ClientOperation& operation) {
-  using Outcome = ClientOperation::Outcome;
-  const std::string node = node_name(operation.responder);
-  const std::string what = key_and_value_of(operation);
-  const auto respond = [&](const std::string& sentence) {
-    // Behind the events of the same step, which are the response's cause.
-    add({.at = operation.returned + 1,
-         .topic = Topic::kSubject,
-         .sentence = sentence});
-  };
-  if (operation.is_get) {
-    respond(node + " responds to a get that began at " +
-            seconds_in(operation.invoked) + ": " + what + ".");
-  } else if (operation.outcome == Outcome::kDone) {
-    respond(node + " acknowledges the put of " + what + ".");
-  } else if (operation.outcome == Outcome::kNotExecuted) {
-    respond(node + " refuses the put of " + what + " as \"not executed\".");
-  }
-}
-
-void Narrator::tell_election(const SimServer& leader) {
-  const RaftNode& node = leader.node();
-  const std::set<NodeId> voters = voters_of(node);
-  std::string sentence = node_name(leader.id()) + " wins " +
-                         term_name(node.current_term()) +
-                         " with the votes of " + node_names(voters) + ".";
-  std::set<NodeId> miscounted;
-  for (const NodeId voter : voters) {
-    const bool has_voted =
-        votes_.contains({voter, node.current_term(), leader.id()});
-    if (voter != leader.id() && !has_voted) miscounted.insert(voter);
-  }
-  if (!miscounted.empty()) {
-    sentence += " But in this term, it has got no vote from " +
-                node_names(miscounted) + ".";
-  }
-  tell(Topic::kElection, sentence);
-}
-
-// The two terms are those of the entry in the server's log, or 0 for none.
-void Narrator::tell_change_of_entry(const SimServer& server,
-                                    Term before,
-                                    Term now) {
-  const std::string node = node_name(server.id());
-  const std::string entry = entry_name(subject_.index) + " of ";
-  if (now == 0)
-    return tell(Topic::kSubject,
-                node + " loses " + entry + term_name(before) + ".");
-  if (before != 0) {
-    return tell(Topic::kSubject,
-                node + " replaces " + entry + term_name(before) +
-                    " by one of " + term_name(now) + ".");
-  }
-  if (!leads(server)) {
-    const std::string what = entry + term_name(now) + ".";
-    return tell_of(server.id(),
-                   Topic::kSubject,
-                   "% receives " + what,
-                   "% receive " + what);
-  }
-  tell(Topic::kSubject,
-       node + " appends " + entry + term_name(now) + ", " +
-           content_of(server.entry_at(subject_.index)) + ".");
-}
-
-// Only the first commit of an entry is news, and that of the accused node.
-void Narrator::tell_commit(const SimServer& server) {
-  const Entry entry = server.entry_at(subject_.index);
-  const bool is_first = committed_terms_.insert(entry.term).second;
-  if (!is_first && server.id() != subject_.node) return;
-  std::set<NodeId> holders;
-  for (const SimServer& other : sim_.servers()) {
-    if (has_stored(other, entry)) holders.insert(other.id());
-  }
-  const std::string role = leads(server) ? "leader " : "follower ";
-  const std::string copies =
-      holders.empty() ? "No disk has it."
-                      : "It is durable on " + node_names(holders) + ".";
-  tell(Topic::kSubject,
-       role + std::to_string(server.id()) + " commits " +
-           entry_name(entry.index) + " of " + term_name(entry.term) + ". " +
-           copies);
+std::string narrate(Story story, std::ptrdiff_t lines) {
+  shorten(story, Story::kBackground, lines);
+  const bool lacks_causes =
+      shorten(story, Story::kCause, lines + kExtraLinesMax) > 0;
+  return (lacks_causes ? "(Some earlier causes are left out.)\n" : "") +
+         Narrator(story).text();
 }
 
 }  // namespace raft

@@ -1,12 +1,9 @@
 #include "tests/sim/old_messages.h"
 
 #include <iterator>
-#include <set>
 
-#include "tests/sim/message_kind.h"
 #include "tests/sim/sim_core.h"
 #include "tests/sim/sim_random.h"
-#include "tests/sim/sim_words.h"
 
 namespace raft {
 namespace {
@@ -51,18 +48,10 @@ std::vector<Transit> OldMessages::draw(NodeId receiver,
   for (const auto& [sender, messages] : of_a_term) {
     for (std::size_t i = 0; i < count && i < messages.size(); ++i) {
       copies.push_back(any_of(messages, random));
+      copies.back().detour = Transit::Detour::kRepeated;
     }
   }
   return copies;
-}
-
-std::string sentence_about(const std::vector<Transit>& copies) {
-  std::set<NodeId> senders;
-  for (const Transit& copy : copies) senders.insert(copy.letter->from);
-  const Letter& letter = *copies.front().letter;
-  return node_name(letter.to) + " gets late copies of " +
-         kind_names()[letter.message.index()] + " of " +
-         term_name(term_of(letter)) + " from " + node_names(senders) + ".";
 }
 
 }  // namespace raft

@@ -5,7 +5,6 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
-#include <string>
 #include <vector>
 
 #include "tests/sim/transit.h"
@@ -28,9 +27,5 @@ class OldMessages {
 
   std::map<NodeId, ByKind> by_receiver_;
 };
-
-// "node 1 gets late copies of RequestVote of term 3 from node 2."
-// REQUIRES: `copies` is a result of draw(), and is not empty.
-std::string sentence_about(const std::vector<Transit>& copies);
 
 }  // namespace raft

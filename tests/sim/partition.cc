@@ -4,7 +4,6 @@
 
 #include "common/trace/message_fields.h"
 #include "tests/sim/sim_random.h"
-#include "tests/sim/sim_words.h"
 
 namespace raft {
 namespace {
@@ -24,20 +23,6 @@ bool Partition::stops(const Letter& letter) const {
   if (traffic == Traffic::kEntries) return carries_entries(letter);
   if (traffic == Traffic::kResponses) return !is_request(letter.message);
   return true;
-}
-
-std::string Partition::effect() const {
-  std::string text = holds ? "holds " : "drops ";
-  if (traffic == Traffic::kAll) text += "all messages ";
-  if (traffic == Traffic::kEntries) text += "the messages with entries ";
-  if (traffic == Traffic::kResponses) text += "the responses ";
-  const std::string nodes = node_names(group);
-  if (direction == Direction::kOutward)
-    return text + "from " + nodes + " to the rest";
-  if (direction == Direction::kInward)
-    return text + "from the rest to " + nodes;
-  if (group.size() == 1) return text + "to and from " + nodes;
-  return text + "between " + nodes + " on one side, and the rest";
 }
 
 Partition draw_partition(NodeId node,

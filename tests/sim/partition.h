@@ -5,7 +5,6 @@
 
 #include <cstdint>
 #include <set>
-#include <string>
 
 #include "common/node_id.h"
 #include "tests/support/letter.h"
@@ -22,9 +21,6 @@ struct Partition {
   bool holds = false;  // otherwise it drops what it stops
 
   bool stops(const Letter& letter) const;
-
-  // "drops the responses from node 2"
-  std::string effect() const;
 };
 
 // A partition whose group has `node`, and at most half of all `nodes`.

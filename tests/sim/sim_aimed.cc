@@ -28,7 +28,6 @@ void Sim::start_chains() {
 }
 
 void Sim::notice(SimMoment moment, const SimServer& server) {
-  if (witness_ != nullptr && server.is_running()) witness_->see(moment, server);
   bool is_awaited = false;
   for (FaultChain& chain : chains_) {
     if (chain.notice(moment, server.id())) is_awaited = true;
@@ -110,13 +109,8 @@ void Sim::strike(const AimedFault& fault, SimServer& server) {
 }
 
 void Sim::partition(std::optional<Partition> next) {
-  const bool was_partitioned = partition_.has_value();
   partition_ = std::move(next);
-  if (!partition_) {
-    if (was_partitioned) tell_of_links("the network heals.");
-    return note({.what = "healed"});
-  }
-  tell_of_links("from now on, the network " + partition_->effect() + ".");
+  if (!partition_) return note({.what = "healed"});
   for (const NodeId id : partition_->group) {
     note({.what = "partitioned", .fields = {{"node", id}}});
   }
@@ -141,8 +135,8 @@ void Sim::arrive(const Transit& transit) {
 
 // They arrive in any order, and no partition stops them again.
 void Sim::release_messages() {
-  if (!held_.empty()) tell("the held messages are released.");
-  for (const Transit& transit : std::exchange(held_, {})) {
+  for (Transit& transit : std::exchange(held_, {})) {
+    transit.detour = Transit::Detour::kHeld;
     schedule_.at(soon(kReleaseTimeMax / fault_plan_.speedup), [this, transit] {
       const SimServer& receiver = servers_[transit.letter->to - 1];
       if (receiver.is_running()) notice(SimMoment::kLateMessage, receiver);
@@ -154,7 +148,6 @@ void Sim::release_messages() {
 void Sim::repeat_messages(const SimServer& receiver, std::uint64_t seed) {
   const std::vector<Transit> copies = old_messages_.draw(receiver.id(), seed);
   if (copies.empty() || !receiver.is_running()) return;
-  tell(sentence_about(copies));
   notice(SimMoment::kLateMessage, receiver);
   for (const Transit& copy : copies) deliver(copy);
 }
@@ -162,14 +155,12 @@ void Sim::repeat_messages(const SimServer& receiver, std::uint64_t seed) {
 // A voter may ignore candidates for a while after it has heard a leader (§6),
 // so the voters' clocks jump too, but less far.
 void Sim::force_election(SimServer& candidate) {
-  tell("the followers' clocks jump ahead, and " + node_name(candidate.id()) +
-       " times out.");
   const CoreSpec spec;
   for (SimServer& server : servers_) {
     if (leads(server)) continue;
     const int ticks = server.id() == candidate.id() ? spec.election_ticks_max
                                                     : spec.election_ticks_min;
-    add_ticks(server, static_cast<std::uint64_t>(ticks));
+    jump_ahead(server, static_cast<std::uint64_t>(ticks));
   }
 }
 
@@ -184,8 +175,6 @@ void Sim::crash_now(SimServer& server, bool restarts_at_once) {
 }
 
 void Sim::stall_disk(SimServer& server, Microseconds time) {
-  tell("the disk of " + node_name(server.id()) + " stalls until " +
-       seconds_in(schedule_.now() + time) + ".");
   condition(server).disk_stalled_until = schedule_.now() + time;
 }
 

@@ -204,14 +204,18 @@ void SimClients::check_write(const ClientAnswer& answer) {
             write_name(request.client, request.serial) +
                 " is acknowledged as " + entry_name(answer.index) +
                 ", but is not committed there",
-            {.index = answer.index});
+            {.node = answer.responder,
+             .index = answer.index,
+             .command = request.command});
   }
   // A late copy of what was answered before comes to nothing, and may.
   if (!answer.fault.empty() && waits_for(request)) {
     violate(guarantees::kExactlyOnce,
             write_name(request.client, request.serial) + " is applied, but " +
                 answer.fault,
-            {.index = answer.index});
+            {.node = answer.responder,
+             .index = answer.index,
+             .command = request.command});
   }
 }
 

@@ -1,7 +1,7 @@
 #include "tests/sim/sim_simplest.h"
 
 #include <algorithm>
-#include <utility>
+#include <compare>
 
 #include "tests/sim/counterexample.h"
 
@@ -11,7 +11,7 @@ namespace {
 constexpr int kFailuresMax = 50;
 
 // A counterexample of so few lines fits a screen, and is good enough.
-constexpr std::ptrdiff_t kLinesEnough = 28;
+constexpr std::ptrdiff_t kLinesEnough = 36;
 
 // What a failure shows, the most telling first. A node that stops or can't
 // start has usually only noticed an earlier mistake, which the story doesn't
@@ -26,12 +26,20 @@ Shows what_it_shows(const Violation& violation) {
   return is_stuck ? Shows::kNoProgress : Shows::kWrongResult;
 }
 
-// With the counterexample's number of lines. Less is better.
-using Rank = std::pair<Shows, std::ptrdiff_t>;
+// Less is better.
+struct Rank {
+  Shows shows = Shows::kWrongResult;
+  // No real run may lead to the first logs that the simulator invents.
+  bool has_invented_logs = false;
+  std::ptrdiff_t lines = 0;  // of the counterexample
+  auto operator<=>(const Rank&) const = default;
+};
 
 Rank rank_of(const Failure& failure) {
-  return {what_it_shows(failure.violation),
-          std::ranges::count(counterexample(failure), '\n')};
+  return {.shows = what_it_shows(failure.violation),
+          .has_invented_logs = RAFT_HAS_ELECTIONS &&
+                               draw_fault_plan(failure.options).old_terms > 0,
+          .lines = std::ranges::count(counterexample(failure), '\n')};
 }
 
 }  // namespace
@@ -45,12 +53,14 @@ Failure simplest_failure(SimSearch search,
   search.seeds_max = UINT64_MAX;
   search.deadline = deadline;
   search.first.seed = first.options.seed + 1;
+  // Under a fixed leader, only invented logs can conflict.
+  if (RAFT_HAS_ELECTIONS) search.first.without.insert(Fault::kOldLogs);
   for (int found = 1; found < kFailuresMax; ++found) {
-    if (best_rank <= Rank(Shows::kWrongResult, kLinesEnough)) break;
+    if (best_rank <= Rank{.lines = kLinesEnough}) break;
     const std::optional<Failure> next = run_search(search).failure;
     if (!next || next->violation.property == kEndless) break;
     search.first.seed = next->options.seed + 1;
-    if (what_it_shows(next->violation) > best_rank.first) continue;
+    if (what_it_shows(next->violation) > best_rank.shows) continue;
     const Failure other = shrink(*next, deadline);
     const Rank rank = rank_of(other);
     if (rank >= best_rank) continue;

@@ -8,8 +8,8 @@ namespace raft {
 
 // The simplest of `first`, the failure that `search` has found, and those of
 // later seeds, each shrunk. A wrong result beats a lack of progress, that beats
-// a failed assertion, and then the shorter counterexample wins. Soon after the
-// deadline, it returns the best so far.
+// a failed assertion, and then a run from empty logs wins, or else the shorter
+// counterexample. Soon after the deadline, it returns the best so far.
 Failure simplest_failure(SimSearch search,
                          const Failure& first,
                          Deadline deadline);

@@ -4,31 +4,25 @@
 
 #include <string>
 
-#include "tests/sim/moments.h"
 #include "tests/sim/sim_server.h"
+#include "tests/sim/transit.h"
 
 namespace raft {
 
 class SimWitness : public ReplicaWitness {
  public:
-  // A fault strikes or ends, or an operator asks for something.
-  virtual void hear(const std::string& /*sentence*/) {}
+  virtual void on_crash(const SimServer&) {}
 
-  // The same for a change of the links, which holds until the next one.
-  virtual void hear_of_links(const std::string& /*sentence*/) {}
+  // A pause, or a fault of the server's clock, as in "is paused until 1.250 s".
+  virtual void on_time_fault(const SimServer&, const std::string& /*what*/) {}
 
-  // The same for what may hit several nodes in a row, which can then share a
-  // sentence. In both forms, a % stands for the nodes: "% crashes.", "% crash."
-  virtual void hear_of(NodeId /*node*/,
-                       const std::string& /*singular*/,
-                       const std::string& /*plural*/) {}
+  // A message enters the network, and a copy of it reaches a running server.
+  virtual void on_send(const SimServer&, const Transit&) {}
+  virtual void on_deliver(const Transit&) {}
 
-  virtual void see(SimMoment /*moment*/, const SimServer& /*server*/) {}
-
-  virtual void see_sent(const Letter& /*letter*/) {}
-
-  // After each step of the server, and before the invariants are checked.
-  virtual void look_at(const SimServer& /*server*/) {}
+  // A client's request reaches a running server, and that server responds.
+  virtual void on_request(const SimServer&, const ClientRequest&) {}
+  virtual void on_response(const ClientAnswer&) {}
 };
 
 }  // namespace raft

@@ -9,8 +9,12 @@
 namespace raft {
 
 struct Transit {
+  // The fault of an aimed run that has made this copy late.
+  enum class Detour { kNone, kHeld, kRepeated };
+
   std::shared_ptr<const Letter> letter = {};
   SimTraceFile::Sent sent = {};
+  Detour detour = Detour::kNone;
 };
 
 }  // namespace raft

@@ -22,6 +22,7 @@ struct ViolationSubject {
   std::uint64_t index = 0;  // of a log entry
   std::uint64_t term = 0;  // of an election
   ClientHistory operations = {};  // that contradict each other
+  std::string command = {};  // of a write whose response is wrong
 };
 
 // Thrown when a check fails.
@@ -33,6 +34,7 @@ struct Violation {
   bool breaks_guarantee() const {
     return guarantees::find(property) != nullptr;
   }
+  bool lacks_progress() const { return property == guarantees::kLiveness.name; }
   bool departs_from_rule() const {
     return !breaks_guarantee() && property != kCheckFailed &&
            property != kEndless;

@@ -1,0 +1,219 @@
+// The causes of a wrong result that a client has got.
+#include <algorithm>
+
+#include "tests/sim/cause_finder.h"
+#include "tests/sim/history_judge.h"
+
+namespace raft {
+namespace {
+
+// True if the get, which is done, has found the operation's value in its key.
+bool has_found(const ClientAnswer& answer, const ClientOperation& get) {
+  if (answer.request.probe) {
+    return answer.request.key == get.key && answer.value == get.value;
+  }
+  for (ClientId client = 1; client <= answer.serials.size(); ++client) {
+    if (key_of(client) != get.key) continue;
+    return std::to_string(answer.serials[client - 1]) ==
+           get.value.value_or("0");
+  }
+  return false;
+}
+
+std::uint64_t read_round_in([[maybe_unused]] const RunEvent& result) {
+#if RAFT_HAS_ELECTIONS
+  return result.message<AppendEntriesResult>()->read_round;
+#else
+  return 0;
+#endif
+}
+
+}  // namespace
+
+// Null if the operation has no response, or is a look into a store at the end.
+const RunEvent* CauseFinder::response_to(
+    const ClientOperation& operation) const {
+  const bool is_done = operation.outcome == ClientOperation::Outcome::kDone;
+  return last(operation.responder, story_.end, [&](const RunEvent& event) {
+    const ClientAnswer& answer = event.answer;
+    if (event.kind != RunEvent::kResponse || event.at > operation.returned)
+      return false;
+    if (answer.request.is_read != operation.is_get) return false;
+    if ((answer.status == AnswerStatus::kDone) != is_done) return false;
+    if (request_of(event)->at < operation.invoked) return false;
+    return operation.is_get ? has_found(answer, operation)
+                            : answer.request.command == operation.command;
+  });
+}
+
+const RunEvent* CauseFinder::request_of(const RunEvent& response) const {
+  const ClientRequest& asked = response.answer.request;
+  return last(response.node, response.number, [&](const RunEvent& event) {
+    const ClientRequest& one = event.answer.request;
+    return event.kind == RunEvent::kRequest && one.client == asked.client &&
+           one.number == asked.number && one.probe == asked.probe &&
+           one.command == asked.command;
+  });
+}
+
+// `evidence` is that of a HistoryVerdict: it ends with the impossible get.
+void CauseFinder::explain_history(const ClientHistory& evidence) {
+  const ClientOperation& get = evidence.back();
+  const ClientOperation& contradicted =
+      evidence[evidence.size() < 2 ? 0 : evidence.size() - 2];
+  story_.is_about_read =
+      contradicted.outcome == ClientOperation::Outcome::kDone;
+
+  std::size_t end = 0;
+  for (const ClientOperation* operation : {&contradicted, &get}) {
+    const RunEvent* response = response_to(*operation);
+    end = std::max(end, response ? response->number + 1 : story_.end);
+    if (response == nullptr && operation->is_get) {
+      story_.epilogue += "In the end, the store of " +
+                         node_name(operation->responder) + " has " +
+                         key_and_value_of(*operation) + ". ";
+    }
+    if (response == nullptr) continue;
+    if (!operation->is_get) {
+      explain_write(*response);
+      continue;
+    }
+    tell(response, Story::kBreach);
+    story_.steps[response->number].remark =
+        "It finds " + key_and_value_of(*operation) + ".";
+    if (operation == &get && story_.is_about_read) explain_read(*response);
+  }
+  story_.end = end;
+
+  for (const ClientOperation& put : record_.sim().history()) {
+    if (put.is_get || put.key != contradicted.key ||
+        put.value != contradicted.value)
+      continue;
+    explain_applying(put.command, get.responder);
+  }
+}
+
+// Tells the request, the index that it was given, and the response.
+void CauseFinder::explain_write(const RunEvent& response) {
+  const RunEvent* request = request_of(response);
+  tell(request, Story::kBreach);
+  tell(&response, Story::kBreach);
+  const auto meanwhile = all([&](const RunEvent& event) {
+    return event.node == response.node && request->number < event.number &&
+           event.number < response.number;
+  });
+  Index index = 0;
+  for (const RunEvent* event : meanwhile) {
+    if (event->created &&
+        event->created->command == response.answer.request.command) {
+      index = event->created->index;
+      tell(event, Story::kBreach);
+    }
+    const bool replaces_it =
+        event->before->term_at(index) != event->after->term_at(index);
+    if (replaces_it || event->decided<decision::StepsDown>())
+      tell(event, Story::kCause);
+  }
+}
+
+// Tells how the command was first committed, and what `node` has made of it and
+// of the entry in the story's focus.
+void CauseFinder::explain_applying(const std::string& command, NodeId node) {
+  const auto applies = all([&](const RunEvent& event) {
+    const auto* apply = event.decided<decision::Applies>();
+    return apply && (apply->command == command || apply->index == story_.focus);
+  });
+  if (applies.empty()) return;
+  const RunEvent& first = *applies.front();
+  const Index index = first.decided<decision::Applies>()->index;
+  story_.focus = index;
+  const Term term = first.after->term_at(index);
+  for (const RunEvent* origin : all([&](const RunEvent& event) {
+         return event.created && event.created->index == index &&
+                event.created->term == term;
+       })) {
+    tell(origin, Story::kCause);
+  }
+  const RunEvent* commit =
+      last(first.node, first.number, [&](const RunEvent& event) {
+        return event.before->commit_index < index;
+      });
+  tell(commit, Story::kCause);
+  if (first.after->leads()) tell(win_before(first), Story::kCause);
+  for (const RunEvent* apply : applies) {
+    if (apply->node != node) continue;
+    tell(apply, Story::kCause);
+  }
+  tell(last(node,
+            story_.end,
+            [&](const RunEvent& event) {
+              return event.number > first.number &&
+                     event.decided<decision::InstallsSnapshot>();
+            }),
+       Story::kCause);
+}
+
+// Tells what the node has heard that could confirm the read.
+void CauseFinder::explain_read(const RunEvent& response) {
+  const RunEvent& request = *request_of(response);
+  tell(&request, Story::kBreach);
+  if (response.after->leads()) return explain_confirmation(request, response);
+#if RAFT_HAS_ELECTIONS
+  const auto meanwhile = all([&](const RunEvent& event) {
+    return event.node == response.node && request.number < event.number &&
+           event.number < response.number;
+  });
+  // Of several results, tell the last one that allows the state that was read.
+  const RunEvent* arrival = nullptr;
+  for (const RunEvent* event : meanwhile) {
+    if (event->decided<decision::StepsDown>()) tell(event, Story::kCause);
+    const auto* result = event->message<ReadIndexResult>();
+    if (result == nullptr || !result->success) continue;
+    if (!arrival || result->read_index <= response.answer.index)
+      arrival = event;
+  }
+  if (arrival == nullptr) {
+    story_.steps[response.number].remark +=
+        " No read index has arrived since the request.";
+    return;
+  }
+  tell(arrival, Story::kBreach);
+  const SentMessage& result = *arrival->received;
+  if (result.request == nullptr) return;
+  tell(win_before(*result.request), Story::kCause);
+  if (!result.request->reply)
+    explain_confirmation(*result.request, *result.after);
+#endif
+}
+
+// A leader has got the `request` of a read, and has served it after `done`.
+// Tells each follower's response with the latest read round.
+void CauseFinder::explain_confirmation(const RunEvent& request,
+                                       const RunEvent& done) {
+  const RunEvent* win = win_before(done);
+  tell(win, Story::kCause);
+  explain_configuration(done, Story::kCause);
+  const auto in_office = all([&](const RunEvent& event) {
+    return event.node == done.node && (!win || win->number < event.number) &&
+           event.number <= done.number;
+  });
+  std::map<NodeId, const RunEvent*> latest;  // by follower
+  const RunEvent* newest = nullptr;
+  for (const RunEvent* event : in_office) {
+    if (event->kind == RunEvent::kTimeFault) tell(event, Story::kBackground);
+    if (!event->message<AppendEntriesResult>()) continue;
+    newest = event;
+    const RunEvent*& known = latest[event->sender()];
+    if (!known || read_round_in(*known) <= read_round_in(*event)) known = event;
+  }
+  for (const auto& [follower, arrival] : latest) {
+    const bool matters = arrival == newest || arrival->number > request.number;
+    tell(arrival, matters ? Story::kCause : Story::kBackground);
+  }
+  if (newest == nullptr || newest->number < request.number) {
+    story_.steps[request.number].remark =
+        "It serves this before it hears from a follower again.";
+  }
+}
+
+}  // namespace raft

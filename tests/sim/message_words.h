@@ -1,0 +1,31 @@
+// How a story writes entries, messages and clients' requests.
+#pragma once
+
+#include <string>
+
+#include "tests/sim/run_record.h"
+
+namespace raft {
+
+// "5@2", or only "5" if the term is 0, which stands for unknown.
+std::string entry_id(Index index, Term term);
+
+// "AppendEntries"
+std::string kind_name(const Message& message);
+
+// "(term 2, prev 4@1, entry 5@2, commit 3)"
+std::string fields_text(const Message& message, bool shows_read_round);
+
+// "a no-op", "the configuration of nodes 1 and 2", or what write_name() says
+std::string content_of(const Entry& entry);
+
+// "the put of k1", or "write 3 of client1"
+std::string write_name(const std::string& command);
+
+// The same for a write, and for a read "a get" or "a get of k1".
+std::string request_name(const ClientRequest& request);
+
+// "done, as entry 5", or "not executed"
+std::string outcome_name(const ClientAnswer& answer);
+
+}  // namespace raft
