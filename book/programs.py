@@ -132,7 +132,7 @@ def _kit(builder: Builder, stage: str, work: pathlib.Path) -> dict[str, Object]:
             "book/write/trial.cc tests/sim/{*_plan,invariants*,moment_finder,partition,sim}.cc",
             "tests/sim/sim_{aimed,clients,clients_history,copy,end,faults,first_leaders}.cc",
             "tests/sim/{old_messages,openings}.cc",
-            "tests/sim/sim_{network,opening,options,probes,steps}.cc"),
+            "tests/sim/sim_{minority,network,opening,options,probes,steps}.cc"),
             *places, "-fno-access-control")
     # The exercises of the last stages change functions that older suites are about.
     older = {"log": "hand_driven", "snapshots": "{raft_paper*_test,compactions}",

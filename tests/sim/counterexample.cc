@@ -108,6 +108,10 @@ std::string meaning_of(const Violation& violation) {
     return "The guarantee: " + std::string(guarantee->meaning);
   }
   if (violation.property == kEndless) return "A real node would hang.";
+  if (violation.property == kLessAvailable) {
+    return "Raft serves its clients as long as a majority runs (§2). Do you "
+           "pay this price on purpose?";
+  }
   return "No guarantee was violated up to then, and the assertion may hold "
          "only for the course's design. If your change makes it wrong, correct "
          "it, and search again.";

@@ -190,6 +190,8 @@ class RunJudge final : public SimWitness {
 LogVerdict judge_logs(SimOptions options,
                       std::uint64_t seeds,
                       const LogForger& forger) {
+  // A correct variant may need more nodes than a majority.
+  options.without.insert(Fault::kMinorityDown);
   LogVerdict verdict;
   for (; seeds > 0 && verdict.faults.empty(); --seeds, ++options.seed) {
     Sim sim(options);

@@ -15,6 +15,7 @@ constexpr Microseconds kSlowdownMax = 4;
 void Sim::run_to_end() {
   const Microseconds time_max =
       time_to_agree() * (invariants_.checks_rules() ? 1 : kSlowdownMax);
+  serve_without_minority(time_max);
   const Microseconds end = schedule_.now() + time_max;
   while (schedule_.now() < end) {
     schedule_.run_until(schedule_.now() + kSimTick);
@@ -40,7 +41,7 @@ bool Sim::is_finished() const {
 
 // What has still to happen after the faults, or an empty text.
 std::string Sim::missing_progress() const {
-  if (!last_needed_) return "a client still has no response";
+  if (!last_needed_) return "a client is still not served";
   if (invariants_.members().is_joint()) {
     return "a change of the members has still not ended";
   }

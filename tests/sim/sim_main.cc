@@ -27,7 +27,7 @@ int run_traced(const Arguments& arguments) {
     } catch (const raft::Violation& violation) {
       std::fflush(stdout);
       std::fputs(raft::receipt({options, violation}).c_str(), stderr);
-      return 1;
+      if (violation.property != raft::kLessAvailable) return 1;
     }
   }
   return 0;
@@ -89,6 +89,14 @@ int end_with_story(const Arguments& arguments,
   return 1;
 }
 
+void tell_unavailability(const Arguments& arguments, raft::Failure failure) {
+  if (arguments.shrinks) {
+    failure =
+        raft::shrink(failure, deadline_in_seconds(arguments.shrink_seconds));
+  }
+  std::printf("\n%s", raft::counterexample(failure).c_str());
+}
+
 int end_without_failure(const raft::SimReport& sum) {
   if (sum.undecided == 0) return 0;
   std::printf(
@@ -123,9 +131,11 @@ int run_search(const Arguments& arguments) {
     std::printf("Searching for up to %s s.\n",
                 std::to_string(arguments.seconds).c_str());
   }
-  const raft::SeedsReport report = raft::run_search(search);
+  const raft::SearchReport report = raft::run_search(search);
   if (report.failure) return end_with_story(arguments, search, *report.failure);
   std::fputs(raft::summary_of(report).c_str(), stdout);
+  if (report.less_available)
+    tell_unavailability(arguments, *report.less_available);
   return end_without_failure(report.sum);
 }
 

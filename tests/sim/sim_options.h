@@ -49,9 +49,11 @@ enum class Fault {
   kProbes,  // clients that read at every node; see sim_probes.h
   kRepeats,  // of messages from long ago; see old_messages.h
   kOpenings,  // are used; see openings.h
+  // With --guarantees-only.
+  kMinorityDown,  // after the other faults; see sim_minority.cc
 };
 
-inline constexpr std::array<std::string_view, 31> kFaultNames = {
+inline constexpr std::array<std::string_view, 32> kFaultNames = {
     "loss",
     "duplication",
     "delay",
@@ -82,7 +84,8 @@ inline constexpr std::array<std::string_view, 31> kFaultNames = {
     "first-leaders",
     "probes",
     "repeats",
-    "openings"};
+    "openings",
+    "minority-down"};
 
 std::set<Fault> all_but(const std::set<Fault>& faults);
 

@@ -30,14 +30,25 @@ std::string table_of_moments(const SimReport& sum) {
   return table.str();
 }
 
+// A run that is kLessAvailable waits for its whole deadline, and then judges no
+// history. So more of them would hide violations.
+void restart_without_minority(std::deque<SeedsProcess>& running) {
+  for (std::size_t left = running.size(); left > 0; --left) {
+    SimOptions options = running.front().options();
+    options.without.insert(Fault::kMinorityDown);
+    running.emplace_back(options, running.front().count());
+    running.pop_front();
+  }
+}
+
 }  // namespace
 
-SeedsReport run_search(const SimSearch& search) {
+SearchReport run_search(SimSearch search) {
   // One more than the cores, because they are waited for in their order.
   const std::size_t processes_max = std::thread::hardware_concurrency() + 1;
   std::deque<SeedsProcess> running;
   std::uint64_t started = 0;  // seeds
-  SeedsReport all;
+  SearchReport all;
   while (!all.failure) {
     while (running.size() < processes_max && started < search.seeds_max &&
            Clock::now() < search.deadline) {
@@ -55,6 +66,13 @@ SeedsReport run_search(const SimSearch& search) {
     }
     if (running.empty()) break;
     const SeedsReport report = running.front().finish();
+    if (report.failure &&
+        report.failure->violation.property == kLessAvailable) {
+      all.less_available = report.failure;
+      search.first.without.insert(Fault::kMinorityDown);
+      restart_without_minority(running);
+      continue;
+    }
     running.pop_front();
     all.done += report.done;
     add(all.sum, report.sum);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 
 #include "common/deadline.h"
@@ -17,9 +18,14 @@ struct SimSearch {
   Deadline deadline = Deadline::max();
 };
 
+struct SearchReport : SeedsReport {
+  std::optional<Failure> less_available = {};  // the first such run
+};
+
 // Stops at the first run that fails. That is the same run for any number of
-// cores. REQUIRES: this process has one thread.
-SeedsReport run_search(const SimSearch& search);
+// cores. A run that is only kLessAvailable does not stop it, but the later runs
+// keep no minority down. REQUIRES: this process has one thread.
+SearchReport run_search(SimSearch search);
 
 // What to tell after a search without a failure: how much it has tried, and
 // which moments it has never seen.

@@ -47,6 +47,9 @@ class SeedsProcess {
   // Waits for the child's end. To be called at most once.
   SeedsReport finish();
 
+  const SimOptions& options() const { return options_; }
+  std::uint64_t count() const { return count_; }
+
  private:
   int wait_for_end();
   Violation cause_of_death(int status) const;

@@ -53,6 +53,7 @@ Failure simplest_failure(SimSearch search,
   search.seeds_max = UINT64_MAX;
   search.deadline = deadline;
   search.first.seed = first.options.seed + 1;
+  search.first.without.insert(Fault::kMinorityDown);
   // Under a fixed leader, only invented logs can conflict.
   if (RAFT_HAS_ELECTIONS) search.first.without.insert(Fault::kOldLogs);
   for (int found = 1; found < kFailuresMax; ++found) {

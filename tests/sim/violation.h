@@ -16,6 +16,10 @@ namespace raft {
 inline constexpr const char* kCheckFailed = "an assertion of the code";
 inline constexpr const char* kEndless = "the end of a run";
 
+// In place of a property, for a run that needs more nodes than a majority. A
+// variant may pay that price on purpose, so this is no guarantee.
+inline constexpr const char* kLessAvailable = "less available than Raft";
+
 // What a violation is about. 0 stands for nothing.
 struct ViolationSubject {
   NodeId node = kNoNode;
@@ -34,10 +38,12 @@ struct Violation {
   bool breaks_guarantee() const {
     return guarantees::find(property) != nullptr;
   }
-  bool lacks_progress() const { return property == guarantees::kLiveness.name; }
+  bool lacks_progress() const {
+    return property == guarantees::kLiveness.name || property == kLessAvailable;
+  }
   bool departs_from_rule() const {
     return !breaks_guarantee() && property != kCheckFailed &&
-           property != kEndless;
+           property != kEndless && property != kLessAvailable;
   }
 };
 
@@ -56,6 +62,8 @@ inline std::string verdict_of(std::uint64_t seed, const Violation& violation) {
   if (violation.breaks_guarantee()) return run + " violates " + property;
   if (property == kCheckFailed) return run + " fails " + property;
   if (property == kEndless) return run + " never reaches " + property;
+  if (property == kLessAvailable)
+    return run + " is safe so far, but " + property;
   return run + " departs from a rule, " + property;
 }
 
