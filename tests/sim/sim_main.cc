@@ -136,6 +136,11 @@ int run_search(const Arguments& arguments) {
   std::fputs(raft::summary_of(report).c_str(), stdout);
   if (report.less_available)
     tell_unavailability(arguments, *report.less_available);
+  // One seed is a replay, and no search.
+  if (arguments.seeds != 1) {
+    search.seeds_max = report.done / (search.tries_both_kinds ? 2 : 1);
+    std::fputs(raft::note_on_rules(search).c_str(), stdout);
+  }
   return end_without_failure(report.sum);
 }
 

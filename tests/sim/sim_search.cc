@@ -6,11 +6,16 @@
 #include <sstream>
 #include <thread>
 
+#include "tests/sim/paragraph.h"
+
 namespace raft {
 namespace {
 
 // Enough to make up for starting a process, and few enough to stop soon.
 constexpr std::uint64_t kSeedsPerProcess = 25;
+
+// A broken rule shows far sooner than its harm, so a few seconds are enough.
+constexpr std::uint64_t kSeedsWithRules = 400;
 
 std::string table_of_moments(const SimReport& sum) {
   constexpr int kNameWidth = 40;
@@ -94,6 +99,30 @@ std::string summary_of(const SeedsReport& report) {
   return text +
          "This is no proof: the runs are a sample, and may not even reach your "
          "change.\n";
+}
+
+std::string note_on_rules(SimSearch search) {
+  search.first.is_guarantees_only = false;
+  // Timed runs would now also have faults that Raft need not survive.
+  search.first.is_aimed = true;
+  search.tries_both_kinds = false;
+  search.seeds_max = std::min(search.seeds_max, kSeedsWithRules);
+  search.deadline = Deadline::max();
+  const std::optional<Failure> failure = run_search(search).failure;
+  if (!failure) return "";
+  const Violation& violation = failure->violation;
+  const std::string finding =
+      violation.lacks_progress()
+          ? "recovers from faults more slowly than the course's code must"
+          : "departs from a rule, " + violation.property + ": " +
+                violation.detail;
+  return "\n" +
+         paragraph(
+             "Note: your code " + finding +
+             ". That is no verdict, but the harm may be too rare for this "
+             "search. Can you argue why it is safe? To see that run:") +
+         "  bazel run //" RAFT_STAGE ":sim -- --trace " +
+         text_of(failure->options) + "\n";
 }
 
 }  // namespace raft

@@ -31,4 +31,8 @@ SearchReport run_search(SimSearch search);
 // which moments it has never seen.
 std::string summary_of(const SeedsReport& report);
 
+// Runs the first seeds of `search` again, with all rules. Returns a note on the
+// first rule from which the code departs, or an empty text.
+std::string note_on_rules(SimSearch search);
+
 }  // namespace raft
