@@ -41,6 +41,8 @@ struct ActionKind {
 
 constexpr ActionKind kActionKinds[] = {
     {AimedAction::kPartition, Fault::kCuts, 8},
+    {AimedAction::kIsolate, Fault::kCuts, 0},
+    {AimedAction::kHalve, Fault::kCuts, 0},
     {AimedAction::kHeal, Fault::kCuts, 2},
     {AimedAction::kRelease, Fault::kCuts, 2},
     {AimedAction::kRepeat, Fault::kRepeats, 8, true},
@@ -55,7 +57,10 @@ constexpr ActionKind kActionKinds[] = {
     {AimedAction::kPut, Fault::kProbes, 2},
     {AimedAction::kChangeMembers,
      Fault::kMemberChanges,
-     RAFT_HAS_MEMBERS ? 4 : 0},
+     RAFT_HAS_MEMBERS ? 2 : 0},
+    {AimedAction::kChangeOneMember,
+     Fault::kMemberChanges,
+     RAFT_HAS_MEMBERS ? 2 : 0},
     {AimedAction::kHandOver, Fault::kHandOvers, RAFT_HAS_MEMBERS ? 1 : 0}};
 
 // What all chains of a run have in common.
@@ -81,6 +86,7 @@ std::vector<SimMoment> draw_focus(Random& random) {
   std::vector<std::vector<SimMoment>> choices(3, moments_of_stage());
   if (RAFT_HAS_ELECTIONS) {
     choices.push_back({kCandidacy, kVote});
+    choices.push_back({kReadRound, kReadIndex, kSecondLeader});
     choices.push_back({kSecondLeader, kCommit});
     choices.push_back({kElection, kAppend, kPartialReplication, kCommit});
   }
@@ -95,6 +101,7 @@ std::vector<SimMoment> draw_focus(Random& random) {
 AimedFault with_variant(AimedFault fault, Random& random) {
   fault.pattern_seed = random.next();
   fault.releases_messages = random.happens(500);
+  fault.repeats_responses = random.happens(300);
   fault.restarts_at_once = random.happens(500);
   fault.stops_clock = random.happens(500);
   return fault;
@@ -129,7 +136,8 @@ Pattern draw_pattern(const RunProfile& profile, Random& random) {
   return pattern;
 }
 
-// The leader is cut off, or crashes, at some point in the life of an entry.
+// The leader is cut off, or crashes, at some point in the life of an entry or a
+// read.
 Pattern draw_leader_failure(const RunProfile& profile, Random& random) {
   using enum SimMoment;
   using enum AimedFault::Target;
@@ -137,6 +145,7 @@ Pattern draw_leader_failure(const RunProfile& profile, Random& random) {
                          kAppend,
                          kPartialReplication,
                          kCommit};
+  if (RAFT_HAS_ELECTIONS) moments.push_back(kReadRound);
   if (RAFT_HAS_SNAPSHOTS) moments.push_back(kSnapshotSent);
   if (RAFT_HAS_MEMBERS) moments.push_back(kMemberChange);
   const AimedFault failure{.moment = one_of(moments, random),
@@ -183,6 +192,38 @@ std::vector<AimedFault> draw_chain(bool fails_leaders,
     const Pattern next = random.happens(100) ? draw_pattern(profile, random)
                                              : one_of(repeated, random);
     add_pattern(next, profile, random, chain);
+  }
+  return chain;
+}
+
+// The chain of a reconfiguring run. Each leader is asked for a change as soon
+// as it has won, some of them with only half of the cluster in reach. It is cut
+// off during that change, and the next election begins. So the unfinished
+// changes of several leaders meet.
+std::vector<AimedFault> draw_reconfiguring_chain(std::uint64_t patterns,
+                                                 RunProfile profile,
+                                                 Random random) {
+  using enum SimMoment;
+  using enum AimedAction;
+  using enum AimedFault::Target;
+  profile.has_rests = false;
+  RunProfile without_nudges = profile;
+  without_nudges.needs_nudges = false;
+  const AimedAction change =
+      random.happens(800) ? kChangeOneMember : kChangeMembers;
+  std::vector<AimedFault> chain;
+  // Each round adds two patterns.
+  for (std::uint64_t i = 0; i < patterns; i += 2) {
+    const Pattern beginning = {
+        {.moment = kElection, .action = change},
+        {.action = random.happens(500) ? kHalve : kHeal}};
+    add_pattern(beginning, profile, random, chain);
+    const Pattern end = {
+        {.moment = random.happens(500) ? kMemberChange : kCommit,
+         .action = kIsolate,
+         .target = kLeader},
+        {.action = kElect, .target = kFollower}};
+    add_pattern(end, without_nudges, random, chain);
   }
   return chain;
 }
@@ -236,9 +277,14 @@ std::vector<std::vector<AimedFault>> draw_aimed_plan(
       1 + fault_plan.faults_end * fault_plan.speedup / kTimePerPattern);
   std::vector<std::vector<AimedFault>> chains(
       kChainsMin + random.below(kChainsMax - kChainsMin + 1));
+  // More chains would mostly undo the partitions of the first one.
+  if (fault_plan.is_reconfiguring) chains.resize(random.happens(300) ? 2 : 1);
   for (std::size_t i = 0; i < chains.size(); ++i) {
-    chains[i] = draw_chain(
-        i == 0 && fails_leaders, patterns, profile, Random({options.seed, i}));
+    const Random of_chain({options.seed, i});
+    chains[i] =
+        i == 0 && fault_plan.is_reconfiguring
+            ? draw_reconfiguring_chain(patterns, profile, of_chain)
+            : draw_chain(i == 0 && fails_leaders, patterns, profile, of_chain);
     std::uint64_t number = kFirstAimed + i * kChainLengthMax;
     for (AimedFault& fault : chains[i]) fault.number = number++;
     leave_out(options, chains[i]);

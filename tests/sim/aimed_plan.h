@@ -22,6 +22,8 @@ namespace raft {
 struct AimedFault {
   enum class Action {
     kPartition,  // it replaces the last one: see partition.h
+    kIsolate,  // a partition that cuts the node off from all others
+    kHalve,  // one that leaves it with half of the nodes
     kHeal,
     kRelease,  // of the messages that partitions have held
     kRepeat,  // some messages of old_messages.h
@@ -31,7 +33,8 @@ struct AimedFault {
     kElect,  // the same, and the others no longer wait for their leader
     kStallDisk,
     kPut,  // a probe: see sim_probes.h
-    kChangeMembers,
+    kChangeMembers,  // to any set of servers
+    kChangeOneMember,  // one server joins or leaves
     kHandOver,
     kNothing,  // the fault is left out, but the chain still waits for it
   };
@@ -65,6 +68,7 @@ struct AimedFault {
 
   // The variants of single actions.
   bool releases_messages = false;  // kHeal
+  bool repeats_responses = false;  // kRepeat: see OldMessages::draw()
   bool restarts_at_once = false;  // kCrash
   bool stops_clock = false;  // kPause
 };

@@ -157,6 +157,22 @@ void adapt_to_aimed_faults(Draw& draw,
   draw.favor_faults();
 }
 
+// Two halves of a cluster of an even size lack only one node for a majority, so
+// one member more or less matters most there.
+void draw_reconfiguring(Draw& draw,
+                        const SimOptions& options,
+                        FaultPlan& fault_plan) {
+  if (draw.below(4) != 0 || options.without.contains(Fault::kMemberChanges))
+    return;
+  fault_plan.is_reconfiguring = true;
+  const NodeId founders = std::vector<NodeId>{3, 4, 4, 4, 5, 6}[draw.below(6)];
+  const NodeId newcomers = draw.below(2);
+  if (options.nodes == 0) fault_plan.nodes = founders + newcomers;
+  fault_plan.newcomers = std::min(newcomers, fault_plan.nodes - 1);
+  fault_plan.change_interval = 0;
+  fault_plan.hand_over_interval = 0;
+}
+
 void speed_up(const SimOptions& options, FaultPlan& fault_plan) {
   constexpr std::uint64_t kSpeedup = 50;
   fault_plan.speedup = kSpeedup;
@@ -241,7 +257,9 @@ FaultPlan draw_fault_plan(const SimOptions& options) {
   draw_snapshots(draw, fault_plan);
   draw_members(draw, fault_plan);
   if (options.is_aimed) {
-    if (draw.below(2) == 0) speed_up(options, fault_plan);
+    const bool is_fast = draw.below(2) == 0;
+    draw_reconfiguring(draw, options, fault_plan);
+    if (is_fast || fault_plan.is_reconfiguring) speed_up(options, fault_plan);
     return fault_plan;
   }
   draw_new_disk(draw, options, fault_plan);

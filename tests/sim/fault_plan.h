@@ -53,6 +53,8 @@ struct FaultPlan {
   std::size_t kept_bytes_min = 0;  // of the log, once there is a snapshot
   NodeId newcomers = 0;  // of the nodes: the last ones, which may join
   Microseconds change_interval = 0;  // of the members
+  // A *reconfiguring* run aims a change of the members at each new leader.
+  bool is_reconfiguring = false;
   Microseconds hand_over_interval = 0;
   std::optional<Fault> new_disk = {};  // that a server gets, if one does
   Microseconds new_disk_at = 0;

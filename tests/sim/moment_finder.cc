@@ -17,7 +17,13 @@ std::vector<SimMoment> moments_of_stage() {
                                     kLateMessage};
   if (RAFT_HAS_ELECTIONS) {
     moments.insert(moments.end(),
-                   {kCandidacy, kVote, kElection, kSecondLeader, kStepDown});
+                   {kCandidacy,
+                    kVote,
+                    kElection,
+                    kSecondLeader,
+                    kStepDown,
+                    kReadRound,
+                    kReadIndex});
   }
   if (RAFT_HAS_SNAPSHOTS) {
     moments.insert(moments.end(),
@@ -63,6 +69,15 @@ std::optional<SimMoment> MomentFinder::of_sending(const SimServer& server,
 #if RAFT_HAS_SNAPSHOTS
   if (std::holds_alternative<InstallSnapshot>(letter.message)) {
     return SimMoment::kSnapshotSent;
+  }
+#endif
+#if RAFT_HAS_ELECTIONS
+  if (std::holds_alternative<ReadIndex>(letter.message))
+    return SimMoment::kReadIndex;
+  if (const auto* args = std::get_if<AppendEntries>(&letter.message)) {
+    const auto before =
+        std::exchange(read_rounds_[server.id()], args->read_round);
+    if (args->read_round > before) return SimMoment::kReadRound;
   }
 #endif
   // A granted pre-vote looks like a vote, but is not in the sender's ballot.

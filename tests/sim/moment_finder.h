@@ -24,8 +24,8 @@ class MomentFinder {
   std::vector<SimMoment> after_step(const SimServer& server);
 
   // The moment that it is to send this message, if it is one.
-  static std::optional<SimMoment> of_sending(const SimServer& server,
-                                             const Letter& letter);
+  std::optional<SimMoment> of_sending(const SimServer& server,
+                                      const Letter& letter);
 
  private:
   struct State {
@@ -47,6 +47,7 @@ class MomentFinder {
   const std::vector<SimServer>& servers_;
   const std::vector<Entry>& committed_;
   std::map<NodeId, State> states_;
+  std::map<NodeId, std::uint64_t> read_rounds_;  // that each has last sent
 };
 
 }  // namespace raft

@@ -22,6 +22,8 @@ enum class SimMoment {
   kElection,
   kSecondLeader,
   kStepDown,
+  kReadRound,
+  kReadIndex,
   // In a stage with snapshots.
   kSnapshotTaken,
   kSnapshotSent,
@@ -31,7 +33,7 @@ enum class SimMoment {
   kTransfer,
 };
 
-inline constexpr std::array<std::string_view, 16> kMomentNames = {
+inline constexpr std::array<std::string_view, 18> kMomentNames = {
     "a leader appends an entry",
     "a follower stores an uncommitted entry",
     "a leader commits",
@@ -43,6 +45,8 @@ inline constexpr std::array<std::string_view, 16> kMomentNames = {
     "a node wins an election",
     "an old leader leads beside a new one",
     "a leader steps down",
+    "a leader begins a round for reads",
+    "a follower asks for a read index",
     "a node takes a snapshot",
     "a leader sends a part of its snapshot",
     "a follower installs a snapshot",

@@ -34,14 +34,25 @@ void OldMessages::add(const Transit& transit) {
   const Letter& letter = *transit.letter;
   ByTerm& of_its_kind = by_receiver_[letter.to][letter.message.index()];
   of_its_kind[term_of(letter)][letter.from].push_back(transit);
+  // In a Message, each kind of request is followed by its kind of result.
+  const std::size_t kind = letter.message.index();
+  if (kind % 2 == 0) awaited_kinds_[letter.from] = kind + 1;
 }
 
 std::vector<Transit> OldMessages::draw(NodeId receiver,
+                                       bool are_responses,
                                        std::uint64_t seed) const {
   const auto found = by_receiver_.find(receiver);
   if (found == by_receiver_.end()) return {};
   Random random({seed});
-  const ByTerm& of_a_kind = any_of(found->second, random).second;
+  const ByKind& by_kind = found->second;
+  std::size_t kind = any_of(by_kind, random).first;
+  const auto awaited = awaited_kinds_.find(receiver);
+  if (are_responses && awaited != awaited_kinds_.end() &&
+      by_kind.contains(awaited->second)) {
+    kind = awaited->second;
+  }
+  const ByTerm& of_a_kind = by_kind.at(kind);
   const BySender& of_a_term = recent_or_any_of(of_a_kind, random).second;
   std::vector<Transit> copies;
   const std::size_t count = random.happens(500) ? 1 : kCopiesMax;

@@ -17,8 +17,12 @@ class OldMessages {
 
   // Some messages for `receiver`, all of one kind and one term. Empty if
   // nothing was sent to it. The kinds are equally likely, or nearly all would
-  // be heartbeats.
-  std::vector<Transit> draw(NodeId receiver, std::uint64_t seed) const;
+  // be heartbeats. If `are_responses`, the kind is the one that answers the
+  // receiver's last request, so that it may take an old response for the new
+  // one.
+  std::vector<Transit> draw(NodeId receiver,
+                            bool are_responses,
+                            std::uint64_t seed) const;
 
  private:
   using BySender = std::map<NodeId, std::vector<Transit>>;
@@ -26,6 +30,7 @@ class OldMessages {
   using ByKind = std::map<std::size_t, ByTerm>;
 
   std::map<NodeId, ByKind> by_receiver_;
+  std::map<NodeId, std::size_t> awaited_kinds_;
 };
 
 }  // namespace raft

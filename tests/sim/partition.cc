@@ -25,12 +25,22 @@ bool Partition::stops(const Letter& letter) const {
   return true;
 }
 
+std::set<NodeId> draw_group(NodeId node,
+                            NodeId nodes,
+                            std::size_t size,
+                            std::uint64_t seed) {
+  Random random({seed});
+  std::set<NodeId> group = {node};
+  while (group.size() < size) group.insert(1 + random.below(nodes));
+  return group;
+}
+
 Partition draw_partition(NodeId node,
                          NodeId nodes,
                          std::uint64_t pattern_seed,
                          std::uint64_t seed) {
   Random how({pattern_seed});
-  Partition partition{.group = {node}, .holds = how.happens(500)};
+  Partition partition{.holds = how.happens(500)};
   if (how.happens(300)) {
     partition.direction = how.happens(500) ? Partition::Direction::kOutward
                                            : Partition::Direction::kInward;
@@ -39,11 +49,8 @@ Partition draw_partition(NodeId node,
     partition.traffic = how.happens(500) ? Partition::Traffic::kEntries
                                          : Partition::Traffic::kResponses;
   }
-  Random who({seed});
   const std::size_t size = 1 + how.below(std::max<NodeId>(nodes / 2, 1));
-  while (partition.group.size() < size) {
-    partition.group.insert(1 + who.below(nodes));
-  }
+  partition.group = draw_group(node, nodes, size, seed);
   return partition;
 }
 

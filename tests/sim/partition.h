@@ -23,6 +23,12 @@ struct Partition {
   bool stops(const Letter& letter) const;
 };
 
+// `node`, and others of all `nodes`, until the group has this size.
+std::set<NodeId> draw_group(NodeId node,
+                            NodeId nodes,
+                            std::size_t size,
+                            std::uint64_t seed);
+
 // A partition whose group has `node`, and at most half of all `nodes`.
 // `pattern_seed` decides what it stops, and `seed` who else is in the group.
 Partition draw_partition(NodeId node,

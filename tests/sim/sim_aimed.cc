@@ -76,6 +76,13 @@ void Sim::strike(const AimedFault& fault, SimServer& server) {
     case kPartition:
       return partition(draw_partition(
           server.id(), fault_plan_.nodes, fault.pattern_seed, fault.seed));
+    case kIsolate:
+      return partition(Partition{.group = {server.id()}});
+    case kHalve:
+      return partition(Partition{.group = draw_group(server.id(),
+                                                     fault_plan_.nodes,
+                                                     fault_plan_.nodes / 2,
+                                                     fault.seed)});
     case kHeal:
       partition(std::nullopt);
       if (fault.releases_messages) release_messages();
@@ -83,7 +90,7 @@ void Sim::strike(const AimedFault& fault, SimServer& server) {
     case kRelease:
       return release_messages();
     case kRepeat:
-      return repeat_messages(server, random.next());
+      return repeat_messages(server, fault.repeats_responses, random.next());
     case kElect:
       return force_election(server);
     case kCrash:
@@ -101,6 +108,8 @@ void Sim::strike(const AimedFault& fault, SimServer& server) {
       return probes_.put(server.id());
     case kChangeMembers:
       return change_members(random.next());
+    case kChangeOneMember:
+      return change_one_member(random.next());
     case kHandOver:
       return hand_over(random.next());
     case kNothing:
@@ -145,23 +154,63 @@ void Sim::release_messages() {
   }
 }
 
-void Sim::repeat_messages(const SimServer& receiver, std::uint64_t seed) {
-  const std::vector<Transit> copies = old_messages_.draw(receiver.id(), seed);
+void Sim::repeat_messages(const SimServer& receiver,
+                          bool are_responses,
+                          std::uint64_t seed) {
+  const std::vector<Transit> copies =
+      old_messages_.draw(receiver.id(), are_responses, seed);
   if (copies.empty() || !receiver.is_running()) return;
   notice(SimMoment::kLateMessage, receiver);
   for (const Transit& copy : copies) deliver(copy);
 }
 
 // A voter may ignore candidates for a while after it has heard a leader (§6),
-// so the voters' clocks jump too, but less far.
+// so the voters' clocks run ahead too, but not as far as their own timeouts.
 void Sim::force_election(SimServer& candidate) {
   const CoreSpec spec;
   for (SimServer& server : servers_) {
     if (leads(server)) continue;
-    const int ticks = server.id() == candidate.id() ? spec.election_ticks_max
-                                                    : spec.election_ticks_min;
-    jump_ahead(server, static_cast<std::uint64_t>(ticks));
+    const bool is_candidate = server.id() == candidate.id();
+    run_clock(server,
+              is_candidate ? spec.election_ticks_max : spec.election_ticks_min);
+    if (is_candidate) jump_ahead(server, 1);
   }
+}
+
+// Lets up to `ticks` ticks pass for the server at once, but none that begins an
+// election. One jump would not do, because a replica that is busy, as with a
+// read, counts it as a single tick.
+void Sim::run_clock(SimServer& server, int ticks) {
+  tell_time_fault(server, "has a clock that runs ahead");
+  while (ticks > 0 && server.is_running()) {
+    const int passed = server.tick_before_election(ticks);
+    if (passed == 0) return;
+    ticks -= passed;
+    jumps_ += static_cast<Microseconds>(passed) * kSimTick;
+    step(server);
+  }
+}
+
+// Any one server joins or leaves. But a cluster that has shrunk grows again, or
+// most runs would end with one or two members.
+void Sim::change_one_member(std::uint64_t seed) {
+  SimServer& leader = victim(kPresentLeader);
+  if (!leads(leader)) return;
+  OperatorRequest request{.members =
+                              latest_members(leader.node()).value().members};
+  const bool must_grow = request.members.size() < founders();
+  Random random({seed});
+  NodeId id = kNoNode;
+  do {
+    id = 1 + random.below(servers_.size());
+  } while (must_grow && request.members.contains(id));
+  if (request.members.erase(id) == 0) request.members.insert(id);
+  if (request.members.empty()) return;
+  for (const NodeId member : request.members) {
+    note({.what = "wanted", .fields = {{"member", member}}});
+  }
+  leader.push(request);
+  wake(leader);
 }
 
 void Sim::crash_now(SimServer& server, bool restarts_at_once) {

@@ -27,7 +27,7 @@ class Shrinker {
       before = failure_.options;
       drop_faults();
       drop_clients();
-      drop_nodes(draw_fault_plan(failure_.options).nodes);
+      drop_nodes(draw_fault_plan(for_this_stage(failure_.options)).nodes);
       shorten(draw_fault_plan(failure_.options).faults_end / 1000);
       drop_events(event_numbers());
     } while (failure_.options != before);
@@ -36,7 +36,7 @@ class Shrinker {
 
  private:
   std::vector<std::uint64_t> event_numbers() const {
-    const SimOptions& options = failure_.options;
+    const SimOptions options = for_this_stage(failure_.options);
     const FaultPlan fault_plan = draw_fault_plan(options);
     std::vector<std::uint64_t> numbers;
     for (const FaultEvent& event : draw_plan(options, fault_plan)) {
