@@ -118,6 +118,10 @@ std::string sentence_of(NodeId node,
   const std::string direction = object->has("to")
                                     ? " to " + node_name(number("to"))
                                     : " from " + node_name(number("from"));
+  // After a timeout, the sender can't know whether its message has arrived.
+  if (event == "drop" && object->has("to")) {
+    return self + " gives up on " + message_text(*object) + direction;
+  }
   if (event == "send" || event == "receive" || event == "drop") {
     return self + " " + std::string(event) + "s " + message_text(*object) +
            direction;

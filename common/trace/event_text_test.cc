@@ -97,6 +97,16 @@ TEST(a_message_has_its_fields_in_the_order_of_the_paper) {
       sentence_of(1, "drop", vote_from_node_3(/*is_granted=*/false)));
 }
 
+TEST(a_sender_does_not_claim_that_its_message_is_lost) {
+  const auto call = JsonWriter()
+                        .add("to", NodeId{2})
+                        .add("type", "request_vote")
+                        .add("term", std::uint64_t{7});
+
+  CPPUNIT_ASSERT_EQUAL("node 1 gives up on RequestVote (term 7) to node 2"s,
+                       sentence_of(1, "drop", call));
+}
+
 TEST(another_event_has_no_sentence) {
   CPPUNIT_ASSERT_EQUAL(""s, sentence_of(1, "snapshot", at_index(5)));
 }
