@@ -13,14 +13,17 @@ from product.course_by_git import TREE, CourseByGitTest
 PAGE = (TREE / "docs/change_raft.md").read_text("utf-8")
 STAGE = "stage6_election"
 # A number of seeds, unlike a time, gives the same verdict on each machine.
-SEARCH = ("run", f"//{STAGE}:sim", "--", "--guarantees-only", "--seeds", "2000")
-# Which of several violations is told depends on how far shrinking gets, so let it finish.
-SHRINK_FULLY = ("--shrink-seconds", "3600")
+OPTIONS = ("--", "--guarantees-only", "--seeds", "2000")
+SEARCH = ("run", f"//{STAGE}:sim", *OPTIONS)
 
 # The beginnings of the page's answers.
 SAFE = re.findall(r"\*\*Safe:\*\* \[(\w+\.patch)\]", PAGE)
 UNSAFE = re.findall(r"\*\*Unsafe\*\*, it violates ([\w ]+): \[(\w+\.patch)\]", PAGE)
 WALKTHROUGH = "check_quorum.patch"
+
+
+def stage_of(patch: str) -> str:
+    return re.findall(r"stage\d_\w+", (TREE / "docs/change_raft" / patch).read_text("utf-8"))[0]
 
 
 class ChangeRaftTest(CourseByGitTest):
@@ -54,7 +57,10 @@ class ChangeRaftTest(CourseByGitTest):
     def test_no_safe_idea_is_accused(self) -> None:
         for patch in [WALKTHROUGH, *SAFE]:
             with self.subTest(patch), self.patched(patch):
-                self.assertIn("No guarantee was violated in 4000 runs", self.bazel(*SEARCH))
+                said = self.bazel(*SEARCH)
+
+                self.assertIn("No guarantee was violated in 4000 runs", said)
+                self.assertEqual(patch == "flexible_quorums.patch", "less available" in said, said)
 
     def test_the_log_output_stays_true_with_other_rules_for_elections(self) -> None:
         for patch in (WALKTHROUGH, "pre_vote.patch"):
@@ -67,8 +73,10 @@ class ChangeRaftTest(CourseByGitTest):
     def test_each_unsafe_idea_violates_what_its_answer_says(self) -> None:
         for guarantees, patch in UNSAFE:
             with self.subTest(patch), self.patched(patch):
-                self.assertRegex(self.bazel(*SEARCH, *SHRINK_FULLY, status=1),
-                                 f"violates ({guarantees.replace(' or ', '|')})")
+                said = self.bazel(
+                    "run", f"//{stage_of(patch)}:sim", *OPTIONS, "--no-shrink", status=1)
+
+                self.assertRegex(said, f"violates ({guarantees.replace(' or ', '|')})")
 
     def test_the_walkthrough_passes_its_test_and_only_departs_from_a_rule(self) -> None:
         with self.patched(WALKTHROUGH):
