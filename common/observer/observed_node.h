@@ -16,6 +16,11 @@
 #include "guard/guarded_node.h"
 #endif
 
+// An #if would take an unknown macro for false, but this fails to compile.
+static_assert(RAFT_HAS_LOG || RAFT_HAS_SESSIONS || RAFT_HAS_ELECTIONS ||
+              RAFT_HAS_SNAPSHOTS || RAFT_HAS_OPERATIONS || RAFT_HAS_MEMBERS ||
+              RAFT_HAS_PRE_VOTE);
+
 namespace raft {
 
 #if RAFT_HAS_OPERATIONS

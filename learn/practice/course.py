@@ -245,9 +245,13 @@ class Course:
                 start = functions.start_of_comment(text, function.start)
                 text = text[:start] + text[function.end:]
         text = re.sub(r"\n{3,}", "\n\n", text)
+        # Bazel passes these as flags, but a learner's file is compiled without it.
+        features = "".join(f"#define {define.replace('=', ' ')}\n"
+                           for define in bzl_tables.defines_of(stage)
+                           if define.startswith("RAFT_HAS_"))
         return ("// Made by ./practice: what the course's file has besides its "
                 "functions.\n#pragma once\n#pragma GCC system_header\n"
-                f"{text}\nnamespace practice {{\n"
+                f"{features}{text}\nnamespace practice {{\n"
                 "[[noreturn]] void not_written_yet();\n}\n")
 
 
