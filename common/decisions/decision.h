@@ -60,7 +60,8 @@ struct Campaigns {
 
 // The node responds to a RequestVote.
 struct Votes {
-  // A fact that speaks against the vote. If several do, this is the first one.
+  // A fact that speaks against the vote. If several do, this is the first
+  // one of this list.
   enum Obstacle {
     kNone,
     kDamagedRequest,
@@ -77,8 +78,8 @@ struct Votes {
     // The rules against servers that disrupt a cluster (§6, diss. §9.6).
     kNotJoined,
     kLeads,
-    kHearsLeader,
-    kFollowsLeader,
+    kHearsLeader,  // it has heard it within the shortest election timeout
+    kFollowsLeader,  // it has not, but its own timeout is still running
   };
   NodeId candidate = kNoNode;
   Term term = 0;  // that the candidate wants to lead

@@ -71,7 +71,8 @@ class ObservedNode : public StageNode {
     observer.on_start(*this);
   }
 
-  // The inputs. They hide the node's functions of the same names.
+  // The inputs in which the node decides something. They hide its functions of
+  // the same names. The others, such as read(), leave work for take_output().
   void tick() {
     before({.is_tick = true});
     StageNode::tick();

@@ -27,49 +27,69 @@ bool is_majority(const ObservedNode& node, const std::vector<NodeId>& ids) {
 }  // namespace
 
 void RoleWatcher::before(const ObservedNode& node, const NodeInput& input) {
-  role_ = node.role();
-  term_ = node.current_term();
-  leader_ = node.leader();
+  old_role_ = node.role();
+  old_term_ = node.current_term();
+  old_leader_ = node.leader();
+  old_vote_ = node.voted_for();
   cause_ = cause_in(input);
   sender_ = input.envelope ? input.envelope->from : kNoNode;
-  if (input.is_tick && role_ == Role::kLeader) note_active_nodes(node);
+
+  silence_.note(node, input);
+  if (input.is_tick) ++ticks_since_campaign_;
+  if (input.is_tick && old_role_ == Role::kLeader) note_active_nodes(node);
+  const auto* result = input.message<RequestVoteResult>();
+  const bool is_yes =
+      result && result->vote_granted && result->term >= old_term_;
+  if (is_yes && !pre_voters_.empty()) pre_voters_.push_back(sender_);
 }
 
 void RoleWatcher::after(const ObservedNode& node, Decisions& decisions) {
   const Term term = node.current_term();
-  const bool is_new_term = term != term_;
   const bool has_new_leader =
-      node.leader() != leader_ && node.leader() != kNoNode;
-  const bool stands = is_new_term && node.voted_for() == node.options().id;
-  const bool asks_for_pre_votes = has_asked_for_pre_votes(node);
-  const bool was_leader = role_ == Role::kLeader;
-  // A candidate that asks for pre-votes tries again, and does not give up.
-  const bool may_give_up = role_ == Role::kCandidate && !asks_for_pre_votes;
+      node.leader() != old_leader_ && node.leader() != kNoNode;
+  const bool learns_of_term = term != old_term_ || has_new_leader;
 
-  if (node.role() == Role::kFollower && (was_leader || may_give_up)) {
-    decisions.push_back(StepsDown{.term = term_,
-                                  .was_leader = was_leader,
-                                  .reason = why_it_steps_down(node),
-                                  .sender = sender_,
-                                  .new_term = term});
-  }
-  if (is_new_term || has_new_leader) {
+  find_step_down(node, decisions);
+  if (learns_of_term) {
     decisions.push_back(
         decision::LearnsOfTerm{.term = term, .leader = node.leader()});
   }
-  if (stands || asks_for_pre_votes) {
-    decisions.push_back(Campaigns{.term = stands ? term : term + 1,
-                                  .is_pre_vote = !stands,
-                                  .reason = why_it_campaigns(),
-                                  .leader = leader_});
-  }
-  if (node.role() == Role::kLeader && !was_leader) {
+  find_campaign(node, decisions);
+  if (node.role() == Role::kLeader && old_role_ != Role::kLeader) {
     decisions.push_back(decision::Wins{
         .term = term, .voters = {node.votes().begin(), node.votes().end()}});
   }
+  if (learns_of_term) pre_voters_.clear();
+}
 
-  if (asks_for_pre_votes) awaits_pre_votes_ = true;
-  if (is_new_term || has_new_leader) awaits_pre_votes_ = false;
+void RoleWatcher::find_step_down(const ObservedNode& node,
+                                 Decisions& decisions) const {
+  if (node.role() != Role::kFollower) return;
+  const bool was_leader = old_role_ == Role::kLeader;
+  // A candidate that asks for pre-votes tries again, and does not give up.
+  const bool gives_up =
+      old_role_ == Role::kCandidate && !has_asked_for_pre_votes(node);
+  if (!was_leader && !gives_up) return;
+  decisions.push_back(StepsDown{.term = old_term_,
+                                .was_leader = was_leader,
+                                .reason = why_it_steps_down(node),
+                                .sender = sender_,
+                                .new_term = node.current_term()});
+}
+
+void RoleWatcher::find_campaign(const ObservedNode& node,
+                                Decisions& decisions) {
+  const NodeId self = node.options().id;
+  const Term term = node.current_term();
+  const bool has_new_vote = term != old_term_ || node.voted_for() != old_vote_;
+  const bool becomes_candidate = has_new_vote && node.voted_for() == self;
+  if (!becomes_candidate && !has_asked_for_pre_votes(node)) return;
+  decisions.push_back(Campaigns{.term = becomes_candidate ? term : term + 1,
+                                .is_pre_vote = !becomes_candidate,
+                                .reason = why_it_campaigns(node),
+                                .leader = old_leader_});
+  ticks_since_campaign_ = 0;
+  if (!becomes_candidate) pre_voters_ = {self};
 }
 
 RoleWatcher::Cause RoleWatcher::cause_in(const NodeInput& input) {
@@ -93,30 +113,43 @@ void RoleWatcher::note_active_nodes(const ObservedNode& leader) {
   }
 }
 
-Campaigns::Reason RoleWatcher::why_it_campaigns() const {
-  if (cause_ == Cause::kTimeoutNow && sender_ == leader_) {
+bool RoleWatcher::has_campaign_timed_out(const ObservedNode& node) const {
+  return ticks_since_campaign_ >= node.options().election_ticks_min;
+}
+
+Campaigns::Reason RoleWatcher::why_it_campaigns(
+    const ObservedNode& node) const {
+  if (cause_ == Cause::kTimeoutNow && sender_ == old_leader_) {
     return Campaigns::kAskedToTakeOver;
   }
-  if (cause_ == Cause::kVoteResult && awaits_pre_votes_) {
+  if (cause_ == Cause::kVoteResult && is_majority(node, pre_voters_)) {
     return Campaigns::kPreVoteWon;
   }
-  if (cause_ != Cause::kTimer || role_ == Role::kLeader) {
-    return Campaigns::kUnknown;
+  const bool has_timed_out = cause_ == Cause::kTimer &&
+                             old_role_ != Role::kLeader &&
+                             silence_.lasts_an_election_timeout(node);
+  if (!has_timed_out) return Campaigns::kUnknown;
+  if (has_campaign_timed_out(node)) {
+    if (old_role_ == Role::kCandidate) return Campaigns::kElectionTimedOut;
+    if (!pre_voters_.empty()) return Campaigns::kPreVoteTimedOut;
   }
-  if (role_ == Role::kCandidate) return Campaigns::kElectionTimedOut;
-  if (awaits_pre_votes_) return Campaigns::kPreVoteTimedOut;
-  return leader_ == kNoNode ? Campaigns::kNoLeader : Campaigns::kSilentLeader;
+  return old_leader_ == kNoNode ? Campaigns::kNoLeader
+                                : Campaigns::kSilentLeader;
 }
 
 StepsDown::Reason RoleWatcher::why_it_steps_down(
     const ObservedNode& node) const {
   if (sender_ != kNoNode) {
-    if (node.current_term() > term_) return StepsDown::kLaterTerm;
+    if (node.current_term() > old_term_) return StepsDown::kLaterTerm;
     if (node.leader() == sender_) return StepsDown::kOtherWinner;
   }
   if (cause_ == Cause::kTimer) {
-    if (role_ == Role::kCandidate) return StepsDown::kElectionTimedOut;
-    if (!is_majority(node, active_nodes_)) return StepsDown::kNoQuorum;
+    if (old_role_ == Role::kCandidate && has_campaign_timed_out(node)) {
+      return StepsDown::kElectionTimedOut;
+    }
+    if (old_role_ == Role::kLeader && !is_majority(node, active_nodes_)) {
+      return StepsDown::kNoQuorum;
+    }
   }
 #if RAFT_HAS_MEMBERS
   if (node.is_outside()) return StepsDown::kRemoved;

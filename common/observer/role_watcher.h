@@ -2,9 +2,11 @@
 // campaigns, wins an election, or steps down (Fig. 4). Not thread-safe.
 #pragma once
 
+#include <cstdint>
 #include <vector>
 
 #include "common/decisions/decision.h"
+#include "common/observer/leader_silence.h"
 #include "common/observer/observed_node.h"
 
 namespace raft {
@@ -20,14 +22,22 @@ class RoleWatcher {
 
   static Cause cause_in(const NodeInput& input);
   void note_active_nodes(const ObservedNode& leader);
-  decision::Campaigns::Reason why_it_campaigns() const;
+  void find_step_down(const ObservedNode& node, Decisions& decisions) const;
+  void find_campaign(const ObservedNode& node, Decisions& decisions);
+  bool has_campaign_timed_out(const ObservedNode& node) const;
+  decision::Campaigns::Reason why_it_campaigns(const ObservedNode& node) const;
   decision::StepsDown::Reason why_it_steps_down(const ObservedNode& node) const;
 
+  // The watcher's own counts. A reason is given only if these confirm it.
+  LeaderSilence silence_;
+  std::int64_t ticks_since_campaign_ = 0;
+  std::vector<NodeId> pre_voters_;  // with the node; empty unless it has asked
+
   // The node before the input.
-  Role role_ = Role::kFollower;
-  Term term_ = 0;
-  NodeId leader_ = kNoNode;
-  bool awaits_pre_votes_ = false;
+  Role old_role_ = Role::kFollower;
+  Term old_term_ = 0;
+  NodeId old_vote_ = kNoNode;
+  NodeId old_leader_ = kNoNode;
   // On a leader: itself, and the nodes that have responded within an election
   // timeout.
   std::vector<NodeId> active_nodes_;

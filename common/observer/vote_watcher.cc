@@ -5,18 +5,6 @@ namespace {
 
 using decision::Votes;
 
-bool is_request_of_leader(const ObservedNode& node, const NodeInput& input) {
-  if (const auto* args = input.message<AppendEntries>()) {
-    return args->term >= node.current_term();
-  }
-#if RAFT_HAS_SNAPSHOTS
-  if (const auto* args = input.message<InstallSnapshot>()) {
-    return args->term >= node.current_term();
-  }
-#endif
-  return false;
-}
-
 // See RaftNode::receive().
 bool is_damaged(const RequestVote& request, const Votes& vote) {
   constexpr Term kTermStepMax = Term{1} << 32;
@@ -36,6 +24,7 @@ bool yields_to_leader([[maybe_unused]] const RequestVote& request) {
 }
 
 // Returns kNone if there is no guard, or if it has let the request pass.
+// guard/raft_guard.h explains its checks, and raft_duplicate_id.cc its probes.
 Votes::Obstacle why_guard_refuses([[maybe_unused]] const ObservedNode& node) {
 #if RAFT_HAS_MEMBERS
   if (!node.sent_by_guard<RequestVoteResult>()) return Votes::kNone;
@@ -61,9 +50,7 @@ Votes::Obstacle why_guard_refuses([[maybe_unused]] const ObservedNode& node) {
 }  // namespace
 
 void VoteWatcher::before(const ObservedNode& node, const NodeInput& input) {
-  if (input.is_tick) ++ticks_since_leader_;
-  if (is_request_of_leader(node, input)) ticks_since_leader_ = 0;
-
+  silence_.note(node, input);
   request_.reset();
   const auto* request = input.message<RequestVote>();
   if (request == nullptr) return;
@@ -118,9 +105,8 @@ Votes::Obstacle VoteWatcher::why_raft_refuses(const ObservedNode& node) const {
     return Votes::kNone;
   }
   if (node.role() == Role::kLeader) return Votes::kLeads;
-  return ticks_since_leader_ < node.options().election_ticks_min
-             ? Votes::kHearsLeader
-             : Votes::kFollowsLeader;
+  return silence_.lasts_an_election_timeout(node) ? Votes::kFollowsLeader
+                                                  : Votes::kHearsLeader;
 }
 
 Votes::Obstacle VoteWatcher::obstacle_of_figure_2() const {

@@ -2,10 +2,10 @@
 // state, so it reads the response that the node really sends. Not thread-safe.
 #pragma once
 
-#include <cstdint>
 #include <optional>
 
 #include "common/decisions/decision.h"
+#include "common/observer/leader_silence.h"
 #include "common/observer/observed_node.h"
 
 namespace raft {
@@ -21,7 +21,7 @@ class VoteWatcher {
   Obstacle why_raft_refuses(const ObservedNode& node) const;
   Obstacle obstacle_of_figure_2() const;
 
-  std::int64_t ticks_since_leader_ = 0;  // has sent a request
+  LeaderSilence silence_;
 
   // Only while the input is a request for a vote or a pre-vote.
   std::optional<RequestVote> request_;

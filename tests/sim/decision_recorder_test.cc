@@ -140,6 +140,19 @@ TEST(a_vote_compares_the_logs_as_they_were_before_the_next_message_5_4_1) {
               empty_follower.said());
 }
 
+// Ticks that bypass the observer stand for a core whose timer is too short.
+TEST(a_campaign_soon_after_a_heartbeat_is_not_blamed_on_the_leader) {
+  empty_follower.hear(heartbeat_after_5);
+  auto& core = const_cast<RaftNode&>(empty_follower.node());
+  BOUNDED_WHILE (core.idle_ticks() > 0) core.tick();
+
+  empty_follower.run_after(1);
+
+  const std::string said = empty_follower.said();
+  expect_part("term 2", said);
+  CPPUNIT_ASSERT_MESSAGE(said, said.find(':') == std::string::npos);
+}
+
 TEST(the_refusal_of_a_damaged_request_has_its_reason) {
   empty_follower.hear(RequestVote{.term = 1, .candidate_id = 3});
   expect_part("names another sender", empty_follower.said());
