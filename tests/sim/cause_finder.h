@@ -48,6 +48,7 @@ class CauseFinder {
   void explain_applying(const std::string& command, NodeId node);
   void explain_read(const RunEvent& response);
   void explain_confirmation(const RunEvent& request, const RunEvent& done);
+  void explain_lease(const RunEvent& heard, const RunEvent& done);
 
   const RunRecord& record_;
   Story story_;

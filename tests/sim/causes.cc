@@ -23,6 +23,11 @@ bool changes_entry(const RunEvent& event, Index index) {
          event.before->term_at(index) != event.after->term_at(index);
 }
 
+bool loses_entries(const RunEvent& event) {
+  const Index last = event.before->last_index;
+  return last > 0 && changes_entry(event, last);
+}
+
 // The first entry of the node's log that the received message contradicts, or
 // 0.
 Index contradicted_entry(const RunEvent& event) {
@@ -49,7 +54,13 @@ Story CauseFinder::find(const Violation& violation) {
   } else if (!subject.operations.empty()) {
     explain_history(subject.operations);
   } else if (!subject.command.empty()) {
-    explain_write(record_.events().back());
+    const auto responses = all([&](const RunEvent& event) {
+      return event.kind == RunEvent::kResponse &&
+             event.answer.status == AnswerStatus::kDone &&
+             !event.answer.request.is_read &&
+             event.answer.request.command == subject.command;
+    });
+    if (!responses.empty()) explain_write(*responses.back());
     explain_applying(subject.command, subject.node);
   } else if (subject.term != 0) {
     explain_term(subject.term);
@@ -62,6 +73,17 @@ Story CauseFinder::find(const Violation& violation) {
     explain_last_step(subject.node == kNoNode ? record_.last_active()
                                               : subject.node);
   }
+  if (subject.is_about_applying) {
+    tell(last(subject.node,
+              story_.end,
+              [&](const RunEvent& event) {
+                const auto* apply = event.decided<decision::Applies>();
+                return apply && apply->index == subject.index;
+              }),
+         Story::kBreach);
+  }
+  if (subject.other_node != kNoNode)
+    explain_entry(subject.index, subject.other_node);
   tell_restarts();
   return story_;
 }
@@ -107,7 +129,8 @@ void CauseFinder::tell_response(const RunEvent* arrival,
   const bool is_late = arrival->detour != Transit::Detour::kNone ||
                        asker.term() != arrival->before->term() ||
                        asker.role != arrival->before->role;
-  tell(is_late ? arrival : request, importance);
+  tell(request, importance);
+  if (is_late) tell(arrival, importance);
 }
 
 // A restart matters if it lies between two steps of its node.
@@ -143,7 +166,9 @@ void CauseFinder::explain_last_step(NodeId node) {
       },
       Story::kBreach);
   tell_last(
-      [](const RunEvent& it) { return it.before->terms != it.after->terms; },
+      [](const RunEvent& it) {
+        return it.kind == RunEvent::kInput && loses_entries(it);
+      },
       Story::kCause);
   tell_last(
       [](const RunEvent& it) {
@@ -161,7 +186,9 @@ void CauseFinder::explain_last_step(NodeId node) {
       tell_last([](const RunEvent& it) { return it.received != nullptr; },
                 Story::kBreach);
   if (story_.focus == 0 && message) story_.focus = contradicted_entry(*message);
-  if (story_.focus != 0) explain_entry(story_.focus, node);
+  if (story_.focus != 0) return explain_entry(story_.focus, node);
+  // The table of the logs shows the entries around the focus.
+  if (message) story_.focus = message->after->last_index;
 }
 
 // The term has two leaders, so each change of a vote in it may matter.
@@ -290,8 +317,8 @@ void CauseFinder::explain_standstill() {
     for (const auto& [peer_id, progress] : state.peers) {
       const NodeId peer = peer_id;
       const bool has_all = progress.match_index == state.last_index &&
-                           states.at(peer).terms == state.terms &&
-                           states.at(peer).last_index == state.last_index;
+                           states.at(peer).term_at(state.last_index) ==
+                               state.term_at(state.last_index);
       if (has_all || !states.at(peer).is_running) continue;
       const auto changes_match = [peer](const RunEvent& event) {
         return event.after->leads() && event.before->match_index(peer) !=

@@ -169,7 +169,7 @@ void CauseFinder::explain_read(const RunEvent& response) {
     if (event->decided<decision::StepsDown>()) tell(event, Story::kCause);
     const auto* result = event->message<ReadIndexResult>();
     if (result == nullptr || !result->success) continue;
-    if (!arrival || result->read_index <= response.answer.index)
+    if (!arrival || result->read_index <= response.after->last_applied)
       arrival = event;
   }
   if (arrival == nullptr) {
@@ -200,7 +200,6 @@ void CauseFinder::explain_confirmation(const RunEvent& request,
   std::map<NodeId, const RunEvent*> latest;  // by follower
   const RunEvent* newest = nullptr;
   for (const RunEvent* event : in_office) {
-    if (event->kind == RunEvent::kTimeFault) tell(event, Story::kBackground);
     if (!event->message<AppendEntriesResult>()) continue;
     newest = event;
     const RunEvent*& known = latest[event->sender()];
@@ -213,7 +212,31 @@ void CauseFinder::explain_confirmation(const RunEvent& request,
   if (newest == nullptr || newest->number < request.number) {
     story_.steps[request.number].remark =
         "It serves this before it hears from a follower again.";
+    explain_lease(newest ? *newest : request, done);
   }
+}
+
+// The leader has relied on the time since it has last `heard` of a follower. So
+// tell who has voted for another leader meanwhile, and what their clocks did.
+void CauseFinder::explain_lease(const RunEvent& heard, const RunEvent& done) {
+  const auto tell_clock = [&](NodeId node, const RunEvent& until) {
+    tell(last(node,
+              until.number,
+              [&](const RunEvent& event) {
+                return event.kind == RunEvent::kTimeFault &&
+                       event.number > heard.number;
+              }),
+         Story::kCause);
+  };
+  tell_clock(done.node, done);
+  const auto wins = all([&](const RunEvent& event) {
+    return event.decided<decision::Wins>() && event.number < done.number &&
+           event.after->term() > done.after->term();
+  });
+  if (wins.empty()) return;
+  const RunEvent& rival = *wins.front();
+  explain_win(&rival, Story::kCause);
+  for (const NodeId voter : rival.after->votes) tell_clock(voter, rival);
 }
 
 }  // namespace raft

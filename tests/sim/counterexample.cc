@@ -37,11 +37,18 @@ std::string setting_of(const Sim& sim, const Story& story) {
   }
   if (plan.old_terms > 0) {
     text += " The simulator has invented the first logs, up to " +
-            term_name(plan.old_terms) + ", so no real run may lead to them.";
+            term_name(plan.old_terms) +
+            ", and perhaps no real run leads to them.";
   }
   if (story.is_about_read && plan.drift > 0) {
     text += " The clocks run at different speeds.";
   }
+  const bool has_restart =
+      std::ranges::any_of(story.steps, [](const auto& step) {
+        return step.second.event->kind == RunEvent::kStart;
+      });
+  if (has_restart && plan.has_power_loss)
+    text += " A crash may lose what is not synced.";
   return text + " 5@2 stands for entry 5 of term 2.";
 }
 
@@ -95,12 +102,13 @@ std::string story_of(const Failure& failure) {
   std::fflush(nullptr);  // or the child may print it again
   death_message([&] { replay_run(failure, UINT64_MAX, replay); });
   // A failed CHECK has ended the child. The next one stops just before that.
-  if (replay.story[0] == '\0') {
+  const std::string& property = failure.violation.property;
+  if (property == kCheckFailed || property == kEndless) {
     death_message([&] { replay_run(failure, replay.checkpoints, replay); });
   }
   std::string story = replay.story;
   ::munmap(shared, sizeof(Replay));
-  return story;
+  return story.empty() ? "The story of this run could not be told.\n" : story;
 }
 
 std::string meaning_of(const Violation& violation) {

@@ -45,19 +45,12 @@ std::string further_fields(const RequestVoteResult& result) {
   return result.vote_granted ? ", granted" : ", refused";
 }
 
-// An id is a long random number, so its end is enough to recognize it.
-std::string request_id_field(std::uint64_t id) {
-  const std::string digits = std::to_string(id);
-  if (digits.size() <= 4) return ", id " + digits;
-  return ", id .." + digits.substr(digits.size() - 4);
-}
-
 std::string further_fields(const ReadIndex& args) {
-  return request_id_field(args.request_id);
+  return ", " + read_id_name(args.request_id);
 }
 
 std::string further_fields(const ReadIndexResult& result) {
-  return request_id_field(result.request_id) +
+  return ", " + read_id_name(result.request_id) +
          (result.success ? field("read index", result.read_index)
                          : ", refused");
 }
@@ -98,6 +91,12 @@ std::string read_round_field([[maybe_unused]] const Message& message) {
 
 std::string entry_id(Index index, Term term) {
   return std::to_string(index) + (term == 0 ? "" : "@" + std::to_string(term));
+}
+
+std::string read_id_name(std::uint64_t id) {
+  const std::string digits = std::to_string(id);
+  if (digits.size() <= 4) return "id " + digits;
+  return "id .." + digits.substr(digits.size() - 4);
 }
 
 std::string kind_name(const Message& message) {

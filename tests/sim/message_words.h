@@ -10,6 +10,9 @@ namespace raft {
 // "5@2", or only "5" if the term is 0, which stands for unknown.
 std::string entry_id(Index index, Term term);
 
+// "id ..4711": the end of the long random id of a ReadIndex
+std::string read_id_name(std::uint64_t id);
+
 // "AppendEntries"
 std::string kind_name(const Message& message);
 

@@ -21,10 +21,13 @@ std::string entry_of(const NodeState& node, Index index) {
   return entry_id(index, node.term_at(index));
 }
 
+std::string log_of(const NodeState& node) {
+  if (node.last_index == 0) return "an empty log";
+  return "a log up to " + entry_of(node, node.last_index);
+}
+
 std::string disk_of(const NodeState& node) {
-  const std::string log =
-      node.last_index == 0 ? "an empty log"
-                           : "a log up to " + entry_of(node, node.last_index);
+  const std::string log = log_of(node);
   if (!RAFT_HAS_ELECTIONS) return log;
   const NodeId vote = node.ballot.voted_for;
   return term_name(node.term()) + ", " +
@@ -114,6 +117,11 @@ class Narrator {
       if (has_other && prev != node.last_index)
         text += ", has " + entry_of(node, prev);
     }
+#if RAFT_HAS_ELECTIONS
+    if (event.message<ReadIndexResult>() && node.read_index_id != 0) {
+      text += ", awaits " + read_id_name(node.read_index_id);
+    }
+#endif
     const bool changes_members = event.created && members_in(*event.created);
     if (changes_members)
       return " (" + text + ", commit " +
@@ -130,7 +138,7 @@ class Narrator {
       case RunEvent::kStart:
         return {"starts with " + disk_of(*event.after)};
       case RunEvent::kCrash:
-        return {"crashes. Its disk has " + disk_of(*event.after)};
+        return {event.fault + ". It has stored " + disk_of(*event.after)};
       case RunEvent::kTimeFault:
         return {event.fault};
       case RunEvent::kApply:
@@ -140,7 +148,8 @@ class Narrator {
       case RunEvent::kResponse:
         if (answer.request.is_read) {
           return {"serves " + request_name(answer.request) +
-                  " from its store after " + entry_name(answer.index)};
+                  " from its store after " +
+                  entry_name(event.after->last_applied)};
         }
         return {"responds to " + request_name(answer.request) + ": " +
                 outcome_name(answer)};
@@ -167,12 +176,19 @@ class Narrator {
       actions.push_back(logged_action(event.node, one));
     }
     add_changes(event, actions);
-    if (event.reply) {
-      actions.push_back(
-          "responds " + fields_text(*event.reply, story_.is_about_read) +
-          (event.replies_before_disk ? ", before its disk has that" : ""));
-    }
+    if (event.reply) actions.push_back(reply_of(event));
     return actions;
+  }
+
+  std::string reply_of(const RunEvent& event) const {
+    const std::string fields = fields_text(*event.reply, story_.is_about_read);
+    if (!event.is_reply_sent)
+      return "queues the response " + fields + ", which has not left";
+    // Only the guard responds with term 0.
+    if (claims_in(*event.reply, kNoNode).term == 0)
+      return "has its guard reject that";
+    return "responds " + fields +
+           (event.replies_before_disk ? ", before its disk has that" : "");
   }
 
   // The changes of the node's state for which a server logs no reason.
@@ -191,9 +207,8 @@ class Narrator {
     if (counts_vote && !is_about_own_election(event))
       actions.push_back("counts it");
     if (event.decided<decision::InstallsSnapshot>()) {
-      actions.push_back(
-          "had a log up to " + entry_of(before, before.last_index) +
-          ", and now has one up to " + entry_of(after, after.last_index));
+      actions.push_back("had " + log_of(before) + ", and now has " +
+                        log_of(after));
     }
     for (const auto& [peer, progress] : after.peers) {
       if (!after.leads() || progress.match_index == before.match_index(peer))
@@ -218,8 +233,9 @@ class Narrator {
     const std::string entry = entry_of(node, story_.focus);
     std::string text = "commits up to " + entry_of(node, node.commit_index);
     if (!node.leads()) {
-      return node.commit_index == story_.focus ? text
-                                               : text + ", and so " + entry;
+      return node.commit_index == story_.focus
+                 ? text
+                 : text + ", and so its entry " + entry;
     }
     std::set<NodeId> counted;
     std::set<NodeId> holders;

@@ -45,7 +45,9 @@ class ReceiptTest(unittest.TestCase):
         story = found.stderr
         self.assertRegex(story, r"^seed \d+ violates State Machine Safety")
         self.assertIn("The guarantee: No two nodes commit or apply different entries", story)
-        self.assertRegex(story, r"\d\.\d{3} s  Follower \d commits entry \d+ of term \d+\.")
+        self.assertRegex(" ".join(story.split()),
+                         r"gets .*AppendEntries\([^)]*\) from node 1[^.]*\. It commits up to \d+@")
+        self.assertIn("has invented the first logs", " ".join(story.split()))
         self.assertRegex(story, r"node +role +term +commit +index")
         *page, command = story.splitlines()
         self.assertLess(len(page), 40, story)

@@ -23,6 +23,7 @@ std::shared_ptr<const NodeState> running_state(const RaftNode& node) {
   }
 #if RAFT_HAS_ELECTIONS
   state.votes = {node.votes_.begin(), node.votes_.end()};
+  state.read_index_id = node.pending_read_index_;
 #endif
 #if RAFT_HAS_MEMBERS
   state.configuration_index = node.log().configuration().index;
@@ -205,7 +206,9 @@ void RunRecord::on_start(const SimServer& server, Replica& replica) {
 }
 
 void RunRecord::on_crash(const SimServer& server) {
-  add(RunEvent::kCrash, server.id()).after = stored_state(server.durable());
+  RunEvent& event = add(RunEvent::kCrash, server.id());
+  event.fault = server.end().empty() ? "crashes" : "stops for good";
+  event.after = stored_state(server.durable());
 }
 
 void RunRecord::on_time_fault(const SimServer& server,
@@ -217,6 +220,7 @@ void RunRecord::on_send(const SimServer& server, const Transit& transit) {
   RunEvent* request =
       processes_.at(server.id())->take_request_of(*transit.letter);
   if (request != nullptr && request->reply) {
+    request->is_reply_sent = true;
     request->replies_before_disk = is_ahead_of_disk(*request, server.durable());
   }
   messages_[transit.letter.get()] = {.letter = transit.letter,

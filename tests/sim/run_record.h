@@ -36,6 +36,7 @@ struct NodeState {
   std::set<NodeId> votes = {};  // that it has counted
   std::map<NodeId, Peer> peers = {};  // of a leader
   Index configuration_index = 0;
+  std::uint64_t read_index_id = 0;  // of its ReadIndex that is under way
 
   bool leads() const { return role == Role::kLeader; }
   Term term() const { return ballot.current_term; }
@@ -68,6 +69,7 @@ struct RunEvent {
   const SentMessage* received = nullptr;
   Transit::Detour detour = Transit::Detour::kNone;
   std::optional<Message> reply = {};
+  bool is_reply_sent = false;  // or it has waited for the disk in vain
   bool replies_before_disk = false;  // the reply promised what was not durable
 
   // For kInput, on a leader.
@@ -75,7 +77,7 @@ struct RunEvent {
   std::map<NodeId, Index> durable = {};  // at a commit: its log on each disk
 
   ClientAnswer answer = {};  // for kResponse; kRequest has only its request
-  std::string fault = {};  // for kTimeFault
+  std::string fault = {};  // for kTimeFault and kCrash
 
   // The received message if it has this type, and null otherwise.
   template <typename Type>

@@ -70,9 +70,10 @@ void SimClients::check_end(const std::vector<SimServer>& servers) {
   for (const Entry& entry : invariants_.committed()) {
     const bool is_again = !entry.command.empty() && ++times[entry.command] > 1;
     if (!is_again || RAFT_HAS_SESSIONS) continue;
-    violate(guarantees::kExactlyOnce,
-            entry_name(entry.index) + " repeats a write that was sent once",
-            {.index = entry.index});
+    violate(
+        guarantees::kExactlyOnce,
+        entry_name(entry.index) + " repeats a write that was sent once",
+        {.node = kFixedLeader, .index = entry.index, .command = entry.command});
   }
   for (const SimServer& server : servers) {
     if (!invariants_.is_member(server) || !server.end().empty()) continue;
@@ -84,7 +85,7 @@ void SimClients::check_end(const std::vector<SimServer>& servers) {
               node_name(server.id()) + " has " + write_name(client.id, found) +
                   ", but the last one was write " +
                   std::to_string(client.serial),
-              {.node = server.id()});
+              {.node = server.id(), .command = client.request.command});
     }
   }
 }

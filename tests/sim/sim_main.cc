@@ -133,14 +133,21 @@ int run_search(const Arguments& arguments) {
   }
   const raft::SearchReport report = raft::run_search(search);
   if (report.failure) return end_with_story(arguments, search, *report.failure);
+
+  // One seed is a replay, and no search.
+  search.seeds_max = report.done / (search.tries_both_kinds ? 2 : 1);
+  const auto doubt =
+      arguments.seeds == 1 ? std::nullopt : raft::search_with_rules(search);
+  // These runs end differently, so they may still find harm.
+  if (doubt && !doubt->violation.departs_from_rule() &&
+      !doubt->violation.lacks_progress()) {
+    return end_with_story(arguments, search, *doubt);
+  }
+
   std::fputs(raft::summary_of(report).c_str(), stdout);
   if (report.less_available)
     tell_unavailability(arguments, *report.less_available);
-  // One seed is a replay, and no search.
-  if (arguments.seeds != 1) {
-    search.seeds_max = report.done / (search.tries_both_kinds ? 2 : 1);
-    std::fputs(raft::note_on_rules(search).c_str(), stdout);
-  }
+  if (doubt) std::fputs(raft::note_on(*doubt).c_str(), stdout);
   return end_without_failure(report.sum);
 }
 

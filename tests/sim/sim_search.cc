@@ -101,16 +101,18 @@ std::string summary_of(const SeedsReport& report) {
          "change.\n";
 }
 
-std::string note_on_rules(SimSearch search) {
+std::optional<Failure> search_with_rules(SimSearch search) {
   search.first.is_guarantees_only = false;
   // Timed runs would now also have faults that Raft need not survive.
   search.first.is_aimed = true;
   search.tries_both_kinds = false;
   search.seeds_max = std::min(search.seeds_max, kSeedsWithRules);
   search.deadline = Deadline::max();
-  const std::optional<Failure> failure = run_search(search).failure;
-  if (!failure) return "";
-  const Violation& violation = failure->violation;
+  return run_search(search).failure;
+}
+
+std::string note_on(const Failure& failure) {
+  const Violation& violation = failure.violation;
   const std::string finding =
       violation.lacks_progress()
           ? "recovers from faults more slowly than the course's code must"
@@ -122,7 +124,7 @@ std::string note_on_rules(SimSearch search) {
              ". That is no verdict, but the harm may be too rare for this "
              "search. Can you argue why it is safe? To see that run:") +
          "  bazel run //" RAFT_STAGE ":sim -- --trace " +
-         text_of(failure->options) + "\n";
+         text_of(failure.options) + "\n";
 }
 
 }  // namespace raft

@@ -31,8 +31,11 @@ SearchReport run_search(SimSearch search);
 // which moments it has never seen.
 std::string summary_of(const SeedsReport& report);
 
-// Runs the first seeds of `search` again, with all rules. Returns a note on the
-// first rule from which the code departs, or an empty text.
-std::string note_on_rules(SimSearch search);
+// Runs the first seeds of `search` again, with all rules, until one fails.
+std::optional<Failure> search_with_rules(SimSearch search);
+
+// What to add to a pass. REQUIRES: the failure departs from a rule, or only
+// misses the rules' shorter deadline for progress.
+std::string note_on(const Failure& failure);
 
 }  // namespace raft

@@ -27,14 +27,18 @@ class Shrinker {
       before = failure_.options;
       drop_faults();
       drop_clients();
-      drop_nodes(draw_fault_plan(for_this_stage(failure_.options)).nodes);
-      shorten(draw_fault_plan(failure_.options).faults_end / 1000);
+      drop_nodes(plan().nodes);
+      shorten(plan().faults_end / 1000);
       drop_events(event_numbers());
     } while (failure_.options != before);
     return std::move(failure_);
   }
 
  private:
+  FaultPlan plan() const {
+    return draw_fault_plan(for_this_stage(failure_.options));
+  }
+
   std::vector<std::uint64_t> event_numbers() const {
     const SimOptions options = for_this_stage(failure_.options);
     const FaultPlan fault_plan = draw_fault_plan(options);

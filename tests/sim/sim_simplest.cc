@@ -29,7 +29,7 @@ Shows what_it_shows(const Violation& violation) {
 // Less is better.
 struct Rank {
   Shows shows = Shows::kWrongResult;
-  // No real run may lead to the first logs that the simulator invents.
+  // Perhaps no real run leads to the first logs that the simulator invents.
   bool has_invented_logs = false;
   std::ptrdiff_t lines = 0;  // of the counterexample
   auto operator<=>(const Rank&) const = default;

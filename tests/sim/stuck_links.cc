@@ -42,8 +42,9 @@ class StuckLinks {
     std::string heading = "These links make no progress:";
     if (links.empty()) {
       links = links_text(/*is_stuck=*/false);
-      heading = links.empty() ? "No running node gets a request from another."
-                              : "The followers are up to date:";
+      heading = links.empty()
+                    ? "No running node gets a request from another."
+                    : "No link is stuck. These are all that have traffic:";
     }
     return paragraph("The network has worked since " + time + ". " + heading) +
            links + client_text();
@@ -63,9 +64,16 @@ class StuckLinks {
     return *requests.back();
   }
 
-  // True if this is an AppendEntries to a follower that keeps up with its
-  // leader.
+  // True if the request gets a read index, or is an AppendEntries to a follower
+  // that keeps up with its leader.
   bool keeps_up(const RunEvent& request) const {
+#if RAFT_HAS_ELECTIONS
+    if (const auto found = responses_.find(&request);
+        found != responses_.end()) {
+      const auto* result = std::get_if<ReadIndexResult>(found->second);
+      if (result) return result->success;
+    }
+#endif
     if (!request.message<AppendEntries>()) return false;
     const NodeState& leader = *request.received->after->after;
     const NodeState& follower = states_.at(request.node);
@@ -112,9 +120,11 @@ class StuckLinks {
     if (!is_recent(request))
       text += ", for the last time at " + seconds_in(request.at) + ",";
     const auto response = responses_.find(&request);
-    text += " gets " + (response == responses_.end()
-                            ? "no response"
-                            : fields_text(*response->second, shows_round));
+    const Message* result =
+        response == responses_.end() ? nullptr : response->second;
+    if (!result && request.is_reply_sent) result = &*request.reply;
+    text +=
+        " gets " + (result ? fields_text(*result, shows_round) : "no response");
     if (const auto* vote = request.decided<decision::Votes>();
         vote && !vote->is_granted) {
       const std::string sentence = sentence_of(request.node, *vote);
@@ -148,17 +158,17 @@ class StuckLinks {
     const RunEvent* request = waiting_request();
     if (request == nullptr) return "";
     const ClientRequest& asked = request->answer.request;
-    std::string outcome = "no response";
+    std::string outcome = "has had no response from it lately";
     for (const RunEvent& event : record_.events()) {
       const ClientRequest& one = event.answer.request;
       if (event.kind == RunEvent::kResponse && event.node == request->node &&
           is_recent(event) && one.client == asked.client &&
           one.is_read == asked.is_read) {
-        outcome = "\"" + outcome_name(event.answer) + "\"";
+        outcome = "was last told \"" + outcome_name(event.answer) + "\"";
       }
     }
-    return paragraph("A client asks " + node_name(request->node) + " for " +
-                     request_name(asked) + ", and gets " + outcome + ".");
+    return paragraph("A client keeps asking " + node_name(request->node) +
+                     " for " + request_name(asked) + ", and " + outcome + ".");
   }
 
   const RunRecord& record_;

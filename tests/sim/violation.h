@@ -27,6 +27,8 @@ struct ViolationSubject {
   std::uint64_t term = 0;  // of an election
   ClientHistory operations = {};  // that contradict each other
   std::string command = {};  // of a write whose response is wrong
+  NodeId other_node = kNoNode;  // whose log contradicts that of `node`
+  bool is_about_applying = false;  // `node` has applied the entry `index`
 };
 
 // Thrown when a check fails.
