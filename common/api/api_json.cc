@@ -13,8 +13,8 @@ tl::unexpected<Error> too_long(const std::string& name, std::size_t size) {
                  std::to_string(size));
 }
 
-// Of the character \uXXXX with these digits, in UTF-8. A pair of surrogates
-// has four.
+// Returns the UTF-8 size of the escape \uXXXX with these digits. A surrogate
+// counts as two bytes, so a pair has four.
 std::size_t bytes_of_escape(std::string_view digits) {
   const std::uint64_t code = number_in(digits, 0, 0xFFFF, 16).value_or(0);
   if (code < 0x80) return 1;
@@ -75,7 +75,8 @@ bool has_longer_string(std::string_view request, std::size_t bytes_max) {
   return bytes > bytes_max;
 }
 
-// In a tree, "[]," takes fifty times its size.
+// Counts the values before parsing, because "[]," takes fifty times its size in
+// the parsed tree.
 Result<JsonObject> request_in(std::string_view text) {
   std::size_t values = 0;
   bool is_in_string = false;

@@ -18,10 +18,10 @@ namespace raft {
 inline constexpr std::size_t kKeyBytesMax = 1024;
 inline constexpr std::size_t kValueBytesMax = 1024 * 1024;
 
-// As JsonObject::parse(), but fails if the tree would be large.
+// Like JsonObject::parse(), but fails if the text has too many JSON values.
 Result<JsonObject> request_in(std::string_view text);
 
-// The fields of a JSON request, none longer than it may be.
+// Each returns one field of a JSON request, and fails if it is too long.
 Result<std::string> key_in(const JsonObject& request);
 Result<std::string> value_in(const JsonObject& request);
 Result<std::optional<std::string>> expected_in(const JsonObject& request);
@@ -33,14 +33,14 @@ bool may_have_string(std::string_view request, const std::string& word);
 // once it is decoded. This is much quicker than parsing.
 bool has_longer_string(std::string_view request, std::size_t bytes_max);
 
-// For a line server: the room that the response to this request may need.
+// Returns the memory that a value in the response to `line` may need.
 std::size_t response_bytes_of(std::string_view line);
 
-// What every error has.
+// Returns the fields that every error has: "ok", "error" and "message".
 JsonWriter error(const std::string& code, const std::string& message);
 
-// That a key has no value. A program can send the null as `expected`; without
-// it, JavaScript would leave the condition out.
+// Returns the error for an absent key, with "value":null. A program can send
+// that null as `expected`; without it, JavaScript would omit the condition.
 JsonWriter absent_key();
 
 // The message for a compare-and-swap that has found an unexpected `value`.

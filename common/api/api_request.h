@@ -1,5 +1,5 @@
-// What a client's HTTP request asks for: its parts, checked. Each function
-// fails with what is wrong, in words for the client, before anything is done.
+// Parses and validates the parts of a client's HTTP request. Each function
+// fails with a message for the client, before anything is changed.
 //
 // Pure; any thread may call.
 #pragma once
@@ -22,10 +22,10 @@ namespace raft {
 Result<void> check_query(const HttpRequest& request,
                          std::optional<std::string_view> known);
 
-// The key of a path, percent-encoded: 1 to 1024 bytes of UTF-8.
+// Decodes the percent-encoded key of a path: 1 to 1024 bytes of UTF-8.
 Result<std::string> key_in(std::string_view segment);
 
-// Whether the body may be taken for JSON.
+// True if the Content-Type is application/json, or absent.
 bool is_json(const HttpRequest& request);
 
 struct WriteRequest {
@@ -34,8 +34,8 @@ struct WriteRequest {
   bool is_conditional =
       false;  // the key must hold `expected`; nothing: no value
   std::optional<std::string> expected = {};
-  std::uint32_t ttl_s = 0;  // so long the key stays; 0: until it is removed
-  std::string client_id = {};  // whose session; empty: of none
+  std::uint32_t ttl_s = 0;  // the key's time to live; 0: unlimited
+  std::string client_id = {};  // names the session; empty: no session
   std::uint64_t serial = 0;
   bool operator==(const WriteRequest&) const = default;
 };
@@ -46,14 +46,14 @@ struct WriteRequest {
 Result<WriteRequest> write_in(const HttpRequest& request,
                               std::string_view fields);
 
-// The same for a command to the user's program: `value` is the body, without a
-// line end after it.
+// Like write_in(), for a command to the user's program. `value` is the body,
+// without one trailing line end.
 Result<WriteRequest> command_in(const HttpRequest& request);
 
-// The text of a query to that program, in the same way.
+// Returns the text of a query to the user's program.
 Result<std::string> query_in(const HttpRequest& request);
 
-// How fresh a read is to be.
+// Returns the query parameter `consistency`, or `by_default` without one.
 Result<Consistency> consistency_in(const HttpRequest& request,
                                    Consistency by_default);
 
@@ -69,15 +69,15 @@ struct WatchTime {
   std::int64_t wait_s = 0;  // for further changes; may be a second more
 };
 
-// Since when a client wants to know of changes.
+// Parses the query parameters of a watch: `changed_after` and `wait_s`.
 Result<WatchTime> watch_time_in(const HttpRequest& request);
 
-// Which keys a list is to have.
+// Parses the query parameters of a list: `prefix`, `after` and `limit`.
 Result<ListRange> list_range_in(const HttpRequest& request);
 
 struct SnapshotPart {
   std::uint64_t index = 0;  // the snapshot's last entry; 0: the newest snapshot
-  std::uint64_t offset = 0;  // in its file
+  std::uint64_t offset = 0;  // in the snapshot's file
   bool has_rest = false;  // all that follows is wanted
 };
 

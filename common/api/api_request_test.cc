@@ -1,5 +1,4 @@
-// What a client's request asks for: each part of it, and what is said about it
-// when it is wrong.
+// Tests the parsing of a client's HTTP request, and its error messages.
 #include "common/api/api_request.h"
 
 #include <string>
@@ -23,7 +22,7 @@ HttpRequest get(const std::string& query) {
   return {.target = "/v1/kv?" + query};
 }
 
-// As a stage reads it.
+// Parses a write, allowing only the fields `expected` and, in a PUT, `value`.
 Result<WriteRequest> written(const HttpRequest& request) {
   return write_in(request,
                   request.method == "PUT" ? "value expected" : "expected");
@@ -62,7 +61,7 @@ TEST(a_key_is_decoded_once_and_not_normalised) {
   }
 }
 
-TEST(a_key_that_is_none_is_refused) {
+TEST(an_invalid_key_is_refused) {
   CPPUNIT_ASSERT_EQUAL("a key must have 1 to 1024 bytes, not 0"s,
                        complaint_of(key_in("")));
   CPPUNIT_ASSERT_EQUAL("a key must have 1 to 1024 bytes, not 1025"s,
@@ -87,7 +86,7 @@ TEST(a_key_in_json_has_the_same_limits) {
                        complaint_of(key_in(*JsonObject::parse("{}"))));
 }
 
-TEST(json_is_json_in_any_spelling_or_when_nothing_is_said) {
+TEST(the_content_type_must_be_json_in_any_spelling_or_absent) {
   const auto is_taken = [](const std::string& type) {
     return is_json({.headers = {{"content-type", type}}});
   };
@@ -148,7 +147,7 @@ TEST(a_delete_that_has_lost_its_body_is_refused) {
           .starts_with("the request has a Content-Type and no body"));
 }
 
-// It could be a condition, and would not be obeyed.
+// An unknown field or parameter could be a condition, which would be ignored.
 TEST(an_unknown_name_is_refused) {
   CPPUNIT_ASSERT_EQUAL(
       "there is no field \"expect\" here, only value, expected"s,
@@ -187,7 +186,7 @@ TEST(a_wrong_field_is_named) {
   CPPUNIT_ASSERT_EQUAL("empty, not JSON"s, complaint(""));
 }
 
-// Decoded bytes, whatever their encoding takes.
+// The limit counts decoded bytes, however long their JSON encoding is.
 TEST(values_are_limited_to_the_byte) {
   const std::string value(kValueBytesMax, 'v');
   const auto body = [](const std::string& text, const std::string& expected) {
@@ -220,7 +219,7 @@ TEST(a_session_is_two_headers) {
   }
 }
 
-TEST(a_session_that_is_none_is_refused) {
+TEST(invalid_session_headers_are_refused) {
   const auto complaint = [](const HttpHeaders& headers) {
     return complaint_of(written(put(R"({"value":"v"})", headers)));
   };
@@ -335,7 +334,7 @@ TEST(a_watch_waits_from_1_to_60_seconds) {
   }
 }
 
-// The default in its place would be another request than the client means.
+// Falling back to the default would run a request that the client did not mean.
 TEST(an_unreadable_parameter_of_a_read_is_refused) {
   CPPUNIT_ASSERT_EQUAL("changed_after must be a number"s,
                        complaint_of(watch_time_in(get("changed_after=-1"))));

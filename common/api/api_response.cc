@@ -62,7 +62,7 @@ HttpResponse no_such_path() {
 
 HttpResponse method_not_allowed(const std::string& method,
                                 const std::string& allowed) {
-  // One that HTTP does not have is another error (RFC 9110 §15.6.2).
+  // A method that HTTP does not define gets 501, not 405 (RFC 9110 §15.6.2).
   const bool is_known = check_name(method, kMethods, "method").has_value();
   HttpResponse answer = error_response(
       is_known ? 405 : 501,
@@ -203,7 +203,7 @@ HttpResponse unsupported_encoding(const std::string& encoding) {
   return response;
 }
 
-// `curl -d` sends the type of a form, which its user has never typed.
+// `curl -d` sends a form's Content-Type, which its user has never typed.
 HttpResponse unsupported_media_type(const HttpRequest& request) {
   const auto type = header_in(request.headers, "Content-Type");
   return error_response(

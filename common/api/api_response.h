@@ -15,14 +15,14 @@ namespace raft {
 
 HttpResponse json(int status, const JsonWriter& body);
 
-// An error of which this is known, if it was a write: it was not executed.
+// Returns an error with the outcome "not_executed": nothing was written.
 HttpResponse error_response(int status,
                             const std::string& code,
                             const std::string& message);
 
-// To a request that may be valid, but is refused for `reason` before its
-// session is looked up. `headers` is null if they have not been read. If it may
-// be the retry of a write, the outcome is unknown.
+// The response to a request that may be valid, but is refused for `reason`
+// before its session is looked up. `headers` is null if they have not been
+// read. If the request may be the retry of a write, the outcome is unknown.
 HttpResponse early_refusal(int status,
                            const std::string& code,
                            const std::string& reason,
@@ -35,19 +35,19 @@ HttpResponse method_not_allowed(const std::string& method,
 HttpResponse unsupported_media_type(const HttpRequest& request);
 HttpResponse unsupported_encoding(const std::string& encoding);
 
-// To be tried again a little later.
+// A 503 with Retry-After: the client should try again a little later.
 HttpResponse unavailable(const std::string& message);
 
-// To a request for `target` at node `id`, which only the leader can serve.
+// Redirects a request for `target` from the follower `id` to the leader.
 HttpResponse to_leader(std::uint64_t id,
                        const std::string& leader,
                        const std::string& target);
 
-// To a write that was executed by the entry with this index and term.
+// The response to a write that the entry with this index and term executed.
 HttpResponse executed(std::uint64_t index, std::uint64_t term);
 
-// To one that was in its turn, and changed nothing: the key has no value, or
-// another one than expected; or the session knows better (§8).
+// The next four respond to a write that was processed, but changed nothing: the
+// key is absent or has an unexpected value, or the session rejects it (§8).
 HttpResponse key_not_found();
 // After a conflict a client may wait for a change after the entry `index`.
 HttpResponse conflict(const std::optional<std::string>& value,
@@ -55,22 +55,23 @@ HttpResponse conflict(const std::optional<std::string>& value,
 HttpResponse stale_serial();
 HttpResponse session_expired();
 
-// To a write that was not even tried, for there are too many.
+// Refuses a write without trying it, because too many are under way.
 HttpResponse overloaded();
 
-// To one that would make the data larger than `bytes_max`.
+// Refuses a write that would make the data larger than `bytes_max`.
 HttpResponse data_full(std::uint64_t bytes_max);
 
-// To one that a member may not know, or that needs an absent key while a member
-// may have it.
+// old_member() refuses a write that a member's version may not support.
+// unheard_member() refuses one that needs an absent key while a member may have
+// that key.
 HttpResponse old_member();
 HttpResponse unheard_member();
 
-// To a write whose outcome is unknown.
+// The responses to a write whose outcome is unknown.
 HttpResponse leadership_lost();
 HttpResponse timeout();
 
-// To a program's command whose response has found no room in the budget.
+// Replaces a program's response to a command if the memory budget has no room.
 HttpResponse response_dropped();
 
 }  // namespace raft

@@ -12,7 +12,8 @@
 namespace raft {
 namespace {
 
-// Also logs who changes the members or the leader.
+// Returns why the client's role forbids the request, if it does. Also logs who
+// asks to change the members or the leader.
 std::optional<std::string> check_access(const HttpRequest& request,
                                         const HttpClient& client) {
   auto refusal = refusal_of_role(client.role, request);
@@ -42,9 +43,9 @@ HttpServerOptions api_server(
                                 !is_same_word(*encoding, "identity");
         if (is_encoded) return respond(unsupported_encoding(*encoding));
         const RequestMeter meter(request);
-        // The answer is that to a GET; the server does not send its body.
+        // HEAD is handled as GET; the HTTP server omits the response's body.
         if (request.method == "HEAD") request.method = "GET";
-        // Health checks are no requests of clients, and may well get 503.
+        // Don't count health checks as client requests: 503 is normal for them.
         if (!request.path().starts_with("/v1/"))
           return handle(request, respond);
         const BudgetedRequest budgeted(request, *large);

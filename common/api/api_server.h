@@ -32,12 +32,12 @@ struct ApiRoute {
   std::string_view method;
   std::string_view path;  // one that ends in "/" stands for all below it
   Handler handler;
-  // That the query may have. Another one is refused: it could be a condition,
-  // and would not be obeyed. Without a list, the route reads no query.
+  // The allowed query parameters. Any other is refused, because it could be a
+  // condition that would be ignored. Without a list, the route reads no query.
   std::optional<std::string_view> parameters = {};
 };
 
-// The handler of the route that fits, or the answer to a request that has none.
+// Returns the handler of the matching route, or else the error response.
 template <typename Api, std::size_t kSize>
 tl::expected<typename ApiRoute<Api>::Handler, HttpResponse> handler_for(
     const HttpRequest& request, const ApiRoute<Api> (&routes)[kSize]) {
@@ -72,7 +72,8 @@ HttpServerOptions api_server(
         count,
     ValueBytes value_bytes = {});
 
-// Shows the faults, after a PUT has set them, or a DELETE has ended them.
+// Responds with the injected faults. A PUT sets them first, and a DELETE clears
+// them.
 HttpResponse answer_faults(const HttpRequest& request, Faults& faults);
 
 }  // namespace raft

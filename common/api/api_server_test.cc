@@ -153,7 +153,7 @@ TEST(an_overdrawn_budget_takes_only_small_responses) {
   expect_part(R"("outcome":"not_executed")", response_to("/v1/ask", 20'000));
 }
 
-// Without a request timeout, each task is late when its thread comes to it.
+// With a timeout of 0, each task is already late when it starts.
 TEST(a_late_read_is_blamed_on_memory_only_if_there_is_no_room) {
   usual_memory_limits.wait_ms = 0;
   const auto response = [] {

@@ -6,7 +6,7 @@
 namespace raft {
 namespace {
 
-// What shows a node, and changes nothing.
+// The paths that show a node's state. Every role may read them.
 constexpr std::string_view kViews[] = {
     "/healthz", "/leaderz", "/metrics", "/readyz", "/v1/members", "/v1/status"};
 

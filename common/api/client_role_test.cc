@@ -9,7 +9,7 @@ namespace raft::client_role_test {
 
 using namespace std::string_literals;
 
-// Who may send it, besides an operator.
+// Returns the roles that may send this request, besides the operator.
 std::string who_may(const std::string& method, const std::string& target) {
   const HttpRequest request{.method = method, .target = target};
   CPPUNIT_ASSERT(!refusal_of_role(ClientRole::kOperator, request));

@@ -13,7 +13,7 @@
 namespace raft {
 namespace {
 
-// Empty if it is invalid.
+// Returns the key in the write's path, or "" if the key is invalid.
 std::string written_key(const HttpRequest& write) {
   return key_in(write.path().substr(kKeysPath.size())).value_or("");
 }
@@ -24,7 +24,7 @@ HttpResponse no_memory() {
       status, code, message + "; nothing was changed, try again");
 }
 
-// There is room for its response, but its time is over.
+// Refuses a read that has timed out, although there is memory for its response.
 HttpResponse refuse_late_read() {
   ++late_reads;
   log_now_and_then(
@@ -64,8 +64,9 @@ BudgetedRequest::BudgetedRequest(const HttpRequest& request, LargeValues& large)
   }
 }
 
-// Nobody knows in advance how large a program's response is. Of all large
-// responses, only that to a command says that something has changed.
+// Nobody knows in advance how large a program's response is. A command may have
+// changed something, so its error must not say "nothing was changed". No other
+// request with a large response has changed anything.
 void BudgetedRequest::drop_if_overdrawn(HttpResponse& response) const {
   if (response.body.size() <= MemoryBudget::kOwnBytes) return;
   if (!budget_of_clients()->is_overdrawn()) return;
@@ -82,7 +83,7 @@ std::function<void()> when_there_is_room(
     const bool has_room = claim.wait(kValueBytesMax, end);
     if (has_room && !is_late) return task();
     HttpResponse refusal = has_room ? refuse_late_read() : no_memory();
-    // The requests behind this one would only wait again.
+    // Close the connection: its later requests would only wait again.
     refusal.is_last = true;
     respond(std::move(refusal));
   };

@@ -12,13 +12,13 @@
 
 namespace raft {
 
-// The one budget of this process's clients.
+// The memory budget that all clients of this process share.
 const std::shared_ptr<MemoryBudget>& budget_of_clients();
 
 // How much room the response to `request` needs before the request may begin.
 ResponseRoom room_for(const HttpRequest& request, const LargeValues& large);
 
-// Accompanies a request, from its handler's start to its response.
+// A request's state for the budget, from its handler's start to its response.
 class BudgetedRequest {
  public:
   BudgetedRequest(const HttpRequest& request, LargeValues& large);
@@ -27,20 +27,20 @@ class BudgetedRequest {
   void drop_if_overdrawn(HttpResponse& response) const;
 
  private:
-  bool is_command_ = false;  // for a program of one's own
+  bool is_command_ = false;  // a command to the user's program
   std::shared_ptr<void> large_write_;  // see LargeValues::announce()
 };
 
-// For a task that makes a large response, on a thread that may wait: the same
-// task, which first waits until the node's clients have left room for that.
-// If none has come within the request timeout, or the server stops, the request
-// gets "overloaded" instead. So it does, with another message, if the thread
-// comes to the task only after that timeout.
+// Wraps a task that builds a large response, so that it first waits for room in
+// the budget. Run it on a thread that may block. If no room is free within the
+// request timeout, or the server stops, the request gets "overloaded" instead.
+// It also gets that error, with another message, if the thread reaches the task
+// only after that timeout.
 std::function<void()> when_there_is_room(
     const HttpServerOptions::Respond& respond, std::function<void()> task);
 
-// The same for a part of a response that has begun: it waits as long as it
-// takes. So its thread must not have tasks of the other kind.
+// Wraps a task that builds a further part of a response. It waits for room
+// without a timeout, so its thread must not run tasks that have one.
 std::function<void()> when_there_is_room(std::function<void()> task);
 
 }  // namespace raft

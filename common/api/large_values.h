@@ -17,9 +17,9 @@
 
 namespace raft {
 
-// A response with so many bytes of keys and values fits into the memory that a
-// connection has for itself. To write more as JSON also takes longer than to
-// wake a thread, and heartbeats and other requests would wait for it.
+// A response with up to this many bytes of keys and values fits into a
+// connection's own memory. Encoding more as JSON also takes longer than waking
+// a thread, and would delay heartbeats and other requests.
 inline constexpr std::size_t kSmallBytesMax = std::size_t{8} * 1024;
 
 // The size of a key's value in the store; 0 if it is absent.
@@ -29,7 +29,7 @@ class LargeValues : public std::enable_shared_from_this<LargeValues> {
  public:
   explicit LargeValues(ValueBytes stored) : stored_(std::move(stored)) {}
 
-  // The write is under way as long as the result exists.
+  // Records a large write of `key`, until the returned handle is destroyed.
   std::shared_ptr<void> announce(const std::string& key) {
     const std::lock_guard lock(mutex_);
     return {nullptr,
@@ -39,7 +39,7 @@ class LargeValues : public std::enable_shared_from_this<LargeValues> {
             }};
   }
 
-  // The store comes last: a write may end in between.
+  // Checks the store last, because a write may finish between the two checks.
   bool may_be_large(const std::string& key) const {
     std::unique_lock lock(mutex_);
     if (written_.contains(key)) return true;

@@ -11,8 +11,9 @@ namespace {
 // JSON has six bytes for a control character.
 constexpr std::size_t kResponseBytesMax = 6 * kValueBytesMax;
 
-// The key of a request that is valid. To parse each line twice would be slow,
-// and most lines have no escape, and only one string "key": the field's name.
+// Returns the key of a valid request. Parsing each line twice would be slow, so
+// this only searches the usual line, which has no escape and only one string
+// "key": the field's name.
 std::string key_of(std::string_view line) {
   constexpr std::string_view kName = "\"key\"";
   const std::size_t name = line.find(kName);

@@ -28,7 +28,7 @@ Result<MembersUpdate> members_update_in(const HttpRequest& request) {
   const auto body = JsonObject::parse(request.body);
   if (!body) return tl::make_unexpected(body.error());
   update.replaces_all = request.method == "PUT";
-  // What a GET shows may come back.
+  // A PUT may contain all the fields that a GET returns.
   const auto known = body->has_only(
       update.replaces_all
           ? "members config_index joint new_members non_voting last_log_index"
@@ -53,8 +53,8 @@ Result<MembersUpdate> members_update_in(const HttpRequest& request) {
 Result<std::vector<NodeAddress>> updated(std::vector<NodeAddress> members,
                                          const MembersUpdate& update) {
   if (update.replaces_all) {
-    // Nobody has checked the new addresses. If they are wrong, the others must
-    // be a majority.
+    // Nobody has checked the new addresses. In case they are wrong, the members
+    // that don't move must be a majority.
     const auto moved = std::ranges::count_if(members, [&](const auto& member) {
       const auto next =
           std::ranges::find(update.members, member.id, &NodeAddress::id);
@@ -74,7 +74,7 @@ Result<std::vector<NodeAddress>> updated(std::vector<NodeAddress> members,
   });
   for (const NodeAddress& added : update.members) {
     const auto known = std::ranges::find(members, added.id, &NodeAddress::id);
-    // To add a member twice is as good as once.
+    // Adding a member is idempotent.
     if (known != members.end() && *known == added) return members;
     if (known != members.end()) {
       return failure("node " + std::to_string(added.id) +
@@ -93,7 +93,7 @@ Result<std::vector<NodeAddress>> updated(std::vector<NodeAddress> members,
   }
   std::ranges::sort(members, {}, &NodeAddress::id);
   auto checked = check_nodes(members);
-  // A removal makes it no worse.
+  // A removal adds no address, so it skips the check for loopback hosts.
   if (checked && !update.members.empty()) checked = check_local_hosts(members);
   if (!checked) return tl::make_unexpected(checked.error());
   return members;

@@ -24,7 +24,7 @@ struct MembersUpdate {
       {};  // that the present members must have
 };
 
-// Of a PUT to /v1/members, a POST to it, or a DELETE of /v1/members/ID.
+// Parses a PUT or POST to /v1/members, or a DELETE of /v1/members/ID.
 Result<MembersUpdate> members_update_in(const HttpRequest& request);
 
 // The members after the update. Fails if there would be none, if an address

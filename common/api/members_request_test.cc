@@ -1,5 +1,5 @@
-// What a client's request makes of the members (§6), and what is said when it
-// makes no sense.
+// Tests how a client's request changes the members (§6), and the errors for
+// invalid requests.
 #include "common/api/members_request.h"
 
 #include <string>
@@ -50,7 +50,7 @@ TEST(members_are_added_removed_and_replaced) {
   CPPUNIT_ASSERT(members_with({2, 3}) == after(put(all)).value());
 }
 
-// As that of a PUT.
+// Only a PUT supports the condition `config_index`.
 TEST(condition_of_a_removal_is_refused) {
   HttpRequest removal = remove("1");
   removal.body = "{}";
@@ -109,8 +109,8 @@ TEST(members_that_make_no_sense_are_refused) {
                        complaint_of(updated(members_with({1}), last)));
 }
 
-// Each machine would look for it on itself.
-TEST(member_on_localhost_gets_no_others) {
+// Each other machine would look for that member on its own loopback address.
+TEST(no_remote_member_can_join_a_member_on_localhost) {
   std::vector<NodeAddress> members = members_with({1, 2, 3});
   members[0].peer = "localhost:7101";
   const auto after = [&](const MembersUpdate& update) {

@@ -9,7 +9,7 @@
 namespace raft {
 namespace {
 
-// One that runs answers at once.
+// The longest wait for a status. A running node responds at once.
 constexpr std::int64_t kAnswerMsMax = 2'000;
 
 Result<HttpResponse> get_status(const std::string& address, Deadline deadline) {
@@ -28,7 +28,7 @@ NodeStatus ask(const std::string& address, Deadline deadline) {
   const auto json = JsonObject::parse(response->body);
   const auto id = json ? json->number("id") : failure("");
   if (!id) {
-    // Such as "too many connections".
+    // The server may have sent an error, such as "too many connections".
     const auto said = json ? json->string("message") : failure("");
     return {.address = address,
             .failure = said.value_or("no node of a cluster")};

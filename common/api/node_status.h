@@ -1,4 +1,4 @@
-// What nodes say of themselves (GET /v1/status), asked at the same time.
+// Asks several nodes for their status (GET /v1/status), in parallel.
 #pragma once
 
 #include <cstdint>
@@ -37,16 +37,17 @@ struct NodeStatus {
   std::vector<NodeAddress> members = {};
 };
 
-// What the node at `address` says in the answer `json`.
+// Parses the status `json` of the node at `address`.
 NodeStatus status_in(const JsonObject& json, const std::string& address);
 
-// False for nodes of two clusters, also if both have the same name: as when one
-// has begun anew without its disk. Then the later log is not the better one.
+// False for nodes of two clusters, even with the same cluster id, as when one
+// has started over without its disk. Then the later log need not be better.
 bool are_together(const NodeStatus& one, const NodeStatus& other);
 
-// The address of the node whose log is most up-to-date: it has all that was
-// acknowledged and is left (§5.4.1). Fails where only a person knows whose data
-// is wanted. `is_named`: he has named one node, so that is answered.
+// Returns the address of the node with the most up-to-date log, which has all
+// acknowledged writes that survive (§5.4.1). Fails if only a person can decide
+// whose data is wanted. With `is_named`, the user has chosen one node, so it is
+// accepted even if it may lack keys.
 // REQUIRES: all `nodes` have answered, at least one.
 Result<std::string> latest_of(const std::vector<NodeStatus>& nodes,
                               bool is_named);
@@ -56,8 +57,8 @@ Result<std::string> latest_of(const std::vector<NodeStatus>& nodes,
 std::vector<NodeStatus> ask_nodes(const std::vector<std::string>& addresses,
                                   std::int64_t timeout_ms);
 
-// Whether the cluster lives whose backup ends at the entry `last_index`: most
-// of its members run, and have no less.
+// True if the cluster whose backup ends at `last_index` still runs: a majority
+// of its members respond, and have committed at least that entry.
 bool is_alive(const std::string& cluster_id,
               const std::vector<NodeAddress>& members,
               std::uint64_t last_index);

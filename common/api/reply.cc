@@ -15,7 +15,8 @@ Outcome outcome_of(const JsonObject& answer, Outcome otherwise) {
   if (code == "not_found" || code == "conflict") {
     return Outcome::kNotFoundOrMismatch;
   }
-  // A client knows what became of its earlier attempts.
+  // Report only this attempt: the client knows the outcomes of its earlier
+  // ones.
   if (answer.string("attempt") == "refused") return Outcome::kNotExecuted;
   const auto outcome = answer.string("outcome");
   if (outcome == "not_executed") return Outcome::kNotExecuted;
@@ -27,7 +28,7 @@ Reply nonsense(const std::string& answer) {
           .message = "invalid response from the server: " + answer};
 }
 
-// `answer` is what `json` says.
+// Builds a Reply from the response `json`. `answer` is its parsed form.
 Reply reply_of(const std::string& json,
                const JsonObject& answer,
                Outcome outcome) {

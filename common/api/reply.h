@@ -19,7 +19,7 @@ enum class Outcome {
   kDone = 0,
   kNotFoundOrMismatch = 1,  // the server answered, and changed nothing
   kBadRequest = 2,
-  kNotExecuted = 3,  // surely
+  kNotExecuted = 3,  // the request was certainly not executed
   kUnknown = 4,  // a write may or may not have been executed
   kOutputLost = 5,  // done, but the backup could not be saved
 };
@@ -46,8 +46,8 @@ struct Reply {
   bool is_repeat = false;  // an earlier try may have been executed
 };
 
-// What a line of JSON says, or a response of HTTP. The outcome is unknown if it
-// makes no sense.
+// Parses a server's response, a JSON line or HTTP. If the response is
+// malformed, the outcome is unknown.
 Reply reply_to(const std::string& line);
 Reply reply_to(const HttpResponse& answer);
 
@@ -60,7 +60,7 @@ std::string without_claim_of_no_change(std::string message);
 Result<bool> take_page(const std::string& json,
                        std::vector<ListEntry>& entries);
 
-// The list as if it were one page.
+// Returns the whole list as the JSON of a single page.
 std::string json_of(const std::vector<ListEntry>& entries);
 
 }  // namespace raft

@@ -17,7 +17,7 @@ class RequestMeter {
   // The request's method, or "watch", or "other".
   const std::string& label() const { return label_; }
 
-  // Since the request began.
+  // The time since the request began.
   double seconds() const {
     return std::chrono::duration<double>(Clock::now() - start_).count();
   }
@@ -25,7 +25,7 @@ class RequestMeter {
  private:
   // A client may send any method, but must not make up new labels.
   static std::string label_of(const HttpRequest& request) {
-    // A watch takes long because nothing happens.
+    // Watches get their own label, because they are slow by design: they wait.
     const bool is_watch =
         request.query().find("changed_after=") != std::string::npos;
     if (is_watch) return "watch";
