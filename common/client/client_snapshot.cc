@@ -18,8 +18,8 @@ std::uint64_t header_number(const HttpResponse& response, const char* header) {
   return number_in(text.value_or("")).value_or(0);
 }
 
-// Appends the server's newest snapshot to `file`, part by part. This may take
-// hours, as long as the server is never silent for longer than it may be.
+// Appends the server's newest snapshot to `file`, part by part. There is no
+// overall deadline, only the connection's limit on the server's silence.
 Result<void> download(HttpConnection& server, AtomicFile& file) {
   std::uint64_t index = 0;  // the newest; then the one that has begun
   std::uint64_t offset = 0;
@@ -57,7 +57,7 @@ std::string note_on(const std::string& server, const JsonObject& taken) {
   return note + ". Writes that only lost servers have are not in it";
 }
 
-// To a snapshot of all entries up to `index`.
+// Returns the reply for a successful snapshot of all entries up to `index`.
 Reply reply_to(std::uint64_t index) {
   return {
       .outcome = Outcome::kDone,
@@ -84,10 +84,10 @@ Reply Client::save_snapshot(const std::string& backup_path,
   if (backup_path.empty()) {
     return take_snapshot(is_stale, deadline_in_ms(timeout_ms_));
   }
-  // First: a server need not work for a file that can't be written.
+  // Create the file first, so that no server works for an unwritable path.
   const auto file = AtomicFile::create(backup_path);
   if (!file) return not_saved(backup_path, file.error().message);
-  // A pipe's reader may have come late.
+  // The timeout starts only now, because opening a pipe waits for its reader.
   Reply reply = take_snapshot(is_stale, deadline_in_ms(timeout_ms_));
   if (reply.outcome != Outcome::kDone) return reply;
   const auto done = download(connections_.at(last_server_), **file);
@@ -156,7 +156,7 @@ Reply Client::take_snapshot(bool is_stale, Deadline deadline) {
 Result<void> Client::choose_latest_log() {
   std::vector<NodeStatus> nodes;
   for (const std::string& server : servers_) {
-    // Those that are lost must leave time for the snapshot.
+    // Use a short timeout, so that dead servers leave time for the snapshot.
     const Deadline deadline = deadline_in_ms(per_server_timeout_ms_ / 4);
     const Reply reply = attempt(server, {.target = "/v1/status"}, deadline);
     const auto json = JsonObject::parse(reply.json);
