@@ -57,7 +57,7 @@ struct Fixture : Test {
   Outage outage_;
 };
 
-// In an outage, and again in the next one.
+// A reason is logged once per outage, so the next outage logs it again.
 TEST(each_reason_is_said_once) {
   respond_for(1s);
   fail_for(1s, "refused");
