@@ -13,7 +13,7 @@ namespace {
 
 std::atomic<void (*)(double)> sync_observer = nullptr;
 
-// A call by another node times out after as long.
+// A longer wait is slow, because another node's RPC times out after this time.
 constexpr std::chrono::milliseconds kSlowWait(500);
 
 // Other nodes see only responses that are late, as they would be on a slow
