@@ -15,7 +15,7 @@ namespace {
 
 struct Block {
   std::string text = {};
-  std::ptrdiff_t line = 0;  // its first one in the file
+  std::ptrdiff_t line = 0;  // where the block begins in the file
 };
 
 // The blocks of `pem` whose names end with `kind`. After `cat a b >c`, a block
@@ -36,7 +36,7 @@ std::vector<Block> blocks_in(std::string_view pem, std::string_view kind) {
   return blocks;
 }
 
-// By one of the library's functions; null if it can't.
+// Parses `pem` with an OpenSSL PEM_read_bio function. Returns null on failure.
 template <typename T>
 std::unique_ptr<T, FreeCertificate> read_pem(
     const std::string& pem,
@@ -49,7 +49,7 @@ std::unique_ptr<T, FreeCertificate> read_pem(
   return std::unique_ptr<T, FreeCertificate>(result);
 }
 
-// DER, and PKCS #12, too.
+// Returns a hint for an error message if `text` looks like DER or PKCS #12.
 std::string if_binary(const std::string& text) {
   return text.starts_with("0\x82") ? "; it is binary, and openssl converts it"
                                    : "";
@@ -148,7 +148,7 @@ std::string describe_refusal(X509_STORE_CTX* chain) {
       return who + " is not valid yet, by this machine's clock";
     case X509_V_ERR_INVALID_PURPOSE:
       return who + " is for another use, see its extendedKeyUsage";
-    case X509_V_ERR_CERT_SIGNATURE_FAILURE:  // by another one of that name
+    case X509_V_ERR_CERT_SIGNATURE_FAILURE:  // by another CA with the same name
     case X509_V_ERR_DEPTH_ZERO_SELF_SIGNED_CERT:
     case X509_V_ERR_SELF_SIGNED_CERT_IN_CHAIN:
     case X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY:

@@ -1,6 +1,6 @@
-// Certificates as people have them: in PEM files that were joined by hand, or
-// copied from elsewhere, and for another use than this one. What is wrong with
-// one is told so that it leads to the mistake.
+// Reads and checks certificates. Their PEM files may have been concatenated by
+// hand, copied from elsewhere, or issued for another purpose, so the error
+// messages point to the likely mistake.
 //
 // Inside common/ only. Any thread may call.
 #pragma once
@@ -26,8 +26,9 @@ struct FreeCertificate {
 using Certificate = std::unique_ptr<X509, FreeCertificate>;
 using PrivateKey = std::unique_ptr<EVP_PKEY, FreeCertificate>;
 
-// What `pem`, the text of `file`, has of them. Fails when it has none, or one
-// that can't be read: an authority must not get lost without a word.
+// These two parse `pem`, the text of `file`, and fail if it has no certificate
+// or key. One unreadable certificate is an error too, so that no certificate
+// authority (CA) is dropped silently.
 Result<std::vector<Certificate>> certificates_in(const std::string& pem,
                                                  const std::string& file);
 Result<PrivateKey> private_key_in(const std::string& pem,
@@ -45,20 +46,22 @@ bool is_for_host(X509* certificate, const std::string& host);
 // The names of `certificate`, for people: "shop, DNS:shop.example".
 std::string names_of(X509* certificate);
 
-// Why the library has just refused something.
+// Returns the reason of OpenSSL's last error, and clears its error queue.
 std::string last_reason();
 
-// Why `chain` is refused, said of the certificate at its end: "it has expired".
+// Says why `chain` is refused, as in "it has expired". "It" is the leaf
+// certificate.
 std::string describe_refusal(X509_STORE_CTX* chain);
 
-// Why the names of `certificate` are refused: `reason`, unless it has none.
+// Returns why the names of `certificate` are refused: `reason`, or that it has
+// no subjectAltName.
 std::string describe_names(X509* certificate, const std::string& reason);
 
-// What others think of this server's own certificate, if they trust the same
-// authorities.
+// The result of verifying this server's own certificate, as others would if
+// they trust the same CAs.
 struct Outlook {
   std::string refusal = {};  // as by describe_refusal(); empty: they accept it
-  std::time_t expiry = 0;  // of it, or of an authority that ends before it
+  std::time_t expiry = 0;  // the earliest expiry in the certificate's chain
 };
 Outlook outlook_of(SSL_CTX* context);
 

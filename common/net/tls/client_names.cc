@@ -60,14 +60,15 @@ std::string text_of(const OTHERNAME* name) {
   return is_text ? utf8_of(name->value->value.asn1_string) : "";
 }
 
-// As "1.2.3.4".
+// Returns an object identifier in dotted form, such as "1.2.3.4".
 std::string text_of(const ASN1_OBJECT* identifier) {
   char text[256] = "";
   OBJ_obj2txt(text, sizeof text, identifier, /*no_name=*/1);
   return text;
 }
 
-// For the kinds of subjectAltName that name no host.
+// True if this subjectAltName equals `name`. Handles only the kinds that name
+// no host.
 bool is_written_as(const GENERAL_NAME* alternative, const std::string& name) {
   switch (alternative->type) {
     case GEN_EMAIL:
@@ -91,7 +92,7 @@ bool is_written_as(const GENERAL_NAME* alternative, const std::string& name) {
 
 // A `name` that begins with a dot matches each host in that domain.
 bool has_host_name(X509* certificate, const std::string& name) {
-  // Operators read the common name, also beside a DNS name.
+  // Operators go by the common name, so check it even if there is a DNS name.
   constexpr unsigned kFlags =
       X509_CHECK_FLAG_NO_WILDCARDS | X509_CHECK_FLAG_ALWAYS_CHECK_SUBJECT;
   return X509_check_ip_asc(certificate, name.c_str(), 0) == 1 ||

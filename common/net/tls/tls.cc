@@ -19,9 +19,9 @@ namespace {
 
 using Context = std::shared_ptr<SSL_CTX>;
 
-constexpr std::chrono::seconds kBetweenLooks(1);  // at the files
+constexpr std::chrono::seconds kBetweenLooks(1);  // for changed files
 constexpr std::time_t kDayS = 24 * 3600;
-constexpr std::time_t kWarningDays = 14;  // before a certificate ends
+constexpr std::time_t kWarningDays = 14;  // before a certificate expires
 
 struct Loaded {
   TlsTexts texts = {};
@@ -57,8 +57,8 @@ bool is_accepted(const Outlook& outlook) {
   return outlook.refusal.empty() && std::time(nullptr) < outlook.expiry;
 }
 
-// The fewest rights of any list that matches. A contact address counts here:
-// otherwise a client that is listed by it could become an operator.
+// Returns the most restricted role whose list matches. A contact address counts
+// here, or else a client that is listed by it could become an operator.
 ClientRole highest_role_of(X509* certificate, const TlsOptions& options) {
   const auto matches = [&](const std::vector<std::string>& names) {
     return std::ranges::any_of(names, [&](const std::string& name) {
@@ -156,8 +156,9 @@ class Tls {
     warn();
   }
 
-  // A certificate and its key are two files: between the changes they don't fit
-  // together. So an error counts when it is still there at the next look.
+  // Reloads the files if they have changed. A certificate and its key don't
+  // match while only one has been replaced, so an error is logged only if the
+  // next check finds it again.
   void look_for_changes() {
     next_look_ = Clock::now() + kBetweenLooks;
     warn();
@@ -179,7 +180,8 @@ class Tls {
     complaint_ = complaint;
   }
 
-  // A new certificate that others refuse does not replace one that they accept.
+  // Returns why `loaded` must not be used, or "". A new certificate that others
+  // refuse does not replace one that they accept.
   std::string why_worse(const Loaded& loaded) const {
     if (loaded.texts[0] == loaded_.texts[0]) return "";
     if (!is_accepted(loaded_.outlook)) return "";
@@ -190,14 +192,14 @@ class Tls {
     return describe(loaded.outlook);
   }
 
-  // Empty if others accept the certificate.
+  // Returns why others refuse the certificate, or "" if they accept it.
   std::string describe(const Outlook& outlook) const {
     if (outlook.refusal.empty()) return "";
     return "others refuse the certificate in " + options_.certificate_file +
            ": " + outlook.refusal;
   }
 
-  // Once a day, while others refuse the certificate or soon will.
+  // Warns once a day while others refuse the certificate, or it expires soon.
   void warn() {
     const Outlook& outlook = loaded_.outlook;
     if (!options_.is_server || Clock::now() < next_warning_) return;
@@ -218,7 +220,7 @@ class Tls {
   Loaded loaded_;
   TimePoint next_look_ = {};
   TimePoint next_warning_ = {};
-  std::string complaint_;  // about the files, at the last look
+  std::string complaint_;  // the files' error at the last check
   bool has_complained_ = false;
   std::multiset<std::string> nodes_;  // hosts, once for each add_node()
 };

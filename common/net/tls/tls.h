@@ -35,21 +35,21 @@ Result<void> init_tls(const TlsOptions& options);
 
 TlsMode tls_mode();
 
-// As given to init_tls().
+// Returns the options that init_tls() was given.
 const TlsOptions& tls_options();
 
 // Looks for changed files now. tls_context() does it once a second.
 void look_at_tls_files();
 
-// For new connections. REQUIRES: tls_mode() != kOff
+// Returns OpenSSL's context for new connections. REQUIRES: tls_mode() != kOff
 std::shared_ptr<SSL_CTX> tls_context();
 
-// When a server's certificate ends, or an authority of it that ends before; 0
-// for no server, and without TLS.
+// Returns the earliest expiry of the server's certificate and its CAs. Returns
+// 0 in a client, and without TLS.
 std::time_t tls_expiry();
 
-// The certificate of HOST:PORT is that of a node, until it has been removed as
-// often as added.
+// A certificate for the host of `address` (HOST:PORT) counts as a node's, until
+// that host has been removed as often as it was added.
 void add_node_certificate(const std::string& address);
 void remove_node_certificate(const std::string& address);
 bool is_node_certificate(X509* certificate);

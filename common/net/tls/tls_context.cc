@@ -11,14 +11,15 @@
 namespace raft {
 namespace {
 
-// The library takes a key of another type for that of a second certificate.
+// True if `key` belongs to `certificate`. Without this check, OpenSSL would
+// assume that a key of another type belongs to a second certificate.
 bool is_key_of(const Certificate& certificate, const PrivateKey& key) {
   const bool fits = X509_check_private_key(certificate.get(), key.get()) == 1;
   ERR_clear_error();
   return fits;
 }
 
-// This end's own certificate, which the other end sees.
+// Loads this end's own certificate, its chain and its key into `context`.
 Result<void> use_certificate(SSL_CTX* context,
                              const TlsOptions& options,
                              const TlsTexts& texts) {
@@ -40,7 +41,8 @@ Result<void> use_certificate(SSL_CTX* context,
                    std::to_string(one - chain->begin() + 1) + " in " + file +
                    ": " + last_reason());
   };
-  // People also put the authority first.
+  // `own` need not be the file's first certificate: some people put the CA
+  // first.
   if (SSL_CTX_use_certificate(context, own->get()) != 1) return cannot_use(own);
   for (auto one = chain->begin(); one != chain->end(); ++one) {
     if (one == own) continue;
@@ -74,12 +76,12 @@ Result<std::shared_ptr<SSL_CTX>> make_tls_context(const TlsOptions& options,
                                                   const TlsTexts& texts) {
   const std::shared_ptr<SSL_CTX> context(SSL_CTX_new(TLS_method()),
                                          SSL_CTX_free);
-  // As with a wrong openssl.cnf.
+  // This fails with an invalid openssl.cnf, for example.
   if (context == nullptr) return failure("cannot use TLS: " + last_reason());
   SSL_CTX* const raw = context.get();
   SSL_CTX_set_min_proto_version(raw, TLS1_2_VERSION);
   SSL_CTX_set_mode(raw, SSL_MODE_RELEASE_BUFFERS);
-  // Each connection shows its certificates: none continues an older session.
+  // No session resumption, so that each connection shows its certificates.
   SSL_CTX_set_options(raw, SSL_OP_NO_RENEGOTIATION | SSL_OP_NO_TICKET);
   // This cache stores nothing. With SSL_SESS_CACHE_OFF, newer libraries would
   // not send the ticket by which TlsSession approves of a client.
@@ -98,7 +100,7 @@ Result<std::shared_ptr<SSL_CTX>> make_tls_context(const TlsOptions& options,
     if (X509_STORE_add_cert(store, authority.get()) == 1) continue;
     return failure("cannot use " + file + ": " + last_reason());
   }
-  // An authority that another one has signed is as good as a root.
+  // Trust an intermediate CA like a root CA.
   X509_STORE_set_flags(store, X509_V_FLAG_PARTIAL_CHAIN);
   return context;
 }

@@ -1,4 +1,4 @@
-// From the files of TLS to what the library needs for a connection.
+// Reads the TLS files, and builds OpenSSL's context (SSL_CTX) from them.
 //
 // Inside common/ only. Any thread may call.
 #pragma once
@@ -12,12 +12,12 @@
 
 namespace raft {
 
-// What is in the files: certificate, key, authority.
+// The contents of the certificate, key and CA files, in this order.
 using TlsTexts = std::array<std::string, 3>;
 
 Result<TlsTexts> read_tls_files(const TlsOptions& options);
 
-// Fails when `texts`, those of the files, can't be used, and says why.
+// Builds a context from the files' contents, or says why they can't be used.
 Result<std::shared_ptr<SSL_CTX>> make_tls_context(const TlsOptions& options,
                                                   const TlsTexts& texts);
 

@@ -9,19 +9,19 @@ namespace raft {
 
 // The files are PEM.
 struct TlsOptions {
-  std::string certificate_file = {};  // with the authorities between, if any
+  std::string certificate_file = {};  // includes any intermediate CAs
   std::string key_file = {};  // empty: it is in certificate_file
   std::string authority_file = {};  // signs all nodes, and all clients
   bool needs_client_certificates = false;  // nodes always need one
-  std::vector<std::string> client_names = {};  // one of these; empty: any
-  // Further clients that may come, and do less: see
-  // common/api/client_role.h.
+  std::vector<std::string> client_names = {};  // allowed clients; empty: any
+  // Further allowed clients, with fewer rights: see common/api/client_role.h.
   std::vector<std::string> user_names = {};
   std::vector<std::string> reader_names = {};
   std::vector<std::string> viewer_names = {};
   bool is_optional = false;
-  // Others must accept the certificate: a problem with it is told in time, and
-  // a changed one that they would refuse is not used.
+  // A server checks that others will accept its certificate. It warns of
+  // problems early, and does not switch to a certificate that they would
+  // refuse.
   bool is_server = false;
   // The hosts by which clients and the other nodes know a server; without other
   // nodes, the second one is empty.

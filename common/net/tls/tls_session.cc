@@ -13,11 +13,12 @@
 namespace raft {
 namespace {
 
-// As much as TLS encrypts in one piece. With more at a time, an idle session
-// would keep the memory.
+// The most data in one TLS record. Larger pieces would grow the buffers, and an
+// idle session would keep that memory.
 constexpr std::size_t kPieceBytes = 16 * 1024;
 
-// Why the other end refuses this one; nullptr if that is not what it said.
+// Explains a TLS alert by which the other end refuses this one. Returns nullptr
+// for any other error.
 const char* describe_alert(int reason) {
   switch (reason - SSL_AD_REASON_OFFSET) {
     case SSL_AD_BAD_CERTIFICATE:
@@ -41,8 +42,8 @@ const char* describe_alert(int reason) {
 // 3.2 on. A program may run with that library although its headers were older.
 constexpr int kRecordLayerFailure = 313;
 
-// Takes the library's errors, and returns the last one that has a reason of its
-// own.
+// Empties OpenSSL's error queue, and returns its last error, preferring any to
+// the generic kRecordLayerFailure.
 unsigned long take_specific_error() {
   unsigned long specific = 0;
   while (const unsigned long error = ERR_get_error()) {
@@ -77,13 +78,14 @@ std::unique_ptr<TlsSession> TlsSession::to_client(bool only_nodes) {
   SSL* const ssl = session->ssl_.get();
   SSL_set_accept_state(ssl);
   session->only_nodes_ = only_nodes;
-  // Each node is a server. Public authorities sign for nothing else.
+  // A calling node shows its server certificate, because public CAs issue no
+  // other kind.
   if (only_nodes) SSL_set_purpose(ssl, X509_PURPOSE_SSL_SERVER);
   if (only_nodes || tls_options().needs_client_certificates) {
     SSL_set_verify(
         ssl, SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT, verify);
-    // In TLS 1.3 a client does not learn that its certificate is accepted,
-    // unless something follows.
+    // Send a session ticket as the approval: in TLS 1.3, a client learns that
+    // its certificate is accepted only if something follows the handshake.
     SSL_set_num_tickets(ssl, 1);
   }
   return session;
@@ -132,7 +134,7 @@ int TlsSession::verify(int is_valid, X509_STORE_CTX* chain) {
   return 0;
 }
 
-// Why one with this certificate is refused; empty if it is not.
+// Records the client's names and role. Returns why it is refused, or "".
 std::string TlsSession::judge_client(X509* certificate) {
   client_names_ = names_of(certificate);
   if (only_nodes_) {
@@ -153,7 +155,7 @@ std::string TlsSession::judge_client(X509* certificate) {
 Result<void> TlsSession::receive(std::string_view bytes,
                                  std::string& data,
                                  std::string& output) {
-  // A handshake would accept a certificate for any host.
+  // With no expected host set, a handshake would accept any host's certificate.
   if (rejected_host_) {
     return failure("OpenSSL rejects the host name " +
                    quoted_for_log(*rejected_host_) +
@@ -179,7 +181,7 @@ Result<void> TlsSession::receive(std::string_view bytes,
   return result;
 }
 
-// Until more bytes have to arrive. Goes on with the handshake, too.
+// Advances the handshake, and decrypts into `data`, until the input runs out.
 Result<void> TlsSession::read_all(std::string& data) {
   char piece[kPieceBytes];
   while (true) {
@@ -223,7 +225,7 @@ bool TlsSession::is_open() const {
   return SSL_is_init_finished(ssl_.get()) == 1;
 }
 
-// Until TLS 1.2, the handshake ends with the server's word.
+// Up to TLS 1.2, the server's last handshake message is already the approval.
 bool TlsSession::awaits_approval() const {
   return has_shown_certificate_ && SSL_version(ssl_.get()) > TLS1_2_VERSION;
 }

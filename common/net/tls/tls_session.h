@@ -33,9 +33,9 @@ class TlsSession {
 
   ~TlsSession();
 
-  // Takes bytes that have arrived, appends what the other end says to `data`,
-  // and what it has to get to `output`. Fails when one end refuses the other,
-  // or when the bytes are no TLS.
+  // Takes bytes that have arrived. Appends the decrypted data to `data`, and
+  // any bytes to send back to `output`. Fails when one end refuses the other,
+  // or when the bytes are not TLS.
   Result<void> receive(std::string_view bytes,
                        std::string& data,
                        std::string& output);
@@ -43,21 +43,21 @@ class TlsSession {
   // Appends `data`, encrypted, to `output`. REQUIRES: is_open()
   void send(std::string_view data, std::string& output);
 
-  // Appends to `output` that nothing more will be sent.
+  // Appends a close_notify alert to `output`: nothing more will be sent.
   void end(std::string& output);
 
-  // Both ends have accepted each other.
+  // True once this end has finished the handshake.
   bool is_open() const;
 
-  // This client has shown a certificate, and the server has not said yet that
-  // it accepts it. Ours do; one that does not may have accepted it, too.
+  // True if this client has shown a certificate, and the server has not yet
+  // confirmed it. Our servers confirm; others may accept it silently.
   bool awaits_approval() const;
 
-  // What the client may do, by its certificate. Everything without one, which
-  // then no client needs.
+  // The role that the client's certificate gives it. If the server demands no
+  // certificates, each client is an operator.
   ClientRole client_role() const { return client_role_; }
 
-  // Of its certificate, for people; empty if it has shown none.
+  // The names in the client's certificate, for messages; empty without one.
   const std::string& client_names() const { return client_names_; }
 
   // The other end will send nothing more.

@@ -15,7 +15,8 @@ class TlsStream : public Stream {
   TlsStream(std::unique_ptr<Stream> tcp, const std::string& host)
       : tcp_(std::move(tcp)), session_(TlsSession::to_server(host)) {}
 
-  // Tells the server that nothing was cut off, if that needs no wait.
+  // Sends close_notify without blocking, so the server knows nothing was cut
+  // off.
   ~TlsStream() override {
     std::string output;
     session_->end(output);
@@ -38,7 +39,7 @@ class TlsStream : public Stream {
       const bool is_first = bytes.empty();
       bytes.clear();
       const auto size = tcp_->receive(bytes, deadline);
-      // A foreign server may approve of a certificate without a word.
+      // A server that is not ours may accept a certificate silently.
       if (!size && is_open && Clock::now() >= deadline) {
         if (Clock::now() < request_deadline) return {};
         return failure(
@@ -63,12 +64,13 @@ class TlsStream : public Stream {
 
   Result<std::size_t> receive(std::string& input, Deadline deadline) override {
     const std::size_t before = input.size();
-    // The bytes that arrive may be for TLS only.
+    // Loop, because the bytes that arrive may contain no application data.
     while (input.size() == before && !session_->has_ended()) {
       std::string bytes;
       auto size = tcp_->receive(bytes, deadline);
       if (!size) return size;
-      // Somebody in between may have cut off the rest (RFC 9112 §9.8).
+      // Without close_notify, an attacker may have truncated the data (RFC 9112
+      // §9.8).
       if (*size == 0) return failure("the connection was cut off");
       std::string output;
       const auto received = session_->receive(bytes, input, output);

@@ -100,7 +100,7 @@ TEST(a_server_that_ends_within_its_handshake_has_tls) {
       complaint_of(client_.get()));
 }
 
-// A proxy may accept the client's certificate without a word.
+// A proxy may accept the client's certificate without confirming it.
 TEST(a_client_goes_on_without_an_approval) {
   start();
   shake_hands();
@@ -111,7 +111,7 @@ TEST(a_client_goes_on_without_an_approval) {
   CPPUNIT_ASSERT_EQUAL("question"s, data_);
 }
 
-// Then no time is left for the request.
+// The wait for the server's approval leaves no time for the request.
 TEST(a_client_that_times_out_says_that_it_has_waited_for_the_approval) {
   start({.request_deadline = Clock::now()});
 

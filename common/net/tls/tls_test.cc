@@ -33,14 +33,14 @@ constexpr char kOtherKey[] =
     "MC4CAQAwBQYDK2VwBCIEINKtZ9dBQ3jO6+03V3W1/R0exH3YGEMWngQJ/8WaUiwE\n"
     "-----END PRIVATE KEY-----\n";
 
-// One end, and what it has got.
+// One end of a connection, with what it has received and has yet to send.
 struct End {
   std::unique_ptr<TlsSession> session = {};
   std::string data = {};
   std::string output = {};
   std::string error = {};
 
-  // A few bytes at a time, as a slow line brings them.
+  // Passes `bytes` to the session in pieces, as a slow network would.
   void receive(const std::string& bytes, std::size_t at_once) {
     for (std::size_t i = 0; i < bytes.size() && error.empty(); i += at_once) {
       const auto received =
@@ -54,7 +54,7 @@ struct Pair {
   End server = {};
   End client = {};
 
-  // Until both are silent.
+  // Exchanges bytes until neither end has more to send.
   void talk(std::size_t at_once = 1000) {
     while (!server.output.empty() || !client.output.empty()) {
       server.receive(std::exchange(client.output, ""), at_once);
@@ -68,7 +68,7 @@ struct Pair {
   }
 };
 
-// As after a second.
+// Checks the TLS files twice, because only the second check logs an error.
 void look_again() {
   for (int i = 0; i < 2; ++i) look_at_tls_files();
 }
@@ -102,7 +102,8 @@ struct Fixture : Test {
     CPPUNIT_ASSERT_MESSAGE(done ? "" : done.error().message, done);
   }
 
-  // Between a server with node_ and a client with this certificate.
+  // Connects a client with `certificate` to a server with the certificate
+  // node_.
   Pair connect_with(const std::string& certificate, TlsOptions options) {
     options.needs_client_certificates = true;
     use(node_, options);
@@ -119,7 +120,7 @@ struct Fixture : Test {
     return connect_with(certificate, options).errors();
   }
 
-  // Nothing if the client is refused.
+  // Returns the client's role, or nothing if the client is refused.
   std::optional<ClientRole> role_with(const std::string& certificate,
                                       const TlsOptions& options) {
     const Pair pair = connect_with(certificate, options);
@@ -132,7 +133,7 @@ struct Fixture : Test {
   const TemporaryDirectory directory_;
 };
 
-// Much, too.
+// The server's data is larger than one TLS record.
 TEST(both_ends_hear_each_other) {
   use(node_);
   Pair pair = connect();
@@ -148,7 +149,7 @@ TEST(both_ends_hear_each_other) {
   CPPUNIT_ASSERT_EQUAL(std::string(kAccepted), pair.errors());
 }
 
-// And the handshake goes on.
+// The handshake's bytes also arrive one by one.
 TEST(bytes_may_arrive_one_by_one) {
   use(node_);
   Pair pair = connect(kHost, false, 1);
@@ -159,8 +160,8 @@ TEST(bytes_may_arrive_one_by_one) {
   CPPUNIT_ASSERT_EQUAL("question"s, pair.server.data);
 }
 
-// As by shutdown(2), without TLS.
-TEST(an_end_is_heard) {
+// end() closes one direction only, as shutdown(2) does without TLS.
+TEST(the_server_notices_when_the_client_ends_its_session) {
   use(node_);
   Pair pair = connect();
 
@@ -174,7 +175,7 @@ TEST(an_end_is_heard) {
   CPPUNIT_ASSERT(!pair.client.session->has_ended());
 }
 
-// In one line at each end.
+// Each end reports the reason in one line.
 TEST(a_client_learns_why_a_server_is_refused) {
   const TestAuthority foreign("another one");
   const TestAuthority namesake;
@@ -249,7 +250,7 @@ TEST(an_unusual_host_name_accepts_no_certificate_of_another_host) {
   }
 }
 
-// As on a machine without a battery, after a power cut.
+// This happens after a power cut, on a machine whose clock has no battery.
 TEST(a_clock_that_is_behind_is_named) {
   use(node_);
   X509_VERIFY_PARAM_set_time(SSL_CTX_get0_param(tls_context().get()), 1);
@@ -260,7 +261,7 @@ TEST(a_clock_that_is_behind_is_named) {
       connect().client.error);
 }
 
-// Of the same authority.
+// The server's CA must have signed the client's certificate.
 TEST(a_client_needs_a_certificate_where_one_is_demanded) {
   const TestAuthority foreign;
   CPPUNIT_ASSERT_EQUAL(std::string(kAccepted),
@@ -281,7 +282,7 @@ TEST(a_client_needs_a_certificate_where_one_is_demanded) {
       errors_with(authority_.certify("DNS:someone", -1), {}));
 }
 
-// Of a company, whose authority has signed for many others.
+// A company's CA also signs certificates for many unrelated clients.
 TEST(only_clients_with_these_names_may_come) {
   add_node_certificate("10.0.0.1:7101");
   const auto errors_for = [&](const std::string& names,
@@ -311,7 +312,7 @@ TEST(only_clients_with_these_names_may_come) {
   }
   CPPUNIT_ASSERT_EQUAL(refused("certified, DNS:*.test"),
                        errors_for("DNS:*.test", {"backup.test"}));
-  // The common name, beside a DNS name.
+  // The common name matches even if the certificate also has a DNS name.
   CPPUNIT_ASSERT_EQUAL(std::string(kAccepted),
                        errors_for("DNS:a.test", {"certified"}));
 }
@@ -382,7 +383,7 @@ TEST(a_listed_name_restricts_a_certificate_that_also_names_a_node) {
   CPPUNIT_ASSERT(role == ClientRole::kViewer);
 }
 
-// On its machine, health checks and operators have no other one.
+// On a server's machine, health checks and operators have no other certificate.
 TEST(a_servers_own_certificate_may_do_everything) {
   CPPUNIT_ASSERT_EQUAL(
       std::string(kAccepted),
@@ -390,7 +391,7 @@ TEST(a_servers_own_certificate_may_do_everything) {
                   {.client_names = {"other"}, .host_for_clients = "10.0.0.1"}));
 }
 
-// By an address or a name that this process knows for one.
+// A node's certificate names a host that add_node_certificate() was given.
 TEST(only_a_node_may_speak_to_nodes) {
   const std::string refused =
       "server: its certificate is refused: it names no node, but certified, IP "
@@ -422,7 +423,7 @@ TEST(only_a_node_may_speak_to_nodes) {
   CPPUNIT_ASSERT_EQUAL(refused, connect(kHost, true).errors());
 }
 
-// Before it sends a write, which it could not take back.
+// A client must know this before it sends a write, which it can't take back.
 TEST(a_client_knows_that_it_is_accepted) {
   use(node_, {.needs_client_certificates = true});
   Pair pair;
@@ -454,7 +455,7 @@ TEST(the_session_cache_is_on_but_stores_nothing) {
   CPPUNIT_ASSERT_EQUAL(0L, SSL_CTX_sess_number(context));
 }
 
-// Its handshake ends with the server's approval.
+// The handshake of TLS 1.2 ends with the server's approval.
 TEST(a_client_awaits_no_approval_with_tls_1_2) {
   use(node_, {.needs_client_certificates = true});
   SSL_CTX_set_max_proto_version(tls_context().get(), TLS1_2_VERSION);
@@ -465,7 +466,7 @@ TEST(a_client_awaits_no_approval_with_tls_1_2) {
   CPPUNIT_ASSERT(!pair.client.session->awaits_approval());
 }
 
-// Both ends learn of it, and the server sends no data after it.
+// Both ends report the damage, and the server sends no data afterwards.
 TEST(a_damaged_record_ends_the_session) {
   use(node_);
   Pair pair = connect();
@@ -501,7 +502,7 @@ TEST(the_cause_of_an_error_is_named_whichever_library_is_loaded) {
 }
 
 // A server without TLS answers like this.
-TEST(what_is_no_tls_is_an_error) {
+TEST(a_response_without_tls_is_an_error) {
   use(node_);
   for (const char* const answer : {"HTTP/1.1 400 Bad Request\r\n\r\n",
                                    "{\"ok\":false}\n",
@@ -515,8 +516,8 @@ TEST(what_is_no_tls_is_an_error) {
   }
 }
 
-// But only when it can be used, and when others accept it, if they accept the
-// one from before.
+// The old certificate stays in use if the new one can't be loaded, or if others
+// accept only the old one.
 TEST(a_changed_certificate_is_used_without_a_restart) {
   use(authority_.certify("DNS:old.test"), {.is_server = true});
   const std::string foreign = TestAuthority("another").certify("DNS:new.test");
@@ -536,7 +537,7 @@ TEST(a_changed_certificate_is_used_without_a_restart) {
   look_again();
   CPPUNIT_ASSERT_EQUAL(std::string(kAccepted), connect("new.test").errors());
 
-  // Without the authority, the old one is no better.
+  // Once the CA is replaced, the old certificate is no better than the new one.
   directory_.write("ca", TestAuthority("another").pem());
   look_again();
   directory_.write("node", foreign);
@@ -584,7 +585,7 @@ TEST(a_certificate_names_an_ipv6_host_without_brackets_and_zone) {
   CPPUNIT_ASSERT_EQUAL("::1"s, certified_host("[::1%lo]:7001"));
 }
 
-// All would refuse this server, and say that no node leads.
+// Everyone would refuse this server, and report only that no node leads.
 TEST(a_certificate_for_another_host_is_not_used) {
   // openssl's manuals put the host into the common name, too.
   const std::string other =
@@ -600,7 +601,7 @@ TEST(a_certificate_for_another_host_is_not_used) {
                            "look for this server",
                        refused.error().message);
 
-  // Who is alone may be known by another name, as that of a proxy.
+  // A single node may be known by another name, such as that of a proxy.
   for (const std::string host_for_nodes : {kHost, ""}) {
     options.host_for_nodes = host_for_nodes;
     use(node_, options);
@@ -612,8 +613,8 @@ TEST(a_certificate_for_another_host_is_not_used) {
   CPPUNIT_ASSERT_EQUAL(std::string(kAccepted), connect("127.0.0.9").errors());
 }
 
-// The first end in the chain, for alerts that come in time.
-TEST(the_end_of_a_certificate_is_known) {
+// tls_expiry() is the earliest expiry in the chain, so alerts come in time.
+TEST(a_server_knows_when_its_certificate_expires) {
   const auto days_left = [] {
     return std::lround(std::difftime(tls_expiry(), std::time(nullptr)) / 86400);
   };
@@ -621,7 +622,7 @@ TEST(the_end_of_a_certificate_is_known) {
   CPPUNIT_ASSERT_EQUAL(std::time_t{0}, tls_expiry());
 
   use(authority_.certify("IP:::1", 10 * 86400), {.is_server = true});
-  CPPUNIT_ASSERT_EQUAL(1L, days_left());  // that of the authority
+  CPPUNIT_ASSERT_EQUAL(1L, days_left());  // the CA expires first
 
   const TestAuthority lasting("lasting", 9 * 86400);
   use(lasting.certify("IP:::1", 3 * 86400),
@@ -630,7 +631,7 @@ TEST(the_end_of_a_certificate_is_known) {
   CPPUNIT_ASSERT_EQUAL(3L, days_left());
 }
 
-// With what is wrong.
+// The error also says what is wrong with the file.
 TEST(a_file_that_can_not_be_used_is_named) {
   const std::string ca = authority_.pem();
   const std::string leaf = node_.substr(0, node_.find("-----BEGIN PRIVATE"));
@@ -685,15 +686,15 @@ TEST(a_file_that_can_not_be_used_is_named) {
   CPPUNIT_ASSERT(tls_mode() == TlsMode::kOff);
 }
 
-// By `cat ca.pem node.pem`, too.
+// `cat ca.pem node.pem` produces this order.
 TEST(a_certificate_may_stand_behind_its_authority) {
   use(authority_.pem() + node_);
   CPPUNIT_ASSERT_EQUAL(std::string(kAccepted), connect().errors());
 }
 
-// Joined, with or without a last newline, by an editor that marks the order of
-// its bytes, or in UTF-16, with all that people leave between the blocks.
-TEST(files_are_read_as_people_have_them) {
+// PEM files may be concatenated without a newline, and may have a byte order
+// mark, CRLF, UTF-16, or other text between the blocks.
+TEST(untidy_pem_files_are_accepted) {
   const std::string before = TestAuthority("old").pem();
   const std::string ca = authority_.pem();
   const auto without_end = [](const std::string& text) {
