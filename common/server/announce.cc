@@ -16,7 +16,7 @@
 namespace raft {
 namespace {
 
-// The package's programs have names of their own.
+// True if this is the installed package's server, which has a name of its own.
 bool is_installed() {
   return std::string(program_invocation_short_name) == "raft-server";
 }

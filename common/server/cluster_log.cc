@@ -11,7 +11,8 @@
 namespace raft {
 namespace {
 
-// No election takes so long, unless most nodes are dead or can't be reached.
+// Warn after this long without a leader. No election takes so long, unless most
+// nodes are dead or can't be reached.
 constexpr std::chrono::seconds kWarnAfter(10);
 
 std::string name_of(NodeId id) {

@@ -21,15 +21,15 @@ namespace raft {
 
 class ClusterLog {
  public:
-  // Of the server with these options.
+  // `options` are those of the server that logs.
   explicit ClusterLog(const ServerOptions& options);
 
-  // To be called again and again. `leader` is kNoNode while this node knows
-  // none that has a majority. Each leader of a term has one line, and a second
-  // one if it ends a warning.
+  // Call this periodically. `leader` is kNoNode while this node knows no leader
+  // with a majority. Logs each term's leader once, and again after a warning.
   void note_leader(NodeId leader, std::uint64_t term, TimePoint now);
 
-  // In place of that: there is a leader, and it commits nothing, for `why`.
+  // Call this instead of note_leader() while the leader can't commit. Logs
+  // `why` once.
   void note_stall(const std::string& why);
 
   // This node is no member, and needs no leader.
@@ -38,8 +38,8 @@ class ClusterLog {
   // A change of the members is complete.
   void note_members(const std::vector<NodeId>& members);
 
-  // So large the data may become. It is more than the server's options say if
-  // an earlier leader has allowed that.
+  // Warns if the data limit `bytes_max` has risen above the one in the server's
+  // options, which happens if an earlier leader has allowed more.
   void note_data_limit(std::uint64_t bytes_max);
 
  private:
@@ -48,10 +48,10 @@ class ClusterLog {
   const std::uint64_t safe_data_bytes_;
   std::uint64_t data_bytes_max_ = safe_data_bytes_;
   bool is_member_ = true;
-  NodeId leader_ = kNoNode;  // the last one
+  NodeId leader_ = kNoNode;  // the last known leader
   std::uint64_t term_ = 0;  // of that leader
-  std::optional<TimePoint> lost_at_;  // nothing: there is a leader
-  bool has_warned_ = false;  // since then
+  std::optional<TimePoint> lost_at_;  // since when no leader is known
+  bool has_warned_ = false;  // of the present outage or stall
 };
 
 }  // namespace raft

@@ -60,7 +60,7 @@ TEST(a_leader_in_between_begins_the_ten_seconds_anew) {
   CPPUNIT_ASSERT(at(20, kNoNode).size() == 1);
 }
 
-// Also if that is the leader from before, of the same term.
+// The leader is logged again, even if it and its term are unchanged.
 TEST(the_end_of_an_outage_has_a_line) {
   at(0, 2);
   at(1, kNoNode);
@@ -76,7 +76,7 @@ TEST(without_any_leader_yet_the_warning_names_none) {
   CPPUNIT_ASSERT(at(10, kNoNode) == Lines{kWarning + kHint});
 }
 
-TEST(no_member_misses_no_leader) {
+TEST(a_non_member_does_not_warn_of_a_missing_leader) {
   at(0, 2);
   at(1, kNoNode);
   cluster_log_.note_no_member();
@@ -105,7 +105,7 @@ TEST(a_stall_has_one_warning_and_its_end_has_a_line) {
   CPPUNIT_ASSERT(at(1, 2) == Lines{"Information node 2 leads term 7"});
 }
 
-// A leader on a larger machine has allowed it.
+// A leader on a larger machine has allowed the higher limit.
 TEST(a_data_limit_above_the_safe_one_has_one_warning) {
   ClusterLog small({.stage = "stage8_membership", .data_bytes_max = 100});
   const CapturedStderr log;

@@ -75,7 +75,8 @@ void say_if_a_name_matches_a_domain(const ServerOptions& options) {
   }
 }
 
-// An operator may not know who can reach a server.
+// Warns if the node accepts plain connections, because an operator may not know
+// who can reach it.
 void say_if_open(const ServerOptions& options) {
   if (!options.id) return;
   const NodeAddress& self = *options.cluster.find(*options.id);
@@ -98,8 +99,8 @@ void set_up_tls(const ServerOptions& options) {
   if (options.tls.is_server) {
     or_refuse(check_that_no_node_is_restricted(options));
     const auto tls = init_tls(tls_options_of(options));
-    // Not by refuse(): while a machine boots, another service may still have to
-    // write the files, and the next start finds them.
+    // Use fatal(), not refuse(), because a restart may succeed: while a machine
+    // boots, another service may still have to write the files.
     if (!tls) fatal(tls.error().message + "; nothing was changed");
   }
   say_if_open(options);
