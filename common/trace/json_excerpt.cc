@@ -14,8 +14,8 @@ std::size_t string_size(std::string_view json) {
   return at + 1;
 }
 
-// Where to end a string of JSON early: not inside an escape sequence or a
-// character.
+// Returns where to truncate a JSON string without splitting an escape sequence
+// or a UTF-8 character.
 std::size_t end_in(std::string_view string) {
   std::size_t at = 1;
   std::size_t end = at;
@@ -39,7 +39,7 @@ std::string json_excerpt(std::string_view json) {
   std::string result;
   std::size_t end = 0;  // of the last object in an array of the outer object
   int depth = 0;
-  bool is_array = false;  // what began at depth 2
+  bool is_array = false;  // whether the value at depth 2 is an array
   for (std::size_t at = 0; at < json.size();) {
     const char c = json[at];
     if (c == '"') {

@@ -14,7 +14,7 @@
 
 namespace raft {
 
-inline constexpr std::size_t kExcerptBytesMax = 4096;  // nothing is shorter
+inline constexpr std::size_t kExcerptBytesMax = 4096;  // longer JSON is cut
 inline constexpr std::size_t kExcerptStringBytesMax = 200;
 
 // The short form of `json`, which is returned as it is up to kExcerptBytesMax.

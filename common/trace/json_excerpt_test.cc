@@ -13,7 +13,7 @@ using namespace std::string_literals;
 
 constexpr char kEllipsis[] = "\xE2\x80\xA6";
 
-// Up to the limit, the limit included.
+// An object of exactly kExcerptBytesMax still counts as short.
 TEST(a_short_object_stays_as_it_is) {
   const std::string begin = R"({"a":")";
   const std::string json =
@@ -23,7 +23,7 @@ TEST(a_short_object_stays_as_it_is) {
   CPPUNIT_ASSERT_EQUAL(json, json_excerpt(json));
 }
 
-// Behind a whole character, and the fields after it are still there.
+// The string is cut after a whole character, and later fields are kept.
 TEST(a_long_string_ends_early) {
   for (const std::string part :
        {"x", "\xC3\xA9", "\xF0\x9F\x98\x80", "\"", "\\", "\n", "\x01"}) {
@@ -66,7 +66,7 @@ TEST(an_array_of_objects_ends_early) {
   }
 }
 
-// Whatever clients have stored: what is not valid would stop the page.
+// Clients may store any text, and invalid JSON would stop the console's page.
 TEST(any_object_stays_valid) {
   std::mt19937 random(1);
   const auto below = [&](std::size_t end) {

@@ -1,7 +1,7 @@
 // Which fields a message between nodes has in a trace, for the simulator and
 // traces of ./practice. Servers write those that are on the wire.
 //
-// Each stage has messages of its own, so this asks for the fields that one has.
+// Each stage has its own message types, so `requires` detects their fields.
 #pragma once
 
 #include <string>
@@ -85,7 +85,7 @@ JsonWriter trace_fields_of(const std::variant<Types...>& any) {
       any);
 }
 
-// False for a result.
+// True for an RPC's request, and false for its result.
 template <typename... Types>
 bool is_request(const std::variant<Types...>& any) {
   return !std::visit(

@@ -1,7 +1,7 @@
 // What has happened in a node of Raft, as the events of trace.h: for servers,
 // the simulator, and traces of ./practice.
 //
-// Each stage has a core of its own, so this asks for what one has.
+// Each stage has its own RaftNode, so `requires` detects its functions.
 #pragma once
 
 #include <algorithm>
@@ -28,14 +28,16 @@ const char* name_of_role(Role role) {
 // can be whatever has a write() like Trace's.
 class NodeEvents {
  public:
-  // Begins with `node` as it is, and with its members if they can change.
+  // Takes the node's state as the baseline. Traces its members if they can
+  // change.
   void begin(const auto& node, auto& trace) {
     last_ = look_at(node);
     configuration_.reset();
     trace_configuration(node, trace);
   }
 
-  // `write`: what the node gives to the disk, if there is something.
+  // Traces the changes since the last call. `write` is the node's disk write,
+  // if it has one.
   void trace_changes(const auto& node, const auto& write, auto& trace) {
     if constexpr (requires { trace.is_on(); }) {
       if (!trace.is_on()) return;

@@ -29,7 +29,7 @@ struct Configuration {
   std::vector<Member> new_members = {};
 };
 
-// A follower in term 2, which is its own log.
+// A fake follower in term 2. It also serves as its own log().
 struct Node {
   NodeId vote = kNoNode;
   Configuration latest = {.index = 1, .members = {{1}, {2}}};
@@ -51,7 +51,7 @@ struct Write {
 struct Fixture : Test {
   void setUp() override { events_.begin(node_, *this); }
 
-  // As a trace has it.
+  // Stands in for Trace::write().
   void write(const std::string& event, const JsonWriter& fields) {
     lines_ += event + " " + fields.text();
   }

@@ -1,9 +1,9 @@
-// What a launcher with a console sees of its node's trace: a pipe with the same
-// lines, but never so many that the node or the picture would suffer.
+// Sends a node's trace through a pipe to its launcher's console. The rate is
+// limited, so that neither the node nor the console is overloaded.
 //
-// A long line is shortened (json_excerpt.h). Of the frequent events (messages,
-// entries) the pipe gets the first ones of each slice of time, all others
-// always. The first line of the next slice says how many were left out:
+// A long line is shortened (json_excerpt.h). Frequent events (messages,
+// entries) are limited in each time slice, and all others are always sent. The
+// first line of the next slice says how many were left out:
 //
 //   {"event":"busy","node":1,"time_us":…,"skipped":431}
 //
@@ -26,7 +26,7 @@ class TracePipe {
  public:
   static constexpr std::uint64_t kSliceUs = 50'000;
   static constexpr std::uint64_t kLinesMax = 100;  // in a slice
-  // In a slice right after one in which the node had more than kLinesMax.
+  // The limit right after a slice with more than kLinesMax frequent events.
   static constexpr std::uint64_t kLinesMaxWhenBusy = 4;
 
   // The pipe of kTracePipeVariable; null when there is none.
@@ -50,7 +50,7 @@ class TracePipe {
   const int descriptor_;
   const NodeId node_;
   std::uint64_t slice_ = 0;
-  std::uint64_t lines_ = 0;  // of this slice, those left out too
+  std::uint64_t lines_ = 0;  // frequent events in this slice, sent or not
   std::uint64_t lines_max_ = kLinesMax;  // in this slice
   std::uint64_t skipped_ = 0;
 };

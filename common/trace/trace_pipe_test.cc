@@ -1,4 +1,5 @@
-// What a console is told of a node: all that is rare, and some of what is not.
+// Tests that a console gets all of a node's rare events, and a limited number
+// of its frequent ones.
 #include "common/trace/trace_pipe.h"
 
 #include <algorithm>
@@ -31,7 +32,7 @@ class Pipe {
   }
   ~Pipe() { close(ends_[0]); }
 
-  // For its owner, who closes it.
+  // The write end. The TracePipe that gets it closes it.
   int end() const { return ends_[1]; }
 
   void close_reader() { close(std::exchange(ends_[0], -1)); }
@@ -67,7 +68,8 @@ struct Node {
     unsetenv(kTracePipeVariable);
   }
 
-  // By event; of "busy", how many were left out.
+  // Counts the pipe's new lines by event. For "busy", sums up the skipped
+  // lines.
   Counts counts() const {
     Counts result;
     for (const JsonObject& event : pipe.events()) {
@@ -77,7 +79,7 @@ struct Node {
     return result;
   }
 
-  // So many messages in a slice of time, and what the pipe got of them.
+  // Traces `lines` messages in one time slice, and counts what the pipe got.
   Counts write_slice(std::uint64_t lines) {
     for (std::uint64_t i = 0; i < lines; ++i) {
       trace->write("send", JsonWriter());
@@ -91,7 +93,7 @@ struct Node {
   std::optional<Trace> trace;
 };
 
-// In the same form as in a file.
+// The pipe's lines have the same format as those of a trace file.
 TEST(a_quiet_node_tells_everything) {
   Node node;
 
@@ -106,8 +108,8 @@ TEST(a_quiet_node_tells_everything) {
   }
 }
 
-// What it writes and what it leaves out adds up to all. A node that stays
-// busy writes less in each of the next slices.
+// The written and the skipped lines add up to all events. A node that stays
+// busy has a lower limit in the following slices.
 TEST(a_busy_node_tells_how_much_it_leaves_out) {
   Node node;
 
@@ -154,7 +156,7 @@ TEST(a_rare_event_is_never_left_out) {
   }
 }
 
-// That is what makes it cheap. Its clock counts all the same.
+// Not building the line makes skipping cheap. The logical clock still advances.
 TEST(a_line_that_is_left_out_is_never_made) {
   Node node;
   std::uint64_t made = 0;
@@ -210,7 +212,7 @@ TEST(a_node_outlives_its_reader) {
                        node.trace->write("send", JsonWriter()));
 }
 
-// It may have been inherited from somebody else.
+// The environment variable may have been inherited from another process.
 TEST(a_variable_that_names_no_pipe_is_ignored) {
   for (const char* text : {"", "x", "-1", "999999", "99999999999"}) {
     setenv(kTracePipeVariable, text, 1);
