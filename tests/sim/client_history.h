@@ -13,7 +13,7 @@ namespace raft {
 
 // A get or a put of one key.
 struct ClientOperation {
-  // Those that docs/api.md promises.
+  // The outcomes that docs/api.md defines.
   enum class Outcome { kUnknown, kDone, kNotExecuted };
 
   std::string key = {};

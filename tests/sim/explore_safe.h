@@ -1,4 +1,4 @@
-// What each exploration must say.
+// The assertion that the tests of exhaustive exploration share.
 #pragma once
 
 #include <cppunit/TestAssert.h>
@@ -9,7 +9,8 @@
 
 namespace raft {
 
-// The properties of Figure 3 hold in each state, and there is no other state.
+// Asserts that all reachable states were explored, and that the properties of
+// Figure 3 hold in each.
 inline void assert_safe(const ExploreOptions& options) {
   const Exploration all = explore(options);
 

@@ -28,8 +28,8 @@ Operation for_checker(const ClientOperation& ours) {
   return operation;
 }
 
-// The operation that had settled another value than the get's, last before the
-// get began. Null if there is none.
+// Among the operations that finished before `get` began, finds the last value
+// that differs from the get's. Returns the operation that settled it, or null.
 const ClientOperation* settled_before(const ClientOperation& get,
                                       const ClientHistory& operations) {
   std::vector<const ClientOperation*> before;

@@ -1,6 +1,6 @@
-// What a node does, seen from outside: each tick, each message that it gets,
-// and each Output. No program knows of it: the linker sends these calls to
-// node_calls.cc first (--wrap, see suites.bzl).
+// Lets a watcher see each call of a node's tick(), receive() and take_output().
+// The node and its callers need no hooks, because the linker sends these calls
+// to node_calls.cc first (--wrap, see suites.bzl).
 #pragma once
 
 #include "raft/raft_node.h"
@@ -19,7 +19,7 @@ struct NodeWatcher {
   virtual void after(const NodeCall& call) = 0;
 };
 
-// If they are there: the tracer of ./practice, and the simulator's judge.
+// The tracer of ./practice, and the simulator's judge. Each may be null.
 inline NodeWatcher* node_tracer = nullptr;
 inline NodeWatcher* node_judge = nullptr;
 

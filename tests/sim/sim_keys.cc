@@ -1,5 +1,4 @@
-// Of a store whose keys may vanish, and of servers that tell of changes; or of
-// a store whose keys stay, and that nobody watches.
+// Checks TTLs and watches. In a stage without them, the functions do nothing.
 #include "tests/sim/sim_keys.h"
 
 #include <algorithm>
@@ -14,7 +13,8 @@ namespace raft {
 
 namespace {
 
-// What a server takes for a second: its time may be a tick old.
+// The shortest time that a server may count as a second, because its clock
+// reading may be a tick old.
 constexpr Microseconds kShortSecond = 1'000'000 - kSimTick;
 
 }  // namespace

@@ -1,5 +1,5 @@
-// What a client may rely on where keys can vanish and clients can wait for a
-// change. The other stages promise nothing here.
+// Checks the guarantees of expiring keys (TTLs) and of watches, in the stages
+// that have them.
 #pragma once
 
 #include <cstdint>
@@ -22,16 +22,16 @@ struct KeyWatch {
   Index changed_after = 0;  // it knows all changes up to this entry
 };
 
-// The event that a client waits. `done` is called when it is told.
+// Returns the event that starts a watch. `done` is called when it ends.
 Event event_of(const KeyWatch& watch, std::function<void()> done);
 
-// Holds the cluster to this:
+// Checks these guarantees:
 //
 //   - a key with a ttl_s stays for so long after its last write was sent;
 //   - no time passes for it while nothing is committed;
-//   - who waits for a change is told when the server has applied one.
+//   - a watch ends as soon as its server has applied a change of the key.
 //
-// `now` is the time of a clock that is never behind one of a server.
+// `now` comes from a clock that is never behind any server's clock.
 class SimKeys {
  public:
   // A client sends a write, for the first time or again.
@@ -51,11 +51,11 @@ class SimKeys {
 
   void apply(const SimServer& server, const Entry& entry, Microseconds now);
 
-  std::map<std::string, Microseconds> sent_;  // when first, by command
+  std::map<std::string, Microseconds> sent_;  // each command's first send
   std::size_t applied_ = 0;
-  KvStore store_;  // after these entries
+  KvStore store_;  // the state after the first applied_ entries
   std::map<std::string, Key> keys_;
-  Microseconds next_second_ = 0;  // it is not committed before
+  Microseconds next_second_ = 0;  // no kSecond entry may commit earlier
 };
 
 }  // namespace raft

@@ -1,4 +1,5 @@
-// Of a cluster whose members change by joint consensus, or never.
+// Adapts the simulator to a stage whose members change by joint consensus, or
+// to one whose members are fixed.
 #include "tests/sim/sim_members.h"
 
 #include <utility>

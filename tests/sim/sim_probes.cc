@@ -28,7 +28,8 @@ void SimProbes::answer(const ClientAnswer& answer) {
   const bool is_news =
       is_done && operation.value && seen_.insert(operation.key).second;
   if (operation.is_get && !is_news) return;
-  // Not at the same time, or the gets would overlap with this operation.
+  // Wait a microsecond, or the gets would count as concurrent with this
+  // operation.
   schedule_.at(1, [this, key = operation.key] { get_everywhere(key); });
 }
 

@@ -1,7 +1,7 @@
-// Of a store with sessions: a client sends a write until it is answered. Each
-// write replaces the value of the one before it, so that one that were carried
-// out twice, or not in its turn, would find another. Without sessions, a client
-// must not send a write again.
+// The simulated clients' writes. With sessions, a client retries a write until
+// it is answered. Each write expects the value of the previous one, so a write
+// that is applied twice or out of order causes a conflict. Without sessions, a
+// client must not retry.
 #include "tests/sim/sim_store.h"
 
 #include <algorithm>
@@ -25,9 +25,9 @@ std::string value_of(ClientId client, Serial serial, std::size_t bytes_max) {
 }  // namespace
 
 std::string command_of(ClientId client, Serial serial, std::size_t bytes_max) {
-  // The first one is a put: a new cluster can't tell that a key is absent as
-  // long as one of its nodes has never answered, and that one may be dead for
-  // good.
+  // A client's first write is a put: a new cluster can't tell that a key is
+  // absent while one of its nodes has never answered, and that node may be dead
+  // for good.
   Command command{.operation = serial > 1 ? Operation::kCas : Operation::kPut,
                   .key = key_of(client),
                   .value = value_of(client, serial, bytes_max),
@@ -40,7 +40,7 @@ std::string command_of(ClientId client, Serial serial, std::size_t bytes_max) {
 Event proposal_of(const std::string& command,
                   Deadline deadline,
                   std::promise<WriteResult> result) {
-  // A function can be copied, and a promise can't.
+  // A std::function must be copyable, and a promise is not, so share it.
   const auto shared =
       std::make_shared<std::promise<WriteResult>>(std::move(result));
   return Proposal{
