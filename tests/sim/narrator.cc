@@ -123,7 +123,9 @@ class Narrator {
     }
 #endif
     const bool changes_members = event.created && members_in(*event.created);
-    if (changes_members)
+    // A leader commits first, and appends the next configuration in the same
+    // input.
+    if (changes_members && !commits_focus(event))
       return " (" + text + ", commit " +
              entry_of(node, event.after->commit_index) + ")";
     if (is_read || (gets_request && node.leads())) {
@@ -136,7 +138,9 @@ class Narrator {
     const ClientAnswer& answer = event.answer;
     switch (event.kind) {
       case RunEvent::kStart:
-        return {"starts with " + disk_of(*event.after)};
+        return {
+            (event.before->term() == 0 ? "starts with " : "restarts with ") +
+            disk_of(*event.after)};
       case RunEvent::kCrash:
         return {event.fault + ". It has stored " + disk_of(*event.after)};
       case RunEvent::kTimeFault:
@@ -217,8 +221,7 @@ class Narrator {
       actions.push_back("sets the matchIndex of " + node_name(peer) + " to " +
                         std::to_string(progress.match_index));
     }
-    if (before.commit_index < story_.focus &&
-        story_.focus <= after.commit_index) {
+    if (commits_focus(event)) {
       actions.push_back(commit_of(event));
     }
     if (event.created) {
@@ -226,6 +229,11 @@ class Narrator {
                         entry_id(event.created->index, event.created->term) +
                         ", " + content_of(*event.created));
     }
+  }
+
+  bool commits_focus(const RunEvent& event) const {
+    return event.before->commit_index < story_.focus &&
+           story_.focus <= event.after->commit_index;
   }
 
   std::string commit_of(const RunEvent& event) const {
@@ -240,12 +248,13 @@ class Narrator {
     std::set<NodeId> counted;
     std::set<NodeId> holders;
     for (const auto& [id, durable] : event.durable) {
-      if (event.before->match_index(id) >= story_.focus) counted.insert(id);
+      if (event.before->match_index(id) >= node.commit_index)
+        counted.insert(id);
       if (durable >= story_.focus) holders.insert(id);
     }
-    return text + ". By its matchIndex, " + entry + " is on " +
+    return text + ", which its matchIndex has on " +
            (counted.empty() ? "no follower" : node_names(counted)) +
-           "; it is durable on " + node_names(holders);
+           ". Entry " + entry + " is durable on " + node_names(holders);
   }
 
   // The last vote before a win or a candidacy is told only beside its request.
