@@ -11,8 +11,9 @@ namespace {
 
 constexpr std::size_t kHostBytesMax = 253;  // the longest name that DNS allows
 
-// Whether `host` has the syntax of a host name or an IPv4 address. Only a DNS
-// lookup can tell whether the name exists.
+// Whether `host` may be a host name or an IPv4 address: it is not empty, and
+// has no space, control character or URL delimiter. Only a DNS lookup can tell
+// whether the name exists.
 bool is_name(const std::string& host) {
   constexpr std::string_view kSyntaxOfUrls = ":/?#[]@%,";
   return !host.empty() && std::ranges::none_of(host, [&](unsigned char c) {

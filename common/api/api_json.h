@@ -21,7 +21,8 @@ inline constexpr std::size_t kValueBytesMax = 1024 * 1024;
 // Like JsonObject::parse(), but fails if the text has too many JSON values.
 Result<JsonObject> request_in(std::string_view text);
 
-// Each returns one field of a JSON request, and fails if it is too long.
+// Each returns one field of a JSON request, and fails if it is invalid, for
+// example too long.
 Result<std::string> key_in(const JsonObject& request);
 Result<std::string> value_in(const JsonObject& request);
 Result<std::optional<std::string>> expected_in(const JsonObject& request);
@@ -33,7 +34,8 @@ bool may_have_string(std::string_view request, const std::string& word);
 // once it is decoded. This is much quicker than parsing.
 bool has_longer_string(std::string_view request, std::size_t bytes_max);
 
-// Returns the memory that a value in the response to `line` may need.
+// For a line server: returns the largest size that a value in the response to
+// `line` may have, before JSON escaping. Returns 0 if there can be no value.
 std::size_t response_bytes_of(std::string_view line);
 
 // Returns the fields that every error has: "ok", "error" and "message".

@@ -50,7 +50,8 @@ Result<WriteRequest> write_in(const HttpRequest& request,
 // without one trailing line end.
 Result<WriteRequest> command_in(const HttpRequest& request);
 
-// Returns the text of a query to the user's program.
+// Returns the text of a query to the user's program: the parameter `query`,
+// without one trailing line end.
 Result<std::string> query_in(const HttpRequest& request);
 
 // Returns the query parameter `consistency`, or `by_default` without one.

@@ -13,7 +13,7 @@ constexpr std::size_t kResponseBytesMax = 6 * kValueBytesMax;
 
 // Returns the key of a valid request. Parsing each line twice would be slow, so
 // this only searches the usual line, which has no escape and only one string
-// "key": the field's name.
+// "key": the field's name. Any other line is parsed.
 std::string key_of(std::string_view line) {
   constexpr std::string_view kName = "\"key\"";
   const std::size_t name = line.find(kName);

@@ -88,6 +88,7 @@ void add_note(std::string& notes, const std::string& note) {
 }
 
 // Deletes all but the latest directory.keep backups, of which `saved` is one.
+// Deletes none if another backup has a later term or index than `saved`.
 // Appends warnings for the operator to `notes`.
 void delete_old(const BackupDirectory& directory,
                 const BackupFiles& files,

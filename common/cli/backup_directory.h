@@ -49,8 +49,8 @@ struct BackupDirectory {
 // reply's message reports that case, and names damaged files.
 Reply save_in(const BackupDirectory& directory, const BackupFiles& files);
 
-// Runs the command `snapshot`. Reports a saved backup to the leader, so that an
-// alert can fire when there has been none for too long.
+// Runs the command `snapshot`. Without --stale, reports a saved backup to the
+// leader, so that an alert can fire when there has been none for too long.
 Reply save_backup(Client& client,
                   const ClientOptions& options,
                   const BackupFiles& files);

@@ -253,8 +253,8 @@ struct Keeper {
 // Relays signals to the keeper until it has ended. Returns its wait status.
 int follow(pid_t keeper) {
   sigset_t signals = kAllSignals;
-  // Don't relay job-control signals. The keeper also gets them, and stops this
-  // process when the command stops.
+  // Don't relay the terminal's stop signals. The keeper also gets them, and
+  // stops this process when the command stops.
   for (const int stop : {SIGTSTP, SIGTTIN, SIGTTOU}) sigdelset(&signals, stop);
   while (true) {
     int signal = 0;
@@ -294,7 +294,8 @@ int run_locked(const ClientOptions& options) {
   if (keeper < 0) fatal("cannot start a process: the limit is reached");
   if (keeper > 0) {
     const int how = follow(keeper);
-    // If the keeper was killed and has left children, take over its job.
+    // If the keeper was killed and has left children, kill them, and then
+    // release the lock.
     const bool has_left = ::waitpid(-1, nullptr, WNOHANG) >= 0;
     if (WIFSIGNALED(how) && has_left) Keeper{lock, 0, 0}.run();
     end_like(how);

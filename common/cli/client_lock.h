@@ -18,8 +18,9 @@
 namespace raft {
 
 // Runs a command while holding the lock, and then exits in the same way as the
-// command. $RAFT_LOCK_INDEX gives the command a fencing token that is greater
-// than that of any earlier holder. Returns an exit status if it gets no lock.
+// command, or with the status of Outcome::kUnknown if the lock was lost.
+// $RAFT_LOCK_INDEX gives the command a fencing token that is greater than that
+// of any earlier holder. Returns an exit status if it gets no lock.
 int run_locked(const ClientOptions& options);
 
 }  // namespace raft

@@ -120,8 +120,9 @@ std::optional<Reply> refuse_address(const NodeAddress& node,
                      ", not of " + name);
 }
 
-// Returns the leader's status if any server knows a leader, and otherwise any
-// server's. A server that has yet to join does not know the members.
+// Returns the leader's status if any server knows a leader that responds, and
+// otherwise any server's. A server that has yet to join does not know the
+// members.
 Reply latest_status(const ClientOptions& options) {
   for (const std::string& server : options.servers) {
     const auto status =
@@ -154,8 +155,8 @@ void announce_removal(const Cluster& cluster,
   if (has_reader) std::this_thread::sleep_for(std::chrono::seconds(5));
 }
 
-// Returns an error if the servers belong to another cluster than `cluster`, or
-// if a new member has a wrong address.
+// Returns an error if no server responds, if the servers belong to another
+// cluster than `cluster`, or if a new member has a wrong address.
 std::optional<Reply> refuse_members(const Cluster& cluster,
                                     const ClientOptions& options) {
   const Reply reply = latest_status(options);

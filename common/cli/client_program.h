@@ -1,5 +1,5 @@
-// The client program of the stages whose servers speak HTTP. It runs one
-// command and exits, or offers an interactive prompt.
+// The client program of the stages that use the Client of common/client. It
+// runs one command and exits, or offers an interactive prompt.
 #pragma once
 
 #include <functional>

@@ -10,7 +10,7 @@
 namespace raft {
 
 // Passes the watched value or list to `show`, at the start and after each
-// change. Returns only when no server responds any more.
+// change. Returns only when a read fails, as when no server responds any more.
 Reply watch(const ClientOptions& options,
             const std::function<void(const Reply&)>& show);
 

@@ -17,8 +17,9 @@
 namespace raft {
 
 // Returns a table of the cluster's members, and of any other node that responds
-// at `servers` (each HOST:PORT). Asks the nodes in parallel, with the timeout
-// `timeout_ms`. Fails if none responds; the error then contains the table.
+// at `servers` (each HOST:PORT). Asks the nodes in parallel, in up to three
+// rounds, each of which takes at most half of `timeout_ms`. Fails if none
+// responds; the error then contains the table.
 Result<std::string> node_table(const std::vector<std::string>& servers,
                                std::int64_t timeout_ms);
 

@@ -18,8 +18,9 @@ std::uint64_t header_number(const HttpResponse& response, const char* header) {
   return number_in(text.value_or("")).value_or(0);
 }
 
-// Appends the server's newest snapshot to `file`, part by part. There is no
-// overall deadline, only the connection's limit on the server's silence.
+// Appends the server's newest snapshot to `file`, part by part. This may take
+// hours, so there is no overall deadline, only the connection's limit on the
+// server's silence.
 Result<void> download(HttpConnection& server, AtomicFile& file) {
   std::uint64_t index = 0;  // the newest; then the one that has begun
   std::uint64_t offset = 0;

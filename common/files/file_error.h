@@ -7,9 +7,10 @@
 
 namespace raft {
 
-// Describes the errno value `error`, like strerror(3). If the file belongs to
-// another user than `user`, this process's, it also says so and suggests a fix.
-// Starting a service once by hand, as root, is enough to cause that.
+// Describes the errno value `error`, like strerror(3). If access is denied and
+// the file belongs to another user than `user`, this process's, it also says
+// so, and may suggest a fix. Starting a service once by hand, as root, is
+// enough to cause that.
 std::string file_error(const std::string& path,
                        int error,
                        uid_t user = geteuid());

@@ -8,7 +8,7 @@
 namespace raft {
 
 // Exits if the node that `options` name has no data, but the disk has the data
-// of a node that belongs to another machine.
+// of a node that belongs to another machine. A node that joins is not checked.
 void check_disk(const ServerOptions& options);
 
 }  // namespace raft

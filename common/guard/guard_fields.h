@@ -23,8 +23,9 @@ struct GuardFields {
   bool is_stalled = false;  // the sender leads, and commits nothing
   std::string answers = {};  // obsolete: sent empty, and ignored
 
-  // For each member, these three maps have the last committed index that it has
-  // stored, the id of its process, and the newest command format that it knows.
+  // For each member, these three maps have the last committed index that it is
+  // known to have stored, the id of its process, and the newest command format
+  // that it knows.
   std::map<NodeId, std::uint64_t> stored = {};
   std::map<NodeId, std::uint32_t> processes = {};
   std::map<NodeId, std::uint32_t> formats = {};

@@ -45,9 +45,9 @@ class OtherClusters {
   // was no such call.
   std::string cluster_of(NodeId id);
 
-  // Records that the address of member `id` has responded with `error`. Exits
-  // if the error shows that this cluster was replaced, unless the cluster is in
-  // use.
+  // Call this when the address of member `id` has responded with `error`. If
+  // the error shows that this cluster was replaced, it exits, or only warns if
+  // the cluster is in use. Other errors are ignored.
   void note_error(NodeId id, const std::string& error);
 
   // Records that this node's cluster serves clients at `now`. It then counts as

@@ -79,8 +79,8 @@ bool has_first_records(Directory& directory, std::uint64_t number) {
 }
 
 // Whether a crash may have interrupted the creation of the last file. If so,
-// the previous file exists, because it is never deleted before that creation is
-// complete.
+// and it is not file 1, the previous file exists, because it is never deleted
+// before that creation is complete.
 bool may_be_unfinished(Directory& directory, std::uint64_t last) {
   if (last > 1 && !has_log_file(directory, last - 1)) return false;
   return !has_first_records(directory, last);
