@@ -42,8 +42,8 @@ std::uint64_t memory_of_machine(const std::string& root) {
   return std::min(total, bytes_in_meminfo(root, "MemTotal"));
 }
 
-// Returns the kernel's commit limit if overcommit is disabled, and otherwise
-// UINT64_MAX: see proc_sys_vm(5).
+// Returns the usable part of the kernel's commit limit if overcommit is
+// disabled, and otherwise UINT64_MAX: see proc_sys_vm(5).
 std::uint64_t commit_limit(const std::string& root) {
   constexpr int kNeverOvercommit = 2;
   int mode = 0;
@@ -64,7 +64,7 @@ std::uint64_t limit_of_group(const std::filesystem::path& groups,
          {"memory.high", "memory.max", "memory.limit_in_bytes"}) {
       std::uint64_t bytes = 0;
       std::ifstream limit(groups / name.relative_path() / file);
-      // A cgroup without a limit has the word "max" in place of a number.
+      // Without a limit, cgroup v2 has the word "max" in place of a number.
       if (limit >> bytes) least = std::min(least, bytes);
     }
     if (!name.has_relative_path()) return least;

@@ -7,8 +7,8 @@
 namespace raft {
 
 // Limits the memory that clients may use. Makes the process exit with a
-// one-line explanation if it runs out of memory or threads, or if its disk is
-// read-only. REQUIRES: there is no other thread yet.
+// one-line explanation: now if its disk is read-only, and later if it runs out
+// of memory or threads. REQUIRES: there is no other thread yet.
 void prepare_for_scarce_resources(const ServerOptions& options);
 
 }  // namespace raft

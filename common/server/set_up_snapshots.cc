@@ -66,7 +66,7 @@ void set_up_snapshots(ServerOptions& options) {
 bool has_stored_data(const ServerOptions& options) {
   const std::string node =
       options.id ? "/node-" + std::to_string(*options.id) : "";
-  std::error_code error;  // counts as no data; the node reports it later
+  std::error_code error;  // no directory yet, or the node reports it later
   return !files_in(options.data_dir + node, error).empty();
 }
 

@@ -75,8 +75,8 @@ void say_if_a_name_matches_a_domain(const ServerOptions& options) {
   }
 }
 
-// Warns if the node accepts plain connections, because an operator may not know
-// who can reach it.
+// Warns if TLS is optional, or if it is off and the node is open to other
+// machines, because an operator may not know who can reach it.
 void say_if_open(const ServerOptions& options) {
   if (!options.id) return;
   const NodeAddress& self = *options.cluster.find(*options.id);

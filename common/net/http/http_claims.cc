@@ -20,8 +20,8 @@ std::shared_ptr<HttpClaims> HttpClaims::of(const HttpRequest& request,
                                            const HttpServerOptions& options,
                                            int socket,
                                            Clock::duration waited) {
-  // A read claims nothing for its request: it may wait for a minute, but the
-  // server does not keep its bytes.
+  // A read's target and body do not count: it may wait for a minute, but the
+  // server does not keep these bytes.
   std::size_t bytes =
       request.is_read() ? 0 : request.target.size() + request.body.size();
   const bool is_small = !overlaps && bytes <= MemoryBudget::kOwnBytes;

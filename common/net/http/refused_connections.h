@@ -1,5 +1,5 @@
-// Counts the connections that this process's servers have refused for lack of
-// room, for the metrics. Any thread may use it.
+// Counts how often this process's HTTP servers had no room for another
+// connection, for the metrics. Any thread may use it.
 #pragma once
 
 #include <atomic>

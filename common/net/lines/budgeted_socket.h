@@ -22,7 +22,7 @@ class BudgetedSocket {
   enum class Received {
     kBytes,
     kEnd,  // The client sends no more.
-    kNoRoom,  // The wait for memory for a long line has timed out.
+    kNoRoom,  // The budget has refused the memory for a long line.
   };
 
   // All three arguments must outlive this object.
@@ -43,8 +43,8 @@ class BudgetedSocket {
   // be read.
   void end_input() { claims_.end_input(); }
 
-  // Sends an error response, and drains the client's input, so that the
-  // connection closes only after the client's end has.
+  // Sends an error response, and drains the input until the client closes its
+  // end. Gives up after a timeout, or sooner if the server stops.
   void respond_and_close(const std::string& response);
 
  private:

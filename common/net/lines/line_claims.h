@@ -22,12 +22,12 @@ class LineClaims {
   ~LineClaims();
 
   // Returns how many bytes may be appended to `input`, an incomplete line. If
-  // the line is long, waits for memory, and returns 0 after a timeout.
+  // the line is long, waits for memory, and returns 0 if that is refused.
   std::size_t room_for_input(std::string& input);
 
   // Reserves memory for `line` and its response, and calls `flush` before it
-  // waits. Returns false after a timeout, and then also for the other lines
-  // that arrived with this one.
+  // waits. Returns false if the memory is refused, and then also for the later
+  // lines that arrived with this one.
   bool take(std::string_view line, const std::function<void()>& flush);
 
   // Releases the memory of a line that has been answered. If the buffered
@@ -58,7 +58,7 @@ class LineClaims {
   MemoryBudget::Claim request_;
   MemoryBudget::Claim output_;
   std::uint64_t moved_bytes_ = 0;  // sent and received
-  bool is_refused_ = false;  // a wait has timed out since the last read
+  bool is_refused_ = false;  // take() has failed since the last read
 };
 
 }  // namespace raft

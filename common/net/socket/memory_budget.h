@@ -36,8 +36,8 @@ struct MemoryLimits {
   // small request has to wait while it works on them.
   std::array<std::size_t, 5> bytes = {
       128 << 20, 8 << 20, 128 << 20, 16 << 20, 128 << 20};
-  // While others wait for memory, a client that holds some must send or read 32
-  // KiB per period of this length, averaged over eight periods.
+  // While others wait for memory, a client that delays its release must send or
+  // read 32 KiB per period of this length, averaged over eight periods.
   std::int64_t patience_ms = 500;
   // How long a request may wait for memory.
   std::int64_t wait_ms = 5000;
@@ -47,8 +47,8 @@ struct MemoryLimits {
 // starts a server.
 inline MemoryLimits usual_memory_limits;
 
-// Returns limits under which clients use at most about a quarter of
-// `memory_bytes`.
+// Returns limits that let clients take about a quarter of `memory_bytes`, but
+// that are no higher than those of MemoryLimits{}.
 MemoryLimits memory_limits_for(std::uint64_t memory_bytes);
 
 // How often the budgets of this process were short of memory, for metrics.

@@ -57,8 +57,9 @@ bool is_accepted(const Outlook& outlook) {
   return outlook.refusal.empty() && std::time(nullptr) < outlook.expiry;
 }
 
-// Returns the most restricted role whose list matches. A contact address counts
-// here, or else a client that is listed by it could become an operator.
+// Returns the most restricted role whose list matches, or else kOperator. A
+// contact address counts here, so that a client that is listed by it can't
+// become an operator.
 ClientRole highest_role_of(X509* certificate, const TlsOptions& options) {
   const auto matches = [&](const std::vector<std::string>& names) {
     return std::ranges::any_of(names, [&](const std::string& name) {

@@ -20,8 +20,8 @@ struct TlsOptions {
   std::vector<std::string> viewer_names = {};
   bool is_optional = false;
   // A server checks that others will accept its certificate. It warns of
-  // problems early, and does not switch to a certificate that they would
-  // refuse.
+  // problems early, and does not replace a certificate that they accept with
+  // one that they would refuse.
   bool is_server = false;
   // The hosts by which clients and the other nodes know a server; without other
   // nodes, the second one is empty.

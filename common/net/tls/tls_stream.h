@@ -13,7 +13,7 @@ namespace raft {
 // A client's options for the handshake, in a program that uses TLS (tls.h).
 struct TlsHandshake {
   bool is_needed = false;  // use TLS even in TlsMode::kOptional
-  std::int64_t ms_min = 0;  // the time allowed, even past the deadline
+  std::int64_t ms_min = 0;  // the least time allowed, even past the deadline
   // When the request that is to follow times out, if the caller has a limit.
   Deadline request_deadline = Deadline::max();
 };
