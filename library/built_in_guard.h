@@ -45,7 +45,7 @@ class BuiltInGuard {
   // Adds the guard's fields to the outgoing messages and to the disk write.
   void mark(Output& output, RaftNode& node);
 
-  // These four behave like GuardedNode's functions of the same names.
+  // GuardedNode documents its four functions of the same names.
   const Origin& origin() const;
   NodeId unheard_member(const RaftNode& node) const;
   bool has_heard(NodeId id) const;
@@ -119,8 +119,8 @@ RAFT_ADDS_FIELDS(Envelope, 2);
   GuardFields guard = {};        \
   RAFT_BOUND_FIELDS(from, to, message)
 
-// The next four messages carry copies of the GuardFields, so that the guard
-// also works in a program that does not send Envelope::guard.
+// The next four messages carry copies of some GuardFields, so a program that
+// does not send Envelope::guard still sends those.
 RAFT_BINDS_ONLY(AppendEntries, 7);
 RAFT_ADDS_FIELDS(AppendEntries, 4);
 #define RAFT_MEMBERS_OF_AppendEntries             \
