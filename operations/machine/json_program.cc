@@ -156,8 +156,8 @@ Response JsonProgram::response_to(std::uint64_t id, const Wait& wait) {
   return std::move(responses_.extract(id).mapped());
 }
 
-// Stores the response in `line`. Returns false if the line responds to no
-// pending request from `first_id` on.
+// Adds the response that `line` holds to responses_. Returns false if the line
+// responds to no pending request from `first_id` on.
 bool JsonProgram::take_response(std::string_view line, std::uint64_t first_id) {
   if (const auto usual = usual_response_in(line)) {
     const auto [id, result] = *usual;

@@ -10,8 +10,9 @@
 namespace raft {
 namespace {
 
-// Timeouts are counted in steps of this length, and not read from the clock. So
-// a pause of the machine or the server does not use up the program's time.
+// Wait::limit_ms is counted in steps of this length, and not read from the
+// clock. So a pause of the machine or the server does not use up the program's
+// time.
 constexpr std::int64_t kStepMs = 50;
 constexpr std::int64_t kSlowMs = 5'000;
 

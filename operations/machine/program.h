@@ -1,7 +1,7 @@
 // One process of a user's program, as its node sees it. Two protocols implement
 // this: JSON lines (json_program.h) and plain lines (line_program.h).
 //
-// Each call blocks until the program responds. Not thread-safe.
+// Each call blocks while the program works. Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -23,10 +23,10 @@ struct ProgramFailure {
   enum Cause {
     kRequest,  // the program has failed at this request
     kUnclear,  // the cause is unclear: it was killed, or had several requests
-    kAfter,  // it has responded to this request, and then exited
-    kEarlier,  // it has exited after its previous response
+    kAfter,  // it has responded to this request, and then failed
+    kEarlier,  // it has failed after its previous response
     kOutside,  // no request is at fault, and a new process may do better
-    kDeclined,  // the program has returned an error, and keeps running
+    kDeclined,  // the request has failed, but the program keeps running
     kStop,  // the node stops, and waits no longer
     kOvertaken,  // another leader has decided these commands
   };
@@ -75,7 +75,7 @@ class UserProgram {
   virtual Response snapshot(std::string_view earlier) = 0;
 
   // Loads a dump. With `trial_end`, the load only verifies the dump: it times
-  // out then, and the node's shutdown does not interrupt it.
+  // out then, and gets extra time while the node stops (Wait::outlasts_stop).
   // REQUIRES: this is the first request.
   virtual Response restore(const std::string& dump,
                            std::optional<Deadline> trial_end) = 0;

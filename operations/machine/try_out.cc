@@ -43,7 +43,7 @@ Result<ProgramKind> plain_kind(const ServerOptions& options,
                                const Process::Spec& spec,
                                std::int64_t trial_ms) {
   // A query's timeout is short, because its client soon tries the next node,
-  // and would never learn why the query failed.
+  // and would otherwise never learn why the query failed.
   const auto setup = std::make_shared<LineSetup>(
       LineSetup{.spec = spec,
                 .dump_query = options.dump_query,

@@ -96,7 +96,7 @@ void Salvage::read_snapshot() {
   std::erase_if(names, [&](const std::string& name) {
     return name != wanted && is_overruled(read_over(name).stored.last);
   });
-  if (names.empty()) return;  // the lost data is reported later
+  if (names.empty()) return;  // any loss is reported later
   const std::string name =
       std::ranges::count(names, wanted) > 0 ? wanted : names.back();
   if (!base_ && log_.empty()) {
@@ -210,8 +210,8 @@ Result<StoredSnapshot> Salvage::result() {
     const bool is_command =
         entry.type == EntryType::kCommand && !entry.command.empty();
     auto command = is_command ? raft::decode(entry.command) : std::nullopt;
-    // After a gap, apply commands without their session, because the store
-    // would refuse a session whose beginning is missing (§8).
+    // Once any data is missing, apply commands without their session, because
+    // the store would refuse a session whose beginning is missing (§8).
     if (command && !missing_.empty()) command->client_id.clear();
     if (command) store.apply(*command, index, entry.term);
     if (!command) store.skip(index);
