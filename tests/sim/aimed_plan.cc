@@ -13,14 +13,15 @@ using AimedAction = AimedFault::Action;
 // Faults that follow each other at once. Only the first one waits for a moment.
 using Pattern = std::vector<AimedFault>;
 
-// Above the numbers of the timed events, and below those of the operator's.
+// The event number of the first aimed fault. It is above the numbers of the
+// timed events, and below those of the operator's events.
 constexpr std::uint64_t kFirstAimed = 20'001;
 
-// A chain has one pattern for each such time. Those that are left over at the
-// end never strike.
+// A chain has one pattern for each interval of this length. Patterns that are
+// left over at the end never strike.
 constexpr Microseconds kTimePerPattern = 40'000;
 
-// Enough for an election or two.
+// The bounds of AimedFault::timeout, which allow for an election or two.
 constexpr Microseconds kTimeoutMin = 100'000;
 constexpr Microseconds kTimeoutMax = 500'000;
 constexpr Microseconds kRestMax = 500'000;
@@ -28,15 +29,15 @@ constexpr Microseconds kRestMax = 500'000;
 constexpr std::uint64_t kChainsMin = 2;
 constexpr std::uint64_t kChainsMax = 4;
 constexpr std::uint64_t kChainLengthMax = 1'000;  // in faults
-constexpr std::uint64_t kPatternsMax = 3;  // that a chain repeats
+constexpr std::uint64_t kPatternsMax = 3;  // patterns that a chain repeats
 constexpr std::uint64_t kPatternLengthMax = 3;
 constexpr std::uint64_t kNudges = 3;
 
 struct ActionKind {
   AimedAction action = AimedAction::kPartition;
-  Fault fault = Fault::kCuts;  // by which --without takes it away
+  Fault fault = Fault::kCuts;  // --without this fault disables the action
   std::size_t weight = 0;  // how often it is drawn
-  bool may_hit_several = false;  // nodes at once
+  bool may_hit_several = false;  // whether it may hit several nodes at once
 };
 
 constexpr ActionKind kActionKinds[] = {
@@ -136,8 +137,8 @@ Pattern draw_pattern(const RunProfile& profile, Random& random) {
   return pattern;
 }
 
-// The leader is cut off, or crashes, at some point in the life of an entry or a
-// read.
+// Draws a pattern in which the leader is cut off, or crashes, at some point in
+// the life of an entry or a read.
 Pattern draw_leader_failure(const RunProfile& profile, Random& random) {
   using enum SimMoment;
   using enum AimedFault::Target;

@@ -21,19 +21,19 @@ namespace raft {
 
 struct AimedFault {
   enum class Action {
-    kPartition,  // it replaces the last one: see partition.h
+    kPartition,  // replaces the current partition: see partition.h
     kIsolate,  // a partition that cuts the node off from all others
-    kHalve,  // one that leaves it with half of the nodes
+    kHalve,  // a partition with half of the nodes on the node's side
     kHeal,
-    kRelease,  // of the messages that partitions have held
-    kRepeat,  // some messages of old_messages.h
+    kRelease,  // delivers the messages that partitions have held
+    kRepeat,  // delivers some old messages again: see old_messages.h
     kCrash,
     kPause,
     kTimeOut,  // the node's clock jumps ahead by an election timeout
-    kElect,  // the same, and the others no longer wait for their leader
+    kElect,  // the node times out, and voters no longer wait for their leader
     kStallDisk,
     kPut,  // a probe: see sim_probes.h
-    kChangeMembers,  // to any set of servers
+    kChangeMembers,  // the members change to any set of servers
     kChangeOneMember,  // one server joins or leaves
     kHandOver,
     kNothing,  // the fault is left out, but the chain still waits for it
@@ -50,14 +50,16 @@ struct AimedFault {
     kAll
   };
 
-  std::uint64_t number = 0;  // among the events of the plan
-  // Without a moment, it follows the last fault at once.
+  std::uint64_t number = 0;  // the fault's event number, for --events
+  // The moment that the fault waits for. Without one, it follows the previous
+  // fault at once.
   std::optional<SimMoment> moment = {};
-  Microseconds timeout = 0;  // then it strikes without its moment
-  // Before that, it tries so many *nudges*, and waits again after each. A nudge
-  // starts an election, which brings about most moments.
+  Microseconds timeout = 0;  // the fault waits this long for its moment
+  // Before the fault strikes without its moment, it tries this many *nudges*,
+  // and waits again after each. A nudge starts an election, which brings about
+  // most moments.
   std::uint64_t nudges = 0;
-  Microseconds rest = 0;  // after it, before the next fault begins to wait
+  Microseconds rest = 0;  // the pause before the next fault begins to wait
   Action action = Action::kPartition;
   Target target = Target::kSubject;
   // Two seeds decide the details. The first is the same each time that the
@@ -80,11 +82,12 @@ AimedFault nudge_for(const AimedFault& fault, std::uint64_t count);
 // others are on time. This is that kind's Message::index().
 std::optional<std::size_t> draw_late_kind(const SimOptions& options);
 
-// How late they are at most: several election timeouts.
+// The largest extra delay of a message of the late kind: several election
+// timeouts.
 inline constexpr Microseconds kLatenessMax = 800'000;
 
-// The chains. None for a timed run. Leaving out a fault by `options`
-// changes none of the others.
+// Returns the run's chains of faults, or none for a timed run. Leaving out a
+// fault by `options` changes none of the others.
 std::vector<std::vector<AimedFault>> draw_aimed_plan(
     const SimOptions& options, const FaultPlan& fault_plan);
 

@@ -13,7 +13,8 @@ namespace raft {
 
 class FaultChain {
  public:
-  // Its second argument is the subject: see AimedFault::Target.
+  // Injects a fault. The second argument is the subject: see
+  // AimedFault::Target.
   using Strike = std::function<void(const AimedFault&, NodeId)>;
 
   // `schedule` must outlive this, and this must not move after start().
@@ -26,7 +27,8 @@ class FaultChain {
 
   void start() { await(0); }
 
-  // The node goes through a moment. True if a fault has waited for it.
+  // Reports that `node` goes through `moment`. Returns true if a fault has
+  // waited for that moment.
   bool notice(SimMoment moment, NodeId node) {
     if (awaited_ == nullptr || awaited_->moment != moment) return false;
     subject_ = node;
@@ -58,7 +60,8 @@ class FaultChain {
     });
   }
 
-  // When the step that is under way has ended, and before any message arrives.
+  // Lets the awaited fault strike after the current step, and before any
+  // message arrives.
   void strike_soon() {
     schedule_.at(0, [this, fault = std::exchange(awaited_, nullptr)] {
       if (!is_stopped_) strike_(*fault, subject_);

@@ -76,7 +76,7 @@ inline constexpr std::array kAll = {kElectionSafety,
                                     kGoesOn,
                                     kLiveness};
 
-// Null if `name` is that of a rule.
+// Returns the guarantee called `name`, or null if there is none, as for a rule.
 inline const Guarantee* find(std::string_view name) {
   for (const Guarantee& guarantee : kAll) {
     if (guarantee.name == name) return &guarantee;

@@ -23,15 +23,15 @@ class MomentFinder {
   // None while it is down.
   std::vector<SimMoment> after_step(const SimServer& server);
 
-  // The moment that it is to send this message, if it is one.
+  // Returns the moment, if any, that `server` goes through by sending `letter`.
   std::optional<SimMoment> of_sending(const SimServer& server,
                                       const Letter& letter);
 
  private:
   struct State {
     std::uint64_t crashes = 0;
-    Term stands_in = 0;  // 0: it is no candidate
-    Term leads_in = 0;  // 0: it is no leader
+    Term stands_in = 0;  // its term as a candidate, or 0 if it is none
+    Term leads_in = 0;  // its term as a leader, or 0 if it is none
     Index last_index = 0;
     Index commit_index = 0;
     Index stored = 0;  // the last entry on its disk
@@ -47,7 +47,7 @@ class MomentFinder {
   const std::vector<SimServer>& servers_;
   const std::vector<Entry>& committed_;
   std::map<NodeId, State> states_;
-  std::map<NodeId, std::uint64_t> read_rounds_;  // that each has last sent
+  std::map<NodeId, std::uint64_t> read_rounds_;  // each node's last sent round
 };
 
 }  // namespace raft

@@ -60,7 +60,7 @@ inline std::size_t place_of(SimMoment moment) {
   return static_cast<std::size_t>(moment);
 }
 
-// Those that can occur in this stage.
+// Returns the moments that can occur in this stage.
 std::vector<SimMoment> moments_of_stage();
 
 }  // namespace raft

@@ -8,7 +8,7 @@
 namespace raft {
 namespace {
 
-constexpr std::size_t kCopiesMax = 16;  // from one sender, at once
+constexpr std::size_t kCopiesMax = 16;  // messages per sender in one draw()
 
 Term term_of(const Letter& letter) {
   return claims_in(letter.message, letter.to).term;

@@ -6,7 +6,8 @@
 namespace raft {
 namespace {
 
-// By the paper's rule (§5.4.1).
+// Whether the candidate's log is at least as up-to-date as the voter's
+// (§5.4.1).
 bool accepts_log_of(const Elector& voter, const Elector& candidate) {
   return std::tie(candidate.last.term, candidate.last.index) >=
          std::tie(voter.last.term, voter.last.index);
@@ -35,7 +36,8 @@ bool would_win(const Elector& candidate, const std::set<NodeId>& voters) {
 std::optional<Opening> find_opening(const std::vector<Elector>& electors,
                                     Term won_term) {
   for (const Elector& candidate : electors) {
-    // Without a committed entry, it does harm in any term that it wins.
+    // A candidate that lacks a committed entry does harm in any term that it
+    // wins.
     const bool needs_won_term = candidate.has_all_committed;
     if (needs_won_term && candidate.ballot.current_term + 1 != won_term) {
       continue;

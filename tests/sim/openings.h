@@ -22,19 +22,20 @@ namespace raft {
 struct Elector {
   NodeId id = kNoNode;
   Ballot ballot = {};
-  EntryId last = {};  // of its log
+  EntryId last = {};  // the last entry of its stored log
   bool has_all_committed = true;
   MemberSets members = {};  // whose votes it would need
 };
 
 struct Opening {
   NodeId candidate = kNoNode;
-  std::set<NodeId> voters = {};  // with the candidate
+  std::set<NodeId> voters = {};  // including the candidate
   bool operator==(const Opening&) const = default;
 };
 
-// A node that a majority would elect, although it lacks a committed entry, or
-// although its next term is `won_term`, which another node has won already.
+// Finds a node that a majority would elect, although it lacks a committed
+// entry, or although its next term is `won_term`, which another node has won
+// already.
 std::optional<Opening> find_opening(const std::vector<Elector>& electors,
                                     Term won_term);
 

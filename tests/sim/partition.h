@@ -17,13 +17,14 @@ struct Partition {
 
   std::set<NodeId> group = {};  // the nodes on one side
   Direction direction = Direction::kBoth;  // seen from the group
-  Traffic traffic = Traffic::kAll;  // that it stops
-  bool holds = false;  // otherwise it drops what it stops
+  Traffic traffic = Traffic::kAll;  // the messages that the partition stops
+  bool holds = false;  // whether stopped messages are held, and not dropped
 
   bool stops(const Letter& letter) const;
 };
 
-// `node`, and others of all `nodes`, until the group has this size.
+// Returns a group of `node` and random others of the ids 1 to `nodes`, which
+// are added until the group has `size` members.
 std::set<NodeId> draw_group(NodeId node,
                             NodeId nodes,
                             std::size_t size,

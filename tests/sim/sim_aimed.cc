@@ -8,7 +8,7 @@
 namespace raft {
 namespace {
 
-constexpr Microseconds kStallMax = 400'000;  // of a disk or a process
+constexpr Microseconds kStallMax = 400'000;  // the longest disk stall or pause
 constexpr Microseconds kQuickRestartMax = 2'000;
 constexpr Microseconds kReleaseTimeMax = 3'000;
 
@@ -125,7 +125,7 @@ void Sim::partition(std::optional<Partition> next) {
   }
 }
 
-// What is added to the network's delay: see draw_late_kind().
+// Returns the message's delay on top of the network's: see draw_late_kind().
 Microseconds Sim::lateness_of(const Letter& letter) const {
   if (is_calm_ || letter.message.index() != late_kind_) return 0;
   Random random({options_.seed, schedule_.now(), letter.from, letter.to});
@@ -133,7 +133,8 @@ Microseconds Sim::lateness_of(const Letter& letter) const {
   return random.below(kLatenessMax / fault_plan_.speedup);
 }
 
-// A message has reached the end of its way.
+// Delivers a message whose delay is over, unless the partition holds or drops
+// it.
 void Sim::arrive(const Transit& transit) {
   const Letter& letter = *transit.letter;
   if (!partition_ || !partition_->stops(letter)) return deliver(transit);
@@ -142,7 +143,8 @@ void Sim::arrive(const Transit& transit) {
   lose(transit);
 }
 
-// They arrive in any order, and no partition stops them again.
+// Delivers the messages that partitions have held. They arrive in any order,
+// and no partition stops them again.
 void Sim::release_messages() {
   for (Transit& transit : std::exchange(held_, {})) {
     transit.detour = Transit::Detour::kHeld;

@@ -9,7 +9,8 @@
 namespace raft {
 namespace {
 
-// So that a search and its shrinking together take less than a minute.
+// With these defaults, a search and its shrinking together take less than a
+// minute.
 constexpr std::uint64_t kSearchSeconds = 30;
 constexpr std::uint64_t kShrinkSeconds = 15;
 

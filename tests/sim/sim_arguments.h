@@ -10,15 +10,15 @@ namespace raft {
 
 struct SimArguments {
   SimOptions run = {};
-  std::uint64_t seeds = 0;  // 0: no limit, for it searches for a time
+  std::uint64_t seeds = 0;  // 0: no limit, because `seconds` ends the search
   std::uint64_t seconds = 0;  // 0: no limit
-  bool names_faults = false;  // by --faults
+  bool names_faults = false;  // whether --faults was given
   bool is_traced = false;
   std::string trace_file = {};
   bool shrinks = true;
   std::uint64_t shrink_seconds = 0;  // 0: no limit
   bool wants_help = false;
-  std::string error = {};  // why they make no sense
+  std::string error = {};  // why the arguments are invalid, or empty
 };
 
 SimArguments parse_sim_arguments(int argc, char** argv);

@@ -67,7 +67,8 @@ void Sim::check_progress(Microseconds time_max) const {
           subject);
 }
 
-// Also where reads are not linearizable, this shows which writes took effect.
+// Reads the members' stores directly. That shows which writes took effect, even
+// where reads are not linearizable.
 void Sim::read_final_stores() {
   clients_.check_end(servers_);
   for (const SimServer& server : servers_) {
@@ -91,7 +92,7 @@ void Sim::check_end() const {
   }
 }
 
-// A server that somebody waits for. Null if there is none.
+// Returns a server with an unanswered request, or null if there is none.
 const SimServer* Sim::waits_at() const {
   const auto found = std::ranges::find_if(
       servers_,
@@ -99,12 +100,13 @@ const SimServer* Sim::waits_at() const {
   return found == servers_.end() ? nullptr : &*found;
 }
 
-// Servers that have left the cluster, or are still to join, leave it alone.
+// Checks that servers that have left the cluster, or are still to join, do not
+// disrupt it.
 void Sim::check_quiet() {
   // An old TimeoutNow that has gone astray may still bring an election, and so
   // may a crash that is aimed at this time.
   if (fault_plan_.network.straying > 0 || options_.crash) return;
-  // A late one may do so too, but its delay is short enough to wait for.
+  // A late TimeoutNow may do so too, but its delay is short enough to wait for.
   if (late_kind_) {
     schedule_.run_until(schedule_.now() + kLatenessMax / fault_plan_.speedup);
   }
@@ -113,7 +115,7 @@ void Sim::check_quiet() {
   schedule_.run_until(schedule_.now() + 2 * timeout);
   const std::size_t leaders = invariants_.leaders();
   schedule_.run_until(schedule_.now() + 5 * timeout);
-  // A leader may have put a second into the log just now.
+  // A leader may have appended a kSecond entry just now.
   const Microseconds end = schedule_.now() + timeout;
   while (!invariants_.may_agree() && schedule_.now() < end) {
     schedule_.run_until(schedule_.now() + kSimTick);
@@ -123,10 +125,11 @@ void Sim::check_quiet() {
                   .detail = "all is well, but there is another election"};
 }
 
-// A follower is probed at most once a term, and then each request brings it an
-// entry at least. A few heartbeats come on top, for what was lost on the eve,
-// and what strays; and where there are elections, a number of them that only a
-// bug can use up: each fails with a probability well below a half (§9.3).
+// Returns the time that the cluster gets to recover. A follower is probed at
+// most once a term, and then each request brings it an entry at least. A few
+// heartbeats come on top, for messages that were just lost or have gone astray.
+// Where there are elections, the time allows for so many that only a bug can
+// use them up: each fails with a probability well below a half (§9.3).
 Microseconds Sim::time_to_agree() const {
   Index entries = 0;
   for (const SimServer& server : servers_) {
@@ -143,7 +146,7 @@ Microseconds Sim::time_to_agree() const {
 }
 
 // A follower may need the leader's snapshot. While it gets that one, the leader
-// may forget what comes next, and the follower needs another.
+// may compact the next entries, and the follower needs another.
 Microseconds Sim::time_to_install(Microseconds trip) const {
   constexpr Microseconds kSnapshots = 3;
   if (invariants_.snapshot_bytes() == 0) return 0;

@@ -5,16 +5,17 @@
 namespace raft {
 namespace {
 
-// The candidate's term may be behind, and a message may be lost.
+// An opening gets several elections, because the candidate's term may be
+// behind, and a message may be lost.
 constexpr std::uint64_t kElectionsMax = 4;
 
-// Enough for two round trips, each with a write.
+// Returns the time for one election: two round trips, each with a write.
 Microseconds election_time(const FaultPlan& plan) {
   return 4 *
          (plan.network.delay_max + plan.disk_delay_max + plan.wake_delay_max);
 }
 
-// Whether it might refuse a vote that its disk would grant.
+// Whether the server might refuse a vote that its disk would grant.
 bool knows_more_than_its_disk(const SimServer& server) {
   return server.is_running() &&
          (leads(server) || server.is_writing() ||
@@ -50,11 +51,11 @@ void Sim::look_for_opening() {
   }
   const auto opening = find_opening(electors, invariants_.last_won_term());
   if (!opening) return;
-  // Once is enough. A correct variant may leave an opening all the time, and
-  // must still meet the other faults.
+  // A run uses only one opening. A correct variant may leave an opening all the
+  // time, and must still meet the other faults.
   seeks_opening_ = false;
   opening_ends_ = schedule_.now() + kElectionsMax * election_time(fault_plan_);
-  // When the step that is under way has ended, and before any message arrives.
+  // Use the opening after the current step, and before any message arrives.
   schedule_.at(0, [this, opening] { use_opening(*opening); });
 }
 

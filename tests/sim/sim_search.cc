@@ -11,7 +11,8 @@
 namespace raft {
 namespace {
 
-// Enough to make up for starting a process, and few enough to stop soon.
+// A process gets enough seeds to make up for its start, and few enough to stop
+// soon.
 constexpr std::uint64_t kSeedsPerProcess = 25;
 
 // A broken rule shows far sooner than its harm, so a few seconds are enough.
@@ -49,7 +50,8 @@ void restart_without_minority(std::deque<SeedsProcess>& running) {
 }  // namespace
 
 SearchReport run_search(SimSearch search) {
-  // One more than the cores, because they are waited for in their order.
+  // Run one more process than there are cores, because the processes are waited
+  // for in order.
   const std::size_t processes_max = std::thread::hardware_concurrency() + 1;
   std::deque<SeedsProcess> running;
   std::uint64_t started = 0;  // seeds

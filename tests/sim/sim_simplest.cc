@@ -26,7 +26,7 @@ Shows what_it_shows(const Violation& violation) {
   return is_stuck ? Shows::kNoProgress : Shows::kWrongResult;
 }
 
-// Less is better.
+// Orders failures by how well they explain a bug. A lower rank is better.
 struct Rank {
   Shows shows = Shows::kWrongResult;
   // Perhaps no real run leads to the first logs that the simulator invents.

@@ -12,21 +12,22 @@
 
 namespace raft {
 
-// In place of a property, for a run whose process dies, or is stopped.
+// The values of Violation::property for a run whose process dies, or is
+// stopped.
 inline constexpr const char* kCheckFailed = "an assertion of the code";
 inline constexpr const char* kEndless = "the end of a run";
 
-// In place of a property, for a run that needs more nodes than a majority. A
+// The Violation::property of a run that needs more nodes than a majority. A
 // variant may pay that price on purpose, so this is no guarantee.
 inline constexpr const char* kLessAvailable = "less available than Raft";
 
 // What a violation is about. 0 stands for nothing.
 struct ViolationSubject {
   NodeId node = kNoNode;
-  std::uint64_t index = 0;  // of a log entry
-  std::uint64_t term = 0;  // of an election
-  ClientHistory operations = {};  // that contradict each other
-  std::string command = {};  // of a write whose response is wrong
+  std::uint64_t index = 0;  // the index of a log entry
+  std::uint64_t term = 0;  // the term of an election
+  ClientHistory operations = {};  // operations that contradict each other
+  std::string command = {};  // the command of a write whose response is wrong
   NodeId other_node = kNoNode;  // whose log contradicts that of `node`
   bool is_about_applying = false;  // `node` has applied the entry `index`
 };
@@ -57,7 +58,8 @@ struct Violation {
                   .subject = std::move(subject)};
 }
 
-// "seed 7 violates Log Matching (Fig. 3, §5.3)". Only a guarantee is violated.
+// Returns a line such as "seed 7 violates Log Matching (Fig. 3, §5.3)". It says
+// "violates" only of a guarantee.
 inline std::string verdict_of(std::uint64_t seed, const Violation& violation) {
   const std::string run = "seed " + std::to_string(seed);
   const std::string& property = violation.property;
