@@ -50,6 +50,7 @@ class Exercise:
     # The closing question's wrong options: symptoms that the mistake can't cause, each by the
     # test that would detect it. Without them, the exercise has no closing question.
     impossible_symptoms: Mapping[str, str] = dataclasses.field(default_factory=dict)
+    symptoms: Sequence[str] = ()          # all options of that question, as they are shown
     wrong: Sequence[folders.Answer] = ()  # answers that the tests must reject
     right: Sequence[folders.Answer] = ()  # further answers that the tests must accept
     # Mutants that are as right as the solution, each as [reason, old code, new code].

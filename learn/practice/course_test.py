@@ -3,6 +3,7 @@
 
 This test reads the sources of all stages, and builds nothing. prove.py runs the exercises.
 """
+import dataclasses
 import os
 import pathlib
 import re
@@ -13,7 +14,7 @@ from unittest import mock
 
 from learn.bzl_tables import definitions
 from learn.practice import (claims, contracts, functions, given, fake_course, mistakes, paging,
-                            quotations, written)
+                            questions, quotations, written)
 from learn.practice.course import TABLE, Course, Failure, in_one_program
 from learn.practice.mine import Mine
 from learn.practice.session import Session
@@ -181,6 +182,22 @@ class CourseTest(unittest.TestCase):
         for exercise in COURSE.exercises:
             if exercise.impossible_symptoms:
                 mistakes.asked_about(COURSE, exercise)
+
+    def test_a_released_question_keeps_its_right_answer_however_the_task_is_worded(self):
+        exercises_by_answer = {
+            1: "0.2 3.3 3.5 3.6 3.12 4.1 4.6 4.8 5.4 6.5 6.7 6.8 6.9 6.14 7.2 7.5 7.8 7.9 8.4 "
+               "8.6 8.8 8.11 8.14",
+            2: "0.1 0.4 1.2 1.3 1.4 1.5 3.9 3.10 3.11 3.13 4.2 4.4 4.5 4.7 6.1 6.2 6.4 7.3 "
+               "7.12 8.5 8.7 8.9 8.10 8.13",
+            3: "0.3 1.1 2.1 2.2 3.1 3.2 3.4 3.7 3.8 4.3 5.1 5.2 6.6 6.10 6.11 6.12 6.13 7.1 "
+               "7.4 7.7 7.10 7.11 8.1 8.2 8.3 8.12 8.15",
+        }
+        for answer, names in exercises_by_answer.items():
+            for name in names.split():
+                exercise = COURSE.get(name)
+                reworded = dataclasses.replace(exercise, task="Other words.")
+                self.assertEqual(answer, questions.options(exercise)[1], name)
+                self.assertEqual(questions.options(exercise), questions.options(reworded), name)
 
     def test_a_change_that_no_required_test_notices_is_no_known_mistake(self):
         names = [one.name for one in mistakes.of(COURSE, COURSE.get("7.12"))]

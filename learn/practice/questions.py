@@ -7,7 +7,6 @@ tests.md lists the impossible ones.
 import dataclasses
 import difflib
 import itertools
-import random
 import re
 
 from learn.practice import mistakes, traces
@@ -27,10 +26,8 @@ class Question:
 
 
 def options(exercise: Exercise) -> tuple[list[str], int]:
-    """Returns the symptoms in a shuffled but fixed order, and the right one's number, from 1."""
-    symptoms = [exercise.symptom, *exercise.impossible_symptoms.values()]
-    random.Random(exercise.task).shuffle(symptoms)
-    return symptoms, symptoms.index(exercise.symptom) + 1
+    """Returns the symptoms in the order of tests.md, and the right one's number, from 1."""
+    return list(exercise.symptoms), exercise.symptoms.index(exercise.symptom) + 1
 
 
 def change_of(course: Course, exercise: Exercise, mistake: mistakes.Mistake) -> list[str]:
