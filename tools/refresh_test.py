@@ -20,7 +20,7 @@ class RefreshTest(unittest.TestCase):
         scratch = tempfile.TemporaryDirectory()
         self.addCleanup(scratch.cleanup)
         self.root = pathlib.Path(scratch.name)
-        self.run_command("git", "init")
+        self.run_command("git", "init", "--initial-branch=main")
         self.run_command("git", f"--work-tree={TREE}", "add", "--all")
         self.run_command("git", "-c", "user.name=x", "-c", "user.email=x", "commit", "--message=x")
         self.run_command("git", "reset", "--hard")
@@ -44,6 +44,22 @@ class RefreshTest(unittest.TestCase):
         self.assertEqual("// New.", staged.split("\n")[0])
         self.assertIn("docs/paper.md", self.run_command("git", "status"))
         self.run_command(sys.executable, "tools/line_links.py")
+
+    @unittest.skipUnless(shutil.which(FORMATTER), f"{FORMATTER} is not installed")
+    def test_at_a_stages_tag_an_edit_is_only_formatted_and_checked(self):
+        self.run_command(sys.executable, "tools/stages.py", "tags")
+        self.run_command("git", "switch", "--detach", "stage4_cluster_client")
+        path = "stage4_cluster_client/client/client.cc"
+        client = self.root / path
+        before = client.read_bytes()
+        client.write_bytes(b"//New.\n" + before)
+
+        for command in ["check"], ["refresh"], ["cascade", "4"]:
+            said = self.run_command(sys.executable, "tools/stages.py", *command)
+            self.assertRegex(said, r"stage4_cluster_client .*, ok\n$")
+
+        self.assertEqual(b"// New.\n" + before, client.read_bytes())
+        self.assertEqual(f"M  {path}\n", self.run_command("git", "status", "--porcelain"))
 
     def test_one_run_lists_the_stale_quotations_of_each_kind_with_their_lines(self):
         for stage in "stage3_log_repl", "stage6_election":
