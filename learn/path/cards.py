@@ -11,6 +11,7 @@ import tempfile
 from collections.abc import Callable
 
 from learn.path.steps import Step, duration
+from learn.practice import breaking
 from learn.practice.progress import Progress
 from learn.practice.terminal import LEAVING, Terminal
 
@@ -97,23 +98,30 @@ class Card:
         return key
 
     def _score(self) -> str:
-        """Returns a line for each level, which says whether it is won."""
+        """Returns a line for each level, which says whether it is won. Any other step gets a line
+        only if it stays open."""
+        if self.step.kind != "level":
+            return "" if self.progress.is_step_done(self.step.id) else "  The step stays open.\n"
         return "".join(
             f"  {one}: {'won' if self.progress.is_step_done(one.id) else 'not won yet'}\n"
-            for one in self.steps if one.kind == "level")
+            for one in self.steps)
 
     def _run_command(self) -> int:
-        """Runs the command, and marks the levels that were won as done. learn/levels/serve.py
-        writes their numbers into the file that LEVELS_WON names. Returns the exit status."""
-        # The file is in mine/, because the levels may run in a container, which can't see /tmp.
+        """Runs the command, and returns its exit status. However it ends, the levels that were won
+        are done, and so is an experiment that was explained. learn/levels/serve.py writes the
+        levels' numbers into the file that LEVELS_WON names."""
+        # The files are in mine/, because the levels may run in a container, which can't see /tmp.
         shared = self.progress.mine.build
-        with tempfile.NamedTemporaryFile("r", encoding="ascii", dir=shared) as won:
+        with (tempfile.NamedTemporaryFile("r", encoding="ascii", dir=shared) as won,
+              tempfile.NamedTemporaryFile("r", encoding="ascii", dir=shared) as explained):
+            files = {"LEVELS_WON": won.name, breaking.EXPLAINED: explained.name}
             try:
-                return subprocess.Popen(self.command, cwd=self.root,
-                                        env=os.environ | {"LEVELS_WON": won.name}).wait()
+                return subprocess.Popen(self.command, cwd=self.root, env=os.environ | files).wait()
             finally:
                 for number in set(won.read().split()):
                     self.progress.mark_step_done(f"level-{number}")
+                if explained.read():
+                    self.progress.mark_step_done(self.step.id)
 
     def _start(self) -> int:
         """Lends the terminal to the command, and returns its exit status."""
