@@ -9,7 +9,8 @@ from learn.path.steps import Step
 # that need another shell, and the function that a learner on the path has just written.
 _LEFT_OUT = re.compile("|".join([
     r"^\| Tests \| .*\n",
-    r"^## (?:Run it in 60 seconds|From stage 0 to stage 1)\n(?:(?!##).*\n)*"]), re.MULTILINE)
+    r"^## Run it in 60 seconds\n(?:(?!##).*\n)*",
+    r"^```diff\n--- stage1_client/\S+\n-Reply Client::call\([^`]*```\n"]), re.MULTILINE)
 # A page tells its reader which command or link comes next. In ./practice a key does that, so these
 # substitutions rewrite or delete such sentences.
 _WITH_KEYS = {

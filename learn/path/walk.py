@@ -125,8 +125,9 @@ class Walk:
         wholes = ", ".join(one.id for one in self.course.whole_files)
         more = ", ".join(f"{one.id} {_MARKS[self.progress.state(one)]}".strip()
                          for one in self.course.exercises if one not in self.session.chosen)
+        places = "a chapter or a step" if any(one.chapter for one in self.steps) else "a step"
         legend = ("\u2713 done   s done after seeing the solution   * also runs on the web site\n"
-                  "./practice NAME goes to a chapter or a step, by its name on the left.\n"
+                  f"./practice NAME goes to {places}, by its name on the left.\n"
                   f"All of a file at once: {wholes}")
         if more:
             legend += f"\nMore exercises, off the path: {more}"
