@@ -71,7 +71,7 @@ class TtlMap : private SortedMap {
 
   std::uint64_t second_ = 0;  // the number of seconds that have ended
   SortedMap ends_;  // maps a key to the second at whose end it expires
-  SortedMap by_end_;  // the reverse index: its keys are second + key
+  SortedMap by_end_;  // the reverse index: keys are second + key; no values
 };
 
 }  // namespace raft

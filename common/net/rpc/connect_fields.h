@@ -9,10 +9,11 @@ class Message;
 
 namespace raft {
 
-// Returns the fields of `message` as JSON, from the field named `first` on. A
-// bytes field appears only as its size, under "bytes". The added field "type"
-// is "append_entries" for an AppendEntriesRequest, and "append_entries_result"
-// for its response.
+// Returns the fields of `message` as JSON under their own names, from the field
+// named `first` on, except for maps. A top-level bytes field appears only as
+// its size, under "bytes"; an entry's command appears in full. The added field
+// "type" is "append_entries" for an AppendEntriesRequest, and
+// "append_entries_result" for its response.
 JsonWriter fields_from(const char* first,
                        const google::protobuf::Message& message);
 
