@@ -3,7 +3,6 @@
 A learner's code has bugs. So each run has a limit for each resource that it could use up, and all
 its processes are killed when it ends.
 """
-import contextlib
 import dataclasses
 import os
 import re
@@ -58,9 +57,9 @@ def run(command: list[str], limits: Limits = Limits(),
             env={**os.environ, "TMPDIR": scratch, "TEST_TMPDIR": scratch,
                  **(environment or {})})
         try:
-            while process.returncode is None and not reason:
-                with contextlib.suppress(subprocess.TimeoutExpired):
-                    process.wait(_POLL_SECONDS)
+            has_exited = False
+            while not has_exited and not reason:
+                has_exited = _exits_soon(process)
                 watch()
                 if limits.until and limits.until in _text(output, limits):
                     reason = f"it printed {limits.until}"
@@ -79,6 +78,20 @@ def run(command: list[str], limits: Limits = Limits(),
             processes.end(process)
         return Finished(None if reason else process.returncode,
                         _text(output, limits), _text(errors, limits), reason)
+
+
+def _exits_soon(process: subprocess.Popen[bytes]) -> bool:
+    """Waits up to _POLL_SECONDS for the program's exit, and leaves its status to processes.end().
+
+    Popen.wait() with a timeout would do, but if a signal's exception interrupts it, it may keep a
+    lock for which the next wait() then waits forever.
+    """
+    deadline = time.monotonic() + _POLL_SECONDS
+    while not os.waitid(os.P_PID, process.pid, os.WEXITED | os.WNOHANG | os.WNOWAIT):
+        if time.monotonic() > deadline:
+            return False
+        time.sleep(_POLL_SECONDS / 10)
+    return True
 
 
 def _text(file: IO[bytes], limits: Limits) -> str:

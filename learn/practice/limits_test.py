@@ -59,6 +59,21 @@ class LimitsTest(unittest.TestCase):
             with self.assertRaises(ProcessLookupError):
                 os.kill(int(file.read_text()), 0)
 
+    def test_a_signal_in_the_middle_of_a_wait_does_not_hang_the_caller(self):
+        """A signal's handler may raise after any call. This raises at the worst moment."""
+        run = """
+import sys
+from learn.practice import limits
+def interrupt(frame, event, function):
+    if event == "c_return" and function.__name__ in ("acquire", "waitid"):
+        sys.exit(7)
+limits.watch = lambda: sys.setprofile(interrupt)
+limits.run(["sleep", "60"])
+"""
+        done = subprocess.run([sys.executable, "-c", run], timeout=60, check=False,
+                              cwd=pathlib.Path(limits.__file__).parents[2])
+        self.assertEqual(7, done.returncode)
+
     def test_its_temporary_files_are_deleted(self):
         done = self.run_python("import tempfile; print(tempfile.mkdtemp())")
         self.assertEqual(0, done.status)
