@@ -205,7 +205,7 @@ std::vector<AimedFault> draw_reconfiguring_chain(std::uint64_t patterns,
                                                  RunProfile profile,
                                                  Random random) {
   using enum SimMoment;
-  using enum AimedAction;
+  using enum AimedFault::Action;
   using enum AimedFault::Target;
   profile.has_rests = false;
   RunProfile without_nudges = profile;

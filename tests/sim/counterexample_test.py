@@ -46,7 +46,8 @@ class StoryTest(unittest.TestCase):
     def test_a_lack_of_progress_shows_the_links_that_are_stuck(self):
         story = self.search("old_snapshot_sent_for_ever")
 
-        self.assertRegex(story, r"violates liveness.* make no progress: .* InstallSnapshot\(.* gets \(")
+        self.assertRegex(
+            story, r"violates liveness.* make no progress: .* InstallSnapshot\(.* gets \(")
 
     def test_a_pass_notes_a_departure_from_a_rule(self):
         said = self.search("match_index_falls", "--seeds", "25", status=0)
