@@ -173,6 +173,15 @@ void draw_reconfiguring(Draw& draw,
   fault_plan.hand_over_interval = 0;
 }
 
+// Only every third run has it, because clients lose time at the nodes that are
+// down.
+void draw_minority(Draw& draw,
+                   const SimOptions& options,
+                   FaultPlan& fault_plan) {
+  fault_plan.keeps_minority_down =
+      draw.below(3) == 0 && !options.without.contains(Fault::kMinorityDown);
+}
+
 void speed_up(const SimOptions& options, FaultPlan& fault_plan) {
   constexpr std::uint64_t kSpeedup = 50;
   fault_plan.speedup = kSpeedup;
@@ -260,11 +269,13 @@ FaultPlan draw_fault_plan(const SimOptions& options) {
     const bool is_fast = draw.below(2) == 0;
     draw_reconfiguring(draw, options, fault_plan);
     if (is_fast || fault_plan.is_reconfiguring) speed_up(options, fault_plan);
+    draw_minority(draw, options, fault_plan);
     return fault_plan;
   }
   draw_new_disk(draw, options, fault_plan);
   draw_lasting_fault(draw, options, fault_plan);
   draw_first_leaders(draw, options, fault_plan);
+  draw_minority(draw, options, fault_plan);
   return fault_plan;
 }
 

@@ -59,6 +59,7 @@ struct FaultPlan {
   std::optional<Fault> new_disk = {};  // that a server gets, if one does
   Microseconds new_disk_at = 0;
   std::uint64_t first_leaders = 0;  // that fail at once
+  bool keeps_minority_down = false;  // after the other faults
 };
 
 FaultPlan draw_fault_plan(const SimOptions& options);

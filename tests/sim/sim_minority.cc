@@ -6,19 +6,11 @@
 #include "tests/sim/sim.h"
 
 namespace raft {
-namespace {
-
-// Of 1000 runs. Clients lose time at the nodes that are down, so these runs are
-// slow.
-constexpr std::uint64_t kRunsWithMinority = 250;
-
-}  // namespace
 
 void Sim::stop_minority() {
-  if (options_.without.contains(Fault::kMinorityDown)) return;
+  if (!fault_plan_.keeps_minority_down) return;
   Random random(
       {options_.seed, static_cast<std::uint64_t>(Fault::kMinorityDown)});
-  if (!random.happens(kRunsWithMinority)) return;
   const std::set<NodeId> members = invariants_.members().members;
   while (minority_.size() < (members.size() - 1) / 2) {
     const NodeId id = 1 + random.below(servers_.size());
