@@ -15,6 +15,8 @@ STAGE = "stage6_election"
 # A number of seeds, unlike a time, gives the same verdict on each machine.
 OPTIONS = ("--", "--guarantees-only", "--seeds", "2000")
 SEARCH = ("run", f"//{STAGE}:sim", *OPTIONS)
+# Which of several violations is told depends on how far shrinking gets, so let it finish.
+SHRINK_FULLY = ("--shrink-seconds", "3600")
 
 # The beginnings of the page's answers.
 SAFE = re.findall(r"\*\*Safe:\*\* \[(\w+\.patch)\]", PAGE)
@@ -74,7 +76,7 @@ class ChangeRaftTest(CourseByGitTest):
         for guarantees, patch in UNSAFE:
             with self.subTest(patch), self.patched(patch):
                 said = self.bazel(
-                    "run", f"//{stage_of(patch)}:sim", *OPTIONS, "--no-shrink", status=1)
+                    "run", f"//{stage_of(patch)}:sim", *OPTIONS, *SHRINK_FULLY, status=1)
 
                 self.assertRegex(said, f"violates ({guarantees.replace(' or ', '|')})")
 
