@@ -174,13 +174,16 @@ HttpResponse leadership_lost() {
                   .add("outcome", "unknown"));
 }
 
-HttpResponse timeout() {
+HttpResponse timeout(const std::optional<std::string>& why_not_ready) {
+  const std::string cause =
+      why_not_ready ? ". Not ready: " + *why_not_ready : "";
   return json(
       504,
       error("timeout",
             "no majority confirmed the write in time; it may still be applied. "
             "With Raft-Client-Id and Raft-Serial a retry is applied exactly "
-            "once, unless 10,000 other clients have written since")
+            "once, unless 10,000 other clients have written since" +
+                cause)
           .add("outcome", "unknown"));
 }
 

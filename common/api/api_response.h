@@ -69,7 +69,8 @@ HttpResponse unheard_member();
 
 // The responses to a write whose outcome is unknown.
 HttpResponse leadership_lost();
-HttpResponse timeout();
+// `why_not_ready` is what the node knows of the cause, if anything.
+HttpResponse timeout(const std::optional<std::string>& why_not_ready = {});
 
 // Replaces a program's response to a command if the memory budget has no room.
 HttpResponse response_dropped();

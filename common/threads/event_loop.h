@@ -18,6 +18,8 @@
 // returned.
 #pragma once
 
+#include <atomic>
+#include <chrono>
 #include <condition_variable>
 #include <functional>
 #include <mutex>
@@ -31,6 +33,10 @@
 namespace raft {
 
 enum class RunOn { kOwnThread, kAnyThread };
+
+// A call *hangs* if it has not returned after this time, which is far more than
+// a busy machine needs.
+inline constexpr std::chrono::seconds kHangTime(2);
 
 template <typename Event>
 class EventLoop {
@@ -73,6 +79,9 @@ class EventLoop {
     if (thread_.joinable()) thread_.join();
   }
 
+  // Whether the present call of the handler hangs. From any thread.
+  bool hangs() const { return call_began_.load() < Clock::now() - kHangTime; }
+
  private:
   // A thread that posts has other work. After so many iterations it leaves the
   // handler to the loop's own thread.
@@ -107,7 +116,9 @@ class EventLoop {
     for (int i = 0; i < kIterationsMax; ++i) {
       std::vector<Event> events = std::exchange(events_, {});
       lock.unlock();
+      call_began_ = Clock::now();
       next_run_ = handle(std::move(events));
+      call_began_ = TimePoint::max();
       const bool is_due = next_run_ <= Clock::now();
       lock.lock();
       if (!is_due) break;
@@ -136,6 +147,7 @@ class EventLoop {
 
   const Handler handler_;
   const RunOn run_on_;
+  std::atomic<TimePoint> call_began_ = TimePoint::max();  // max: no call runs
   std::mutex mutex_;
   std::condition_variable changed_;
   std::vector<Event> events_;

@@ -112,7 +112,7 @@ void Api::handle_write(const HttpRequest& request, const Respond& respond) {
                       return respond(unavailable(
                           "no majority can be reached; nothing was changed"));
                     case WriteStatus::kTimeout:
-                      return respond(timeout());
+                      return respond(timeout(server_.why_not_ready()));
                     case WriteStatus::kOverloaded:
                       return respond(overloaded());
                   }
@@ -185,7 +185,7 @@ void Api::read(const HttpRequest& request,
             return respond(not_leader(target));
           case ReadStatus::kUnavailable:
             return respond(
-                unavailable("this node does not know yet what is committed"));
+                unavailable(server_.why_not_ready().value_or("try again")));
         }
       });
 }

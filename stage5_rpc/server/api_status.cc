@@ -43,8 +43,10 @@ void Api::handle_health(const HttpRequest&, const Respond& respond) {
 }
 
 void Api::handle_readiness(const HttpRequest& request, const Respond& respond) {
-  if (server_.status().is_ready) return handle_health(request, respond);
-  respond(unavailable("this node does not know yet what is committed"));
+  if (const auto why = server_.why_not_ready()) {
+    return respond(unavailable(*why));
+  }
+  handle_health(request, respond);
 }
 
 void Api::handle_metrics(const HttpRequest&, const Respond& respond) {

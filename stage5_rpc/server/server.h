@@ -15,6 +15,7 @@
 #include <functional>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -81,6 +82,11 @@ class Server {
   // when that can't be.
   using ReadDone = std::function<void(ReadStatus)>;
   void read(Consistency consistency, const ReadDone& done);
+
+  // Says why this node can't serve clients now, or nothing if it can. The
+  // health checks and the errors of failed requests all ask here, from any
+  // thread.
+  std::optional<std::string> why_not_ready() const;
 
   const KvStore& store() const { return replica_.store(); }
   ServerStatus status() const;

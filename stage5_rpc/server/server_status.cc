@@ -8,6 +8,16 @@ ServerStatus Server::status() const {
   return status_;
 }
 
+std::optional<std::string> Server::why_not_ready() const {
+  // The loop publishes the status, so that of a hanging loop is out of date.
+  if (loop_.hangs()) {
+    return "this node's event loop hangs; perhaps its disk does, or nobody "
+           "reads its log output";
+  }
+  if (status().is_ready) return std::nullopt;
+  return "this node does not know yet what is committed";
+}
+
 void Server::publish_status() {
   const RaftNode& node = replica_.node();
   ServerStatus status = {

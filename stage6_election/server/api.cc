@@ -109,12 +109,11 @@ void Api::handle_write(const HttpRequest& request, const Respond& respond) {
                     case WriteStatus::kNotLeader:
                       return respond(not_leader(target));
                     case WriteStatus::kUnavailable:
-                      return respond(unavailable(
-                          "no majority can be reached; nothing was changed"));
+                      return respond(write_refused());
                     case WriteStatus::kLeadershipLost:
                       return respond(leadership_lost());
                     case WriteStatus::kTimeout:
-                      return respond(timeout());
+                      return respond(timeout(server_.why_not_ready()));
                     case WriteStatus::kOverloaded:
                       return respond(overloaded());
                   }
@@ -183,17 +182,28 @@ void Api::read(const HttpRequest& request,
           case ReadStatus::kReady:
             return on_ready();
           case ReadStatus::kUnavailable:
-            return respond(
-                unavailable(why_not_ready() +
-                            "; ?consistency=stale reads what this node has"));
+            return respond(read_failed());
         }
       });
+}
+
+HttpResponse Api::read_failed() const {
+  // A node that seems ready may be unable to send to its leader.
+  const std::string why = server_.why_not_ready().value_or(
+      "no leader has confirmed the read in time");
+  return unavailable(why + "; ?consistency=stale reads what this node has");
+}
+
+HttpResponse Api::write_refused() const {
+  const std::string why = server_.why_not_ready().value_or(
+      "this node knew no leader to take the write");
+  return unavailable(why + "; nothing was changed, try again");
 }
 
 HttpResponse Api::not_leader(const std::string& target) const {
   const ServerStatus status = server_.status();
   if (status.leader == kNoNode || status.leader == status.id) {
-    return unavailable("no leader is known; nothing was changed, try again");
+    return write_refused();
   }
   return to_leader(status.id, status.leader_client_address, target);
 }

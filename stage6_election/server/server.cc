@@ -98,6 +98,7 @@ void Server::write(Command command, WriteDone done) {
 
 void Server::read(Consistency consistency, ReadDone done) {
   if (consistency == Consistency::kStale) return done(ReadStatus::kReady);
+  if (loop_.hangs()) return done(ReadStatus::kUnavailable);
   loop_.post(Read{.done = std::move(done)});
 }
 

@@ -14,6 +14,7 @@
 
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -56,7 +57,7 @@ struct ServerStatus {
   Index commit_index = 0;
   Index last_applied = 0;
   Index last_log_index = 0;
-  bool is_ready = false;  // to serve reads and writes
+  Readiness readiness = Readiness::kNoLeader;
   std::vector<PeerStatus> peers = {};  // on a leader
 };
 
@@ -79,6 +80,11 @@ class Server {
   // `done` is called once when the store is as fresh as the read asks for, or
   // when that can't be.
   void read(Consistency consistency, ReadDone done);
+
+  // Says why this node can't serve clients now, or nothing if it can. The
+  // health checks and the errors of failed requests all ask here, from any
+  // thread.
+  std::optional<std::string> why_not_ready() const;
 
   const KvStore& store() const { return replica_.store(); }
   ServerStatus status() const;

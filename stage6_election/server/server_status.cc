@@ -1,6 +1,7 @@
 // What a server says of itself.
 #include <utility>
 
+#include "common/check.h"
 #include "server.h"
 
 namespace raft {
@@ -8,6 +9,30 @@ namespace raft {
 ServerStatus Server::status() const {
   const std::lock_guard lock(mutex_);
   return status_;
+}
+
+std::optional<std::string> Server::why_not_ready() const {
+  // The loop publishes the status, so that of a hanging loop is out of date.
+  if (loop_.hangs()) {
+    return "this node's event loop hangs; perhaps nobody reads its log output";
+  }
+  const ServerStatus present = status();
+  switch (present.readiness) {
+    case Readiness::kReady:
+      return std::nullopt;
+    case Readiness::kWaitsForDisk:
+      return "this node waits for its disk, which has not finished a write";
+    case Readiness::kNoLeader:
+      return "no leader with a majority can be reached";
+    case Readiness::kNoMajority:
+      return "this node leads, but no majority can be reached";
+    case Readiness::kNewLeader:
+      return "this node leads, but has not yet applied an entry of its term";
+    case Readiness::kBehind:
+      return "this node has not caught up with its leader, node " +
+             std::to_string(present.leader) + ", whose log output may say why";
+  }
+  CHECK(false);
 }
 
 void Server::publish_status() {
@@ -22,7 +47,7 @@ void Server::publish_status() {
       .commit_index = node.commit_index(),
       .last_applied = node.last_applied(),
       .last_log_index = node.log().last_index(),
-      .is_ready = replica_.is_ready()};
+      .readiness = replica_.readiness()};
   if (node.role() == Role::kLeader) status.peers = peer_statuses();
   log_cluster(status);
   const std::lock_guard lock(mutex_);
@@ -31,7 +56,10 @@ void Server::publish_status() {
 
 // For the operators. A leader without a majority counts as none.
 void Server::log_cluster(const ServerStatus& status) {
-  const bool is_alone = status.role == Role::kLeader && !status.is_ready;
+  if (replica_.disk_hangs()) cluster_log_.note_hanging_disk(Clock::now());
+  const bool is_alone = status.role == Role::kLeader &&
+                        status.readiness != Readiness::kReady &&
+                        status.readiness != Readiness::kWaitsForDisk;
   cluster_log_.note_leader(
       is_alone ? kNoNode : status.leader, status.term, Clock::now());
 }

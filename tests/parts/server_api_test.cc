@@ -357,6 +357,23 @@ TEST(retry_that_reaches_another_cluster_has_an_unknown_outcome) {
   CPPUNIT_ASSERT_EQUAL("421 other_cluster unknown"s, summary_of(ask(retry)));
 }
 
+TEST(follower_that_is_behind_says_so_to_a_health_check_and_to_a_get) {
+  start();
+  const Entry entry{.term = 1, .index = 1, .type = EntryType::kNoOp};
+
+  two_.call(
+      {.message = AppendEntries{
+           .term = 1, .leader_id = 2, .entries = {entry}, .leader_commit = 9}});
+  wait_until("its only entry is applied",
+             [&] { return status().last_applied == 1; });
+
+  for (const char* path : {"/readyz", "/v1/kv/k"}) {
+    const HttpResponse response = ask(get_request(path));
+    CPPUNIT_ASSERT_EQUAL(503, response.status);
+    expect_part("has not caught up with its leader, node 2", response.body);
+  }
+}
+
 TEST(stall_is_reported_by_status_readiness_and_one_line_of_logging) {
   const std::string report = "nothing was committed for 10 s";
   start();
@@ -406,6 +423,9 @@ TEST(restored_cluster_names_the_member_that_still_runs_in_the_old_one) {
   start();
   lead();
   expect_part("node 3 has never responded", ask(put_request("k", "v")).body);
+  for (const char* path : {"/readyz", "/leaderz"}) {
+    expect_part("the data here may be stale", ask(get_request(path)).body);
+  }
 
   raft::ask(node(1).peer,
             {.method = "POST",

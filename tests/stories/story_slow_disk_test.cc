@@ -58,6 +58,15 @@ class SlowDisks {
     });
   }
 
+  void wait_until_it_names_its_disk(NodeId id) {
+    wait_until("a warning", [&] {
+      return cluster_.node(id).log().find("the disk hangs") !=
+             std::string::npos;
+    });
+    expect_part("waits for its disk",
+                http_.ask(id, get_request("/readyz")).body);
+  }
+
   void check_no_election() {
     for (NodeId id = 1; id <= cluster_.nodes(); ++id) {
       CPPUNIT_ASSERT_EQUAL(term_, http_.number_at(id, "term"));
@@ -172,6 +181,7 @@ TEST(a_follower_whose_disk_stalls_is_not_ready) {
   cluster.stall();
   cluster.put("x");
   cluster.wait_for_health(2, 503);
+  cluster.wait_until_it_names_its_disk(2);
   cluster.go_on();
   cluster.wait_for_health(2, 200);
 }
@@ -192,8 +202,9 @@ TEST(whoever_waits_is_answered_when_the_leader_stops) {
 
   cluster.node(1).ask_to_stop();
 
-  CPPUNIT_ASSERT_EQUAL(std::string("504 timeout unknown"),
-                       summary_of(answer.get()));
+  const HttpResponse late = answer.get();
+  CPPUNIT_ASSERT_EQUAL(std::string("504 timeout unknown"), summary_of(late));
+  expect_part("waits for its disk", late.body);
   disk.go_on();
 }
 

@@ -50,10 +50,9 @@ class Front {
   HttpResponse status_response(const HttpRequest& request,
                                JsonWriter body) const;
 
-  // Returns the error for /readyz or /leaderz if the node does not lead, can't
-  // commit, or has a failing program. Otherwise returns nothing.
-  std::optional<HttpResponse> readiness_error(const HttpRequest& request,
-                                              const ServerStatus& status) const;
+  // Beyond a node that serves keys, /leaderz asks for a leader, and /readyz for
+  // a healthy program. Returns the error if that is missing.
+  std::optional<HttpResponse> readiness_error(const HttpRequest& request) const;
 
   // Updates the metrics that belong to the features for operators.
   void set_metrics(const ServerStatus& status);

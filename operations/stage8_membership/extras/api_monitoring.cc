@@ -42,15 +42,13 @@ HttpResponse Front::status_response(const HttpRequest& request,
 }
 
 std::optional<HttpResponse> Front::readiness_error(
-    const HttpRequest& request, const ServerStatus& status) const {
-  const bool asks_for_leader = request.path() == "/leaderz";
-  if (asks_for_leader && status.role != Role::kLeader) {
-    return unavailable("this node does not lead");
-  }
-  if (status.operations.is_stalled) return unavailable(stall_warning(status));
+    const HttpRequest& request) const {
   // /leaderz ignores the health of the user's program, because a leader serves
   // keys even if that program fails.
-  if (asks_for_leader || !status.is_ready) return std::nullopt;
+  if (request.path() == "/leaderz") {
+    if (server_.status().role == Role::kLeader) return std::nullopt;
+    return unavailable("this node does not lead");
+  }
   const std::string problem = server_.operations().machine().health().problem;
   if (problem.empty()) return std::nullopt;
   return unavailable(problem);

@@ -73,8 +73,6 @@ class Extras {
   // Returns when the replica must run again, even if no event arrives.
   TimePoint next_run() const { return next_second_; }
 
-  bool prevents_service() const { return may_be_outdated() || is_stalled(); }
-
   // Returns the number of open watches.
   std::size_t waiting_clients() const { return watches_.waiting(); }
 
