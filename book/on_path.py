@@ -1,6 +1,7 @@
 """Adds the path, the course's ordered list of steps, to the Markdown of the site's pages: headings
 and "Next" links for the steps, the map, and the menu."""
 import html
+import posixpath
 import re
 
 from book import cards, markup
@@ -20,12 +21,11 @@ _COMMANDS = re.compile(r"^## Run it in 60 seconds\n(.*?)(?=^## |^\*\*Predict|^<p
 _DIAGRAMS = {"full-buffers": "buffer"}
 _TOCTREE = "\n```{toctree}\n:hidden:\n:glob:\n%s\n\n%s\n```\n"
 TESTS_OF_STAGES = _TOCTREE % ("", "../stage*/TESTS")  # The menu folds them into one entry.
-# Pages that the README's tables leave out, by their group.
+# Pages that the table in docs/README.md leaves out, by their group.
 _UNLISTED = {
     "Networks": ["common/net/README"],
     "Testing": ["tests/*", "tests/playground/README"],
     "Reference": [
-        "operations/README", "docs/operating", "docs/api", "docs/library",
         "operations/own_program", "operations/memory_budget", "operations/*/EXTRAS",
         "book/scenes", "learn/levels/README", "learn/practice/exercises/README", "common/README",
         "learn/README", "book/README", "tools/README", "library/README", "docs/README",
@@ -100,14 +100,16 @@ def _folded(chapter: str) -> str:
                          r"machine</summary>\n\1\n</details>\n\n", chapter, count=1)
 
 
-def menu(readme: str) -> str:
-    """Returns a Sphinx toctree for each group of the README's table of pages. A group begins with
+def menu() -> str:
+    """Returns a Sphinx toctree for each group of the table in docs/README.md. A group begins with
     the pages of the path, in their order. Sphinx warns about a page that is in no toctree."""
     trees = ""
-    groups = re.findall(r"^\| \*\*(\w+)\*\*(.*?)(?=^\| \*\*|\Z)", readme, re.MULTILINE | re.DOTALL)
+    index = (site.COURSE.root / "docs/README.md").read_text(encoding="utf-8")
+    groups = re.findall(r"^\| \*\*(\w+)\*\*(.*?)(?=^\| \*\*|\Z)", index, re.MULTILINE | re.DOTALL)
     for group, rows in groups:
         on_path = [step.page for step in site.path() if step.stretch and step.subject == group.lower()]
-        pages = re.findall(r"(\S+)\.md", " ".join(on_path + re.findall(r"\]\((\S+)\)", rows)))
+        listed = [posixpath.normpath(f"docs/{link}") for link in re.findall(r"\]\((\S+)\)", rows)]
+        pages = re.findall(r"(\S+)\.md", " ".join(on_path + listed))
         pages = list(dict.fromkeys([page for page in pages if "EXTRAS" not in page] + _UNLISTED.get(group, [])))
         map_first = sorted(pages, key=lambda page: f"{page}.html" != site.MAP)
         trees += _TOCTREE % (f":caption: {group}", "\n".join(map_first))
