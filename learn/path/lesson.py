@@ -129,7 +129,7 @@ class Lesson:
         terminal = self.terminal
         count, answer = len(prediction.options), prediction.answer
         chosen = int(self.scroll.wait(f"Your prediction: 1 to {count}", "123456789"[:count]))
-        self._show([f"You predict {chosen}."])
+        self._show([f"You predict option {chosen}."])
         try:
             run = self._run_in_playground if prediction.run else self._run_in_shell
             run(prediction, self._wait_for_programs(number))
@@ -197,7 +197,8 @@ class Lesson:
         """Waits until the programs of the question with this index are built, and returns them."""
         programs = prepare(self.builds, self.step, self.work)[number]
         while not concurrent.futures.wait([programs], _POLL_SECONDS).done:
-            self.terminal.status(f"  Its programs are still being built: {self.builds.progress}")
+            self.terminal.status(
+                f"  The run waits for its programs to be built: {self.builds.progress}")
             if key := self.terminal.key(0, LEAVING):
                 raise StepLeft(key)
         self.terminal.status("")
