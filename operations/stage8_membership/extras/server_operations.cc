@@ -1,6 +1,7 @@
 #include "server_operations.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "common/logging.h"
 #include "common/program/service.h"
@@ -40,15 +41,20 @@ void Operations::after_run(const ReplicaOutput& output) {
   }
   const GuardedNode& node = replica_.node();
   const TimePoint now = Clock::now();
-  if (replica_.is_ready() && !node.is_outside()) {  // it is a member
+  const Readiness readiness = replica_.readiness();
+  if (readiness == Readiness::kReady && !node.is_outside()) {  // it is a member
     other_clusters().note_service(now);  // this cluster serves clients
   }
   const Index stored = std::min(node.commit_index(), node.durable_index());
   known_data_.note(stored, now, snapshot_worker_);  // to detect a lost disk
-  if (replica_.may_be_outdated() && !was_outdated_) {
+  if (!replica_.may_be_outdated()) was_outdated_ = false;
+  // Until this node has taken part in a commit, even the members that respond
+  // count as unheard.
+  const bool is_outdated = readiness == Readiness::kMayBeOutdated &&
+                           node.has_heard(*server_.options().id);
+  if (is_outdated && !std::exchange(was_outdated_, true)) {
     log_warning(unheard_member_warning(status()));
   }
-  was_outdated_ = replica_.may_be_outdated();
 }
 
 // Exits on a fatal objection. Otherwise warns once per sender, not per message.
