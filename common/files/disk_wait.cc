@@ -2,7 +2,9 @@
 
 #include <atomic>
 #include <cstdint>
+#include <mutex>
 #include <string>
+#include <vector>
 
 #include "common/files/files.h"
 #include "common/files/for_operator.h"
@@ -41,12 +43,53 @@ void report_wait(std::string_view call,
   if (waited > kSlowWait) log_slow_wait(call, path, waited);
 }
 
+// What warn_of_hanging_disk() looks at.
+struct DiskCalls {
+  std::mutex mutex;
+  std::vector<const DiskCall*> under_way;  // the oldest first
+  TimePoint next_warning = TimePoint::min();
+};
+
+// It is never destroyed, because a file may be closed while the program exits.
+DiskCalls& disk_calls() {
+  static auto* const calls = new DiskCalls;
+  return *calls;
+}
+
 }  // namespace
 
+DiskCall::DiskCall(std::string_view name, std::string_view path)
+    : name_(name), path_(path) {
+  DiskCalls& calls = disk_calls();
+  const std::lock_guard lock(calls.mutex);
+  calls.under_way.push_back(this);
+}
+
+DiskCall::~DiskCall() {
+  DiskCalls& calls = disk_calls();
+  const std::lock_guard lock(calls.mutex);
+  std::erase(calls.under_way, this);
+}
+
+void warn_of_hanging_disk() {
+  DiskCalls& calls = disk_calls();
+  std::unique_lock lock(calls.mutex);
+  if (calls.under_way.empty()) return;
+  const DiskCall& oldest = *calls.under_way.front();
+  if (oldest.waited() < std::chrono::seconds(2)) return;
+  if (Clock::now() < calls.next_warning) return;
+  calls.next_warning = Clock::now() + std::chrono::minutes(1);
+  const std::string call =
+      std::string(oldest.name()) + " of " + std::string(oldest.path());
+  lock.unlock();  // The log output may block, too.
+  log_warning("the disk is slow or hangs, or this process was paused: " + call +
+              " has not returned within 2 s");
+}
+
 DiskWait::~DiskWait() {
-  const DiskSeconds waited = Clock::now() - began_;
+  const DiskSeconds waited = call_.waited();
   if (waited > kSlowWait) {
-    report_wait(call_, path_, waited);
+    report_wait(call_.name(), call_.path(), waited);
   } else if (until_sync_ != nullptr) {
     *until_sync_ += waited;
   }

@@ -14,26 +14,49 @@ namespace raft {
 
 using DiskSeconds = std::chrono::duration<double>;
 
+// A call to the disk that is under way, until the end of the scope.
+class DiskCall {
+ public:
+  // `name` is a noun for the warnings, such as "a write". REQUIRES: the
+  // arguments outlive this object.
+  DiskCall(std::string_view name, std::string_view path);
+  ~DiskCall();
+
+  DiskCall(const DiskCall&) = delete;
+  DiskCall& operator=(const DiskCall&) = delete;
+
+  std::string_view name() const { return name_; }
+  std::string_view path() const { return path_; }
+  DiskSeconds waited() const { return Clock::now() - began_; }
+
+ private:
+  const std::string_view name_;
+  const std::string_view path_;
+  const TimePoint began_ = Clock::now();
+};
+
+// Warns if a DiskCall has been under way for two seconds, once a minute at
+// most. A call that never returns can't report itself, so call this
+// periodically.
+void warn_of_hanging_disk();
+
 // Times a call other than a sync, until the end of the scope.
 class DiskWait {
  public:
-  // `call` is a noun for the warning, such as "a write". If the call is not
-  // slow, its time is added to `*until_sync`. REQUIRES: the arguments outlive
-  // this object.
+  // `call` and `path` are as for DiskCall. If the call is not slow, its time is
+  // added to `*until_sync`, which must outlive this object.
   DiskWait(std::string_view call,
            std::string_view path,
            DiskSeconds* until_sync = nullptr)
-      : call_(call), path_(path), until_sync_(until_sync) {}
+      : call_(call, path), until_sync_(until_sync) {}
   ~DiskWait();
 
   DiskWait(const DiskWait&) = delete;
   DiskWait& operator=(const DiskWait&) = delete;
 
  private:
-  const std::string_view call_;
-  const std::string_view path_;
+  const DiskCall call_;
   DiskSeconds* const until_sync_;
-  const TimePoint began_ = Clock::now();
 };
 
 // Reports a sync. `waited` includes the writes that it has made durable.

@@ -1,5 +1,7 @@
 // Whichever call waits for a slow disk, the warning and the metric show it. The
 // clock of this program moves only in the calls that a test has slowed down.
+#include "common/files/disk_wait.h"
+
 #include <cstdarg>
 #include <ctime>
 #include <fcntl.h>
@@ -175,11 +177,28 @@ TEST(a_sync_includes_the_writes_since_the_last_one) {
   CPPUNIT_ASSERT((Seconds{0.75, 0}) == observed);
 }
 
+TEST(a_call_that_does_not_return_has_one_warning_a_minute) {
+  const CapturedStderr log;
+  const DiskCall call("a sync", path_);
+  const auto lines_after = [&](long ms) {
+    now_ms += ms;
+    warn_of_hanging_disk();
+    return static_cast<int>(log.lines().size());
+  };
+
+  CPPUNIT_ASSERT_EQUAL(0, lines_after(1'999));
+  CPPUNIT_ASSERT_EQUAL(1, lines_after(1));
+  CPPUNIT_ASSERT_EQUAL(1, lines_after(59'999));
+  CPPUNIT_ASSERT_EQUAL(2, lines_after(1));
+  expect_part("a sync of " + path_ + " has not returned", log.text());
+}
+
 TEST(the_time_between_two_calls_is_no_wait) {
   const CapturedStderr log;
 
   file_->write(0, "x");
   now_ms += 10'000;
+  warn_of_hanging_disk();
   file_->sync();
 
   CPPUNIT_ASSERT_EQUAL(std::string(), log.text());

@@ -41,9 +41,9 @@ constexpr off_t kLostNoteBytes = 1;
 
 // fsync(), timed. Returns the error, or 0.
 int timed_fsync(int descriptor, const std::string& path) {
-  const TimePoint began = Clock::now();
+  const DiskCall call("a sync", path);
   if (fsync(descriptor) != 0) return errno;
-  report_sync(path, Clock::now() - began);
+  report_sync(path, call.waited());
   return 0;
 }
 
@@ -148,10 +148,10 @@ class PosixFile : public File {
   }
 
   void sync() override {
-    const TimePoint began = Clock::now();
+    const DiskCall call("a sync", path_);
     if (fdatasync(descriptor_) != 0) disk_failed("sync", path_, errno);
     const DiskSeconds writing = std::exchange(waited_since_sync_, {});
-    report_sync(path_, writing + (Clock::now() - began));
+    report_sync(path_, writing + call.waited());
   }
 
  private:

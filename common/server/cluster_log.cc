@@ -58,14 +58,6 @@ void ClusterLog::note_stall(const std::string& why) {
   log_warning(why);
 }
 
-void ClusterLog::note_hanging_disk(TimePoint now) {
-  if (now < next_disk_warning_) return;
-  next_disk_warning_ = now + std::chrono::minutes(1);
-  log_warning(
-      "the disk hangs, or this process was paused: a write that began seconds "
-      "ago has not returned yet");
-}
-
 void ClusterLog::note_no_member() {
   if (!std::exchange(is_member_, false)) return;
   lost_at_.reset();

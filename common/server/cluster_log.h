@@ -32,10 +32,6 @@ class ClusterLog {
   // `why` once.
   void note_stall(const std::string& why);
 
-  // Call this periodically while a write to the disk hangs. Warns once a minute
-  // at most.
-  void note_hanging_disk(TimePoint now);
-
   // This node is no member, and needs no leader.
   void note_no_member();
 
@@ -56,7 +52,6 @@ class ClusterLog {
   std::uint64_t term_ = 0;  // of that leader
   std::optional<TimePoint> lost_at_;  // since when no leader is known
   bool has_warned_ = false;  // of the present outage or stall
-  TimePoint next_disk_warning_ = TimePoint::min();
 };
 
 }  // namespace raft

@@ -41,16 +41,6 @@ TEST(each_leader_of_a_term_has_one_line) {
   CPPUNIT_ASSERT(at(5, 3, 9) == Lines{"Information node 3 leads term 9"});
 }
 
-TEST(a_hanging_disk_has_one_warning_a_minute) {
-  const CapturedStderr log;
-
-  for (int passed = 0; passed < 120; ++passed) {
-    cluster_log_.note_hanging_disk(TimePoint() + seconds(passed));
-  }
-
-  CPPUNIT_ASSERT_EQUAL(std::size_t{2}, log.lines().size());
-}
-
 TEST(ten_seconds_without_a_leader_have_one_warning) {
   at(0, 2);
   CPPUNIT_ASSERT(at(100, kNoNode) == Lines());

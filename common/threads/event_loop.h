@@ -34,10 +34,6 @@ namespace raft {
 
 enum class RunOn { kOwnThread, kAnyThread };
 
-// A call *hangs* if it has not returned after this time, which is far more than
-// a busy machine needs.
-inline constexpr std::chrono::seconds kHangTime(2);
-
 template <typename Event>
 class EventLoop {
  public:
@@ -79,10 +75,14 @@ class EventLoop {
     if (thread_.joinable()) thread_.join();
   }
 
-  // Whether the present call of the handler hangs. From any thread.
+  // Whether the present call of the handler has outlasted kHangTime. From any
+  // thread.
   bool hangs() const { return call_began_.load() < Clock::now() - kHangTime; }
 
  private:
+  // Far more than a call of the handler needs, also on a busy machine.
+  static constexpr std::chrono::seconds kHangTime{2};
+
   // A thread that posts has other work. After so many iterations it leaves the
   // handler to the loop's own thread.
   static constexpr int kIterationsMax = 3;

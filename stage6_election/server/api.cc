@@ -188,9 +188,10 @@ void Api::read(const HttpRequest& request,
 }
 
 HttpResponse Api::read_failed() const {
-  // A node that seems ready may be unable to send to its leader.
+  // A node can seem ready although its leader can't hear it, or has no
+  // majority.
   const std::string why = server_.why_not_ready().value_or(
-      "no leader has confirmed the read in time");
+      "no leader with a majority has confirmed the read in time");
   return unavailable(why + "; ?consistency=stale reads what this node has");
 }
 

@@ -58,6 +58,7 @@ struct ServerStatus {
   Index last_applied = 0;
   Index last_log_index = 0;
   Readiness readiness = Readiness::kNoLeader;
+  Clock::duration leaders_disk_wait = {};
   std::vector<PeerStatus> peers = {};  // on a leader
 };
 

@@ -50,7 +50,6 @@ struct Fixture : Test {
             leader_.one(Letter{.from = from, .to = 1, .message = result}));
       }
     }
-    CPPUNIT_ASSERT(leader_.replica().disk_hangs());
   }
 
   DrivenReplica leader_{1};
@@ -131,14 +130,17 @@ TEST(a_leader_whose_disk_hangs_is_ready_if_the_others_store_its_entries) {
   hang_the_leaders_disk(leader_.node().log().last_index() + 1);
 
   CPPUNIT_ASSERT(leader_.replica().is_ready());
+  CPPUNIT_ASSERT(leader_.replica().leaders_disk_wait() ==
+                 std::chrono::seconds(0));
 }
 
-TEST(a_leader_whose_disk_hangs_is_not_ready_if_its_entries_wait) {
+TEST(a_leader_waits_for_its_hanging_disk_if_the_others_store_nothing) {
   leader_.lead();
 
   hang_the_leaders_disk(leader_.node().log().last_index());
 
-  CPPUNIT_ASSERT(leader_.replica().readiness() == Readiness::kWaitsForDisk);
+  CPPUNIT_ASSERT(leader_.replica().leaders_disk_wait() ==
+                 std::chrono::seconds(3));
 }
 
 }  // namespace raft::replica_readiness_test

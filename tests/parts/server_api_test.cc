@@ -357,6 +357,14 @@ TEST(retry_that_reaches_another_cluster_has_an_unknown_outcome) {
   CPPUNIT_ASSERT_EQUAL("421 other_cluster unknown"s, summary_of(ask(retry)));
 }
 
+TEST(node_that_waits_to_join_does_not_blame_the_majority) {
+  options_.join = true;
+  start();
+
+  expect_part("not in the cluster", ask(get_request("/readyz")).body);
+  expect_part("not in the cluster", ask(put_request("k", "v")).body);
+}
+
 TEST(follower_that_is_behind_says_so_to_a_health_check_and_to_a_get) {
   start();
   const Entry entry{.term = 1, .index = 1, .type = EntryType::kNoOp};
@@ -426,6 +434,7 @@ TEST(restored_cluster_names_the_member_that_still_runs_in_the_old_one) {
   for (const char* path : {"/readyz", "/leaderz"}) {
     expect_part("the data here may be stale", ask(get_request(path)).body);
   }
+  expect_one_line("node 3 has never responded");
 
   raft::ask(node(1).peer,
             {.method = "POST",

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "common/net/http/http_connection.h"
+#include "tests/support/expect_part.h"
 #include "tests/support/http_cluster.h"
 #include "tests/support/raw_connection.h"
 #include "tests/support/test.h"
@@ -180,6 +181,9 @@ TEST(a_restarted_node_is_not_ready_before_it_knows_what_is_committed) {
   cluster_->node(1).start();
   const HttpResponse answer = http_->ask(1, get_request("/readyz"));
   CPPUNIT_ASSERT_EQUAL(503, answer.status);
+  expect_part(RAFT_HAS_ELECTIONS ? "no leader with a majority can be reached"
+                                 : "does not know yet what is committed",
+              answer.body);
   CPPUNIT_ASSERT(header_in(answer.headers, "Retry-After").has_value());
   wait_until_has_leader(false, 1);
   CPPUNIT_ASSERT_EQUAL(200, http_->ask(1, get_request("/healthz")).status);

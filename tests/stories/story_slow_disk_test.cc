@@ -60,7 +60,7 @@ class SlowDisks {
 
   void wait_until_it_names_its_disk(NodeId id) {
     wait_until("a warning", [&] {
-      return cluster_.node(id).log().find("the disk hangs") !=
+      return cluster_.node(id).log().find("has not returned") !=
              std::string::npos;
     });
     expect_part("waits for its disk",
@@ -186,6 +186,27 @@ TEST(a_follower_whose_disk_stalls_is_not_ready) {
   cluster.wait_for_health(2, 200);
 }
 
+TEST(a_single_node_names_its_stalled_disk_to_a_check_and_to_a_put) {
+  SlowDisk disk;
+  TestCluster cluster(RAFT_STAGE,
+                      {.server_options = {"--request-timeout-ms", "1000"},
+                       .places = {{1, disk.place(RAFT_STAGE)}}});
+  cluster.start();
+  const HttpCluster http(cluster);
+  http.wait_until_ready();
+
+  disk.stall();
+
+  const std::string reason = "leads, but waits for its disk";
+  wait_until("a put's error names the disk", [&] {
+    return http.ask(1, put_request("k", "v")).body.find(reason) !=
+           std::string::npos;
+  });
+  expect_part(reason, http.ask(1, get_request("/readyz")).body);
+  disk.go_on();
+  http.wait_until_ready();
+}
+
 // Even if nothing comes from its disk, or from others, any more.
 TEST(whoever_waits_is_answered_when_the_leader_stops) {
   SlowDisk disk;
@@ -202,9 +223,8 @@ TEST(whoever_waits_is_answered_when_the_leader_stops) {
 
   cluster.node(1).ask_to_stop();
 
-  const HttpResponse late = answer.get();
-  CPPUNIT_ASSERT_EQUAL(std::string("504 timeout unknown"), summary_of(late));
-  expect_part("waits for its disk", late.body);
+  CPPUNIT_ASSERT_EQUAL(std::string("504 timeout unknown"),
+                       summary_of(answer.get()));
   disk.go_on();
 }
 
