@@ -44,8 +44,20 @@ class CompareTest(SiteTest):
             self.browser.driver.get(f"{self.site}diff/{number}.html#all")
             self.says("#title", f"\u2192 {stage}")  # Firefox may still show the page before.
             self.find("main.whole")
-            links = self.browser.value(f"{SEEN % 'h2 + p a'}.map((one) => one.hash)")
+            links = self.browser.value(f"{SEEN % 'h2 + p a:last-child'}.map((one) => one.hash)")
             self.assertEqual([f"#part-{n + 1}" for n in range(len(self.headings()))], links)
+            without_lesson = self.browser.value(
+                f"{SEEN % 'main h2'}.filter((one) => !/^Lesson/.test(one.nextElementSibling"
+                ".textContent)).map((one) => one.textContent)")
+            self.assertEqual([], [one for one in without_lesson if "(optional)" not in one])
+
+    def test_the_first_screen_of_the_elections_has_the_vote_and_warns_of_solutions(self):
+        self.browser.driver.get(self.site + "diff/6.html")
+        self.find("#parts [aria-current]")
+        self.assertIn("solutions", self.find("#stages").text)
+        self.assertIn("voted_for", self.browser.value(
+            f"{SEEN % 'td.add'}.filter((one) => one.getBoundingClientRect().bottom < innerHeight)"
+            ".map((one) => one.textContent).join()"))
 
     def test_the_chooser_compares_any_two_stages(self):
         self.browser.driver.get(self.site + "diff/6.html")

@@ -10,8 +10,8 @@ import re
 from html import escape
 
 import stages_parts
+import stages_sections
 import stages_syntax
-from learn.bzl_tables import operations_folder  # stages.py has put the course on the path.
 
 FOLDED_MIN = 4  # A shorter stretch is shown, not folded.
 
@@ -62,14 +62,13 @@ def file_html(file):
     return "<div>" + "\n".join(out) + "</div>"
 
 
-def explanation_of(stage, part, url_of):
-    """A link to the section of the chapter, or of its extras, about the part."""
-    for path in stage / "README.md", stage.parent / operations_folder(stage.name) / "EXTRAS.md":
-        text = path.read_text(encoding="utf-8") if path.is_file() else ""
-        if re.search(rf"^### Part {part.number}\b", text, re.MULTILINE):
-            return (f'<a href="{escape(url_of(path))}#part-{part.number}">'
-                    "Read the explanation of this part</a>")
-    return ""
+def links_of(stage, part, url_of):
+    """Links to the sections of the chapter, or of its extras, about the part."""
+    sections = {f"Lesson: {part.lesson}": stages_sections.lesson_of(stage, part),
+                "Notes on this code": stages_sections.notes_of(stage, part)}
+    return " \u00b7 ".join(
+        f'<a href="{escape(url_of(section.page))}#{section.anchor}">{escape(words)}</a>'
+        for words, section in sections.items() if section)
 
 
 def sections_of(new, groups, url_of):
@@ -77,14 +76,14 @@ def sections_of(new, groups, url_of):
     a part, or a file if the diff has no parts."""
     for part, files in groups:
         if not part and len(groups) == 1:
-            for n, file in enumerate(files):
-                name = escape(file.name)
-                yield f"file{n}", name, f'<h2 class="unseen">{name}</h2>{file_html(file)}'
+            for file in sorted(files, key=stages_parts.core_first):
+                anchor, name = f"file{files.index(file)}", escape(file.name)
+                yield anchor, name, f'<h2 class="unseen">{name}</h2>{file_html(file)}'
             continue
         title, about = map(escape, stages_parts.heading(part))
-        link = explanation_of(new, part, url_of) if part else ""
+        links = links_of(new, part, url_of) if part else ""
         yield (f"part{part.number - 1}" if part else "part-none", title.removeprefix("Part "),
-               f'<h2>{title}</h2>\n<p>{link}</p><p class="about">{about}</p>\n'
+               f'<h2>{title}</h2>\n<p>{links}</p><p class="about">{about}</p>\n'
                + "\n".join(map(file_html, files)))
 
 
