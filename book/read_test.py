@@ -38,6 +38,19 @@ class ReadTest(SiteTest):
         self.browser.driver.execute_script("arguments[0].scrollIntoView({block: 'center'})", element)
         element.click()
 
+    def answer_all(self, step):
+        """Opens the step, answers its questions, and waits until the page has been drawn."""
+        self.open(site.address(step))
+        for _ in step.stretch.predictions:
+            self.click(".options button:enabled")
+        self.browser.driver.execute_async_script(
+            "requestAnimationFrame(() => requestAnimationFrame(arguments[0]))")
+
+    def read_to_the_end(self, step):
+        """Scrolls to the step's "Next" link, and waits until the step is marked as done."""
+        self.browser.wait_for(f"({SEEN % 'a.next'}[0].scrollIntoView({{block: 'center'}}), "
+                              f"localStorage['path {step.id}'] === 'passed')")
+
     def text(self):
         return " ".join(self.browser.value("document.querySelector('article').innerText").split())
 
@@ -140,7 +153,7 @@ class ReadTest(SiteTest):
         self.find("#framing")
         self.find("#a-frozen-follower h2")
 
-    def test_a_step_is_done_when_its_questions_are_answered_also_wrongly(self):
+    def test_next_finishes_a_step_whose_questions_are_answered_also_wrongly(self):
         step = next(one for one in site.path() if one.stretch and len(one.stretch.predictions) == 2)
         for answers, done in (1, []), (2, [step.id]), (0, [step.id]):
             self.open(site.address(step))
@@ -151,6 +164,22 @@ class ReadTest(SiteTest):
             self.click("a.next")
             self.open(site.MAP)
             self.assertEqual(done, self.done())
+
+    def test_a_visitor_who_leaves_before_the_lesson_continues_with_the_same_step(self):
+        step = STEPS["chapter-1a"]
+        for reloads in False, True:
+            self.setUp()
+            self.answer_all(step)
+            self.open(site.MAP)
+            self.says("#continue", f"Next: {step.title}")
+            self.assertEqual([], self.done())
+
+            self.answer_all(step)
+            if reloads:
+                self.browser.driver.refresh()
+            self.read_to_the_end(step)
+            self.open(site.MAP)
+            self.assertEqual([step.id], self.done())
 
     def test_the_text_after_a_question_and_the_short_write_wait_for_the_answer(self):
         self.open(site.address(STEPS["full-buffers"]))
@@ -189,6 +218,7 @@ class ReadTest(SiteTest):
             said = self.text()
             self.assertIn("As you predicted" if one.answer == 1 else "A surprise", said)
             self.assertEqual([], [words for words in told if words not in said])
+            self.read_to_the_end(STEPS[one.name])
         self.open(site.MAP)
         self.assertCountEqual([one.name for one in experiments], self.done())
 

@@ -1,7 +1,7 @@
 // Runs in each page of text. If the URL names a step of the course, it shows only that step. It
 // also makes the questions interactive, and records progress. on_path.py writes the markup: a
 // ".stretch" begins a step, and a ".stop", which holds the "Next" link, ends it.
-import {chooseWay, follow, isFinished, onWay} from "./path.js";
+import {chooseWay, follow, isFinished, onWay, stayAt} from "./path.js";
 import {markEntries} from "./progress.js";
 import {STEPS} from "./steps.js";
 
@@ -91,9 +91,18 @@ function hideAfterOpenQuestion(runs, stop, isDone) {
   stop.toggleAttribute("data-is-open", Boolean(open));
 }
 
-// A step is done when all its questions are answered, rightly or not. They stand before its "Next"
-// link, which also works while they are unanswered. That link's data-from names the step, and a
-// ".skip" link leaves it unfinished.
+// Calls onSeen() once, as soon as the element is in the window.
+function whenSeen(element, onSeen) {
+  new IntersectionObserver((entries, observer) => {
+    if (!entries.some((entry) => entry.isIntersecting)) return;
+    observer.disconnect();
+    onSeen();
+  }).observe(element);
+}
+
+// A step is done when all its questions are answered, rightly or not, and the visitor has come
+// through the lesson after them to the "Next" link. That link also works while they are unanswered.
+// Its data-from names the step, and a ".skip" link leaves the step unfinished.
 let runs = [];
 for (const one of document.querySelectorAll("ol + details, a[data-from]")) {
   if (one.tagName === "DETAILS") {
@@ -123,9 +132,13 @@ for (const one of document.querySelectorAll("ol + details, a[data-from]")) {
   for (const run of own) {
     makeInteractive(run, `${step} ${own.indexOf(run)}`, () => {
       updateHiddenText();
-      if (!isOpen()) recordProgress();
+      stayAt(next);
+      chooseWay("whole");
+      if (!isOpen()) whenSeen(one, recordProgress);
     });
   }
+  // After a reload, the questions may be answered already.
+  if (own.length && !isOpen() && !isFinished(step)) whenSeen(one, recordProgress);
   updateLink();
   updateHiddenText();
   one.addEventListener("click", recordProgress);

@@ -103,6 +103,9 @@ export function onWay(next) {
 /** Returns whether the visitor was led to this repeat of a step, or has just left it. */
 const isAt = ({at, to, offers}) => [at, to, ...offers.map((one) => one.to)].includes(lastStop());
 
+/** Records that the visitor is to continue with the step of this link, or its repeat. */
+export const stayAt = ({from, repeat}) => reach(repeat && isAt(repeat) ? repeat.at : from);
+
 /** Returns a step's counter on the visitor's way, such as "More Raft: 3 of 12". */
 export const placeOf = ({place, next}) => onWay(next).place ?? place;
 
