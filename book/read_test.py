@@ -121,6 +121,15 @@ class ReadTest(SiteTest):
         self.click("header [aria-label=Search][href]")
         self.find("#query")
 
+    def test_a_page_and_the_map_count_a_step_within_its_chapter_or_detour(self):
+        for chapter, title in ("chapter-3", "Chapter 3"), ("detour-1", "Detour 1"):
+            steps = [one for one in site.path() if one.chapter == chapter]
+            self.open(site.address(steps[0]))
+            self.assertIn(f"{title} \u00b7 Step 1 of {len(steps)} ",
+                          self.find(".banner small").text)
+            self.open(f"{site.MAP}#{steps[0].id}")
+            self.assertEqual("1", self.find("li:target .entry").text)
+
     def test_a_reload_keeps_the_chosen_answer(self):
         self.open(site.address(STEPS["full-buffers"]))
         self.browser.value(f"{SEEN % '.options button'}.at(-1).click()")

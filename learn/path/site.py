@@ -51,14 +51,22 @@ def more_raft() -> list[Step]:
 
 def place(step: Step) -> str:
     """Returns a page's counter, such as "Step 5 of 20 this evening · Elections". After the
-    evening, it begins with the step's chapter."""
-    total = str(len(up_to(step.length)))
+    evening, it begins with the step's chapter or detour."""
+    counter = f"Step {number_of(step)} of {len(_counted_with(step))}"
     if step.length == EVENING:
-        total += " this evening"
-    counter = f"Step {path().index(step) + 1} of {total} \u00b7 {step.idea}"
-    if step.length != WHOLE_COURSE:
-        return counter
-    return f"{chapter_of(step).replace('chapter-', 'Chapter ')} \u00b7 {counter}"
+        counter += " this evening"
+    elif step.length == WHOLE_COURSE:
+        counter = f"{step.chapter.replace('-', ' ').capitalize()} \u00b7 {counter}"
+    return f"{counter} \u00b7 {step.idea}"
+
+
+def number_of(step: Step) -> int:
+    """Returns the step's number within its Step.chapter, as the terminal counts it."""
+    return _counted_with(step).index(step) + 1
+
+
+def _counted_with(step: Step) -> list[Step]:
+    return [one for one in path() if one.chapter == step.chapter]
 
 
 def chapter_of(step: Step) -> str:
