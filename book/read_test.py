@@ -259,6 +259,14 @@ class ReadTest(SiteTest):
             self.assertEqual([title], self.browser.value(unfolded))
             self.check_page()
 
+    def test_the_map_unfolds_the_chapter_that_repeats_a_step_of_the_evening(self):
+        self.open(site.MAP)
+        for step, chapter in ("full-buffers", "2"), ("level-14", "6"), ("6.9", "6"):
+            self.browser.value(f"localStorage.stop = 'again-{step}'")
+            self.open(site.MAP)
+            self.says("#continue", f"Next: {STEPS[step].title}")
+            self.assertEqual(chapter, self.find(".leader[open] .disc").text)
+
     def test_a_step_for_a_terminal_shows_its_task_and_is_not_done_by_skipping_it(self):
         step = next(one for one in site.path() if one.kind == "exercise" and not one.in_browser)
         for link, done in (".skip", []), ("a[data-from]:not(.skip)", [step.id]):
