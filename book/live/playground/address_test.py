@@ -105,8 +105,11 @@ class AddressTest(Visitor):
         address = self.address()
 
         self.setUp()
+        self.browser.begin_anew(headless.PHONE)
         self.open(address, ".taken.rewound")
         self.assertEqual([], self.texts(".lesson, .judged.won"))
+        self.assertEqual(0, self.browser.value("scrollY"))
+        self.assertIn("a win counts as yours only after", self.find("#notice").text)
         self.browser.driver.refresh()
         self.says(".score", "This win came from a link")
         self.assertEqual("", self.browser.value(progress))

@@ -68,7 +68,8 @@ export class Mission {
       stamp.replaceChildren(tag("small", "You did it"), tag("b", counted(moves)));
       if (!this.address.isFromLink) screen.view.append(stamp);
       this.#drawWin(won, moves);
-      screen.verdict.scrollIntoView({block: "nearest"});
+      // A link opens at the start of its run, with the task in view.
+      if (!this.address.isNew) screen.verdict.scrollIntoView({block: "nearest"});
     });
   }
 

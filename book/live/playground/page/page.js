@@ -61,7 +61,7 @@ function drawNotice() {
   $("notice").className = problem ? "problem" : "";
   $("notice").textContent = problem ? `${problem} Here is a new cluster instead.`
     : "This run came with a link. “Step” goes through it, and “Skip” to its end. Then you can " +
-      "take over.";
+      `take over${chosen ? ", but a win counts as yours only after “Start over”" : ""}.`;
 }
 
 // Runs the address's lines, lets the visitor take over, and keeps the address up to date.
