@@ -26,6 +26,22 @@ STEPS = {step.id: step for step in site.path()}
 LEVELS = {step.name: step.id for step in site.path() if step.kind == "level"}
 # The solution of exercise 6.4.
 VOTE = "\n".join(one.text for one in site.COURSE.solution(site.COURSE.get("6.4")).values())
+# Other words with which a reader may search for a term of the glossary.
+FORMS_OF_TERMS = {
+    "apply": ["applied"], "Byzantine fault": ["Byzantine", "Byzantine faults"],
+    "certificate authority (CA)": ["certificate authority", "certificate authorities", "CA"],
+    "commit": ["committed", "commitment"], "deterministic": ["determinism"],
+    "durable": ["durability"], "eventual consistency": ["eventually consistent"],
+    "fencing token": ["fencing"], "framing": ["frame"], "fuzzing": ["fuzz"],
+    "half-close": ["half-closed"], "half-open connection": ["half-open"],
+    "idempotent": ["idempotence", "idempotency"], "invariant": ["invariance"],
+    "latency": ["latencies"], "lease": ["leased"], "liveness": ["live"],
+    "linearizable": ["linearizability", "What is linearizability?"],
+    "log compaction": ["compaction"], "network partition": ["partition", "partitioned"],
+    "non-voting member": ["non-voting"], "pipelining": ["pipeline", "pipelined"],
+    "quorum": ["what is a quorum"], "safety": ["safe"], "shard": ["sharded", "sharding"],
+    "snapshot": ["snapshotting"], "stale read": ["stale", "staleness"], "torn write": ["torn"],
+}
 
 
 class ReadTest(SiteTest):
@@ -103,6 +119,23 @@ class ReadTest(SiteTest):
             self.find("#search-results mark")
             first = self.browser.value(f"{SEEN % '#search-results a'}.map((a) => a.href)")[:3]
             self.assertTrue(any(one.startswith(self.site + place) for one in first), first)
+
+    def test_a_search_for_each_term_of_the_glossary_in_any_form_finds_its_explanation(self):
+        self.open("docs/glossary.html")
+        places = dict(self.browser.value(
+            "[...document.querySelectorAll('tbody tr')].map((row) => "
+            "[row.cells[0].textContent, row.lastElementChild.querySelector('a').href])"))
+        places |= {form: places[term] for term, forms in FORMS_OF_TERMS.items() for form in forms}
+
+        self.open("search.html")  # Loading the index for each search would take a minute.
+        first_three = """const results = document.getElementById("search-results");
+            results.replaceChildren();
+            search(arguments[0]);
+            return [...results.querySelectorAll("a")].slice(0, 3).map((one) => one.href);"""
+        missed = [words for words, place in places.items()
+                  if place not in self.browser.driver.execute_script(first_three, words)]
+
+        self.assertEqual([], missed)
 
     def test_a_search_takes_any_text_as_text(self):
         for words in "((a*[\\", headless.MARKUP, "x" * 5000, "\u65e5\u672c":

@@ -15,6 +15,33 @@ const patternOf = (letters) => new RegExp(`(?<![\\p{L}\\p{N}])${
 // Drops an ending, so that "elections" also finds "election".
 const stemOf = (word) => word.replace(/(?<=\p{L}{4})(s|ed|ing)$/u, "");
 
+// The endings by which the noun, the adjective and the verb of a term differ. The first kind needs
+// a longer root, or "late" would be a form of "latency".
+const ENDINGS =
+  /((?<=.{5})[ae]n[ct]|(?<=.{3})(ability|able|ism|istic|ness|ment|ion|ing|ed|t[iy]|[eisy]))+$/;
+
+// Returns the letters that all forms of a word share: "dur" for "durable" and "durability", and
+// "commit" for "committed". A root is too short to search the text for.
+const rootOf = (word) => word.replace(ENDINGS, "").replace(/(.)\1$/, "$1");
+
+// Returns the glossary's term of which these words are a form, if any. As in patternOf(), they may
+// be divided differently.
+function termOf(words) {
+  const isSame = (others) => rootOf(others.join("")) === rootOf(words.join("")) ||
+    others.map(rootOf).join() === words.map(rootOf).join();
+  return Object.keys(INDEX.terms).find((term) => isSame(wordsOf(term)));
+}
+
+// Returns the glossary's term that has all these words, if only one has: "stale read" for "stale".
+function onlyTermWith(words) {
+  const terms = Object.keys(INDEX.terms).filter(
+    (term) => words.every((word) => wordsOf(term).map(rootOf).includes(rootOf(word))));
+  return terms.length === 1 ? terms[0] : undefined;
+}
+
+const withoutQuestion = (typed) =>
+  typed.replace(/^\s*what(['’]s| is| are) +((an?|the) +)?(?=\w)/i, "");
+
 const count = (pattern, text) => text.match(pattern)?.length ?? 0;
 
 // Returns 0 if the section lacks a word. The glossary's choice comes first, then a heading with the
@@ -50,11 +77,13 @@ function itemOf(section, query) {
 }
 
 function search(typed) {
-  const words = wordsOf(typed.slice(0, 200)).slice(0, WORDS_MAX), letters = stemOf(words.join(""));
+  const words = wordsOf(withoutQuestion(typed.slice(0, 200))).slice(0, WORDS_MAX);
   if (!words.length) return;
-  const term = Object.keys(INDEX.terms).find((one) => stemOf(wordsOf(one).join("")) === letters);
-  const query = {phrase: patternOf(letters), words: words.map(stemOf).map(patternOf),
-    explanation: INDEX.terms[term]};
+  const term = termOf(words) ?? onlyTermWith(words);
+  const forms = term ? [words, wordsOf(term)] : [words];
+  const phrases = forms.map((form) => patternOf(stemOf(form.join(""))).source);
+  const query = {phrase: new RegExp(phrases.join("|"), "giu"),
+    words: words.map(stemOf).map(patternOf), explanation: INDEX.terms[term]};
   const found = INDEX.sections.map((section) => ({section, score: scoreOf(section, query)}))
     .filter(({score}) => score).sort((a, b) => b.score - a.score);
   document.getElementById("search-results").append(

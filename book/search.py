@@ -2,6 +2,7 @@
 that a result leads to a section. It also knows which section explains a term of the glossary."""
 import json
 import pathlib
+import re
 from typing import Any
 from urllib.parse import urljoin
 
@@ -35,11 +36,13 @@ class Index:
         (site_root / "_static/sections.js").write_text(f"const INDEX = {index};\n", "utf-8")
 
     def _add_terms(self, glossary: nodes.document) -> None:
-        """A row's first cell is a term, and its last cell links to the explanation."""
+        """A row's first cell is a term, which may have an abbreviation in parentheses. Its last
+        cell links to the explanation."""
         for row in glossary.findall(nodes.row):
             link = next(row[-1].findall(nodes.reference), None)
             if link and "refuri" in link:
-                self._terms[row[0].astext()] = urljoin(_GLOSSARY, link["refuri"])
+                for term in re.findall(r"[^()]+", row[0].astext()):
+                    self._terms[term.strip()] = urljoin(_GLOSSARY, link["refuri"])
 
 
 def _own_text(section: nodes.section) -> str:
