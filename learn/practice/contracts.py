@@ -95,6 +95,8 @@ def names_used(shipped: Shipped) -> list[str]:
     code = re.sub(r'"[^"]*"', "", functions.code_of(shipped.body))
     own = {token.text for token in functions.tokens(shipped.signature)}
     own |= set(re.findall(r"constexpr [\w: ]+ (k\w+) =", code))
+    # A local variable can look like a call: `Backoff backoff(...)`, or a lambda.
+    own |= set(re.findall(r"\b(?!return |else )\w+ (\w+) (?:\(|= \[)", code))
     names = re.findall(r"\b(?:[a-z]\w* \(|[a-z]\w*_\b|k?[A-Z]\w+)", code)
     return [name.replace(" (", "()") for name in dict.fromkeys(names)
             if name.split()[0] not in _KEYWORDS | own]

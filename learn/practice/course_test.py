@@ -144,6 +144,14 @@ class CourseTest(unittest.TestCase):
                 self.assertEqual(set(), names - set(re.findall(r"\w+", declared)) - KNOWN
                                  - set(re.findall(r"\w+", " ".join(LOCAL.findall(code)))))
 
+    def test_a_hint_names_no_local_variable_as_a_function(self):
+        for name, local, called in [("1.1", "backoff()", "attempt()"),
+                                    ("8.15", "has_majority_of()", "reached_by_majority_of()")]:
+            names = [used for shipped in COURSE.solution(COURSE.get(name)).values()
+                     for used in contracts.names_used(shipped)]
+            self.assertNotIn(local, names)
+            self.assertIn(called, names)
+
     def test_the_task_declares_all_overloads_with_their_default_arguments(self):
         declared = dict(given.types_of(COURSE, COURSE.get("8.6")))["RaftNode"]
         self.assertEqual(2, declared.count(" append("))
