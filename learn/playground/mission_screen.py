@@ -70,7 +70,14 @@ class MissionScreen(Screen):
         return self._prose(self._mission.task, "    ")
 
     def _solution(self) -> list[str]:
-        return self._prose(f"From the start: `{'; '.join(self._mission.solution)}`", "    ")
+        """Breaks the lines only between commands, so that the learner can paste them."""
+        rows: list[str] = []
+        for command in self._mission.solution:
+            if rows and len(f"    `{rows[-1]}; {command}`") < self._terminal.width:
+                rows[-1] += f"; {command}"
+            else:
+                rows.append(command)
+        return self._prose("\n\n".join(["From the start:", *(f"`{row}`" for row in rows)]), "    ")
 
     def _start_over(self) -> list[str]:
         # "undo" is rejected once nothing is left to undo.

@@ -345,6 +345,22 @@ class MissionsTest(unittest.TestCase):
                     self.assertIn(mission.lesson if wins else mission.goal, " ".join(shown.split()))
                 self.assertEqual([1], wins)
 
+    def test_the_solution_wins_if_it_is_pasted_as_the_screen_shows_it(self):
+        terminal = Terminal()
+        terminal.has_colours = terminal.can_clear = False
+        for name, mission in MISSIONS.items():
+            wins = []
+            with (self.subTest(name), self.engine(mission.stage) as engine,
+                  contextlib.redirect_stdout(io.StringIO()) as text):
+                screen = MissionScreen(terminal, engine, mission, lambda: wins.append(1),
+                                       is_on_path=True)
+                screen.begin("your 6.4")
+                screen.handle_line("solution")
+                shown = text.getvalue().partition("From the start:")[2].partition("\n\n")[0]
+                for row in shown.strip().splitlines():
+                    screen.handle_line(row.strip(" `"))
+                self.assertEqual([1], wins)
+
     def test_waits_add_up(self):
         with self.begin("never-committed") as engine:
             lines = [*MISSIONS["never-committed"].solution[:-1], "wait 5s", "wait 5s"]
