@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# The tests of the web site: site_test.sh NAME runs the function NAME. Each test builds its own copy
-# of the pages, but all share a cache of compiled code: see learn/web/builder.py.
+# The tests of the web site: site_test.sh NAME runs the function NAME. Each test has its own copy
+# of the pages. It copies the whole site in $BUILT_SITE, if that is set, which make.sh must have
+# built with the same $COURSE. Otherwise it builds them, with the cache of learn/web/builder.py.
 set -euo pipefail
 # shellcheck source=tools/setup.sh
 source "$(dirname "$(realpath "${BASH_SOURCE[0]}")")/../tools/setup.sh"
@@ -8,12 +9,14 @@ skip_without "${browser_packages[@]}"
 book=$tree/book site=$TEST_TMPDIR/site
 export PYTHONPATH=$tree:$tree/tests/console PYTHONDONTWRITEBYTECODE=1
 python() { /usr/bin/python3 "$@"; }
-# Builds the pages that run C++. With --sample, it builds only two stages of live/, and the quiz.
-programs() { python "$book/programs.py" "$site" "$@"; }
+copy_site_or() { if [[ ${BUILT_SITE-} ]]; then cp -r "$BUILT_SITE" "$site"; else "$@"; fi; }
+# Provides at least the pages that run C++.
+programs() { copy_site_or python "$book/programs.py" "$site"; }
+whole_site() { copy_site_or "$book/make.sh" "$site"; }
 
 # Builds the pages of text, which fails if a link is dead, and opens some in a browser.
 make_test() {
-  SITE=http://site "$book/make.sh" "$site" --text  # links.py expects this $SITE.
+  COURSE='' SITE=http://site "$book/make.sh" "$site" --text  # links.py expects this $SITE.
   # walk_test runs the rest.
   python "$book/read_test.py" "$site" -k as_a_file -k the_menu -k a_search_
 }
@@ -32,7 +35,7 @@ play() {
 
 # The quick variant for CI: two stages, and selected tests.
 live_test() {
-  programs --sample
+  python "$book/programs.py" "$site" --sample
   play a_newcomer_kills_the_leader_and_learns_why a_choice_is_seen_in_high_contrast \
     a_newcomer_takes_the_majority_away_and_gives_it_back \
     a_visitors_program_outlives_its_leader_and_its_mistakes \
@@ -81,7 +84,7 @@ hunt_test() {
 # Tests the playground: its page, its sessions within the chapters, the missions, and nodes that run
 # a visitor's solutions to the exercises.
 playground_test() {
-  "$book/make.sh" "$site"
+  whole_site
   "$tree/learn/console/page_lint_test.sh" "$site"/playground/{in_text,mission,watch,worker}.js
   python "$book/live/playground/page_test.py" "$site"
 }
@@ -89,7 +92,7 @@ playground_test() {
 # Tests the playground's picture and its links, and the comparison of stages. Also checks them with
 # axe-core, which finds obstacles for people with a screen reader, a keyboard or weak eyes.
 pictures_test() {
-  "$book/make.sh" "$site"
+  whole_site
   python "$book/live/playground/picture_test.py" "$site"
   python "$book/live/playground/address_test.py" "$site"
   python "$book/compare_test.py" "$site"
@@ -97,10 +100,10 @@ pictures_test() {
   AXE=$TEST_TMPDIR/node_modules/axe-core/axe.min.js python "$book/accessibility_test.py" "$site"
 }
 
-# Builds the whole site, and follows its "Next" links from the first step to the last.
+# Follows the site's "Next" links from the first step to the last.
 walk_test() {
-  export COURSE=https://example.org/raft  # the repository's URL, which the pages show
-  "$book/make.sh" "$site"
+  export COURSE=${COURSE:-https://example.org/raft}  # the repository's URL, which the pages show
+  whole_site
   python "$book/read_test.py" "$site"
   python "$book/walk_test.py" "$site"
 }

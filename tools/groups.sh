@@ -35,12 +35,13 @@ run_group() {
     lint) run check_groups; run tools/lint.sh; run from_conda actionlint ;;
     # This also builds the other targets.
     tests) require_packages node-typescript; options=(//...) ;;
-    site) run book/make.sh "$scratch/site" ;;
+    site) share_site ;;
     console) require_packages "${browser_packages[@]}" ;;
     firefox)
       require_packages firefox-esr "${browser_packages[@]}"
       run from_conda geckodriver --version
       [[ -d $scratch/geckodriver ]] || return "$status"
+      share_site
       options+=(--test_env=BROWSER=firefox "--test_env=PATH=$scratch/geckodriver/bin:$PATH") ;;
     pages)
       # shellcheck disable=SC2046 # The names have no spaces.
@@ -67,6 +68,14 @@ run_group() {
     ./check --strict --config=ci --nocache_test_results "${options[@]}" $tests || status=1
   fi
   return "$status"
+}
+
+# Builds the web site, unless an earlier group has. Adds to run_group's $options, so that its tests
+# copy that site: see book/site_test.sh.
+share_site() {
+  local course=https://example.org/raft
+  [[ -d $scratch/site ]] || run env COURSE=$course book/make.sh "$scratch/site"
+  options+=("--test_env=BUILT_SITE=$scratch/site" "--test_env=COURSE=$course")
 }
 
 # Fails if a test is in no group, or if the nightly workflow leaves out a group.
