@@ -63,8 +63,8 @@ const FOR_SOCKETS = ["-fsanitize=array-bounds", "-fsanitize-trap=array-bounds", 
   "-fno-finite-loops"];
 
 // Caches the latest exercise's precompiled includes, which take longer to compile than the
-// function.
-let head = {around: "", made: null};
+// function, and the `objects` that were compiled on them. A level and a live cluster need the same.
+let head = {around: "", made: null, objects: new Map()};
 
 // Compiles a learner's text to an object file. Errors have the editor's line numbers, in the file
 // "yours".
@@ -82,12 +82,15 @@ async function compile(tools, {include_path, around, detour}, files, text, isCou
   const searched = include_path.flatMap((folder) => ["-iquote", folder]);
   const run = (given, ...more) => compileOn(tools, given, all, ...searched, ...more);
   if (head.around !== around) {
-    head = {around, made: await run("given.pch", "-fpch-instantiate-templates",
-      "-x", "c++-header", "head.h")};
+    head = {around, objects: new Map(), made: await run("given.pch",
+      "-fpch-instantiate-templates", "-x", "c++-header", "head.h")};
   }
   all["head.pch"] = head.made;
-  return run("head.pch", "-Wall", "-Werror=return-type", "-fsanitize=null",
-    "-fsanitize-trap=null", ...detour ? FOR_SOCKETS : isCounted ? COUNTED : [], "-c", "mine.cc");
+  const options = ["-Wall", "-Werror=return-type", "-fsanitize=null", "-fsanitize-trap=null",
+    ...detour ? FOR_SOCKETS : isCounted ? COUNTED : [], "-c", "mine.cc"];
+  const {objects} = head, key = JSON.stringify([searched, options, text]);
+  if (!objects.has(key)) objects.set(key, await run("head.pch", ...options));
+  return objects.get(key);
 }
 
 // Returns the names of the course's objects for a kind of program: see _kit() in book/programs.py.
