@@ -45,8 +45,8 @@ class ChangeRaftTest(CourseByGitTest):
             self.git("checkout", ".")
             self.git("clean", "--force", STAGE)
 
-    def insert_before(self, file: str, line: str, code: str) -> None:
-        path = self.workspace / STAGE / file
+    def insert_before(self, file: str, line: str, code: str, stage: str = STAGE) -> None:
+        path = self.workspace / stage / file
         text = path.read_text("utf-8")
         self.assertEqual(1, text.count(line))
         path.write_text(text.replace(line, f"{code}\n{line}"), "utf-8")
@@ -107,6 +107,18 @@ class ChangeRaftTest(CourseByGitTest):
             said = self.bazel(*SEARCH, "--no-shrink", status=1)
 
         self.assertIn("violates Election Safety", said)
+
+    def test_stage_8_without_pre_votes_is_not_accused(self) -> None:
+        """With this seed, a node stands for election in the first tick after a snapshot."""
+        stage = "stage8_membership"
+        with self.patched():
+            self.insert_before(
+                "raft/raft_node.cc", "  if (!is_leader()) return become_pre_candidate();",
+                "  if (!is_leader()) return become_candidate();", stage)
+            said = self.bazel("run", f"//{stage}:sim", "--", "--guarantees-only",
+                              "--seed", "1000036", "--seeds", "2")
+
+        self.assertIn("No guarantee was violated", said)
 
     def test_an_endless_loop_ends_the_search(self) -> None:
         with self.patched(WALKTHROUGH):
