@@ -30,8 +30,10 @@ class Members {
   }
 
   std::vector<NodeId> ids() const {
+    const std::lock_guard lock(mutex_);
     std::vector<NodeId> ids;
-    for (const NodeAddress& node : nodes()) ids.push_back(node.id);
+    ids.reserve(nodes_.size());
+    for (const NodeAddress& node : nodes_) ids.push_back(node.id);
     return ids;
   }
 

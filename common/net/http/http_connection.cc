@@ -1,5 +1,6 @@
 #include "common/net/http/http_connection.h"
 
+#include <algorithm>
 #include <sys/socket.h>
 
 #include "common/check.h"
@@ -16,8 +17,8 @@ std::string& named_cluster() {
 
 // A newline would end the head, or begin another request.
 bool fits_on_a_line(std::string_view text) {
-  return text.find_first_of(std::string_view("\r\n\0", 3)) ==
-         std::string_view::npos;
+  return std::ranges::none_of(
+      text, [](char c) { return c == '\r' || c == '\n' || c == '\0'; });
 }
 
 void append_header(std::string& head,

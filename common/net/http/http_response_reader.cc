@@ -45,6 +45,8 @@ bool HttpResponseReader::parse_head(std::string_view head) {
   if (!parse_status_line(take_line(head))) {
     return fail("the server's response is not HTTP/1.1");
   }
+  constexpr std::size_t kUsualHeaderCount = 8;  // or fewer
+  response_.headers.reserve(kUsualHeaderCount);
   for (std::string_view line = take_line(head); !line.empty();
        line = take_line(head)) {
     const std::size_t colon = line.find(':');
