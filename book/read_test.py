@@ -137,6 +137,11 @@ class ReadTest(SiteTest):
 
         self.assertEqual([], missed)
 
+    def test_a_search_for_a_part_of_a_term_begins_with_the_heading_of_that_name(self):
+        self.open("search.html?q=members")
+
+        self.assertEqual("Members", self.find("#search-results a").text)
+
     def test_a_search_takes_any_text_as_text(self):
         for words in "((a*[\\", headless.MARKUP, "x" * 5000, "\u65e5\u672c":
             self.open(f"search.html?q={urllib.parse.quote(words)}")

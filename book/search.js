@@ -86,6 +86,9 @@ function search(typed) {
     words: words.map(stemOf).map(patternOf), explanation: INDEX.terms[term]};
   const found = INDEX.sections.map((section) => ({section, score: scoreOf(section, query)}))
     .filter(({score}) => score).sort((a, b) => b.score - a.score);
+  // Words that are only a part of a term may mean something else, so their best match goes first.
+  const isGuess = term && !termOf(words);
+  if (isGuess && found.length > 1) [found[0], found[1]] = [found[1], found[0]];
   document.getElementById("search-results").append(
     ...found.slice(0, SHOWN_MAX).map(({section}) => itemOf(section, query)));
   document.getElementById("found").textContent = !found.length
