@@ -5,9 +5,20 @@
 
 readonly groups=(lint tests site console firefox exercises mutants seeds pages builds apart bazels asan tsan coverage root)
 
-# Bazel queries: the tests of `bazel test //...`, and the tests that run with sanitizers.
+# Bazel queries. The first has the tests of `bazel test //...`.
 readonly default_tests='(tests(//...) - attr(tags, "\bmanual\b", //...))'
-readonly sanitized_tests="kind(cc_test, $default_tests) + //tests:client_lock_test + //tests:service_test"
+
+# The C++ programs that only repeat shared suites in one more stage. Of those with the tag "nightly",
+# these are no such repeats: stories_test runs its stage's whole server and client, stage 7's core
+# differs from both neighbours', and the others have sources of their own.
+readonly repeated_tests='(attr(tags, nightly, //...) - //stage7_compaction:sim_suites_test -
+  filter(":(stories|hunt_solutions|lab|explore_leavers)_test$", //...))'
+readonly sanitized_tests="(kind(cc_test, $default_tests) - $repeated_tests +
+  //tests:client_lock_test + //tests:service_test)"
+
+# The programs that start no thread, so that ThreadSanitizer can find nothing in them.
+readonly single_threaded_tests='(attr(tags, "tests/(paper|guard|sim)", //...) +
+  filter(":(playground_suites|ask_suites|lab|explore_leavers)_test$", //...))'
 
 # Each group's Bazel tests, as a query. A new test with the tag "manual" must match one.
 declare -rA tests_of_group=(
@@ -23,7 +34,7 @@ declare -rA tests_of_group=(
   [builds]='//tests:examples + //tests:tags_test + //library:cmake_test + //tools:conda_test +
     //tools:newest_test + //tests:mixed_cluster_test'
   [asan]=$sanitized_tests
-  [tsan]=$sanitized_tests
+  [tsan]="$sanitized_tests - $single_threaded_tests"
   [root]='//tests:operating_test + //tests/net:real_links_test'
 )
 
