@@ -288,8 +288,8 @@ TEST(leader_without_a_quorum_says_that_a_write_was_not_executed) {
   two_.stop_acknowledging();
   start();
 
-  const HttpResponse response =
-      ask_until("no majority can be reached", put_request("k", "v"));
+  const HttpResponse response = ask_until(
+      "no majority can be reached; nothing was changed", put_request("k", "v"));
 
   CPPUNIT_ASSERT_EQUAL("503 unavailable not_executed"s, summary_of(response));
 }
