@@ -45,7 +45,7 @@ struct Fixture : Test {
                                      .match_term = term};
     for (int step = 0; step < 3 * kStepsPerSecond; ++step) {
       leader_.run_after(kStepTicks);
-      for (const NodeId from : {2, 3}) {
+      for (const NodeId from : {NodeId{2}, NodeId{3}}) {
         leader_.run(
             leader_.one(Letter{.from = from, .to = 1, .message = result}));
       }
