@@ -85,7 +85,11 @@ run_group() {
 # copy that site: see book/site_test.sh.
 share_site() {
   local course=https://example.org/raft
-  [[ -d $scratch/site ]] || run env COURSE=$course book/make.sh "$scratch/site"
+  if [[ ! -e $scratch/site_is_complete ]]; then
+    rm -rf "$scratch/site" # A failed build may have left a part of it.
+    run env COURSE=$course book/make.sh "$scratch/site"
+    if ((status == 0)); then touch "$scratch/site_is_complete"; fi
+  fi
   options+=("--test_env=BUILT_SITE=$scratch/site" "--test_env=COURSE=$course")
 }
 
