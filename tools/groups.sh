@@ -17,8 +17,8 @@ readonly sanitized_tests="(kind(cc_test, $default_tests) - $repeated_tests +
   //tests:client_lock_test + //tests:service_test)"
 
 # The programs that start no thread, so that ThreadSanitizer can find nothing in them.
-readonly single_threaded_tests='(attr(tags, "tests/(paper|guard|sim)", //...) +
-  filter(":(playground_suites|ask_suites|lab|explore_leavers)_test$", //...))'
+readonly single_threaded_tests='(attr(tags, "tests/(paper|guard)", //...) +
+  filter(":(playground_suites|ask_suites|log_output)_test$", //...))'
 
 # Each group's Bazel tests, as a query. A new test with the tag "manual" must match one.
 declare -rA tests_of_group=(
