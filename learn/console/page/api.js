@@ -7,6 +7,12 @@ export const KIND = "processes";
 export const ADVICE = "Is ./play still running?";
 /** Whether the nodes run a learner's function. @type {boolean} */
 export const isLearners = false;
+/**
+ * The election timeout that a scene calls "lenient". Even on a busy machine, it lets a client's
+ * process start and reach a leader that is cut off, before the other nodes elect a new one.
+ * @type {string}
+ */
+export const LENIENT_TIMEOUT = "1200:2400";
 
 // Returns the access token: the part of the address after "#", which browsers never send.
 // Moves it from the address bar into sessionStorage, if that is available.

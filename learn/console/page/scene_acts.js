@@ -1,6 +1,6 @@
 // Performs the actions in the "do" list of a scene's step. ../README.md describes them.
 import {client, cutOff, healAll, runClient, setFaults} from "./actions.js";
-import {call, isLearners} from "./api.js";
+import {LENIENT_TIMEOUT, call, isLearners} from "./api.js";
 import {jumpTo, record, realNow, view} from "./clock.js";
 import {holds} from "./conditions.js";
 import {$} from "./dom.js";
@@ -56,7 +56,7 @@ scene);
 async function renew([nodes, timeout, bytes], scene) {
   const {began} = recording.last;
   const {cluster: info, command} = await call("POST", "cluster",
-    {nodes: Number(nodes), election_timeout_ms: timeout,
+    {nodes: Number(nodes), election_timeout_ms: timeout === "lenient" ? LENIENT_TIMEOUT : timeout,
       snapshot_log_bytes: bytes && Number(bytes)});
   cluster.info = info;
   $("line").value = $("answer").textContent = "";  // They were the old cluster's.
