@@ -181,6 +181,18 @@ struct Fixture : Test {
                          std::ranges::count_if(log_.take_lines(), has_words));
   }
 
+  // Makes the server begin with an empty backup of the cluster "old".
+  void restore_a_backup() {
+    PosixDirectory backups(directory_.file("backups"));
+    CPPUNIT_ASSERT(write_snapshot(backups,
+                                  {.cluster_id = "old"},
+                                  {.index = 5, .term = 1},
+                                  {.members = options_.cluster.nodes},
+                                  {}));
+    options_.restore_file = directory_.file("backups/" + snapshot_name(5));
+    options_.restore_stays = true;
+  }
+
   CapturedLog log_;
   const TemporaryDirectory directory_;
   const ThreePorts ports_;
@@ -416,18 +428,17 @@ TEST(stalled_leader_names_the_host_of_a_member_that_does_not_store) {
   CPPUNIT_ASSERT_MESSAGE(report, report.ends_with(": ping -M do -s 1472 two"));
 }
 
+TEST(restored_leader_logs_that_it_leads_although_it_does_not_serve) {
+  restore_a_backup();
+  start();
+  lead();
+  expect_part("node 3 has never responded", ask(put_request("k", "v")).body);
+  expect_one_line("node 1 leads term");
+}
+
 // The operator has restored the backup on nodes 1 and 2, and forgotten node 3.
 TEST(restored_cluster_names_the_member_that_still_runs_in_the_old_one) {
-  {
-    PosixDirectory backups(directory_.file("backups"));
-    CPPUNIT_ASSERT(write_snapshot(backups,
-                                  {.cluster_id = "old"},
-                                  {.index = 5, .term = 1},
-                                  {.members = options_.cluster.nodes},
-                                  {}));
-  }
-  options_.restore_file = directory_.file("backups/" + snapshot_name(5));
-  options_.restore_stays = true;
+  restore_a_backup();
   start();
   lead();
   expect_part("node 3 has never responded", ask(put_request("k", "v")).body);
