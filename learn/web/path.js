@@ -21,6 +21,12 @@ export function store(key, text) {
   }
 }
 
+function forget(key) {
+  try {
+    localStorage.removeItem(key);
+  } catch { /* Storage is blocked, so nothing was saved. */ }
+}
+
 export const asObject = (value) => value?.constructor === Object ? value : {};
 
 /** Returns the JSON object under a key of localStorage, or an empty object if there is none. */
@@ -103,8 +109,14 @@ export function onWay(next) {
 /** Returns whether the visitor was led to this repeat of a step, or has just left it. */
 const isAt = ({at, to, offers}) => [at, to, ...offers.map((one) => one.to)].includes(lastStop());
 
-/** Records that the visitor is to continue with the step of this link, or its repeat. */
-export const stayAt = ({from, repeat}) => reach(repeat && isAt(repeat) ? repeat.at : from);
+/**
+ * Records that the visitor is to continue with the step of this link, or its repeat, even if they
+ * have skipped it before.
+ */
+export function stayAt({from, repeat}) {
+  if (!isFinished(from)) forget(`path ${from}`);
+  reach(repeat && isAt(repeat) ? repeat.at : from);
+}
 
 /** Returns a step's counter on the visitor's way, such as "More Raft: 3 of 12". */
 export const placeOf = ({place, next}) => onWay(next).place ?? place;
