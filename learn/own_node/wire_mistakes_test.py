@@ -21,6 +21,7 @@ NO_REUSE = ('socket.create_server(("127.0.0.1", int(sys.argv[1])))',
             'socket.socket(); listener.bind(("127.0.0.1", int(sys.argv[1]))); listener.listen()')
 # Texts that several mistakes look for or insert.
 READ_LOOP = "while (line"
+RESPOND = r'connection.sendall(json.dumps(respond(line)).encode() + b"\n")'
 IS_PUT, IS_NO_GET = 'request["op"] == "put"', 'json.loads(request)["op"] != "get"'
 CLOSED = 'raise ConnectionError("the server has closed the connection")'
 NO_DELAY = "connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)"
@@ -89,8 +90,8 @@ MISTAKES = {
         ("idle", "(line := lines.readline(LINE_BYTES_MAX + 1))",
          "(line := [timer := threading.Timer(5, connection.shutdown, [2]), timer.start(), "
          "lines.readline(LINE_BYTES_MAX + 1), timer.cancel()][2])", "only for a whole line"),
-        ("idle", NO_DELAY, "connection.setsockopt(socket.SOL_SOCKET, socket.SO_SNDTIMEO, "
-         "__import__('struct').pack('ll', 1, 0))", "to read its responses"),
+        ("idle", RESPOND, f"connection.settimeout(2); {RESPOND}; connection.settimeout(None)",
+         "to read its responses"),
         ("busy_waiting", *SPINS),
         ("idle", READ_LOOP, f"connection.settimeout(2)\n        {READ_LOOP}"),
         ("nagle", *NAGLE, "even with one write for each response", "two messages in a row"),
