@@ -14,6 +14,11 @@ copy_site_or() { if [[ ${BUILT_SITE-} ]]; then cp -r "$BUILT_SITE" "$site"; else
 programs() { copy_site_or python "$book/programs.py" "$site"; }
 whole_site() { copy_site_or "$book/make.sh" "$site"; }
 
+# Tests the cache of the compiler for WebAssembly.
+builder_test() {
+  python -m learn.web.builder_test
+}
+
 # Builds the pages of text, which fails if a link is dead, and opens some in a browser.
 make_test() {
   COURSE='' SITE=http://site "$book/make.sh" "$site" --text  # links.py expects this $SITE.

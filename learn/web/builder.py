@@ -152,7 +152,10 @@ class Builder:
             pathlib.Path(f"{path}.d").write_text(
                 used.replace(f"{overlay}/", "") if overlay else used, "utf-8")
 
-        return self._compilers.submit(self.cached, name, [unit, *flags], make, overlay)
+        recipe = [unit, *flags]
+        if "-emit-pch" in options:
+            recipe.append(str(ROOT))  # A precompiled header names its sources by absolute paths.
+        return self._compilers.submit(self.cached, name, recipe, make, overlay)
 
     def link(self, program: pathlib.Path, objects: list[Object], *options: str) -> Future[str]:
         """Links a WebAssembly module without a main(), whose functions a page calls."""
