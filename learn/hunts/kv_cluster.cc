@@ -155,7 +155,7 @@ std::optional<std::string> KvCluster::get(NodeId id,
   }
   if (nodes_->uninformed.contains(id)) {
     end_test("Node " + name +
-             " has restarted, and can't know yet which puts are committed. "
+             " has restarted, and can't know yet which puts are committed.\n"
              "For that, node 1 and one follower must run.");
   }
   const std::string prefix = prefix_of(key);

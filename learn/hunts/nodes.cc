@@ -34,7 +34,7 @@ Nodes::Nodes(NodeId size, const Follower::Start& start, NodeId shown)
   require(std::ranges::is_sorted(log) &&
               (log.empty() || (log.front() > 0 && log.back() <= start.term)),
           "No node of term " + std::to_string(start.term) + " has the log " +
-              text_of(log) + ": terms rise from 1 to the node's own.");
+              text_of(log) + ":\nterms rise from 1 to the node's own.");
   for (NodeId id = 1; id <= size; ++id) {
     changeable_disk(id) = {.hard_state = {start.term, start.voted_for},
                            .entries = entries_of(/*first=*/1, log)};

@@ -142,7 +142,7 @@ std::optional<std::string> SessionCluster::get(NodeId id,
   }
   if (!replica->is_ready()) {
     end_test("Node " + name +
-             " has restarted, and can't know yet which puts are committed. "
+             " has restarted, and can't know yet which puts are committed.\n"
              "For that, node 1 and one follower must run.");
   }
   const std::optional<std::string> value = replica->store().get(key);

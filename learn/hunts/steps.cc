@@ -128,14 +128,14 @@ Steps checked_shrink(std::uint64_t seed) {
                              ", shrink() returns " +
                              std::to_string(shrunk.size());
   if (!is_subsequence(shrunk, steps)) {
-    end_test(result + ", but it may only leave steps out.");
+    end_test(result + ",\nbut it may only leave steps out.");
   }
-  if (!fails(shrunk)) end_test(result + ", and these do not fail.");
+  if (!fails(shrunk)) end_test(result + ",\nand these do not fail.");
   for (std::size_t i = 0; i < shrunk.size(); ++i) {
     Steps fewer = shrunk;
     fewer.erase(fewer.begin() + static_cast<std::ptrdiff_t>(i));
     if (!fails(fewer)) continue;
-    end_test(result + ". They still fail without the one at index " +
+    end_test(result + ".\nThey still fail without the one at index " +
              std::to_string(i) + ".");
   }
   return shrunk;

@@ -440,7 +440,7 @@ class VerdictsTest(unittest.TestCase):
             }"""
         for body, told in {"steps.clear();": "these do not fail",
                            "steps.push_back(steps[0]);": "only leave steps out",
-                           one_pass: "still fail without",
+                           one_pass: r"\n  They still fail without",
                            "for (int n = 0; n < 9; ++n) " + one_pass:
                            r"Bug 1 has no test yet(?s:.*)cluster\.call\(\d, \d\);\n  // Election Safety"}.items():
             self.expect(8, with_body(8, "  return steps;", body), told)
