@@ -1,12 +1,13 @@
 // Reads the visitor's progress from localStorage, where the levels, the editors and path.js store
 // it.
 import {namesAfter} from "./carry.js";
-import {isDone, isFinished, isPassed, movesOf, parsed, recordStep} from "./path.js";
+import {forgetSkip, isDone, isFinished, isPassed, movesOf, parsed, recordStep} from "./path.js";
 import {FORMERLY} from "./steps.js";
 
 // Carries the progress of a renamed reading step over to its present name.
 for (const [name, step] of Object.entries(FORMERLY)) {
   if (isPassed(name)) recordStep(step, isFinished(name) ? "passed" : "skipped");
+  forgetSkip(name);  // Otherwise the skip would return after the visitor takes the step up again.
 }
 
 /** A step's marker looks like a log entry. Draws those of finished steps as committed. */

@@ -213,12 +213,14 @@ class ReadTest(SiteTest):
             self.assertEqual(done, self.done())
 
     def test_a_visitor_who_takes_up_a_skipped_step_continues_with_it(self):
-        step = STEPS["chapter-1a"]
-        self.open(site.MAP)
-        self.browser.value(f"localStorage['path {step.id}'] = 'skipped'")
-        self.answer_all(step)
-        self.open(site.MAP)
-        self.says("#continue", f"Next: {step.title}")
+        step = STEPS["in-step"]
+        for name in step.id, step.formerly[0]:
+            self.setUp()
+            self.open(site.MAP)
+            self.browser.value(f"localStorage['path {name}'] = 'skipped'")
+            self.answer_all(step)
+            self.open(site.MAP)
+            self.says("#continue", f"Next: {step.title}")
 
     def test_a_visitor_who_leaves_before_the_lesson_continues_with_the_same_step(self):
         step = STEPS["chapter-1a"]

@@ -21,12 +21,6 @@ export function store(key, text) {
   }
 }
 
-function forget(key) {
-  try {
-    localStorage.removeItem(key);
-  } catch { /* Storage is blocked, so nothing was saved. */ }
-}
-
 export const asObject = (value) => value?.constructor === Object ? value : {};
 
 /** Returns the JSON object under a key of localStorage, or an empty object if there is none. */
@@ -65,6 +59,11 @@ export function isDone({step, level, editor}) {
  */
 export function recordStep(step, how = "passed") {
   if (!isFinished(step)) store(`path ${step}`, how);
+}
+
+/** Forgets that the visitor has skipped the step, if they have. */
+export function forgetSkip(step) {
+  if (isPassed(step) && !isFinished(step)) localStorage.removeItem(`path ${step}`);
 }
 
 /**
@@ -114,7 +113,7 @@ const isAt = ({at, to, offers}) => [at, to, ...offers.map((one) => one.to)].incl
  * have skipped it before.
  */
 export function stayAt({from, repeat}) {
-  if (!isFinished(from)) forget(`path ${from}`);
+  forgetSkip(from);
   reach(repeat && isAt(repeat) ? repeat.at : from);
 }
 
