@@ -52,11 +52,13 @@ export const waitFor = (words, scene) => waitUntil(() => holds(words,
   {state: recording.last, notes: recording.notes}, scene.began, scene.old),
 scene);
 
+const timeoutOf = (word) => word === "lenient" ? LENIENT_TIMEOUT : word;
+
 // Starts a new cluster, and waits for its first event.
 async function renew([nodes, timeout, bytes], scene) {
   const {began} = recording.last;
   const {cluster: info, command} = await call("POST", "cluster",
-    {nodes: Number(nodes), election_timeout_ms: timeout === "lenient" ? LENIENT_TIMEOUT : timeout,
+    {nodes: Number(nodes), election_timeout_ms: timeoutOf(timeout),
       snapshot_log_bytes: bytes && Number(bytes)});
   cluster.info = info;
   $("line").value = $("answer").textContent = "";  // They were the old cluster's.
@@ -71,7 +73,7 @@ const STATES = {kill: "killed", pause: "paused", continue: "running",
 async function actOnNode(what, [node, timeout], scene) {
   const id = nodeOf(node, scene);
   const result = await call("POST", `nodes/${id}/${what}`,
-    {election_timeout_ms: timeout});
+    {election_timeout_ms: timeoutOf(timeout)});
   await waitUntil(
     () => recording.last.nodes[id]?.process === STATES[what], scene);
   return result;
