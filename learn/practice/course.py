@@ -246,7 +246,7 @@ class Course:
                 start = functions.start_of_comment(text, function.start)
                 text = text[:start] + text[function.end:]
         text = re.sub(r"\n{3,}", "\n\n", text)
-        # Bazel passes these as flags, but a learner's file is compiled without it.
+        # Bazel and kits.py pass these as flags, but the web site's compiler does not.
         features = "".join(f"#define {define.replace('=', ' ')}\n"
                            for define in bzl_tables.defines_of(stage)
                            if define.startswith("RAFT_HAS_"))

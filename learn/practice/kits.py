@@ -13,7 +13,7 @@ import tempfile
 import time
 from collections.abc import Callable, Collection, Iterator
 
-from learn.bzl_tables import include_path_of_copies
+from learn.bzl_tables import defines_of, include_path_of_copies
 from learn.practice import limits
 from learn.practice.course import Course
 from learn.practice.mine import write_atomically
@@ -165,7 +165,8 @@ class Workbench:
         folders = [root / folder for folder in include_path_of_copies(kits.stage, root)]
         places = [self._headers(kits.stage), root, out, *folders, kits.root]
         return [*(word for place in places for word in ("-iquote", str(place))),
-                "-isystem", f"{out}/{kits.stage}", f'-DRAFT_STAGE="{kits.stage}"']
+                "-isystem", f"{out}/{kits.stage}",
+                *(f"-D{define}" for define in defines_of(kits.stage))]
 
     def flags(self, kits: Kits) -> list[str]:
         return [*kits.copts, "-std=c++20", "-fPIC", "-O0", *WARNINGS,

@@ -17,13 +17,16 @@ class KitsTest(unittest.TestCase):
         self.root = pathlib.Path(scratch.name) / "Ä '#$% b"  # characters that need quoting
         fake_course.make(self.root / "raft")  # Its class Node has no data.
 
-    def compile(self, name, size):
-        """Compiles a learner's file in the tree `name`, and asserts that Node has `size` bytes."""
-        tree = self.root / name
+    def bench_and_kits(self, tree):
         # Nothing is linked, so the kit is a dummy.
         kit = Kit(program="x", link=tree / "bazel-out/k8/bin/x.link", suites=("a_test",))
         kits = Kits(stage="stage0_small", copts=(), kits=(kit,), root=tree)
-        bench = Workbench(Course(tree, tree / "exercises.bzl"), tree / "mine/.build")
+        return Workbench(Course(tree, tree / "exercises.bzl"), tree / "mine/.build"), kits
+
+    def compile(self, name, size):
+        """Compiles a learner's file in the tree `name`, and asserts that Node has `size` bytes."""
+        tree = self.root / name
+        bench, kits = self.bench_and_kits(tree)
         bench.precompile(kits, "node.cc")
         source = tree / "mine/node.cc"
         source.write_text('#include "course/node_head.h"\n'
@@ -43,6 +46,15 @@ class KitsTest(unittest.TestCase):
         header.write_text(header.read_text().replace(
             "};", " private:\n  char pulled_[64];\n};"))
         self.compile("copy", size=64)
+
+    def test_a_file_that_a_question_has_changed_gets_the_macros_of_its_stage(self):
+        bench, kits = self.bench_and_kits(self.root / "raft")
+        source = self.root / "changed.cc"
+        source.write_text("static_assert(!RAFT_HAS_LOG);\n")
+
+        warnings = bench.compile(kits, source, self.root / "changed.o")
+
+        self.assertEqual("", warnings)
 
 
 if __name__ == "__main__":
