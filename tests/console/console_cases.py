@@ -14,13 +14,19 @@ from headless import MARKUP, PHONE, WIDE, Keys, text_of
 SHARD = int(os.environ.get("TEST_SHARD_INDEX", 0))
 SHARDS = int(os.environ.get("TEST_TOTAL_SHARDS", 1))
 
-# Clicks a message in flight. Gives false as long as no message is visible.
-CLICK_A_MESSAGE = """\
-[...document.querySelectorAll(".msg:not(.waits) rect")].slice(0, 1).some((one) => {
-  const {x, y} = one.getBoundingClientRect();
-  return x > 0 && ["pointerdown", "click"].every((type) => one.dispatchEvent(
-    new MouseEvent(type, {bubbles: true, clientX: x, clientY: y})));
-})
+# After the next key press, clicks the first message that is in flight. The page looks for one in
+# each frame, because on a busy machine a whole flight fits between two polls of the test.
+CLICK_THE_NEXT_MESSAGE = """
+const look = () => {
+  const box = [...document.querySelectorAll(".msg:not(.waits) rect")]
+    .find((one) => one.getBoundingClientRect().x > 0);
+  if (!box) return requestAnimationFrame(look);
+  const {x, y} = box.getBoundingClientRect();
+  for (const type of ["pointerdown", "click"]) {
+    box.dispatchEvent(new MouseEvent(type, {bubbles: true, clientX: x, clientY: y}));
+  }
+};
+addEventListener("keydown", () => requestAnimationFrame(look), {once: true});
 """
 
 
@@ -101,8 +107,8 @@ class ConsoleCases(headless.PageTest):
     def test_a_message_leads_to_its_rule_and_its_code(self) -> None:
         self.open(console_process.STAGES[-1])
         browser = self.browser
+        browser.driver.execute_script(CLICK_THE_NEXT_MESSAGE)
         browser.press("w")
-        browser.wait_for(CLICK_A_MESSAGE)
         browser.wait_for("!document.getElementById('rule').hidden")
         self.assertRegex(browser.value(text_of("rule")),
                          r"^Node \d to node \d: .*[.].*The paper: .*raft_\w+\.cc")
