@@ -126,9 +126,12 @@ Outcome the_leader_dies(StoryCluster& cluster) {
   return outcome_of(cluster, cluster.put("shape", "round"));
 }
 
+constexpr std::uintmax_t kSmallValueBytes = 100;
+constexpr std::uintmax_t kLargeValueBytes = 50'000;
+
 // Writes for a second, and returns the number of bytes written.
-std::uintmax_t overwrite_four_keys(StoryCluster& cluster) {
-  constexpr std::uintmax_t kValueBytes = 50'000;
+std::uintmax_t overwrite_four_keys(StoryCluster& cluster,
+                                   std::uintmax_t value_bytes) {
   const ClientResult bench = cluster.nodes().run_client(
       kLeader,
       {"bench",
@@ -136,12 +139,12 @@ std::uintmax_t overwrite_four_keys(StoryCluster& cluster) {
        "--seconds=1",
        "--connections=2",
        "--keys=4",
-       "--value-bytes=" + std::to_string(kValueBytes)});
+       "--value-bytes=" + std::to_string(value_bytes)});
   static const std::regex done("([0-9]+) done");
   std::smatch match;
   CPPUNIT_ASSERT_MESSAGE(bench.output + bench.error,
                          std::regex_search(bench.output, match, done));
-  return kValueBytes * std::stoull(match[1]);
+  return value_bytes * std::stoull(match[1]);
 }
 
 // Waits up to five seconds for the directory to shrink below `bytes`, because a
@@ -165,7 +168,7 @@ Outcome the_log_grows(StoryCluster& cluster) {
   cluster.put("color", "red");
   std::uintmax_t written_bytes = 0;
   while (written_bytes < kDiskBytes) {
-    written_bytes += overwrite_four_keys(cluster);
+    written_bytes += overwrite_four_keys(cluster, kLargeValueBytes);
   }
   cluster.report("Clients overwrite four keys, with more than 64 MB in all.");
 
@@ -189,8 +192,12 @@ Outcome a_node_is_far_behind(StoryCluster& cluster) {
   cluster.kill(kThird);
   const bool is_served = cluster.put("shape", "round");
   const std::uint64_t last = cluster.status_number("last_log_index");
+  // Before stage 5, a call times out after half a second, whatever its size.
+  // With ThreadSanitizer, a message that is full of large values takes longer.
+  const std::uintmax_t value_bytes =
+      cluster.has("rpcs") ? kLargeValueBytes : kSmallValueBytes;
   do {
-    overwrite_four_keys(cluster);
+    overwrite_four_keys(cluster, value_bytes);
   } while (cluster.has("snapshots") &&
            cluster.status_number("first_log_index") <= last);
   cluster.report("Clients overwrite four keys many times.");
