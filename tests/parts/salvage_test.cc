@@ -73,12 +73,19 @@ struct Fixture : Test {
     directory_.write("node-1/" + kFirstFile, first);
   }
 
+  // The log output is empty, unless the real disk has been slow.
+  void expect_no_reported_loss() {
+    for (const std::string& line : log_.take_lines()) {
+      CPPUNIT_ASSERT_MESSAGE(line, line.starts_with("the disk is slow"));
+    }
+  }
+
   void expect_all_keys() {
     const auto found = salvage(path_);
     CPPUNIT_ASSERT_EQUAL(std::string("none"), complaint_of(found));
     CPPUNIT_ASSERT_EQUAL(Index{kKeys}, found->last.index);
     CPPUNIT_ASSERT_EQUAL(std::size_t{kKeys}, found->snapshot.values.size());
-    CPPUNIT_ASSERT_EQUAL(std::string(), log_.take());
+    expect_no_reported_loss();
   }
 
   // One sector of the file has this part of its records before it.
@@ -118,7 +125,7 @@ TEST(whole_directory_gives_all_and_is_as_it_was) {
     CPPUNIT_ASSERT_EQUAL(std::string("c"), found->cluster_id);
     CPPUNIT_ASSERT_EQUAL(Index{kKeys}, found->last.index);
     CPPUNIT_ASSERT_EQUAL(std::size_t{kKeys}, found->snapshot.values.size());
-    CPPUNIT_ASSERT_EQUAL(std::string(), log_.take());
+    expect_no_reported_loss();
     CPPUNIT_ASSERT(before == files());
     std::filesystem::remove_all(path_);
   }
@@ -251,7 +258,7 @@ TEST(entry_without_a_command_is_not_reported_as_missing) {
   const auto found = salvage(path_);
 
   CPPUNIT_ASSERT_EQUAL(Index{kKeys + 1}, found.value().last.index);
-  CPPUNIT_ASSERT_EQUAL(std::string(), log_.take());
+  expect_no_reported_loss();
 }
 
 TEST(command_of_a_newer_program_is_reported_and_later_writes_are_kept) {
