@@ -16,9 +16,10 @@ readonly repeated_tests='(attr(tags, nightly, //...) - //stage7_compaction:sim_s
 readonly sanitized_tests="(kind(cc_test, $default_tests) - $repeated_tests +
   //tests:client_lock_test + //tests:service_test)"
 
-# The programs that start no thread, so that ThreadSanitizer can find nothing in them.
-readonly single_threaded_tests='(attr(tags, "tests/(paper|guard)", //...) +
-  filter(":(playground_suites|ask_suites|log_output)_test$", //...))'
+# The programs whose tested code starts no thread, so that ThreadSanitizer can find nothing in it.
+# The simulator's suites have only the threads of tests/support/program.h, which each story has too.
+readonly single_threaded_tests='(attr(tags, "tests/(paper|guard|sim)", //...) +
+  filter(":(playground_suites|ask_suites|log_output|explore_leavers)_test$", //...))'
 
 # Each group's Bazel tests, as a query. A new test with the tag "manual" must match one.
 declare -rA tests_of_group=(
