@@ -73,19 +73,18 @@ struct Fixture : Test {
     directory_.write("node-1/" + kFirstFile, first);
   }
 
-  // The log output is empty, unless the real disk has been slow.
-  void expect_no_reported_loss() {
-    for (const std::string& line : log_.take_lines()) {
-      CPPUNIT_ASSERT_MESSAGE(line, line.starts_with("the disk is slow"));
-    }
+  // The test's own writes may have logged that the real disk is slow.
+  auto clear_output_and_salvage() {
+    log_.take();
+    return salvage(path_);
   }
 
   void expect_all_keys() {
-    const auto found = salvage(path_);
+    const auto found = clear_output_and_salvage();
     CPPUNIT_ASSERT_EQUAL(std::string("none"), complaint_of(found));
     CPPUNIT_ASSERT_EQUAL(Index{kKeys}, found->last.index);
     CPPUNIT_ASSERT_EQUAL(std::size_t{kKeys}, found->snapshot.values.size());
-    expect_no_reported_loss();
+    CPPUNIT_ASSERT_EQUAL(std::string(), log_.take());
   }
 
   // One sector of the file has this part of its records before it.
@@ -119,13 +118,13 @@ TEST(whole_directory_gives_all_and_is_as_it_was) {
     };
     const std::string before = files();
 
-    const auto found = salvage(path_);
+    const auto found = clear_output_and_salvage();
 
     CPPUNIT_ASSERT_MESSAGE(found ? "" : found.error().message, found);
     CPPUNIT_ASSERT_EQUAL(std::string("c"), found->cluster_id);
     CPPUNIT_ASSERT_EQUAL(Index{kKeys}, found->last.index);
     CPPUNIT_ASSERT_EQUAL(std::size_t{kKeys}, found->snapshot.values.size());
-    expect_no_reported_loss();
+    CPPUNIT_ASSERT_EQUAL(std::string(), log_.take());
     CPPUNIT_ASSERT(before == files());
     std::filesystem::remove_all(path_);
   }
@@ -255,10 +254,10 @@ TEST(entry_without_a_command_is_not_reported_as_missing) {
   open()->append({},
                  {{.term = 1, .index = kKeys + 1, .type = EntryType::kNoOp}});
 
-  const auto found = salvage(path_);
+  const auto found = clear_output_and_salvage();
 
   CPPUNIT_ASSERT_EQUAL(Index{kKeys + 1}, found.value().last.index);
-  expect_no_reported_loss();
+  CPPUNIT_ASSERT_EQUAL(std::string(), log_.take());
 }
 
 TEST(command_of_a_newer_program_is_reported_and_later_writes_are_kept) {
