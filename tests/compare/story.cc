@@ -126,7 +126,6 @@ Outcome the_leader_dies(StoryCluster& cluster) {
   return outcome_of(cluster, cluster.put("shape", "round"));
 }
 
-constexpr std::uintmax_t kSmallValueBytes = 100;
 constexpr std::uintmax_t kLargeValueBytes = 50'000;
 
 // Writes for a second, and returns the number of bytes written.
@@ -192,10 +191,12 @@ Outcome a_node_is_far_behind(StoryCluster& cluster) {
   cluster.kill(kThird);
   const bool is_served = cluster.put("shape", "round");
   const std::uint64_t last = cluster.status_number("last_log_index");
+  std::uintmax_t value_bytes = kLargeValueBytes;
+#ifdef __SANITIZE_THREAD__
   // Before stage 5, a call times out after half a second, whatever its size.
-  // With ThreadSanitizer, a message that is full of large values takes longer.
-  const std::uintmax_t value_bytes =
-      cluster.has("rpcs") ? kLargeValueBytes : kSmallValueBytes;
+  // With this sanitizer, a message that is full of large values takes longer.
+  if (!cluster.has("rpcs")) value_bytes = 100;
+#endif
   do {
     overwrite_four_keys(cluster, value_bytes);
   } while (cluster.has("snapshots") &&
