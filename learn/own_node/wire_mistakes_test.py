@@ -186,6 +186,8 @@ MISTAKES = {
         ("dead_server", "with contextlib.suppress(OSError), client,",
          "sys.argv.append(client)\n    with contextlib.suppress(OSError),"),
         ("fuzz", "socket.SHUT_WR", "socket.SHUT_RDWR"),
+        # The same mistake, in a relay that is slow to handle the FIN.
+        ("fuzz", HALF_CLOSE, "__import__('time').sleep(0.05); sink.shutdown(socket.SHUT_RDWR)"),
     ],
 }
 

@@ -195,6 +195,8 @@ class RelayFuzz(Fuzz, RelayStep):
         down.send(random_value(rng).encode())
         up.check()
         up.sink.wait_for_end()
+        # The relay may have forwarded the first response before it handled the FIN.
+        down.send(b"a response after the client's FIN\n")
         down.finish(Connection.close)
 
     def move_reset(self, rng: random.Random) -> None:
