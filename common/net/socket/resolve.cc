@@ -7,6 +7,7 @@
 #include <mutex>
 #include <optional>
 #include <thread>
+#include <unistd.h>
 
 #include <Poco/Exception.h>
 #include <Poco/Net/DNS.h>
@@ -49,6 +50,11 @@ class Lookups {
  public:
   Lookup find_or_start(const std::string& address) {
     const std::lock_guard lock(mutex_);
+    // The child of a fork() inherits the look-ups, but not their threads.
+    if (process_ != ::getpid()) {
+      process_ = ::getpid();
+      by_address_.clear();
+    }
     const auto found = by_address_.find(address);
     if (found != by_address_.end()) return found->second;
     std::promise<Result<Addresses>> result;
@@ -81,6 +87,7 @@ class Lookups {
 
  private:
   std::mutex mutex_;
+  pid_t process_ = ::getpid();  // that has started the look-ups
   std::map<std::string, Lookup> by_address_;
   std::map<std::string, Addresses> last_;
 };

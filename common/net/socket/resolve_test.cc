@@ -7,12 +7,15 @@
 #include <dlfcn.h>
 #include <netdb.h>
 #include <semaphore>
+#include <sys/wait.h>
+#include <unistd.h>
 
 #include "common/net/http/http_connection.h"
 #include "common/net/lines/line_connection.h"
 #include "common/net/socket/socket.h"
 #include "tests/support/reserved_port.h"
 #include "tests/support/test.h"
+#include "tests/support/wait_until.h"
 
 namespace {
 
@@ -87,6 +90,22 @@ TEST(a_name_is_looked_up_once_at_a_time) {
   CPPUNIT_ASSERT_EQUAL("127.0.0.1:7001"s, address->front().toString());
   CPPUNIT_ASSERT_EQUAL(before + 1, questions.load());
 }
+
+#ifndef __SANITIZE_THREAD__  // It forbids new threads after such a fork().
+// `client lock` forks after it has tried all servers' names.
+TEST(a_child_process_does_not_wait_for_a_look_up_of_its_parent) {
+  CPPUNIT_ASSERT(!resolve(kSilent, deadline_in_ms(1)));
+  wait_until("the parent's question", [] { return questions > 0; });
+
+  const pid_t child = ::fork();
+  answers.release();
+  if (child == 0) ::_exit(resolve(kSilent, deadline_in_ms(30'000)) ? 0 : 1);
+
+  int status = -1;
+  ::waitpid(child, &status, 0);
+  CPPUNIT_ASSERT_EQUAL(0, status);
+}
+#endif
 
 // The network may be back before the name server is.
 TEST(last_address_of_a_name_counts_while_no_name_server_answers) {
