@@ -255,7 +255,7 @@ int run_prompt(const std::string& stage,
     }
     if (words->empty()) continue;
     if (words->front() == "exit") break;
-    if (words->front() == "help") {
+    if (words->front() == "help" || words->front() == "--help") {
       print_help(commands);
       continue;
     }
