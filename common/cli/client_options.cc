@@ -10,6 +10,7 @@
 
 #include "common/cluster/cluster.h"
 #include "common/files/text_file.h"
+#include "common/json.h"
 #include "common/program/options.h"
 #include "common/program/output.h"
 #include "common/program/read_tls_options.h"
@@ -299,8 +300,15 @@ std::vector<std::string> typed_words(const std::string& stage,
 Result<std::string> read_value(const std::string& file) {
   constexpr std::size_t kValueBytesMax = 1024 * 1024;
   const auto value = read_file_or_stdin(file, kValueBytesMax);
-  if (value) return value;
-  return failure("cannot read a value from " + value.error().message);
+  if (!value)
+    return failure("cannot read a value from " + value.error().message);
+  // A server would count the bytes of the request, and not those of the file.
+  if (const auto at = first_bad_utf8(*value)) {
+    return failure("cannot read a value from " +
+                   (file == "-" ? "stdin" : file) +
+                   ": not valid UTF-8 at byte " + std::to_string(*at));
+  }
+  return value;
 }
 
 std::string default_cluster_file(const std::string& client,
