@@ -127,11 +127,24 @@ std::string about(const std::vector<NodeStatus>& two_clusters) {
   const std::string other = "node " + std::to_string(two_clusters[1].id);
   if (two_clusters[0].cluster_id == two_clusters[1].cluster_id) {
     return one + " and " + other +
-           " have different data: one of them may have started without its "
-           "disk. Keep both disks, and see \"Lose a majority\" in operating.md";
+           " have different data, so these are two clusters: one of the nodes "
+           "may have started with the directory of an earlier cluster, or "
+           "without its disk. If a disk was missing, keep both disks, and see "
+           "\"Lose a majority\" in operating.md";
   }
   return "these are two clusters (split brain): clients that know both may "
          "write to either. Stop the nodes of the one that you have given up";
+}
+
+// Returns the id of the node's cluster. If another cluster has the same id, the
+// origin of its log tells them apart.
+std::string cluster_of(const NodeStatus& node,
+                       const std::vector<NodeStatus>& nodes) {
+  const bool has_namesake = std::ranges::any_of(nodes, [&](const auto& other) {
+    return other.cluster_id == node.cluster_id && !are_together(node, other);
+  });
+  if (!has_namesake) return node.cluster_id;
+  return node.cluster_id + "/" + node.log_origin;
 }
 
 // Returns the node's row. `before` has the statuses of the previous round,
@@ -156,13 +169,14 @@ Row row_of(const NodeStatus& node,
   const std::uint64_t behind =
       committed - std::min(committed, node.last_applied);
   const std::string role = is_member ? node.role : "no member";
-  Row row = {
-      id,
-      two_clusters(nodes).empty() ? role : role + " in " + node.cluster_id,
-      node.address,
-      std::to_string(node.last_applied),
-      std::to_string(behind),
-      std::to_string(node.snapshot_index)};
+  Row row = {id,
+             two_clusters(nodes).empty()
+                 ? role
+                 : role + " in " + cluster_of(node, nodes),
+             node.address,
+             std::to_string(node.last_applied),
+             std::to_string(behind),
+             std::to_string(node.snapshot_index)};
   if (has_operators_columns(nodes)) {
     row.push_back(node.disk_free_bytes ? in_gib(*node.disk_free_bytes) : "-");
     row.push_back(node.version.empty() ? "-" : node.version);

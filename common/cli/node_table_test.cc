@@ -194,8 +194,11 @@ TEST(last_line_says_that_nodes_of_one_name_have_different_data) {
   one.more.add("log_origin", "0-1"s);
   two.more.add("log_origin", "0-2"s);
 
-  expect_part("\nnode 1 and node 2 have different data",
-              table_of({one.address().client}));
+  const std::string table = table_of({one.address().client});
+
+  expect_part("\nnode 1 and node 2 have different data", table);
+  expect_part("/0-1 " + one.address().client, table);
+  expect_part("/0-2 " + two.address().client, table);
 }
 
 TEST(last_line_says_that_keys_may_be_missing) {
