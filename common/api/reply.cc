@@ -46,6 +46,9 @@ Reply reply_of(const std::string& json,
 }  // namespace
 
 Reply reply_to(const std::string& line) {
+  if (line.starts_with("HTTP/")) {
+    return nonsense("HTTP instead of a JSON line (does it run another stage?)");
+  }
   const auto answer = JsonObject::parse(line);
   const auto ok = answer ? answer->boolean("ok") : failure("");
   if (!ok) return nonsense(line);

@@ -34,7 +34,8 @@ class LineBenchConnection : public BenchConnection {
     const auto line = connection_->receive(deadline_);
     if (!line) return tl::make_unexpected(line.error());
     const auto response = JsonObject::parse(*line);
-    if (response && response->boolean("ok") == true) return {};
+    if (!response) return failure(reply_to(*line).message);
+    if (response->boolean("ok") == true) return {};
     was_not_executed_ = says_not_executed(*line);
     return failure("the server responded " + *line);
   }

@@ -6,6 +6,7 @@
 #include "common/cli/prompt.h"
 #include "common/cli/set_up_http.h"
 #include "common/cli/show.h"
+#include "common/cli/stage_hint.h"
 #include "common/program/output.h"
 
 namespace raft {
@@ -44,8 +45,9 @@ int main(int argc, char** argv) {
   if (options.command.empty()) {
     return end_output(
         run_prompt(RAFT_STAGE, options, [&](const ClientOptions& line) {
-          show(run(client, line), line);
+          show(with_stage_hint(run(client, line), line), line);
         }));
   }
-  return end_output(show(run(client, options), options));
+  const Reply reply = with_stage_hint(run(client, options), options);
+  return end_output(show(reply, options));
 }

@@ -363,4 +363,8 @@ TEST(bytes_after_an_error_are_ignored) {
   expect("413 too_large", {with_headers({"Content-Length: 99"})[0] + get});
 }
 
+TEST(a_json_line_is_refused_although_no_empty_line_follows) {
+  expect("400 bad_request", {"{\"op\":\"status\"}\n"});
+}
+
 }  // namespace raft::http_request_errors_test

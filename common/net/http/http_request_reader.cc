@@ -134,6 +134,8 @@ bool HttpRequestReader::read_head() {
     taken_ += rest()[0] == '\n' ? 1 : 2;
   }
   is_head_ = rest().starts_with("HEAD ");
+  // A client that has sent a JSON line waits, and will never complete a head.
+  if (rest().starts_with('{')) return fail(400, "not an HTTP/1.1 request");
   const auto size = head_size(rest(), searched_);
   if (size.value_or(waiting_bytes()) > head_bytes_max_) return fail_long_head();
   if (!size) {

@@ -25,6 +25,8 @@ std::optional<HttpResponse> HttpResponseReader::next() {
 }
 
 bool HttpResponseReader::read_head() {
+  // No empty line follows a JSON line, so don't wait for the end of a head.
+  if (input_.starts_with('{')) return fail(kJsonLineError);
   const auto size = head_size(input_, searched_);
   if (size.value_or(input_.size()) > kHeadBytesMax) {
     return fail("the server's response has a head of more than 64 KiB");

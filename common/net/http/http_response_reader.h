@@ -15,6 +15,11 @@
 
 namespace raft {
 
+// The error for a server that speaks the protocol of the first stages.
+inline constexpr char kJsonLineError[] =
+    "the server's response is not HTTP/1.1 but a JSON line (does it run "
+    "another stage?)";
+
 class HttpResponseReader {
  public:
   // Limits: status line and headers; the decoded body.

@@ -140,7 +140,7 @@ TEST(an_incomplete_response_is_an_error) {
 TEST(bytes_that_are_no_http_are_an_error) {
   constexpr char kNoHttp[] = "the server's response is not HTTP/1.1";
   constexpr char kNoHeader[] = "the server's response has a malformed header";
-  expect({{"{\"ok\":true}\n\n", kNoHttp},
+  expect({{"{\"ok\":true}\n", kJsonLineError},
           {"SSH-2.0-OpenSSH\r\n\r\n", kNoHttp},
           {"\r\n\r\n", kNoHttp},
           {"HTTP/2 200\r\n\r\n", kNoHttp},
