@@ -49,6 +49,8 @@ NodeStatus status_in(const JsonObject& json, const std::string& address) {
                     .last_applied = fields.number("last_applied"),
                     .snapshot_index = fields.number("snapshot_index")};
   status.leader = json.number("leader").value_or(kNoNode);
+  status.leader_address = json.string("leader_client_address").value_or("");
+  status.is_of_other_cluster = json.string("error") == "other_cluster";
   const auto free = json.number("disk_free_bytes");
   if (free) status.disk_free_bytes = *free;
   status.is_empty = json.number("last_log_index").value_or(1) == 0;

@@ -35,6 +35,8 @@ struct NodeStatus {
   std::string program_problem = {};  // of the user's program; empty if none
   std::string doubt = {};  // why keys may be missing there; empty if none are
   std::vector<NodeAddress> members = {};
+  std::string leader_address = {};  // for clients; empty if it knows no leader
+  bool is_of_other_cluster = false;  // than the client's cluster file names
 };
 
 // Parses the status `json` of the node at `address`.
