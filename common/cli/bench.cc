@@ -32,6 +32,7 @@ struct Lane {
   std::unique_ptr<BenchConnection> connection = {};
   std::deque<Waiting> waiting = {};  // the oldest first
   std::vector<std::uint32_t> latencies_us = {};
+  TimePoint last_done = {};  // when its last request succeeded
   std::uint64_t failed = 0;
   std::string first_error = {};
   Outcome first_outcome = Outcome::kDone;  // of the first failure
@@ -75,7 +76,8 @@ class Load {
     return nullptr;
   }
 
-  // Returns the duration in seconds.
+  // Returns the duration in seconds. It leaves out the final wait for responses
+  // that never came, which would lower the rate of the healthy servers.
   double run() {
     const auto start = Clock::now();
     const Deadline end = start + std::chrono::seconds(options_.seconds);
@@ -85,7 +87,9 @@ class Load {
     }
     show_progress(start, end);
     for (std::thread& thread : threads) thread.join();
-    return std::chrono::duration<double>(Clock::now() - start).count();
+    TimePoint last = end;
+    for (const Lane& lane : lanes_) last = std::max(last, lane.last_done);
+    return std::chrono::duration<double>(last - start).count();
   }
 
   const std::vector<Lane>& lanes() const { return lanes_; }
@@ -180,7 +184,10 @@ class Load {
     const Lane::Waiting request = lane.waiting.front();
     lane.waiting.pop_front();
     const auto result = lane.connection->receive();
-    if (result) return Clock::now() - request.sent;
+    if (result) {
+      lane.last_done = Clock::now();
+      return lane.last_done - request.sent;
+    }
     lane.record_failure(result.error().message, request.is_put);
     return std::nullopt;
   }

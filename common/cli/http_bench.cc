@@ -1,11 +1,13 @@
 #include "common/cli/http_bench.h"
 
 #include <algorithm>
+#include <cstdio>
 #include <deque>
 #include <map>
 #include <sys/socket.h>
 #include <utility>
 
+#include "common/api/server_choice.h"
 #include "common/cli/bench.h"
 #include "common/json.h"
 #include "common/net/http/http_connection.h"
@@ -17,14 +19,18 @@ constexpr int kRedirectionsMax = 5;  // of one request
 
 class HttpBenchConnection : public BenchConnection {
  public:
-  // Gets go to one of the servers, by `number`.
-  HttpBenchConnection(const std::vector<std::string>& servers,
+  // Gets go to one of the preferred servers, by `number`.
+  HttpBenchConnection(const ServerChoice& choice,
                       std::size_t number,
                       std::int64_t timeout_ms)
-      : servers_(servers),
-        number_(number),
-        leader_(servers.front()),
-        timeout_ms_(timeout_ms) {}
+      : servers_(choice.preferred),
+        leader_(choice.leader.empty() ? servers_.front() : choice.leader),
+        timeout_ms_(timeout_ms) {
+    const auto first = static_cast<std::ptrdiff_t>(number % servers_.size());
+    std::ranges::rotate(servers_, servers_.begin() + first);
+    servers_.insert(
+        servers_.end(), choice.last_resort.begin(), choice.last_resort.end());
+  }
 
   Result<void> send(const std::vector<BenchRequest>& requests) override {
     deadline_ = deadline_in_ms(timeout_ms_);
@@ -36,10 +42,12 @@ class HttpBenchConnection : public BenchConnection {
       message.method = "PUT";
       message.body = JsonWriter().add("value", request.value).text();
     }
-    auto sent = send_to(requests.front().is_put ? leader_ : server(), messages);
+    const std::string& usual = requests.front().is_put ? leader_ : server();
+    auto sent = send_to(usual, messages);
     // If that server is dead, one of the others is asked.
     for (std::size_t i = 0; !sent && i < servers_.size(); ++i) {
-      ++number_;
+      if (servers_[i] == usual && servers_.size() > 1) continue;
+      number_ = i;
       sent = send_to(server(), messages);
     }
     return sent;
@@ -90,9 +98,7 @@ class HttpBenchConnection : public BenchConnection {
     std::string server = {};
   };
 
-  const std::string& server() const {
-    return servers_[number_ % servers_.size()];
-  }
+  const std::string& server() const { return servers_[number_]; }
 
   Result<void> send_to(const std::string& server,
                        const std::vector<HttpRequest>& requests) {
@@ -126,8 +132,8 @@ class HttpBenchConnection : public BenchConnection {
            (response.status == 404 && request.method == "GET");
   }
 
-  const std::vector<std::string>& servers_;
-  std::size_t number_;
+  std::vector<std::string> servers_;  // in the order in which they are tried
+  std::size_t number_ = 0;  // of the one that takes the gets
   std::string leader_;  // the last known one
   const std::int64_t timeout_ms_;
   bool was_not_executed_ = false;
@@ -140,10 +146,15 @@ class HttpBenchConnection : public BenchConnection {
 
 int run_http_bench(const BenchOptions& options,
                    const std::vector<std::string>& servers) {
+  const auto choice = choose_servers(servers, options.timeout_ms);
+  if (!choice) {
+    std::fprintf(stderr, "error: %s\n", choice.error().message.c_str());
+    return exit_status(Outcome::kNotExecuted);
+  }
   std::size_t next = 0;
   return run_bench(options, [&] {
     return std::make_unique<HttpBenchConnection>(
-        servers, next++, options.timeout_ms);
+        *choice, next++, options.timeout_ms);
   });
 }
 

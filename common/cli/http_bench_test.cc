@@ -27,6 +27,7 @@ class CountingServer {
             http_on_any_port([this, answer = std::move(answer)](
                                  const HttpRequest& request,
                                  const HttpServerOptions::Respond& respond) {
+              if (request.target == "/v1/status") return respond({});
               last_target = request.target;
               ++(request.method == "PUT" ? puts : gets);
               Backoff(10, 10).wait(deadline_in_ms(60'000));
@@ -192,15 +193,35 @@ TEST(a_server_may_die_while_requests_are_under_way) {
        !has_reconnected;
        options.seconds *= 2) {
     CPPUNIT_ASSERT(options.seconds <= 16);
-    const ScriptedServer dying({die, answering_always(done({}))});
+    // The first connection only asks for the status.
+    const ScriptedServer dying(
+        {receive_request, die, answering_always(done({}))});
     CountingServer other(done);
 
     const int status =
         run_http_bench(options, {dying.address(), other.address()});
 
     CPPUNIT_ASSERT_EQUAL(exit_status(Outcome::kDone), status);
-    has_reconnected = dying.connections() > 1 || other.puts > 0;
+    has_reconnected = dying.connections() > 2 || other.puts > 0;
   }
+}
+
+// The server freezes after two gets. The bench waits for it for one
+// more timeout, which is no part of the second that it measures.
+TEST(the_wait_for_a_frozen_server_does_not_lower_the_rate) {
+  std::atomic<int> gets = 0;
+  const ScriptedServer server({[&](ScriptedServer::Connection& connection) {
+    while (const auto request = receive_request(connection)) {
+      if (request->method == "GET" && ++gets > 2) continue;
+      connection.send(bytes_of(done(*request)));
+    }
+  }});
+
+  const Finished finished = bench(server.address(), "get", "1");
+
+  expect_part(" 2 done, ", finished.output);
+  CPPUNIT_ASSERT_MESSAGE(finished.output,
+                         !finished.output.starts_with("get: 0 "));
 }
 
 }  // namespace raft::http_bench_test
