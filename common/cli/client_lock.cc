@@ -8,6 +8,7 @@
 #include <cstdlib>
 #include <ctime>
 #include <map>
+#include <mutex>
 #include <optional>
 #include <poll.h>
 #include <random>
@@ -63,6 +64,8 @@ class Lock {
   Reply acquire() {
     const Deadline deadline = deadline_in_ms(options_.change_timeout_ms);
     Client client(options_.servers, options_.timeout_ms);
+    Reply chosen = client.choose_servers();
+    if (chosen.outcome != Outcome::kDone) return chosen;
     bool has_looked = false;
     while (true) {
       Reply reply = set(client, {});
@@ -72,11 +75,12 @@ class Lock {
         reply = set(client, owner_);
       }
       const std::int64_t left_ms = microseconds_until(deadline) / 1000;
+      remember_servers(client);
       if (reply.error != "conflict") return reply;
       if (!std::exchange(has_looked, true)) warn_of_key(client);
       reply.message = "the lock belongs to " + reply.value.value_or("nobody");
       if (left_ms == 0) return reply;
-      Client(options_.servers, std::min<std::int64_t>(left_ms, 60'000))
+      new_client(std::min<std::int64_t>(left_ms, 60'000))
           .get(key_, {.changed_after = reply.index, .wait_s = 10});
     }
   }
@@ -90,14 +94,15 @@ class Lock {
   // and would give the lock to another client.
   void keep(const std::atomic<bool>& is_stopped) {
     constexpr std::int64_t kLookMs = 500;
-    std::optional<Client> client(std::in_place, options_.servers, ttl_ms_ / 2);
-    client->get(key_);  // connects
+    std::optional<Client> client(new_client(ttl_ms_ / 2));
+    client->members();  // connects to the leader
     for (;; ::nanosleep(&kPause, nullptr)) {
       const bool is_due = end_ms_ - now_ms() <= ttl_ms_ * 3 / 4;
       if (is_stopped || (!is_due && client->is_connected())) continue;
-      client.emplace(options_.servers, is_due ? ttl_ms_ / 2 : kLookMs);
+      client.emplace(client->with_timeout(is_due ? ttl_ms_ / 2 : kLookMs));
       // A conflict means that the lock is lost: it has another owner, or none.
       if (set(*client, owner_).error == "conflict") end_ms_ = 0;
+      remember_servers(*client);
     }
   }
 
@@ -109,7 +114,7 @@ class Lock {
   }
 
   void release() {
-    const Reply reply = Client(options_.servers, 5'000).remove(key_, owner_);
+    const Reply reply = new_client(5'000).remove(key_, owner_);
     if (reply.outcome < Outcome::kNotExecuted) return;
     std::fprintf(stderr,
                  "error: the lock may stay for up to %s s: %s\n",
@@ -118,6 +123,18 @@ class Lock {
   }
 
  private:
+  // Threads and processes can't share a Client. But each new one must know the
+  // leader, because a wait for a frozen follower would use up the lease.
+  void remember_servers(const Client& client) {
+    const std::lock_guard lock(mutex_);
+    prototype_.emplace(client.with_timeout(options_.timeout_ms));
+  }
+
+  Client new_client(std::int64_t timeout_ms) {
+    const std::lock_guard lock(mutex_);
+    return prototype_->with_timeout(timeout_ms);
+  }
+
   // Warns if the key has no TTL: another program may use the lock's name for a
   // key that it never deletes.
   void warn_of_key(Client& client) const {
@@ -148,6 +165,8 @@ class Lock {
                              std::to_string(::getpid()) + " " +
                              std::to_string(std::random_device{}());
   std::atomic<std::int64_t> end_ms_ = 0;
+  std::mutex mutex_;  // guards prototype_
+  std::optional<Client> prototype_;  // of new clients; it never connects
 };
 
 [[noreturn]] void end_like(int how) {

@@ -2,13 +2,13 @@
 
 #include <algorithm>
 #include <chrono>
-#include <condition_variable>
 #include <cstdio>
-#include <mutex>
 #include <optional>
 #include <thread>
 #include <unistd.h>
 
+#include "common/api/server_choice.h"
+#include "common/client/periodic_task.h"
 #include "common/cluster/cluster.h"
 #include "common/json.h"
 #include "common/number.h"
@@ -44,51 +44,26 @@ void print_progress(const std::string& members) {
   }
 }
 
-// Prints the progress of a membership change every second, on its own thread,
-// until it is destroyed.
-class Progress {
- public:
-  explicit Progress(const ClientOptions& options)
-      : client_(options.servers, kRequestMs), thread_([this] { run(); }) {}
+// Returns the leader's list of members as JSON, or "" without a leader. Only
+// the leader knows how many entries new members have.
+std::string members_at_leader(Client& client) {
+  const auto status = JsonObject::parse(client.status().json);
+  if (!status) return "";
+  const auto leader = status->string("leader_client_address");
+  if (!leader || leader->empty()) return "";
+  return Client({*leader}, kRequestMs).members().json;
+}
 
-  ~Progress() {
-    {
-      const std::lock_guard lock(mutex_);
-      is_over_ = true;
-    }
-    changed_.notify_one();
-    thread_.join();
-  }
-
- private:
-  void run() {
-    std::unique_lock lock(mutex_);
-    while (
-        !changed_.wait_for(lock, kBetweenLines, [this] { return is_over_; })) {
-      lock.unlock();
-      const std::string members = members_at_leader();
-      if (members.empty()) std::fputs("no leader has responded yet\n", stderr);
-      print_progress(members);
-      lock.lock();
-    }
-  }
-
-  // Returns the leader's list of members as JSON, or "" without a leader. Only
-  // the leader knows how many entries new members have.
-  std::string members_at_leader() {
-    const auto status = JsonObject::parse(client_.status().json);
-    if (!status) return "";
-    const auto leader = status->string("leader_client_address");
-    if (!leader || leader->empty()) return "";
-    return Client({*leader}, kRequestMs).members().json;
-  }
-
-  Client client_;
-  std::mutex mutex_;
-  std::condition_variable changed_;
-  bool is_over_ = false;
-  std::thread thread_;  // declared last, because it uses the other members
-};
+// Sends the request to the leader, and prints its progress every second.
+Reply ask_with_progress(Client& client, const HttpRequest& request) {
+  Client observer = client.with_timeout(kRequestMs);
+  const PeriodicTask progress(kBetweenLines, [&] {
+    const std::string members = members_at_leader(observer);
+    if (members.empty()) std::fputs("no leader has responded yet\n", stderr);
+    print_progress(members);
+  });
+  return client.ask_leader(request);
+}
 
 // Parses a node id. Returns kNoNode if `text` is no number.
 NodeId id_in(const std::string& text) {
@@ -120,22 +95,6 @@ std::optional<Reply> refuse_address(const NodeAddress& node,
                      ", not of " + name);
 }
 
-// Returns the leader's status if any server knows a leader that responds, and
-// otherwise any server's. A server that has yet to join does not know the
-// members.
-Reply latest_status(const ClientOptions& options) {
-  for (const std::string& server : options.servers) {
-    const auto status =
-        JsonObject::parse(Client({server}, kRequestMs).status().json);
-    if (!status) continue;
-    const auto leader = status->string("leader_client_address");
-    if (!leader || leader->empty()) continue;
-    Reply reply = Client({*leader}, kRequestMs).status();
-    if (reply.outcome == Outcome::kDone) return reply;
-  }
-  return Client(options.servers, options.change_timeout_ms).status();
-}
-
 // Prints the members that the change removes, because the file may lack a line
 // by mistake. At a terminal, it then pauses so that the user can cancel.
 void announce_removal(const Cluster& cluster,
@@ -157,12 +116,14 @@ void announce_removal(const Cluster& cluster,
 
 // Returns an error if no server responds, if the servers belong to another
 // cluster than `cluster`, or if a new member has a wrong address.
-std::optional<Reply> refuse_members(const Cluster& cluster,
+std::optional<Reply> refuse_members(Client& client,
+                                    const Cluster& cluster,
                                     const ClientOptions& options) {
-  const Reply reply = latest_status(options);
-  const auto status = JsonObject::parse(reply.json);
-  if (reply.outcome != Outcome::kDone || !status) return reply;
-  const std::string id = status->string("cluster_id").value_or("");
+  const Reply reply = client.status();
+  const auto json = JsonObject::parse(reply.json);
+  if (reply.outcome != Outcome::kDone || !json) return reply;
+  const NodeStatus server = status_in(*json, client.last_server());
+  const std::string& id = server.cluster_id;
   // The id of a restored built-in cluster has a suffix that the file lacks.
   const std::string built_in = kBuiltInClusterId;
   const bool is_restored =
@@ -172,8 +133,7 @@ std::optional<Reply> refuse_members(const Cluster& cluster,
                    "the file describes the cluster " + cluster.cluster_id +
                        ", and the servers are those of " + id);
   }
-  const auto members =
-      nodes_in(*status, "members").value_or(std::vector<NodeAddress>());
+  const auto members = leader_of(server).value_or(server).members;
   for (const NodeAddress& node : cluster.nodes) {
     if (std::ranges::count(members, node) > 0) continue;
     const auto refused = refuse_address(node, options);
@@ -192,6 +152,9 @@ bool changes_cluster(const ClientOptions& options) {
 }
 
 Reply change_cluster(const ClientOptions& options) {
+  Client client(options.servers, options.change_timeout_ms);
+  Reply chosen = client.choose_servers();
+  if (chosen.outcome != Outcome::kDone) return chosen;
   const auto& words = options.command;
   HttpRequest request{.method = "POST", .target = "/v1/members"};
   if (words[0] == "add-member") {
@@ -207,7 +170,7 @@ Reply change_cluster(const ClientOptions& options) {
   } else if (words[0] == "set-members") {
     const auto cluster = read_cluster(in_user_directory(words[1]));
     if (!cluster) return refusal(Outcome::kBadRequest, cluster.error().message);
-    const auto refused = refuse_members(*cluster, options);
+    const auto refused = refuse_members(client, *cluster, options);
     if (refused) return *refused;
     request.method = "PUT";
     request.body =
@@ -216,9 +179,28 @@ Reply change_cluster(const ClientOptions& options) {
     request.target = "/v1/leadership";
     request.body = JsonWriter().add("to", id_in(words[1])).text();
   }
-  const Progress progress(options);
-  return Client(options.servers, options.change_timeout_ms)
-      .ask_leader(std::move(request));
+  return ask_with_progress(client, request);
+}
+
+Reply list_members(const ClientOptions& options) {
+  Client client(options.servers, options.timeout_ms);
+  Reply reply = client.choose_servers();
+  if (reply.outcome != Outcome::kDone) return reply;
+  reply = client.members();
+  if (reply.outcome != Outcome::kDone) return reply;
+  const NodeStatus node = ask_nodes({client.last_server()}, kRequestMs).front();
+  if (node.role == "leader") return reply;
+  if (options.servers.size() == 1 && knows_leader(node)) return reply;
+  // The client's addresses may lack that of a leader that has joined later.
+  if (const auto leader = leader_of(node)) {
+    Reply latest = Client({leader->address}, kRequestMs).members();
+    if (latest.outcome == Outcome::kDone) return latest;
+  }
+  const std::string name =
+      node.id == kNoNode ? "the node" : "node " + std::to_string(node.id);
+  reply.message = "no leader was reached, so this is the list of " + name +
+                  " at " + node.address + ", which may be out of date";
+  return reply;
 }
 
 }  // namespace raft

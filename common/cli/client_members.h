@@ -1,5 +1,6 @@
 // The commands that change the cluster (§6): add-member, remove-member,
-// set-members and transfer-leader.
+// set-members and transfer-leader. Also the command members, which shows their
+// effect.
 #pragma once
 
 #include "common/cli/client_options.h"
@@ -7,11 +8,16 @@
 
 namespace raft {
 
-// True if the command of `options` is one of them.
+// True if the command of `options` changes the cluster.
 bool changes_cluster(const ClientOptions& options);
 
 // Runs it, and shows on stderr how new members catch up: with a large store
 // that takes a while. REQUIRES: changes_cluster(options)
 Reply change_cluster(const ClientOptions& options);
+
+// Runs the command `members`: returns the leader's list. If no leader responds,
+// the reply's message says whose list it is. A single address that follows a
+// leader gives its own list, because the user has asked for that node.
+Reply list_members(const ClientOptions& options);
 
 }  // namespace raft

@@ -29,6 +29,13 @@ std::string line_of(const std::vector<std::string>& words) {
   return line;
 }
 
+Reply run_at_chosen_servers(const ClientCommand& command,
+                            const ClientOptions& options) {
+  Client client(options.servers, options.timeout_ms);
+  const Reply chosen = client.choose_servers();
+  return chosen.outcome == Outcome::kDone ? command(client, options) : chosen;
+}
+
 Reply run(Client& client,
           const ClientOptions& options,
           const ClientCommand& snapshot) {
@@ -41,8 +48,8 @@ Reply run(Client& client,
   if (words[0] == "ask") return client.ask(line_of(words));
   if (words[0] == "status" && options.table) return all_nodes(options);
   if (words[0] == "status") return client.status();
-  if (words[0] == "snapshot") return snapshot(client, options);
-  if (words[0] == "members") return client.members();
+  if (words[0] == "snapshot") return run_at_chosen_servers(snapshot, options);
+  if (words[0] == "members") return list_members(options);
   if (words[0] == "watch" || words[0] == "lock") {
     return {.outcome = Outcome::kBadRequest,
             .message = words[0] + " works in a shell, and not at this prompt"};

@@ -1,36 +1,76 @@
 #include "common/cli/client_watch.h"
 
+#include <cstdio>
 #include <cstdlib>
 #include <optional>
 #include <string>
 #include <utility>
 
+#include "common/backoff.h"
 #include "common/cli/show.h"
 #include "common/program/output.h"
 
 namespace raft {
+namespace {
 
-Reply watch(const ClientOptions& options,
-            const std::function<void(const Reply&)>& show) {
-  // A long poll asks the server to wait for kWaitS. A server that stays silent
-  // for kSilenceMs counts as frozen.
-  constexpr std::int64_t kWaitS = 10;
-  constexpr std::int64_t kSilenceMs = 15'000;
-  const auto servers = static_cast<std::int64_t>(options.servers.size());
-  Client client(options.servers, servers * kSilenceMs);
+// A long poll asks the server to wait for kWaitS. A server that stays silent
+// for kSilenceMs counts as frozen.
+constexpr std::int64_t kWaitS = 10;
+constexpr std::int64_t kSilenceMs = 15'000;
+
+constexpr std::int64_t kRetryPauseMs = 1000;
+
+// Passes each response to `on_reply`, until a read fails. Returns that failure.
+Reply poll_until_failure(Client& client,
+                         const ClientOptions& options,
+                         const std::function<void(Reply)>& on_reply) {
   const std::string& key = options.command[1];
   ReadAfter time{.wait_s = kWaitS};
-  std::optional<Reply> last;
   while (true) {
     Reply reply =
         options.prefix ? client.list(key, time) : client.get(key, time);
     if (reply.index == 0) return reply;
+    time.changed_after = reply.index;
+    on_reply(std::move(reply));
+  }
+}
+
+void report_outage(const std::string& message) {
+  // Only one request has given up, so leave that part out.
+  const std::string cause = message.substr(0, message.rfind("; gave up"));
+  std::fprintf(stderr, "note: %s; the watch keeps trying\n", cause.c_str());
+}
+
+}  // namespace
+
+Reply watch(const ClientOptions& options,
+            const std::function<void(const Reply&)>& show) {
+  const auto servers = static_cast<std::int64_t>(options.servers.size());
+  Client client(options.servers, servers * kSilenceMs);
+  std::optional<Reply> last;
+  bool is_in_outage = false;
+  const auto show_if_new = [&](Reply reply) {
+    if (std::exchange(is_in_outage, false)) {
+      std::fputs("note: the cluster serves the watch again\n", stderr);
+    }
     // A long poll may end without a change, so compare with the last reply.
     const bool is_new =
         !last || reply.value != last->value || reply.entries != last->entries;
     if (is_new) show(reply);
-    time.changed_after = reply.index;
     last = std::move(reply);
+  };
+  Backoff pause(kRetryPauseMs, kRetryPauseMs);
+  while (true) {
+    Reply chosen = client.choose_servers();
+    if (chosen.outcome != Outcome::kDone) return chosen;
+    Reply failed = poll_until_failure(client, options, show_if_new);
+    if (failed.outcome != Outcome::kNotExecuted) return failed;
+    // A certificate that has never worked is a mistake, and not an outage.
+    if (!last && failed.message.find(" certificate") != std::string::npos) {
+      return failed;
+    }
+    if (!std::exchange(is_in_outage, true)) report_outage(failed.message);
+    pause.wait(Deadline::max());
   }
 }
 

@@ -10,7 +10,9 @@
 namespace raft {
 
 // Passes the watched value or list to `show`, at the start and after each
-// change. Returns only when a read fails, as when no server responds any more.
+// change. It outlasts any outage, and reports a long one on stderr. Returns
+// only if a server refuses the read as invalid or forbidden, or if the servers
+// belong to two clusters.
 Reply watch(const ClientOptions& options,
             const std::function<void(const Reply&)>& show);
 

@@ -130,7 +130,9 @@ Reply Client::take_snapshot(bool is_stale, Deadline deadline) {
     return {.outcome = Outcome::kNotExecuted,
             .message = chosen.error().message + ". Nothing was saved"};
   }
-  // The server is silent while it writes the snapshot.
+  // The server is silent while it writes the snapshot. No other server can take
+  // over from here on, so it gets the whole timeout, even if it seems sick.
+  const bool did_check = std::exchange(checks_silent_servers_, false);
   const auto connection = connections_.find(last_server_);
   if (connection != connections_.end()) {
     connection->second.set_silence_max(timeout_ms_);
@@ -140,6 +142,7 @@ Reply Client::take_snapshot(bool is_stale, Deadline deadline) {
       {.method = "POST",
        .target = is_stale ? "/v1/snapshot?consistency=stale" : "/v1/snapshot"},
       deadline);
+  checks_silent_servers_ = did_check;
   if (reply.outcome != Outcome::kDone) {
     reply.message += "; try again, with a longer --timeout-ms if it timed out";
     return reply;

@@ -7,6 +7,8 @@
 #include "tests/support/client_program.h"
 #include "tests/support/expect_part.h"
 #include "tests/support/proxy.h"
+#include "tests/support/reserved_port.h"
+#include "tests/support/scripted_server.h"
 #include "tests/support/test.h"
 #include "tests/support/test_cluster.h"
 
@@ -178,5 +180,24 @@ TEST(the_prompt_reads_commands_from_a_pipe) {
   }
 }
 #endif
+
+// All stages share their ports, and not each port of a client's list is in use.
+TEST(a_server_of_the_other_protocol_is_named_as_the_cause) {
+  const ScriptedServer server({[](ScriptedServer::Connection& connection) {
+    while (connection.receive()) {
+      connection.send(RAFT_HAS_SESSIONS ? "{\"ok\":false}\n"
+                                        : "HTTP/1.1 400 Bad Request\r\n\r\n");
+    }
+  }});
+  const ReservedPort dead;
+  std::string servers = server.address();
+  Words put = {"put", "k", "v"};
+  if (RAFT_HAS_SESSIONS) {
+    servers += "," + dead.address();
+    put.emplace_back("--timeout-ms=2000");
+  }
+
+  expect_part("another stage?", run_client(RAFT_STAGE, servers, put).error);
+}
 
 }  // namespace raft::story_client_command_line_test

@@ -1,0 +1,76 @@
+// The order in which a client asks its servers, before and after failures.
+#include "common/client/server_order.h"
+
+#include "common/client/client.h"
+#include "tests/support/equal.h"
+#include "tests/support/http_script.h"
+#include "tests/support/test.h"
+#include "tests/support/wait_until.h"
+
+namespace raft::server_order_test {
+
+struct Fixture : Test {
+  // Returns the servers of a new request's first round, one letter each.
+  std::string first_round(std::size_t random) {
+    order_.begin_request(random, now_);
+    std::string round;
+    for (int i = 0; i < 3; ++i) round += order_.next();
+    return round;
+  }
+
+  ServerOrder order_{{"a", "b", "c"}};
+  TimePoint now_ = {};
+};
+
+TEST(healthy_servers_take_turns_before_one_that_has_failed) {
+  order_.note_failure("a", now_);
+
+  ASSERT_EQUAL("bca", first_round(0));
+  ASSERT_EQUAL("cba", first_round(1));
+}
+
+TEST(the_latest_failure_comes_last) {
+  order_.note_failure("b", now_);
+  now_ += std::chrono::seconds(1);
+  order_.note_failure("a", now_);
+
+  ASSERT_EQUAL("cba", first_round(0));
+}
+
+TEST(a_failure_is_forgotten_after_a_success_or_after_a_while) {
+  order_.note_failure("a", now_);
+  order_.note_failure("b", now_);
+
+  order_.note_success("b");
+  ASSERT_EQUAL("bca", first_round(0));
+  now_ += ServerOrder::kFailureMemory;
+  ASSERT_EQUAL("abc", first_round(0));
+}
+
+// A client asks its leader, or follows a redirect, without calling next().
+TEST(a_server_that_fails_out_of_turn_is_left_out_of_the_round) {
+  order_.begin_request(0, now_);
+
+  order_.note_failure("a", now_);
+
+  ASSERT_EQUAL("b", order_.next());
+}
+
+TEST(a_client_and_its_copies_avoid_a_server_that_has_failed) {
+  const ScriptedServer broken({receive_request});
+  const ScriptedServer healthy({answering_always({.body = "{}"})});
+  Client client({broken.address(), healthy.address()}, 60'000);
+  wait_until("a read at the broken server", [&] {
+    client.get("k");
+    return broken.connections() > 0;
+  });
+
+  for (int i = 0; i < 20; ++i) {
+    ASSERT_EQUAL(Outcome::kDone, client.get("k").outcome);
+    ASSERT_EQUAL(Outcome::kDone, client.with_timeout(60'000).get("k").outcome);
+  }
+
+  ASSERT_EQUAL(1U, broken.connections());
+}
+
+}  // namespace raft::server_order_test

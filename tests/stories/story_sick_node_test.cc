@@ -1,0 +1,143 @@
+// The client's commands beside one sick node: a frozen one, one that is cut
+// off, or one of another cluster.
+#include <string>
+#include <vector>
+
+#include "tests/support/client_program.h"
+#include "tests/support/expect_part.h"
+#include "tests/support/http_cluster.h"
+#include "tests/support/http_script.h"
+#include "tests/support/proxy.h"
+#include "tests/support/test.h"
+#include "tests/support/test_cluster.h"
+#include "tests/support/wait_until.h"
+
+namespace raft::story_sick_node_test {
+
+using Words = std::vector<std::string>;
+
+// Returns the commands that choose their servers, and that end by themselves
+// with status 0 in a cluster of the nodes 1 to 3.
+std::vector<Words> choosing_commands(NodeId leader) {
+  return {{"lock", "l", "--", "true"},
+          {"bench", "--op=get", "--seconds=1", "--connections=4", "--keys=1"},
+          {"snapshot"},
+          {"members"},
+          {"transfer-leader", std::to_string(leader)}};
+}
+
+struct Fixture : Test {
+  void setUp() override {
+    http_.start();
+    // The first lease succeeds once the leader has heard from each member.
+    CPPUNIT_ASSERT_EQUAL(printed(""), run({"put", "k", "v", "--ttl-s=999"}));
+    leader_ = http_.leader();
+    follower_ = http_.others(leader_).front();
+  }
+
+  ClientResult run(const Words& words) const {
+    return run_client(RAFT_STAGE, cluster_.client_addresses(), words);
+  }
+
+  // Returns a list of `address` and the addresses of all nodes but `id`.
+  std::string in_place_of(NodeId id, std::string address) const {
+    for (const NodeId other : http_.others(id)) {
+      address += "," + cluster_.client_address(other);
+    }
+    return address;
+  }
+
+  TestCluster cluster_{
+      RAFT_STAGE,
+      {.nodes = 3,
+       .server_options = with_lasting_leader(RAFT_STAGE, {"--enable-faults"})}};
+  HttpCluster http_{cluster_};
+  NodeId leader_ = kNoNode;
+  NodeId follower_ = kNoNode;
+};
+
+TEST(a_frozen_server_is_asked_for_nothing_but_its_status) {
+  const ScriptedServer frozen({[](ScriptedServer::Connection& connection) {
+    while (receive_request(connection)) {
+    }
+  }});
+  const std::string servers = in_place_of(follower_, frozen.address());
+
+  for (const Words& command : choosing_commands(leader_)) {
+    const ClientResult result = run_client(RAFT_STAGE, servers, command);
+
+    CPPUNIT_ASSERT_EQUAL_MESSAGE(result.error, 0, result.status);
+    CPPUNIT_ASSERT_EQUAL_MESSAGE(command[0],
+                                 lines_with(frozen, "GET /v1/status").size(),
+                                 lines_with(frozen, "Host: ").size());
+  }
+}
+
+TEST(a_command_names_two_clusters_and_does_nothing) {
+  TestCluster other(RAFT_STAGE);
+  HttpCluster(other).start();
+  const std::string servers = in_place_of(follower_, other.client_address(1));
+  std::vector<Words> commands = choosing_commands(follower_);
+  commands.push_back({"watch", "k"});
+  commands.push_back({"remove-member", "2"});
+
+  for (const Words& command : commands) {
+    const ClientResult result = run_client(RAFT_STAGE, servers, command);
+
+    CPPUNIT_ASSERT_EQUAL_MESSAGE(command[0], failed(3), result);
+    expect_part("two clusters", result.error);
+    expect_part(other.client_address(1), result.error);
+  }
+  expect_part(cluster_.client_address(2), run({"members"}).output);
+}
+
+TEST(members_shows_the_leaders_list_or_says_whose_it_is) {
+  const std::string& removed = cluster_.client_address(follower_);
+  http_.cut_off(follower_, http_.others(follower_));
+  CPPUNIT_ASSERT_EQUAL(printed(""),
+                       run({"remove-member", std::to_string(follower_)}));
+
+  const ClientResult of_all = run({"members"});
+  ClientResult of_removed;
+  wait_until("a note from the node that is cut off", [&] {
+    of_removed = cluster_.run_client(follower_, {"members"});
+    return !of_removed.error.empty();
+  });
+
+  expect_part(cluster_.client_address(leader_), of_all.output);
+  CPPUNIT_ASSERT(of_all.output.find(removed) == std::string::npos);
+  expect_part(removed, of_removed.output);
+  expect_part("the list of node " + std::to_string(follower_),
+              of_removed.error);
+}
+
+// The first attempt gets no response, so the client can't know its outcome.
+TEST(a_mistyped_removal_fails_although_the_leader_freezes_meanwhile) {
+  Proxy proxy(cluster_.client_address(leader_));
+  proxy.to_server().hold("DELETE");
+  ClientProgram removal(RAFT_STAGE,
+                        in_place_of(leader_, proxy.address()),
+                        {"remove-member", "999"});
+  proxy.to_server().wait_until_held();
+
+  cluster_.node(leader_).pause();
+
+  const ClientResult result = removal.wait();
+  CPPUNIT_ASSERT_EQUAL(failed(1), result);
+  expect_part("no such member", result.error);
+}
+
+TEST(a_watch_outlasts_an_outage_that_is_longer_than_any_request) {
+  ClientProgram watch(
+      RAFT_STAGE, cluster_.client_address(follower_), {"watch", "k"});
+  watch.program().wait_for_output("v\n");
+
+  cluster_.node(follower_).kill();
+  CPPUNIT_ASSERT_EQUAL(printed(""), run({"put", "k", "later"}));
+  watch.program().wait_for_error("the watch keeps trying");
+  cluster_.node(follower_).start();
+
+  watch.program().wait_for_output("v\nlater\n");
+}
+
+}  // namespace raft::story_sick_node_test
