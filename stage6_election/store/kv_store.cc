@@ -155,7 +155,8 @@ void KvStore::remember(Session& session,
 
 // Moves the session to the end of the order of use.
 void KvStore::mark_used(Session& session, const std::string& client_id) {
-  if (session.serial == 0) {
+  const bool is_new = session.use == Session().use;  // It has no place yet.
+  if (is_new) {
     session.use = lru_.insert(lru_.end(), client_id);
   } else {
     lru_.splice(lru_.end(), lru_, session.use);
@@ -164,7 +165,7 @@ void KvStore::mark_used(Session& session, const std::string& client_id) {
 
 // The one that was not used for longest goes, when there is one too many.
 void KvStore::evict_sessions() {
-  if (lru_.size() <= limits_.sessions_max) return;
+  if (sessions_.size() <= limits_.sessions_max || lru_.empty()) return;
   sessions_.erase(lru_.front());
   lru_.pop_front();
 }
