@@ -216,7 +216,8 @@ TEST(the_longest_unused_session_goes_first) {
   CPPUNIT_ASSERT_EQUAL(std::size_t{3}, replica.store.sessions());
   CPPUNIT_ASSERT(is_forgotten(replica, "b"));
   for (const char* client : {"a", "c", "d"}) {
-    CPPUNIT_ASSERT(!is_forgotten(replica, client));
+    CPPUNIT_ASSERT_MESSAGE("Client "s + client + " was evicted.",
+                           !is_forgotten(replica, client));
   }
 }
 
@@ -300,14 +301,15 @@ TEST(a_large_value_is_not_remembered_but_its_conflict_is) {
     replica.apply(put("k", met));
     const Command mismatch = as("a", bytes - 9, cas("k", "x", "w"));
     const ApplyResult first = replica.apply(mismatch);
-    CPPUNIT_ASSERT(first.status == ApplyStatus::kConflict);
-    CPPUNIT_ASSERT(first.value == met);
+    ASSERT_EQUAL(ApplyStatus::kConflict, first.status);
+    ASSERT_EQUAL(met, first.value);
 
     replica.apply(put("k", "x"));
     ApplyResult expected = first;
     if (bytes > 10) expected.value = "x";
-    CPPUNIT_ASSERT(replica.apply(mismatch) == expected);
-    CPPUNIT_ASSERT(replica.store.get("k") == "x");
+    const ApplyResult retry = replica.apply(mismatch);
+    ASSERT_EQUAL(expected, retry);
+    ASSERT_EQUAL("x", replica.store.get("k"));
   }
 }
 
