@@ -7,11 +7,13 @@
 #include <fstream>
 #include <functional>
 #include <new>
+#include <optional>
 #include <pthread.h>
 #include <string>
 #include <sys/syscall.h>
 #include <thread>
 #include <unistd.h>
+#include <vector>
 
 #include "store/kv_store.h"
 #include "tests/support/equal.h"
@@ -111,7 +113,9 @@ TEST(of_two_cas_at_the_same_moment_one_succeeds) {
         moment,
         [&] { is_first_done = write(store, 'f'); },
         [&] { is_second_done = write(store, 's'); });
-    CPPUNIT_ASSERT(is_first_done != is_second_done);
+    CPPUNIT_ASSERT_MESSAGE(
+        is_first_done ? "Both have succeeded." : "Neither has succeeded.",
+        is_first_done != is_second_done);
   }
 }
 
@@ -139,6 +143,88 @@ TEST(of_two_deletes_at_the_same_moment_one_succeeds) {
     };
     has_met = meet(moment, remove, remove);
     ASSERT_EQUAL(1, successes.load());
+  }
+}
+
+// The values in a race are so long that a copy allocates memory.
+constexpr char kOldValue[] = "the value that was there before";
+
+// A call of the store for the key "k".
+struct Call {
+  ApplyResult run(KvStore& store) const {
+    return command ? store.apply(*command)
+                   : ApplyResult{.value = store.get("k")};
+  }
+
+  std::string name = {};
+  std::optional<Command> command = {};  // nothing for a get
+};
+
+std::vector<Call> calls_that_write(const std::string& value) {
+  return {{"a cas that expects the old value",
+           Command{.operation = Operation::kCas,
+                   .key = "k",
+                   .value = value,
+                   .expected = kOldValue}},
+          {"a cas that expects no key",
+           Command{.operation = Operation::kCas, .key = "k", .value = value}},
+          {"a put", Command{.key = "k", .value = value}},
+          {"a delete", Command{.operation = Operation::kDelete, .key = "k"}}};
+}
+
+// A store, and the results that two calls have got from it.
+struct Race {
+  explicit Race(bool has_key) {
+    if (has_key) store.apply({.key = "k", .value = kOldValue});
+  }
+
+  bool operator==(const Race& other) const {
+    return first == other.first && second == other.second &&
+           store.get("k") == other.store.get("k");
+  }
+
+  KvStore store;
+  ApplyResult first = {};
+  ApplyResult second = {};
+};
+
+void check_each_moment(bool has_key, const Call& first, const Call& second) {
+  Race in_order(has_key);
+  in_order.first = first.run(in_order.store);
+  in_order.second = second.run(in_order.store);
+  Race reversed(has_key);
+  reversed.second = second.run(reversed.store);
+  reversed.first = first.run(reversed.store);
+
+  for (int moment = 1;; ++moment) {
+    Race race(has_key);
+    const auto run_first = [&] { race.first = first.run(race.store); };
+    const auto run_second = [&] { race.second = second.run(race.store); };
+    if (!meet(moment, run_first, run_second)) return;
+    CPPUNIT_ASSERT_MESSAGE(
+        (has_key ? "The key exists, and " : "The key is absent, and ") +
+            second.name + " runs in the middle of " + first.name +
+            ".\nThe paused call returns " + equal::shown(race.first) +
+            ", and the other " + equal::shown(race.second) +
+            ".\nThe key ends up with " + equal::shown(race.store.get("k")) +
+            ".",
+        race == in_order || race == reversed);
+  }
+}
+
+// Linearizability: the results of two concurrent calls, and the value that they
+// leave, are those of one call after the other.
+TEST(any_two_calls_at_the_same_moment_act_one_after_the_other) {
+  std::vector<Call> paused =
+      calls_that_write("the value that the paused call writes");
+  paused.push_back({.name = "a get"});
+  for (const bool has_key : {false, true}) {
+    for (const Call& first : paused) {
+      for (const Call& second :
+           calls_that_write("the value of the other call")) {
+        check_each_moment(has_key, first, second);
+      }
+    }
   }
 }
 

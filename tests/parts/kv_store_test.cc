@@ -11,6 +11,8 @@
 
 namespace raft::kv_store_test {
 
+using equal::shown;
+
 constexpr ApplyStatus kNotFound = ApplyStatus::kNotFound;
 constexpr ApplyStatus kConflict = ApplyStatus::kConflict;
 
@@ -103,6 +105,41 @@ TEST(an_empty_value_is_not_an_absent_one) {
   ASSERT_EQUAL(conflict, store.apply(cas("k", {}, "w")));
   ASSERT_EQUAL(ApplyResult{}, store.apply(cas("k", "", "w")));
   ASSERT_EQUAL("w", store.get("k"));
+}
+
+// The key is absent, empty or holds a text, and a cas expects any of these.
+TEST(cas_and_delete_follow_their_definitions_for_all_small_values) {
+  const std::optional<std::string> values[] = {std::nullopt, "", "v", "vw"};
+  for (const auto& held : values) {
+    const auto check = [&](const std::string& name,
+                           const Command& command,
+                           const ApplyResult& result,
+                           const std::optional<std::string>& value_after) {
+      KvStore store;
+      if (held) store.apply(put("k", *held));
+      const std::string situation =
+          "The key holds " + shown(held) + ", and gets " + name + ".";
+      const ApplyResult found = store.apply(command);
+      CPPUNIT_ASSERT_EQUAL_MESSAGE(
+          situation + " The result is wrong.", shown(result), shown(found));
+      CPPUNIT_ASSERT_EQUAL_MESSAGE(
+          situation + " Its value afterwards is wrong.",
+          shown(value_after),
+          shown(store.get("k")));
+    };
+    check("a delete", remove("k"), {held ? ApplyStatus::kDone : kNotFound}, {});
+    for (const auto& expected : values) {
+      for (const std::string value : {"", "v"}) {
+        const std::string name =
+            "a cas from " + shown(expected) + " to " + shown(value);
+        if (held == expected) {
+          check(name, cas("k", expected, value), {}, value);
+        } else {
+          check(name, cas("k", expected, value), {kConflict, held}, held);
+        }
+      }
+    }
+  }
 }
 
 TEST(put_does_not_look_at_expected) {
