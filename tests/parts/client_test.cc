@@ -174,14 +174,44 @@ TEST(the_requests_of_a_client_share_a_connection) {
   CPPUNIT_ASSERT_EQUAL(std::size_t{20}, server.received().size());
 }
 
+// Sends a put of `value` to a server that runs `hang_up` instead of responding:
+// first on a new connection, and then on one that has served a request.
+void check_unknown_and_sent_once(const std::string& value,
+                                 const ScriptedServer::Script& hang_up) {
+  for (const bool is_reused : {false, true}) {
+    const auto first_script = [&](Connection& connection) {
+      if (is_reused && connection.receive()) connection.send("{\"ok\":true}\n");
+      hang_up(connection);
+    };
+    const ScriptedServer server({first_script, answering({R"({"ok":true})"})});
+    Client client(server.address());
+    if (is_reused) client.put("earlier", "v");
+
+    const Reply reply = client.put("k", value);
+
+    const std::string where =
+        is_reused ? "On a reused connection" : "On a new connection";
+    CPPUNIT_ASSERT_MESSAGE(
+        where + ", the put fails, and the client connects again.",
+        server.connections() <= 1);
+    CPPUNIT_ASSERT_EQUAL_MESSAGE(where + ", the outcome is wrong.",
+                                 equal::shown(Outcome::kUnknown),
+                                 equal::shown(reply.outcome));
+  }
+}
+
 // The request is larger than the buffers, so the client is still sending when
 // the server hangs up. It can't know what the server has read.
 TEST(a_write_that_was_sent_in_part_means_unknown) {
-  ScriptedServer server(
-      {[](Connection& connection) { connection.receive(1); }});
-  const Reply reply =
-      Client(server.address()).put("k", std::string(50'000'000, 'x'));
-  ASSERT_EQUAL(Outcome::kUnknown, reply.outcome);
+  check_unknown_and_sent_once(
+      std::string(20'000'000, 'x'),
+      [](Connection& connection) { connection.receive(1); });
+}
+
+// The server may have executed the write before it hung up.
+TEST(a_write_without_a_response_means_unknown) {
+  check_unknown_and_sent_once(
+      "v", [](Connection& connection) { connection.receive(); });
 }
 
 TEST(half_an_answer_to_a_write_means_unknown) {
