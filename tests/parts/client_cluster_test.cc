@@ -187,6 +187,19 @@ TEST(after_too_many_redirects_the_count_begins_again) {
   ASSERT_EQUAL(1U, requests(leader));
 }
 
+// A get is redirected to a server that names itself fifty times.
+TEST(a_read_leaves_a_circle_of_redirects_too) {
+  const ReservedPort port;
+  const ScriptedServer circle(
+      {at_first({{50, redirection_to(port.address())}})}, port.address());
+  const ScriptedServer first({at_first({{1, redirection_to(port.address())}})});
+
+  Client({first.address()}, kLongMs).get("k");
+
+  CPPUNIT_ASSERT_MESSAGE("The client follows all fifty redirects.",
+                         requests(circle) < 50);
+}
+
 // To another protocol, or nowhere at all.
 TEST(a_redirection_that_leads_nowhere_is_no_answer) {
   for (HttpResponse answer : {HttpResponse{.status = 307},
@@ -341,6 +354,28 @@ TEST(only_a_final_answer_ends_the_doubt_about_a_write_8) {
   ASSERT_EQUAL(Outcome::kUnknown, outcome("put", expired));
   ASSERT_EQUAL(Outcome::kDone, outcome("put", {.body = kOk}));
   ASSERT_EQUAL(Outcome::kNotExecuted, outcome("get", expired));
+}
+
+// A put is redirected, and its second attempt times out. Then come redirects,
+// and at last the session has expired.
+TEST(the_doubt_of_a_later_attempt_outlives_redirects_and_dead_servers_8) {
+  const ReservedPort dead;
+  const HttpResponse timeout{
+      .status = 504, .body = R"({"error":"timeout","outcome":"unknown"})"};
+  const HttpResponse expired{
+      .status = 409,
+      .body = R"({"error":"session_expired","outcome":"not_executed"})"};
+  const ReservedPort port;
+  const ScriptedServer server({at_first({{1, redirection_to(port.address())},
+                                         {1, timeout},
+                                         {7, redirection_to(port.address())},
+                                         {1, redirection_to(dead.address())},
+                                         {1, expired}})},
+                              port.address());
+
+  const Reply reply = Client({port.address()}, kLongMs).put("k", "v");
+
+  ASSERT_EQUAL(Outcome::kUnknown, reply.outcome);
 }
 
 #if RAFT_HAS_RPCS
