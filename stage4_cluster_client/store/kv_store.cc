@@ -155,7 +155,8 @@ void KvStore::remember(Session& session,
 
 // Moves the session to the end of the order of use.
 void KvStore::mark_used(Session& session, const std::string& client_id) {
-  const bool is_new = session.use == Session().use;  // It has no place yet.
+  // A new session may have its first serial already, but the list lacks it.
+  const bool is_new = session.serial == 0 || lru_.size() < sessions_.size();
   if (is_new) {
     session.use = lru_.insert(lru_.end(), client_id);
   } else {

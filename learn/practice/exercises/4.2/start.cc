@@ -1,5 +1,6 @@
 void KvStore::mark_used(Session& session, const std::string& client_id) {
-  const bool is_new = session.use == Session().use;  // It has no place yet.
+  // A new session may have its first serial already, but the list lacks it.
+  const bool is_new = session.serial == 0 || lru_.size() < sessions_.size();
   if (is_new) session.use = lru_.insert(lru_.end(), client_id);
 }
 
