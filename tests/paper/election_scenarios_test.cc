@@ -60,7 +60,8 @@ TEST(E_10_only_a_vote_or_a_leader_restarts_the_timeout) {
   for (const Term later : {0u, 1u}) {
     Elections cluster({.term = 5, .logs = {{5, 5}, {}, {}}});
     for (int ticks = 0; cluster.role(1) == Role::kFollower; ++ticks) {
-      CPPUNIT_ASSERT(ticks < kElectionTicksMax);
+      CPPUNIT_ASSERT_MESSAGE("Node 1 still follows after the longest timeout.",
+                             ticks < kElectionTicksMax);
       if (ticks % 3 == 0) {
         const Term term = cluster.term(1) + later;
         cluster.deliver(vote_request(2, 1, term, 0));
@@ -88,7 +89,8 @@ TEST(E_11_a_split_vote_is_resolved) {
 
     int ticks = 0;
     for (; cluster.leaders().empty(); ++ticks) {
-      CPPUNIT_ASSERT(ticks < 5 * kElectionTicksMax);
+      CPPUNIT_ASSERT_MESSAGE("Nobody leads after five of the longest timeouts.",
+                             ticks < 5 * kElectionTicksMax);
       cluster.pass(1);
     }
     CPPUNIT_ASSERT_EQUAL(std::size_t{1}, cluster.leaders().size());

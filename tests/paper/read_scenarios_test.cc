@@ -23,7 +23,8 @@ void assert_read_behind(const Elections& cluster, NodeId id, Index index) {
     if (output.reads.empty()) continue;
     is_read = applied >= index;
   }
-  CPPUNIT_ASSERT(is_read);
+  CPPUNIT_ASSERT_MESSAGE("The read does not follow the entry at its index.",
+                         is_read);
 }
 
 TEST(a_leader_answers_after_a_round_of_a_majority_8) {
@@ -41,6 +42,41 @@ TEST(a_leader_answers_after_a_round_of_a_majority_8) {
   }
 }
 
+// All five nodes have returned the round of read 6. Then nodes 3 to 5 elect a
+// leader, and commit x=2. Only node 2 returns the round of read 7.
+TEST(a_later_round_needs_a_majority_of_its_own_8) {
+  for (const int silent_ticks : {0, 2 * kElectionTicksMax}) {
+    Elections cluster = led(5);
+    cluster.read(1, 6);
+    cluster.settle();
+    for (NodeId id : {1u, 2u}) cluster.cut(id);
+    cluster.elect_and_settle(3, {4, 5});
+    cluster.propose_at(3, "x=2");
+    cluster.settle();
+    cluster.tick_leader(1, silent_ticks);
+    for (NodeId id : {1u, 2u}) cluster.heal(id);
+
+    cluster.read(1, 7);
+    if (cluster.has(1, 2)) cluster.call(1, 2);
+
+    CPPUNIT_ASSERT_EQUAL(std::string("6 ok"), cluster.reads(1));
+  }
+}
+
+// Node 3 returns the round of read 6, and dies.
+TEST(a_follower_that_has_died_holds_up_no_read_8) {
+  Elections cluster({.term = 1});
+  cluster.elect_and_settle(2, {1, 3});
+  cluster.read(2, 6);
+  cluster.settle();
+  cluster.crash(3);
+
+  cluster.read(2, 7);
+  cluster.settle();
+
+  CPPUNIT_ASSERT_EQUAL(std::string("6 ok, 7 ok"), cluster.reads(2));
+}
+
 // Nine entries are committed when the read comes. They are large, so the leader
 // applies them in parts.
 TEST(a_leader_answers_when_it_has_applied_what_was_committed_8) {
@@ -55,7 +91,8 @@ TEST(a_leader_answers_when_it_has_applied_what_was_committed_8) {
   result.read_round = 1;
   leader.receive({.from = 2, .to = kLeader, .message = result});
   BOUNDED_WHILE (next_output(leader).reads.empty()) {
-    CPPUNIT_ASSERT(leader.last_applied() < 9);
+    CPPUNIT_ASSERT_MESSAGE("All is applied, but the read is not served.",
+                           leader.last_applied() < 9);
   }
   CPPUNIT_ASSERT_EQUAL(Index{9}, leader.last_applied());
 }
@@ -75,7 +112,9 @@ TEST(a_round_counts_the_members_whatever_their_ids_8) {
   reads_after(0);  // it has committed
   leader.read(7);
   next_output(leader);
-  CPPUNIT_ASSERT_EQUAL(std::size_t{1}, reads_after(1));
+  CPPUNIT_ASSERT_EQUAL_MESSAGE("Node 7's response must release one read.",
+                               std::size_t{1},
+                               reads_after(1));
 }
 
 TEST(a_follower_answers_when_it_has_applied_what_the_leader_says) {
@@ -157,6 +196,8 @@ TEST(one_node_answers_at_once) {
   cluster.tick(1, kElectionTicksMax);
   cluster.read(1, 7);
   CPPUNIT_ASSERT_EQUAL(std::string("7 ok"), cluster.reads(1));
+  cluster.read(1, 8);
+  CPPUNIT_ASSERT_EQUAL(std::string("7 ok, 8 ok"), cluster.reads(1));
 }
 
 TEST(K_01_a_deposed_leader_answers_nothing) {
