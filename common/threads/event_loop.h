@@ -18,8 +18,6 @@
 // returned.
 #pragma once
 
-#include <atomic>
-#include <chrono>
 #include <condition_variable>
 #include <functional>
 #include <mutex>
@@ -29,6 +27,7 @@
 
 #include "common/deadline.h"
 #include "common/threads/deferred_tasks.h"
+#include "common/threads/hang_detector.h"
 
 namespace raft {
 
@@ -75,14 +74,11 @@ class EventLoop {
     if (thread_.joinable()) thread_.join();
   }
 
-  // Whether the present call of the handler has outlasted kHangTime. From any
+  // Whether the present call of the handler hangs: see HangDetector. From any
   // thread.
-  bool hangs() const { return call_began_.load() < Clock::now() - kHangTime; }
+  bool hangs() const { return hang_detector_.hangs(); }
 
  private:
-  // Far more than a call of the handler needs, also on a busy machine.
-  static constexpr std::chrono::seconds kHangTime{2};
-
   // A thread that posts has other work. After so many iterations it leaves the
   // handler to the loop's own thread.
   static constexpr int kIterationsMax = 3;
@@ -116,9 +112,9 @@ class EventLoop {
     for (int i = 0; i < kIterationsMax; ++i) {
       std::vector<Event> events = std::exchange(events_, {});
       lock.unlock();
-      call_began_ = Clock::now();
+      hang_detector_.begin_call(Clock::now());
       next_run_ = handle(std::move(events));
-      call_began_ = TimePoint::max();
+      hang_detector_.end_call();
       const bool is_due = next_run_ <= Clock::now();
       lock.lock();
       if (!is_due) break;
@@ -147,7 +143,7 @@ class EventLoop {
 
   const Handler handler_;
   const RunOn run_on_;
-  std::atomic<TimePoint> call_began_ = TimePoint::max();  // max: no call runs
+  HangDetector hang_detector_;
   std::mutex mutex_;
   std::condition_variable changed_;
   std::vector<Event> events_;
