@@ -19,8 +19,11 @@ constexpr std::size_t kPartBytes = 1024 * 1024;
 // this long without a request, its clients have given up, and it is closed.
 constexpr std::chrono::seconds kIdleMax(10);
 
-// Files whose downloads have all finished may have this many parts together.
-// The one that was used last may have more.
+// Nobody reports that a snapshot was replaced, so open files are checked.
+constexpr std::int64_t kCheckIntervalMs = 100;
+
+// Replaced files whose downloads have all finished may have this many parts
+// together. The one that was used last may have more.
 constexpr std::uint64_t kFinishedPartsMax = 4;
 
 // Two workers share the open files.
@@ -48,13 +51,17 @@ void Downloads::Download::note_part(std::uint64_t first, std::uint64_t end) {
   const auto client = next_offsets.find(first);
   if (client != next_offsets.end()) next_offsets.erase(client);
   if (end < bytes) next_offsets.insert(end);
+  last_use = Clock::now();
 }
 
 Downloads::Downloads(const Server& server)
     : server_(server),
       worker_([this](const std::vector<std::function<void()>>& tasks) {
         for (const auto& task : tasks) task();
-        return close_idle_files();
+        close_idle_files();
+        if (downloads_.empty()) return TimePoint::max();
+        close_finished_files(newest_snapshot());
+        return deadline_in_ms(kCheckIntervalMs);
       }) {
   worker_.start();
 }
@@ -62,6 +69,10 @@ Downloads::Downloads(const Server& server)
 void Downloads::send(const SnapshotPart& part, const Respond& respond) {
   worker_.post(
       when_there_is_room(respond, [=, this] { respond(snapshot_part(part)); }));
+}
+
+void Downloads::make_room() {
+  worker_.post([this] { close_finished_files(/*current=*/std::nullopt); });
 }
 
 // The newest snapshot may be ahead of the one that the log is compacted to.
@@ -92,19 +103,25 @@ HttpResponse Downloads::snapshot_part(SnapshotPart part) {
                   {"Raft-Snapshot-Index", std::to_string(part.index)},
                   {"Raft-Snapshot-Bytes", std::to_string(size)}},
       .body = part_at(*file, part.offset)};
+  download.note_part(part.offset, part.offset + response.body.size());
   if (part.has_rest) {  // the whole file, streamed part by part in one response
     response.rest_bytes = size - response.body.size();
-    response.read_rest = [this, file, size](std::uint64_t bytes_left,
-                                            const HttpResponse::Take& take) {
+    response.read_rest = [this, file, size, index = part.index](
+                             std::uint64_t bytes_left,
+                             const HttpResponse::Take& take) {
       const std::uint64_t offset = size - bytes_left;
+      worker_.post([=, this] { note_streamed_part(index, offset); });
       part_worker_.post(
           when_there_is_room([=] { take(part_at(*file, offset)); }));
     };
-  } else {
-    download.note_part(part.offset, part.offset + response.body.size());
   }
-  close_finished_files();
   return response;
+}
+
+// A whole-file download may break off, and be resumed with an offset.
+void Downloads::note_streamed_part(Index index, std::uint64_t offset) {
+  if (!downloads_.contains(index)) return;  // the client was idle for too long
+  downloads_.at(index).note_part(offset, offset + kPartBytes);
 }
 
 // Returns the snapshot's open file, which stays readable even after a newer
@@ -126,17 +143,17 @@ std::shared_ptr<std::ifstream> Downloads::open_snapshot(
     downloads_[index].file = opened;
     downloads_[index].bytes = size_of(*opened);
   }
-  Download& download = downloads_.at(index);
-  download.last_use = Clock::now();
-  return download.file;
+  return downloads_.at(index).file;
 }
 
 // Bounds the disk space that finished backups hold. The files that were used
-// last stay open, because a client repeats a request whose response was lost.
+// last stay open, because a part that was sent may not have arrived. The file
+// of the `current` snapshot does not count, because it is on the disk anyway.
 // A whole-file response has its own pointer, which keeps its file open.
-void Downloads::close_finished_files() {
+void Downloads::close_finished_files(std::optional<Index> current) {
   std::multimap<TimePoint, Index, std::greater<>> latest_first;
   for (const auto& [index, download] : downloads_) {
+    if (index == current) continue;
     if (download.is_finished()) latest_first.emplace(download.last_use, index);
   }
   std::uint64_t parts = 0;
@@ -147,16 +164,10 @@ void Downloads::close_finished_files() {
   }
 }
 
-// Closes the files that nobody reads. Returns the time at which to check again.
-TimePoint Downloads::close_idle_files() {
-  const TimePoint now = Clock::now();
-  TimePoint next = TimePoint::max();
-  std::erase_if(downloads_, [&](const auto& download) {
-    const TimePoint end = download.second.last_use + kIdleMax;
-    if (end > now) next = std::min(next, end);
-    return end <= now;
+void Downloads::close_idle_files() {
+  std::erase_if(downloads_, [](const auto& download) {
+    return download.second.last_use + kIdleMax <= Clock::now();
   });
-  return next;
 }
 
 }  // namespace raft

@@ -8,6 +8,7 @@
 #include <iosfwd>
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 
 #include "common/api/api_server.h"
@@ -30,10 +31,13 @@ class Downloads {
   // Responds with `part` of the file, or with 404 if there is no such snapshot.
   void send(const SnapshotPart& part, const Respond& respond);
 
+  // Frees disk space for a new snapshot, which will replace the current one.
+  void make_room();
+
  private:
   // A snapshot's file, which stays open between a client's requests.
   struct Download {
-    // Records that a client has got the bytes in [first, end).
+    // Records that a client is sent the bytes in [first, end).
     void note_part(std::uint64_t first, std::uint64_t end);
     bool is_finished() const { return next_offsets.empty(); }
 
@@ -47,8 +51,9 @@ class Downloads {
   Index newest_snapshot() const;
   HttpResponse snapshot_part(SnapshotPart part);
   std::shared_ptr<std::ifstream> open_snapshot(const SnapshotPart& part);
-  void close_finished_files();
-  TimePoint close_idle_files();
+  void note_streamed_part(Index index, std::uint64_t offset);
+  void close_finished_files(std::optional<Index> current);
+  void close_idle_files();
 
   const Server& server_;
   std::map<Index, Download> downloads_;  // for worker_ only

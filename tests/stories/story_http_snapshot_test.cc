@@ -226,6 +226,34 @@ TEST(finished_backups_do_not_end_a_slower_one) {
   CPPUNIT_ASSERT(faster == slower);
 }
 
+// The server has sent the whole file, but can't know that it has arrived.
+TEST(a_lost_last_part_can_be_read_again_after_another_backup) {
+  start_with_three_parts();
+  const std::uint64_t index = take();
+  const std::string whole = read_three_parts(index);
+
+  read_three_parts(take_newer());
+
+  CPPUNIT_ASSERT(whole.ends_with(read_part(index, 2)));
+}
+
+// The file is larger than the sockets' buffers, so its end is never sent.
+TEST(finished_backups_do_not_end_a_whole_file_download_that_broke_off) {
+  start(1);
+  for (char key = 'a'; key < 'm'; ++key) put({key}, std::string(900'000, 'a'));
+  const std::uint64_t index = take();
+  {
+    const HttpConnection unread = http_->send(1, get_request("/v1/snapshot"));
+    wait_until("the download has begun", [&] { return !unread.is_quiet(); });
+  }
+  // Smaller snapshots keep the other backups short.
+  for (char key = 'b'; key < 'm'; ++key) put({key}, "");
+
+  for (int i = 0; i < 2; ++i) read_part(take_newer(), 0);
+
+  CPPUNIT_ASSERT_EQUAL(std::size_t{1024 * 1024}, read_part(index, 1).size());
+}
+
 // Its file would take room on the disk until the node restarts.
 TEST(a_client_that_gives_up_keeps_no_old_snapshot) {
   start(1);

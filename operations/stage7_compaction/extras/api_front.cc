@@ -37,6 +37,7 @@ void Front::handle_snapshot(const HttpRequest& request,
                             const Respond& respond) {
   const bool is_stale = consistency_in(request, Consistency::kLinearizable) ==
                         Consistency::kStale;
+  downloads_.make_room();
   // Like a read, a backup must include all writes acknowledged before it.
   api_.read(request, respond, [this, is_stale, respond] {
     server_.take_snapshot(is_stale, [this, respond](auto index) {

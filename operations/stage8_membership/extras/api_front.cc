@@ -62,6 +62,7 @@ void Front::handle_download(const HttpRequest& request,
 void Front::handle_snapshot(const HttpRequest& request,
                             const Respond& respond) {
   const bool is_stale = Api::is_stale(request);
+  downloads_.make_room();
   // Like a read, a backup must include all writes acknowledged before it.
   api_.read(request, respond, [this, is_stale, respond] {
     const auto error = missing_keys_error(server_, is_stale);
