@@ -168,6 +168,7 @@ struct FindsLoss {
   Index first = 0;
   Index last = 0;
   Remedy remedy = kRestartLeader;
+  bool gets_snapshot = false;  // then it needs no remedy
 };
 
 // The node's own snapshot is on the disk, and it shortens its log.

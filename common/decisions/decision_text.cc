@@ -271,9 +271,15 @@ std::string remedy_for(const FindsLoss& loss) {
 
 std::string words(NodeId, const FindsLoss& loss) {
   const std::string follower = node_name(loss.follower);
-  return follower + " has lost " + entries_name(loss.first, loss.last) +
-         ", which it had acknowledged, and a leader does not send such entries "
-         "again. Start " +
+  const std::string fact = follower + " has lost " +
+                           entries_name(loss.first, loss.last) +
+                           ", which it had acknowledged";
+  if (loss.gets_snapshot) {
+    return fact +
+           ". The leader's snapshot replaces the lost entries, but the node "
+           "may also have forgotten its vote, which is not safe";
+  }
+  return fact + ", and a leader does not send such entries again. Start " +
          follower + " with its former --data-dir. If that is gone, " +
          remedy_for(loss);
 }

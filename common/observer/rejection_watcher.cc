@@ -57,10 +57,13 @@ void RejectionWatcher::watch_as_leader(const ObservedNode& node,
   const Index acknowledged = node.match_index(sender_);
   if (result_->match_index >= acknowledged) return;
   if (!extend_streak(*result_)) return;
+  const bool gets_snapshot =
+      node.next_index(sender_) < node.log().first_index();
   decisions.push_back(FindsLoss{.follower = sender_,
                                 .first = result_->match_index + 1,
                                 .last = acknowledged,
-                                .remedy = remedy_for_loss()});
+                                .remedy = remedy_for_loss(),
+                                .gets_snapshot = gets_snapshot});
 }
 
 void RejectionWatcher::watch_as_follower(const ObservedNode& node,

@@ -13,7 +13,9 @@ using namespace std::string_literals;
 
 class RecordedReplica : public DrivenReplica {
  public:
-  explicit RecordedReplica(NodeId id) : DrivenReplica(id), self_(id) {
+  template <typename... Options>
+  explicit RecordedReplica(NodeId id, const Options&... options)
+      : DrivenReplica(id, {}, options...), self_(id) {
     replica().set_observer(recorder_);
     said();
   }
@@ -159,6 +161,55 @@ TEST(the_refusal_of_a_damaged_request_has_its_reason) {
 
   empty_follower.hear(RequestVote{.term = Term{1} << 40, .candidate_id = 1});
   expect_part("an impossible term", empty_follower.said());
+}
+#endif
+
+#if RAFT_HAS_SNAPSHOTS
+// Node 3 has acknowledged entry 1, and has been silent since. The leader has
+// replaced entries 1 and 2 by a snapshot.
+class CompactedLeader : public RecordedReplica {
+ public:
+  CompactedLeader() : RecordedReplica(1, SnapshotOptions{.kept_log_bytes = 0}) {
+    lead();
+    hear_node_3({.term = 1, .success = true, .match_index = 1}, /*ticks=*/1);
+    put("a");
+    for (int tick = 0; tick < 100; ++tick) {
+      acknowledge();
+      run_after(1);
+    }
+    run(one(SnapshotRequest{.done = [](std::optional<Index>) {}}));
+    run(one(SnapshotTaken{.index = 2, .bytes = 0}));
+  }
+
+  void hear_node_3(const AppendEntriesResult& result, int ticks) {
+    for (int tick = 0; tick < ticks; ++tick) {
+      run(one(Letter{.from = 3, .to = 1, .message = result}));
+      run_after(1);
+    }
+  }
+};
+
+TEST(a_loss_that_a_snapshot_repairs_is_reported_without_a_remedy) {
+  CompactedLeader compacted;
+
+  compacted.hear_node_3(rejection_by_empty_node, 110);
+
+  expect_part(
+      "node 3 has lost entry 1, which it had acknowledged. The leader's "
+      "snapshot replaces",
+      compacted.said());
+}
+
+TEST(a_follower_that_gets_a_snapshot_waits_for_no_entry) {
+  for (int i = 0; i < 10; ++i) {
+    empty_follower.hear_each_tick(heartbeat_after_5, 50);
+    empty_follower.hear(InstallSnapshot{.term = 1,
+                                        .leader_id = 1,
+                                        .last_included_index = 5,
+                                        .last_included_term = 1});
+  }
+
+  CPPUNIT_ASSERT_EQUAL(""s, empty_follower.said());
 }
 #endif
 
