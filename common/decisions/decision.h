@@ -178,6 +178,13 @@ struct Compacts {
   Index first_after = 0;
 };
 
+// A leader sends its snapshot to a follower that responds.
+struct SendsSnapshot {
+  NodeId follower = kNoNode;
+  Index index = 0;  // the snapshot's last entry
+  Index next_index = 0;  // the follower's
+};
+
 struct InstallsSnapshot {
   Index index = 0;  // the snapshot's last entry
   Index last_before = 0;  // the log's last index
@@ -206,6 +213,7 @@ using Decision = std::variant<decision::Starts,
                               decision::WaitsForEntry,
                               decision::FindsLoss,
                               decision::Compacts,
+                              decision::SendsSnapshot,
                               decision::InstallsSnapshot,
                               decision::UsesConfiguration>;
 

@@ -299,6 +299,14 @@ std::string words(NodeId self, const Compacts& snapshot) {
       self, "has taken a snapshot up to " + entry_name(snapshot.index), effect);
 }
 
+std::string words(NodeId self, const SendsSnapshot& snapshot) {
+  return sentence(self,
+                  "sends " + node_name(snapshot.follower) +
+                      " its snapshot up to " + entry_name(snapshot.index),
+                  "it would send " + entry_name(snapshot.next_index) +
+                      " next, but has discarded it");
+}
+
 std::string reason_for(const InstallsSnapshot& snapshot) {
   if (snapshot.had_entry) {
     return "it had that entry, but did not know that it is committed";

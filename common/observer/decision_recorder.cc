@@ -57,6 +57,9 @@ void DecisionRecorder::after_input(const ObservedNode& node) {
 #endif
   log_watcher_.after(node, decisions_);
   rejection_watcher_.after(node, decisions_);
+#if RAFT_HAS_SNAPSHOTS
+  transfer_watcher_.after(node, decisions_);
+#endif
 }
 
 void DecisionRecorder::on_apply(const Entry& entry, const ApplyResult& result) {

@@ -22,6 +22,9 @@
 #include "common/observer/role_watcher.h"
 #include "common/observer/vote_watcher.h"
 #endif
+#if RAFT_HAS_SNAPSHOTS
+#include "common/observer/transfer_watcher.h"
+#endif
 
 namespace raft {
 
@@ -48,6 +51,9 @@ class DecisionRecorder final : public NodeObserver {
 #endif
   LogWatcher log_watcher_;
   RejectionWatcher rejection_watcher_;
+#if RAFT_HAS_SNAPSHOTS
+  TransferWatcher transfer_watcher_;
+#endif
   Decisions decisions_;
 };
 

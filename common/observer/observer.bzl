@@ -9,6 +9,8 @@ def decision_recorder(name, deps):
     if has("elections"):
         headers += ["leader_silence"]
         files += ["role_watcher", "vote_watcher"]
+    if has("snapshots"):
+        files += ["transfer_watcher"]
     combined_library(
         name = name,
         srcs = ["//common/observer:%s.cc" % file for file in files],

@@ -189,6 +189,17 @@ class CompactedLeader : public RecordedReplica {
   }
 };
 
+TEST(a_leader_reports_a_transfer_once_when_the_follower_returns) {
+  CompactedLeader compacted;
+  CPPUNIT_ASSERT(compacted.said().find("sends") == std::string::npos);
+
+  compacted.hear_node_3({.term = 1, .match_index = 1, .match_term = 1}, 300);
+
+  CPPUNIT_ASSERT_EQUAL(
+      "node 1 sends node 3 its snapshot up to entry 2: it would send entry 2 next, but has discarded it\n"s,
+      compacted.said());
+}
+
 TEST(a_loss_that_a_snapshot_repairs_is_reported_without_a_remedy) {
   CompactedLeader compacted;
 

@@ -51,6 +51,7 @@ TEST(the_log_is_true_under_timed_and_aimed_faults) {
   if (RAFT_HAS_SESSIONS) expect_part("is a retry", forms);
   if (RAFT_HAS_ELECTIONS) expect_part("is less up-to-date", forms);
   if (RAFT_HAS_SNAPSHOTS) expect_part("has installed", forms);
+  if (RAFT_HAS_SNAPSHOTS) expect_part("sends node # its snapshot", forms);
   if (RAFT_HAS_MEMBERS) expect_part("the joint configuration", forms);
 }
 
@@ -59,6 +60,7 @@ TEST(the_judge_refuses_a_false_sentence_about_the_log) {
   expect_refused("appends", "has lost");
   if (RAFT_HAS_SESSIONS) expect_refused("skips", "applies");
   if (RAFT_HAS_SNAPSHOTS) expect_refused("it discards", "it keeps");
+  if (RAFT_HAS_SNAPSHOTS) expect_refused("send entry ", "send entry 1");
   if (RAFT_HAS_MEMBERS)
     expect_refused("the joint configuration", "the configuration");
 }

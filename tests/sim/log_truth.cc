@@ -106,6 +106,7 @@ void LogTruth::after(const NodeCall& call) {
 #endif
   if (!find_snapshot()) find_entries(call);
   find_configuration();
+  find_transfers();
   find_wait(call);
   if (node_.commit_index_ != before_.commit_index) {
     add(TrueDecision::kWrite,
@@ -215,6 +216,20 @@ bool LogTruth::find_snapshot() {
   return true;
 #else
   return false;
+#endif
+}
+
+// This sentence is true during a whole transfer, but is said only once.
+void LogTruth::find_transfers() {
+#if RAFT_HAS_SNAPSHOTS
+  for (const auto& [peer, progress] : node_.progress_) {
+    const Index index = progress.transfer.last.index;
+    if (index == 0 || !progress.needs_snapshot(node_.log_)) continue;
+    add(TrueDecision::kOptional,
+        "sends " + node_name(peer) + " its snapshot up to " + entry_name(index),
+        {"it would send " + entry_name(progress.next_index) +
+         " next, but has discarded it"});
+  }
 #endif
 }
 

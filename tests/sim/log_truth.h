@@ -86,6 +86,7 @@ class LogTruth {
   // log_truth.cc: the log and the store.
   void find_entries(const NodeCall& call);
   bool find_snapshot();
+  void find_transfers();
   void find_configuration();
   void find_wait(const NodeCall& call);
   void find_applied(const std::vector<Entry>& committed);
