@@ -87,8 +87,8 @@ void DecisionLog::note_term(const decision::LearnsOfTerm& news) {
   add_line(kInformation,
            node_name(self_) + " has heard of no winner in " +
                std::to_string(kElectionsLoggedMax) +
-               " elections in a row, so a majority may be out of reach; until "
-               "it hears of one, it logs elections only at the level debug");
+               " elections in a row; until it hears of one, it logs elections "
+               "only at the level debug");
 }
 
 // Also remembers the decision, for the next call.

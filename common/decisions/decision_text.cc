@@ -106,7 +106,8 @@ std::string obstacle_to(NodeId self, const Votes& vote) {
     case Votes::kOwnDataLost:
       return "it lacks an entry that it had stored, according to " + candidate;
     case Votes::kUncheckedAddress:
-      return "it first checks " + candidate + "'s address";
+      return "its guard, which is no part of Raft, first checks " + candidate +
+             "'s address";
     case Votes::kOtherProcess:
       return "another process has responded at " + candidate + "'s address";
     case Votes::kCandidatesDataLost:

@@ -269,7 +269,8 @@ void LogTruth::after_guard(const GuardedNode& node, const Letter& letter) {
   }
   const bool has_sent_probe = answers == 2;
   if (has_sent_probe)
-    reasons.insert("it first checks " + candidate + "'s address");
+    reasons.insert("its guard, which is no part of Raft, first checks " +
+                   candidate + "'s address");
   if (guard.suspects_[letter.from].is_copy) {
     reasons.insert("another process has responded at " + candidate +
                    "'s address");
