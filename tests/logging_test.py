@@ -252,6 +252,21 @@ class LoggingTest(unittest.TestCase):
             cluster.wait_for(flaky + "node 3 responds again")
             self.assertEqual(cluster.log().count("node 3 fail now and then"), 1)
 
+    def test_a_follower_that_was_cut_off_logs_that_its_leader_is_back(self):
+        options = ["--enable-faults", "--election-timeout-ms", "2000:3000"]
+        with Cluster("stage8_membership", *options) as cluster:
+            leader = cluster.leader()
+            follower = leader % 3 + 1
+            cluster.wait_for(f"^{follower} .* node {leader} leads term")
+            cluster.set_faults(follower, drop_from=[leader])
+            outage = rf"^{follower} .* node {leader} does not respond[\s\S]*"
+            cluster.wait_for(outage)
+
+            cluster.set_faults(follower)
+
+            cluster.wait_for(f"{outage}this node follows node {leader} again")
+            cluster.wait_for(f"{outage}node {leader} (is heard|responds) again")
+
     @for_each_stage_with(None)
     def test_debug_and_trace_show_a_write_whose_value_forges_no_line(self, stage):
         with Cluster(stage, "--log-level", "trace") as cluster:

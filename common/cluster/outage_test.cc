@@ -109,4 +109,27 @@ TEST(long_outages_make_no_link_flaky) {
   }
 }
 
+// A follower makes no further call once it hears its leader again.
+TEST(a_request_ends_an_outage_so_that_the_next_one_is_logged) {
+  fail_for(50ms, "refused");
+
+  now_ += 1s;
+  outage_.note_request(2, now_);
+  outage_.note_request(2, now_);
+  fail_for(50ms, "refused");
+
+  expect_lines({kFails + "refused",
+                "Information node 2 is heard again",
+                kFails + "refused"});
+}
+
+TEST(requests_end_no_outage_while_calls_still_fail) {
+  for (int i = 0; i < 100; ++i) {
+    fail_for(50ms, "refused");
+    outage_.note_request(2, now_);
+  }
+
+  expect_lines({kFails + "refused"});
+}
+
 }  // namespace raft::outage_test

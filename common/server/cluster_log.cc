@@ -15,6 +15,9 @@ namespace {
 // nodes are dead or can't be reached.
 constexpr std::chrono::seconds kWarnAfter(10);
 
+// A leader that returns again within this time gets no further line.
+constexpr std::chrono::seconds kBetweenReturns(10);
+
 std::string name_of(NodeId id) {
   return "node " + std::to_string(id);
 }
@@ -40,6 +43,7 @@ void ClusterLog::note_leader(NodeId leader, std::uint64_t term, TimePoint now) {
         (can_be_removed_ ? ", or have removed it" : ""));
   }
   const bool is_known = leader == leader_ && term == term_ && !has_warned_;
+  if (is_known && lost_at_ && leader != self_) note_return_of_leader(now);
   lost_at_.reset();
   has_warned_ = false;
   leader_ = leader;
@@ -50,6 +54,13 @@ void ClusterLog::note_leader(NodeId leader, std::uint64_t term, TimePoint now) {
   notify_status(leader == self_
                     ? "leads " + in_term
                     : "follows " + name_of(leader) + " in " + in_term);
+}
+
+// With pre-votes, a follower may lose its leader and find it in the same term.
+void ClusterLog::note_return_of_leader(TimePoint now) {
+  if (now < std::exchange(last_return_, now) + kBetweenReturns) return;
+  log_information("this node follows " + name_of(leader_) + " again, in term " +
+                  std::to_string(term_));
 }
 
 void ClusterLog::note_stall(const std::string& why) {

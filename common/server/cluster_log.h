@@ -25,7 +25,7 @@ class ClusterLog {
   explicit ClusterLog(const ServerOptions& options);
 
   // Call this periodically. `leader` is kNoNode while this node knows no leader
-  // with a majority. Logs each term's leader once, and again after a warning.
+  // with a majority. Logs each term's leader once, and again after an outage.
   void note_leader(NodeId leader, std::uint64_t term, TimePoint now);
 
   // Call this instead of note_leader() while the leader can't commit. Logs
@@ -43,6 +43,8 @@ class ClusterLog {
   void note_data_limit(std::uint64_t bytes_max);
 
  private:
+  void note_return_of_leader(TimePoint now);
+
   const NodeId self_;
   const bool can_be_removed_;  // its stage has members that change
   const std::uint64_t safe_data_bytes_;
@@ -51,6 +53,7 @@ class ClusterLog {
   NodeId leader_ = kNoNode;  // the last known leader
   std::uint64_t term_ = 0;  // of that leader
   std::optional<TimePoint> lost_at_;  // since when no leader is known
+  TimePoint last_return_ = TimePoint::min();  // of a leader in its term
   bool has_warned_ = false;  // of the present outage or stall
 };
 

@@ -36,9 +36,22 @@ TEST(each_leader_of_a_term_has_one_line) {
   CPPUNIT_ASSERT(at(0, 2) == Lines{"Information node 2 leads term 7"});
   CPPUNIT_ASSERT(at(1, 2) == Lines());
   CPPUNIT_ASSERT(at(2, kNoNode) == Lines());
-  CPPUNIT_ASSERT(at(3, 2) == Lines());
   CPPUNIT_ASSERT(at(4, 2, 8) == Lines{"Information node 2 leads term 8"});
   CPPUNIT_ASSERT(at(5, 3, 9) == Lines{"Information node 3 leads term 9"});
+}
+
+TEST(a_leader_that_returns_has_a_line_unless_its_link_is_flaky) {
+  const Lines is_back = {
+      "Information this node follows node 2 again, in term 7"};
+  at(0, 2);
+
+  for (int second = 1; second < 60; second += 2) {
+    at(second, kNoNode);
+    CPPUNIT_ASSERT(at(second + 1, 2) == (second == 1 ? is_back : Lines()));
+  }
+
+  at(100, kNoNode);
+  CPPUNIT_ASSERT(at(101, 2) == is_back);
 }
 
 TEST(ten_seconds_without_a_leader_have_one_warning) {
