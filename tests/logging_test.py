@@ -267,6 +267,17 @@ class LoggingTest(unittest.TestCase):
             cluster.wait_for(f"{outage}this node follows node {leader} again")
             cluster.wait_for(f"{outage}node {leader} (is heard|responds) again")
 
+    def test_a_call_that_times_out_names_a_pause_of_the_caller_as_a_possible_cause(self):
+        with Cluster("stage5_rpc") as cluster:
+            cluster.put("color", "blue")
+            cluster.wait_for_value(3, "color", "blue")
+            cluster.put("color", "green")
+            cluster.wait_for_value(3, "color", "green")  # Node 1 has had a result of node 3.
+
+            cluster.pause(3)
+
+            cluster.wait_for("node 3 does not respond.*timed out.*this process was paused")
+
     @for_each_stage_with(None)
     def test_debug_and_trace_show_a_write_whose_value_forges_no_line(self, stage):
         with Cluster(stage, "--log-level", "trace") as cluster:

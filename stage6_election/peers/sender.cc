@@ -191,8 +191,10 @@ bool Sender::may_be_storing(const Envelope& request) const {
 
 void Sender::log_unreachable(const std::string& why) {
   if (stopping_.tryWait(0)) return;
-  const char* const hint =
-      has_timed_out() ? ". If its disk is slow, its log output may say so" : "";
+  const char* const hint = has_timed_out()
+                               ? ". If its disk is slow, its log output may "
+                                 "say so. Or this process was paused"
+                               : "";
   options_.outage->note_failure(options_.to.id, why + hint, Clock::now());
 }
 
