@@ -55,14 +55,15 @@ bool Replica::is_handing_over() const {
   return node_.is_transferring() || (!held_proposals_.empty() && will_know);
 }
 
-// Its snapshot must be durable first (replica_snapshot.cc). While this node
-// hears a leader, it may be about to join.
+// Its snapshot must be durable first (replica_snapshot.cc), unless the disk is
+// full. While this node hears a leader, it may be about to join.
 void Replica::update_is_removed() {
   const Index index = node_.log().configuration().index;
   const bool is_durable =
       node_.snapshot_index() >= index && !node_.is_writing();
+  const bool is_disk_full = now_ < next_retry_;
   is_removed_ = index > 0 && node_.is_outside() && node_.leader() == kNoNode &&
-                (is_removed_ || is_durable);
+                (is_removed_ || is_durable || is_disk_full);
 }
 
 }  // namespace raft
