@@ -55,7 +55,7 @@ bool is_in_journal() {
 }
 
 // The journal has a clock of its own, and reads the priority from "<4>" before
-// the line. Poco's numbers are those of syslog.
+// the line. Poco's numbers are those of syslog, except for that of trace.
 std::string pattern() {
   return is_in_journal() ? "<%l>%t" : "%Y-%m-%d %H:%M:%S.%i %p %t";
 }
@@ -133,7 +133,10 @@ void log_debug(const std::string& line) {
 }
 
 void log_trace(const std::string& line) {
-  if (logger().trace()) logger().trace(one_line(line));
+  if (!logger().trace()) return;
+  // The journal knows no priority below debug.
+  if (is_in_journal()) return log_debug(line);
+  logger().trace(one_line(line));
 }
 
 bool is_logging_debug() {

@@ -7,6 +7,7 @@
 #include <string>
 #include <sys/resource.h>
 #include <sys/socket.h>
+#include <sys/stat.h>
 #include <unistd.h>
 #include <vector>
 
@@ -153,6 +154,22 @@ TEST(a_line_has_its_time_unless_stderr_itself_is_the_journal) {
   setenv("JOURNAL_STREAM", "0:0", 1);
 
   CPPUNIT_ASSERT_EQUAL("e"s, levels_logged_from("error"));
+}
+
+// The journal would give a line with <8> the service's default priority.
+TEST(a_trace_line_has_the_lowest_priority_that_the_journal_knows) {
+  struct stat file = {};
+  CPPUNIT_ASSERT_EQUAL(0, fstat(STDERR_FILENO, &file));
+  const std::string stream =
+      std::to_string(file.st_dev) + ":" + std::to_string(file.st_ino);
+  setenv("JOURNAL_STREAM", stream.c_str(), 1);
+  CPPUNIT_ASSERT(init_logging("trace"));
+  const CapturedStderr log;
+
+  log_warning("w");
+  log_trace("t");
+
+  CPPUNIT_ASSERT_EQUAL("<4>w\n<7>t\n"s, log.text());
 }
 
 }  // namespace raft::logging_test
