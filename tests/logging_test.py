@@ -279,6 +279,16 @@ class LoggingTest(unittest.TestCase):
             cluster.wait_for("node 3 does not respond.*timed out.*this process was paused")
 
     @for_each_stage_with(None)
+    def test_the_advice_on_a_port_in_use_names_only_options_of_the_stage(self, stage):
+        with Cluster(stage) as cluster:
+            cluster.start(cluster.server)
+
+            options = cluster.wait_for(r"the port is in use.*choose other ports \((.*)\)")[1]
+
+            self.assertEqual(
+                options, "--base-port, --cluster" if cluster.has["peers"] else "--base-port")
+
+    @for_each_stage_with(None)
     def test_debug_and_trace_show_a_write_whose_value_forges_no_line(self, stage):
         with Cluster(stage, "--log-level", "trace") as cluster:
             cluster.put("color", 'blue"\n1 | Error forged')

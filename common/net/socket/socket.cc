@@ -49,8 +49,21 @@ std::string cannot_listen(const std::string& address,
   return "cannot listen on " + own_address(address) + ": " + why_of(exception);
 }
 
-// What the user can do when a server can't listen.
-std::string advice_for(const Poco::Exception& exception) {
+// What the user can do when a server can't listen. This names only an option
+// that every server has.
+std::string advice_for_server(const Poco::Exception& exception) {
+  switch (exception.code()) {
+    case EADDRINUSE:
+      return "Stop that process, or choose other ports (--base-port)";
+    case EACCES:
+      return "Choose ports from 1024 on";
+    default:
+      return "Check that this machine has that address";
+  }
+}
+
+// The same for a node of a cluster, which has more options.
+std::string advice_for_node(const Poco::Exception& exception) {
   switch (exception.code()) {
     case EADDRINUSE:
       return "Stop that process, or choose other ports (--base-port, "
@@ -59,21 +72,10 @@ std::string advice_for(const Poco::Exception& exception) {
       return "Is --id that of another machine? If not, give an address of this "
              "one, in the file of --cluster or with --listen";
     case EACCES:
-      return "Choose ports from 1024 on";
+      return advice_for_server(exception);
     default:
       return "Give an address of this machine, in the file of --cluster or "
              "with --listen";
-  }
-}
-
-Poco::Net::ServerSocket open_or_die(const std::string& address,
-                                    bool listens,
-                                    const std::string& advice = "") {
-  try {
-    return open_at(address, listens);
-  } catch (const Poco::Exception& exception) {
-    fatal(cannot_listen(address, exception) + "; nothing was changed. " +
-          (advice.empty() ? advice_for(exception) : advice));
   }
 }
 
@@ -95,11 +97,21 @@ Result<Poco::Net::ServerSocket> listen_on(const std::string& address) {
 }
 
 Poco::Net::ServerSocket listen_or_die(const std::string& address) {
-  return open_or_die(address, true);
+  try {
+    return open_at(address, true);
+  } catch (const Poco::Exception& exception) {
+    fatal(cannot_listen(address, exception) + "; nothing was changed. " +
+          advice_for_server(exception));
+  }
 }
 
 void check_address(const std::string& address, const std::string& advice) {
-  open_or_die(address, false, advice);
+  try {
+    open_at(address, false);
+  } catch (const Poco::Exception& exception) {
+    fatal(cannot_listen(address, exception) + "; nothing was changed. " +
+          (advice.empty() ? advice_for_node(exception) : advice));
+  }
 }
 
 void listen_elsewhere(const std::string& address, const std::string& own) {
