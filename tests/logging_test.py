@@ -30,6 +30,11 @@ def wait_until(what, condition):
     return result
 
 
+def kill_group(process):
+    if process.returncode is None:  # Otherwise the test has waited for its end.
+        os.killpg(process.pid, signal.SIGKILL)
+
+
 class Cluster(contextlib.ExitStack):
     """A stage's server without --id, in a directory whose name needs quotes."""
 
@@ -42,7 +47,7 @@ class Cluster(contextlib.ExitStack):
         self.callback(self.ports.release)
         self.server = [os.path.abspath(f"{stage}/server"), "--base-port", str(self.ports.base),
                        *(["--nodes", "3"] if self.has["peers"] else [])]
-        self.start([*self.server, *options])
+        self.launcher = self.start([*self.server, *options])
         self.wait_for(until)
 
     def start(self, command, **options):
@@ -52,7 +57,8 @@ class Cluster(contextlib.ExitStack):
                 command, stdout=log, stderr=log, start_new_session=True,
                 env={"TMPDIR": str(self.directory)}, **{"cwd": self.directory, **options})
         self.callback(process.wait)
-        self.callback(os.killpg, process.pid, signal.SIGKILL)
+        self.callback(kill_group, process)
+        return process
 
     def log(self):
         return (self.directory / "log").read_text(encoding="utf-8")
@@ -188,6 +194,27 @@ class LoggingTest(unittest.TestCase):
             if cluster.has["elections"]:
                 read = cluster.client(follower, "--timeout-ms", "2500", "get", "color")
                 self.assertIn("has not caught up with its leader", read.stderr)
+
+    def test_a_node_that_has_outlived_its_local_cluster_is_named_with_its_directory(self):
+        with Cluster("stage8_membership") as cluster:
+            join = [*cluster.server, "--id", "4", "--join"]
+            node_4 = cluster.start(join)
+            add_member = cluster.wait_for(":client -- .*(add-member.*)")[1].split()
+            wait_until(cluster.log, lambda: cluster.client(1, *add_member).returncode == 0)
+            cluster.put("color", "blue")
+            cluster.wait_for_value(4, "color", "blue")
+            for process in (cluster.launcher, node_4):
+                process.terminate()
+                process.wait()
+
+            cluster.start(cluster.server)
+            cluster.start(join)
+
+            directory = "raft-data/stage8_membership/node-4"
+            cluster.wait_for(f"node 4 is already a member.*delete .*{directory}$")
+            cluster.wait_for(":client -- .* members$")
+            cluster.wait_for(f"node 4 is no member here.*an earlier cluster, from .*{directory}")
+            self.assertNotIn("Lose a majority", cluster.log())
 
     @for_each_stage_with("elections")
     def test_a_failover_tells_the_candidacy_the_vote_and_the_win(self, stage):

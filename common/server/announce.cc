@@ -39,6 +39,18 @@ std::string servers_option(const Cluster& cluster) {
   return options + " ";
 }
 
+// A client's command line, up to its subcommand.
+std::string client_with_options(const ServerOptions& options,
+                                const std::string& server) {
+  const bool is_default =
+      server == built_in_cluster(1, kBasePortDefault).nodes.front().client;
+  return (is_installed() ? "raft-client" : bazel_run(options.stage, "client")) +
+         " " + tls_options_for_clients(options.tls) +
+         (stage_has(options.stage, "sessions") ? servers_option(options.cluster)
+          : is_default                         ? ""
+                                               : "--server " + server + " ");
+}
+
 // Such a node refuses writes, and its stage's client does not follow a
 // redirect.
 bool is_follower_without_redirect(const ServerOptions& options) {
@@ -82,7 +94,7 @@ void warn_if_ephemeral(const std::string& address) {
 
 }  // namespace
 
-void announce(const ServerOptions& options) {
+void announce(const ServerOptions& options, const std::string& rejoin_notice) {
   warn_if_ephemeral(options.client_address);
   if (stage_has(options.stage, "peers")) {
     warn_if_ephemeral(options.cluster.find(*options.id)->peer);
@@ -90,13 +102,17 @@ void announce(const ServerOptions& options) {
   if (std::getenv(kLauncherVariable) != nullptr) return;
   notify_ready();
   if (is_service()) return;
+  if (!rejoin_notice.empty()) std::puts(rejoin_notice.c_str());
+  const std::string command =
+      client_with_options(options, options.client_address) +
+      (rejoin_notice.empty() ? example_command(options) : "members");
   std::printf(
       "node %s serves clients at %s (pid %d); Ctrl-C stops it. "
       "Try, in another terminal:\n  %s\n",
       std::to_string(*options.id).c_str(),
       options.client_address.c_str(),
       getpid(),
-      client_command(options, options.client_address).c_str());
+      command.c_str());
   std::fflush(stdout);
 }
 
@@ -115,14 +131,7 @@ std::string bazel_run(const std::string& stage, const std::string& program) {
 
 std::string client_command(const ServerOptions& options,
                            const std::string& server) {
-  const bool is_default =
-      server == built_in_cluster(1, kBasePortDefault).nodes.front().client;
-  return (is_installed() ? "raft-client" : bazel_run(options.stage, "client")) +
-         " " + tls_options_for_clients(options.tls) +
-         (stage_has(options.stage, "sessions") ? servers_option(options.cluster)
-          : is_default                         ? ""
-                                               : "--server " + server + " ") +
-         example_command(options);
+  return client_with_options(options, server) + example_command(options);
 }
 
 }  // namespace raft

@@ -10,7 +10,11 @@ namespace raft {
 // Prints the node's client address and a client command to try on stdout.
 // Prints nothing in a service, and in a node of a local cluster, whose launcher
 // does that. Tells systemd that the service has started.
-void announce(const ServerOptions& options);
+//
+// `rejoin_notice` is for a node with --join that has joined a cluster before.
+// It is printed first, and the command to try then lists the members.
+void announce(const ServerOptions& options,
+              const std::string& rejoin_notice = "");
 
 // A client command to try. From stage 4 on the client knows all servers;
 // before, it asks `server`.

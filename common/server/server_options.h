@@ -67,6 +67,9 @@ ServerOptions parse_server_options(const std::string& stage,
                                    int argc,
                                    char** argv);
 
+// The --data-dir of a node that has an --id, unless the options name one.
+std::string default_data_dir(const std::string& stage);
+
 // The --base-port of a built-in cluster. Nothing if `cluster` has addresses of
 // its own.
 std::optional<std::uint64_t> base_port_of(const Cluster& cluster);

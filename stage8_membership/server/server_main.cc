@@ -34,7 +34,7 @@ int main(int argc, char** argv) {
   raft::check_addresses(options);
   raft::Server server(options);
   raft::Api api(server, options.client_address);
-  raft::announce(options);
+  raft::announce(options, server.operations().rejoin_notice());
   // A leader first hands over, so that the others need not elect one (diss.
   // §3.10).
   const bool others_go_on = raft::wait_for_stop_signal();

@@ -6,6 +6,7 @@
 #include "common/logging.h"
 #include "common/program/service.h"
 #include "server/server.h"
+#include "server_earlier_cluster.h"
 
 namespace raft {
 
@@ -27,6 +28,8 @@ Operations::Operations(Server& server,
 void Operations::start() {
   other_clusters().set_former(replica_.store().former_clusters());
   check_members();  // exits if a member still runs at an old address
+  rejoin_notice_ = rejoin_notice_for(server_.options(),
+                                     replica_.node().log().configuration());
 }
 
 void Operations::before_run(std::vector<Event>& events) {
@@ -59,10 +62,13 @@ void Operations::after_run(const ReplicaOutput& output) {
 
 // Exits on a fatal objection. Otherwise warns once per sender, not per message.
 void Operations::report(const Objection& objection) {
-  if (objection.must_stop) refuse(objection.reason);
-  if (!reported_.insert(objection.from).second) return;
+  const bool is_first = reported_.insert(objection.from).second;
+  if (!is_first && !objection.must_stop) return;
+  const std::string reason = explain(
+      objection, server_.options(), replica_.node().log().configuration());
+  if (objection.must_stop) refuse(reason);
   log_warning("ignoring node " + std::to_string(objection.from) + ": " +
-              objection.reason);
+              reason);
 }
 
 void Operations::prepare_stop(std::int64_t stop_ms) {
