@@ -91,7 +91,7 @@ pay() {
   echo "paid by [${payers[*]}]"
 }
 
-# finish: ends all jobs of this shell, and removes the nodes' files.
+# finish: ends all jobs of this shell, and removes the files of this stage's nodes.
 finish() {
   local job
   for job in $(jobs -p); do
@@ -99,5 +99,5 @@ finish() {
     wait "$job"
   done 2>/dev/null
   pid=()
-  rm -rf raft-data node-?.log
+  rm -rf "raft-data/$stage" node-?.log
 }
