@@ -120,32 +120,124 @@ void for_each_set(const Decision& is_decided) {
   }
 }
 
+// A configuration's quorum, which can be compared with the definition of §6.
+class CheckedQuorum {
+ public:
+  // `new_members` is empty if no change is under way.
+  CheckedQuorum(const std::set<NodeId>& members,
+                const std::set<NodeId>& new_members)
+      : members_(members),
+        new_members_(new_members),
+        quorum_(Configuration{.members = servers_of(members),
+                              .new_members = servers_of(new_members)}
+                    .quorum()) {}
+
+  void check_majority(const std::set<NodeId>& some) const {
+    if (quorum_.is_majority(some) == is_enough(some)) return;
+    CPPUNIT_FAIL(text() + "The nodes " + shown(some) +
+                 (is_enough(some) ? " are refused." : " are accepted."));
+  }
+
+  // The result must be the highest number that enough nodes have reached.
+  void check_reached(const std::map<NodeId, std::uint64_t>& numbers) const {
+    std::uint64_t expected = 0;
+    for (const auto& [id, candidate] : numbers) {
+      if (candidate <= expected) continue;
+      std::set<NodeId> as_far;
+      for (const auto& [node, number] : numbers) {
+        if (number >= candidate) as_far.insert(node);
+      }
+      if (is_enough(as_far)) expected = candidate;
+    }
+    const std::uint64_t reached = quorum_.reached_by_majority(numbers);
+    if (reached == expected) return;
+    std::string told;
+    for (const auto& [node, number] : numbers) {
+      told += (told.empty() ? "" : ", ") + std::to_string(node) + ": " +
+              std::to_string(number);
+    }
+    CPPUNIT_ASSERT_EQUAL_MESSAGE(
+        text() + "The numbers are {" + told + "}.", expected, reached);
+  }
+
+ private:
+  bool is_enough(const std::set<NodeId>& some) const {
+    return is_most_of(members_, some) &&
+           (new_members_.empty() || is_most_of(new_members_, some));
+  }
+  std::string text() const {
+    if (new_members_.empty())
+      return "The members are " + shown(members_) + ". ";
+    return "The members change from " + shown(members_) + " to " +
+           shown(new_members_) + ". ";
+  }
+
+  std::set<NodeId> members_;
+  std::set<NodeId> new_members_;
+  Quorum quorum_;
+};
+
 // Each set needs its own majority, whatever the sizes of the sets.
 TEST(M_01_majority_is_one_of_each_set_6) {
   const auto all = subsets(5);
   for (const auto& members : all) {
+    if (members.empty()) continue;
     for (const auto& new_members : all) {
-      if (members.empty() || new_members.empty()) continue;
-      const Quorum quorum(list(members), list(new_members));
-      for (const auto& some : all) {
-        const bool is_both =
-            is_most_of(members, some) && is_most_of(new_members, some);
-        const std::string change = "The members change from " + shown(members) +
-                                   " to " + shown(new_members) + ". ";
-        CPPUNIT_ASSERT_MESSAGE(
-            change + "The nodes " + shown(some) +
-                (is_both ? " are refused." : " are accepted."),
-            is_both == quorum.is_majority(some));
-        std::map<NodeId, std::uint64_t> numbers;
-        for (NodeId node = 1; node <= 5; ++node) {
-          numbers[node] = some.contains(node) ? 7 : 3;
-        }
-        CPPUNIT_ASSERT_EQUAL_MESSAGE(change + "The nodes " + shown(some) +
-                                         " have reached 7, and all others 3.",
-                                     std::uint64_t{is_both ? 7u : 3u},
-                                     quorum.reached_by_majority(numbers));
-      }
+      const CheckedQuorum quorum(members, new_members);
+      for (const auto& some : all) quorum.check_majority(some);
     }
+  }
+}
+
+// Tries each change among five nodes, with numbers that have ties and gaps. A
+// node without a number is at 0.
+TEST(reached_number_is_the_highest_that_both_majorities_have_6) {
+  const auto all = subsets(5);
+  for (const auto& members : all) {
+    if (members.empty()) continue;
+    for (const auto& new_members : all) {
+      const CheckedQuorum quorum(members, new_members);
+      quorum.check_reached({{1, 1}, {2, 2}, {3, 3}, {4, 4}, {5, 5}});
+      quorum.check_reached({{1, 9}, {2, 2}, {3, 7}, {4, 0}, {5, 4}});
+      quorum.check_reached({{1, 7}, {2, 7}, {3, 3}, {4, 7}, {5, 3}});
+      quorum.check_reached({{2, 6}, {3, 4}, {5, 6}});
+      quorum.check_reached({});
+    }
+  }
+}
+
+// Each set has up to nine members, of which more and more agree.
+TEST(majorities_are_the_same_in_large_clusters_with_large_ids_6) {
+  const auto ids = [](NodeId first, NodeId count) {
+    std::set<NodeId> nodes;
+    for (NodeId i = 0; i < count; ++i) nodes.insert(64 * (first + i));
+    return nodes;
+  };
+  for (NodeId old_size = 1; old_size <= 9; ++old_size) {
+    for (NodeId new_size = 0; new_size <= 9; ++new_size) {
+      const CheckedQuorum quorum(ids(1, old_size), ids(2, new_size));
+      std::map<NodeId, std::uint64_t> numbers;
+      for (NodeId count = 1; count <= 10; ++count) {
+        quorum.check_majority(ids(1, count));
+        numbers[64 * count] = 20 - count;
+      }
+      quorum.check_reached(numbers);
+    }
+  }
+}
+
+// A busy cluster's indexes outgrow 32 bits within days.
+TEST(ids_and_indexes_have_64_bits) {
+  constexpr std::uint64_t kLarge = std::uint64_t{1} << 32;
+  for (const std::set<NodeId>& new_members :
+       {std::set<NodeId>{}, {1, 2, kLarge + 1}}) {
+    const CheckedQuorum quorum({1, 3, kLarge + 1}, new_members);
+    quorum.check_majority({1});
+    quorum.check_majority({1, kLarge + 1});
+    quorum.check_reached({{1, kLarge - 1},
+                          {2, kLarge + 1},
+                          {3, kLarge + 2},
+                          {kLarge + 1, kLarge + 3}});
   }
 }
 
@@ -161,8 +253,9 @@ TEST(number_is_reached_when_both_majorities_have_it_6) {
       std::uint64_t{4},
       joint.reached_by_majority({{1, 2}, {2, 4}, {3, 6}, {4, 8}, {5, 9}}));
   // No majority of the new members has stored anything.
-  CPPUNIT_ASSERT_EQUAL(std::uint64_t{0},
-                       joint.reached_by_majority({{1, 9}, {2, 8}, {3, 6}}));
+  CPPUNIT_ASSERT_EQUAL(
+      std::uint64_t{0},
+      joint.reached_by_majority({{1, 9}, {2, 8}, {3, 6}, {4, 0}, {5, 0}}));
 }
 
 // A server may still use the old set, and another one the new set already.
