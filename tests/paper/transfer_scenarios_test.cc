@@ -20,15 +20,19 @@ TEST(E_24_successor_leads_without_an_election_timeout_3_10) {
   CPPUNIT_ASSERT_EQUAL(term + 1, cluster.term(2));
 }
 
+// Node 2 has missed two writes. It can be reached again when the transfer
+// begins, so a TimeoutNow would start an election that it must lose.
 TEST(E_24_successor_first_gets_what_it_lacks_3_10) {
   ChangingCluster cluster({.founders = 3});
+  const Term term = cluster.term(1);
   cluster.cut(2);
   cluster.write(1, {"a", "b"});
+  cluster.heal(2);
   cluster.transfer(1, 2);
   cluster.settle();
-  ASSERT_EQUAL(Role::kLeader, cluster.role(1));
+  CPPUNIT_ASSERT_EQUAL_MESSAGE(
+      "Node 2 begins a term without the two writes.", term, cluster.term(2));
 
-  cluster.heal(2);
   cluster.settle_heartbeats(1, 1);
 
   ASSERT_EQUAL(std::set<NodeId>{2}, cluster.leaders());
@@ -183,6 +187,7 @@ TEST(E_24_timeout_now_of_another_node_means_nothing) {
   cluster.deliver({2, 1, TimeoutNow{.term = term}});
   CPPUNIT_ASSERT_EQUAL(term, cluster.term(3));
   ASSERT_EQUAL(Role::kLeader, cluster.role(1));
+  CPPUNIT_ASSERT_MESSAGE("The leader does not respond.", cluster.has(1, 2));
 }
 
 // The leader's message was late.
@@ -206,11 +211,15 @@ TEST(successor_answers_with_the_term_of_its_election) {
   const Term term = cluster.term(1);
 
   cluster.deliver({1, 3, TimeoutNow{.term = term}});
-  cluster.take(3, 1);  // it asks for a vote
 
-  CPPUNIT_ASSERT(cluster.has(3, 1));
-  const Message result = TimeoutNowResult{.term = term + 1};
-  ASSERT_EQUAL(result, cluster.take(3, 1).message);
+  std::vector<Term> terms_of_responses;
+  BOUNDED_WHILE (cluster.has(3, 1)) {
+    const Message message = cluster.take(3, 1).message;
+    if (const auto* result = std::get_if<TimeoutNowResult>(&message)) {
+      terms_of_responses.push_back(result->term);
+    }
+  }
+  ASSERT_EQUAL(std::vector{term + 1}, terms_of_responses);
 }
 
 TEST(E_24_deposed_leader_forgets_the_transfer) {
