@@ -18,11 +18,16 @@ inline RaftNode started_leader_of(std::vector<Term> terms, NodeId nodes = 3) {
 }
 
 inline void success(RaftNode& node, NodeId from, Index match_index) {
-  node.receive(
-      {.from = from,
-       .to = kLeader,
-       .message = AppendEntriesResult{
-           .term = kTerm, .success = true, .match_index = match_index}});
+  const RaftLog& log = node.log();
+  const bool has_entry =
+      log.first_index() <= match_index + 1 && match_index <= log.last_index();
+  node.receive({.from = from,
+                .to = kLeader,
+                .message = AppendEntriesResult{
+                    .term = kTerm,
+                    .success = true,
+                    .match_index = match_index,
+                    .match_term = has_entry ? log.term_at(match_index) : 0}});
 }
 
 inline void refusal(RaftNode& node, NodeId from, Index probe, Term probe_term) {
@@ -45,7 +50,10 @@ inline std::vector<AppendEntries> sent(const Output& output, NodeId to) {
 
 inline AppendEntries only(const Output& output, NodeId to) {
   const auto found = sent(output, to);
-  CPPUNIT_ASSERT_EQUAL(std::size_t{1}, found.size());
+  CPPUNIT_ASSERT_EQUAL_MESSAGE(
+      "The number of requests to node " + std::to_string(to) + ":",
+      std::size_t{1},
+      found.size());
   return found.front();
 }
 
