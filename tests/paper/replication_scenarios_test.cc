@@ -41,10 +41,12 @@ TEST(L_09_match_index_does_not_fall_when_results_change_places) {
   CPPUNIT_ASSERT_EQUAL(Index{5}, request_in(cluster.take(1, 2)).prev_log_index);
 }
 
+// The leader has inherited entries 1 to 4, so node 2 rejects its first request.
 TEST(L_11_a_late_refusal_changes_nothing) {
-  HandDriven cluster({.logs = {{1, 1, 1, 1, 1}, {1, 1}, {}}});
+  HandDriven cluster({.term = 2, .logs = {{1, 1, 1, 1, 2}, {1, 1}, {}}});
   cluster.deliver(cluster.take(1, 2));
   const Envelope refusal = cluster.take(2, 1);
+  CPPUNIT_ASSERT(!result_in(refusal).success);
   cluster.deliver(refusal);
   BOUNDED_WHILE (cluster.leader().match_index(2) < 5) cluster.call(1, 2);
   cluster.drop_all();

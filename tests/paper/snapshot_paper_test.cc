@@ -92,7 +92,9 @@ TEST(follower_that_gets_chunks_does_not_stand_for_election_5_2) {
   for (std::uint64_t offset = 0; offset < 5; ++offset) {
     node.receive({.from = kLeader, .to = kSelf, .message = chunk(offset, "x")});
     next_output(node);
-    CPPUNIT_ASSERT_EQUAL(kLeader, node.leader());
+    next_output(node);  // The timer runs only once the chunk is written.
+    CPPUNIT_ASSERT_EQUAL_MESSAGE(
+        "The id of the node that it follows:", kLeader, node.leader());
     for (int ticks = 1; ticks < kElectionTicksMin; ++ticks) node.tick();
     ASSERT_EQUAL(Role::kFollower, node.role());
   }
