@@ -6,6 +6,22 @@
 #include "common/check.h"
 
 namespace raft {
+namespace {
+
+// Returns the id of the file `name`. If there is none, the process ends as on a
+// real disk, and says which `action` has failed.
+std::uint64_t require_file(
+    const std::map<std::string, SimCell<std::optional<std::uint64_t>>>& names,
+    const std::string& name,
+    const std::string& action) {
+  const auto found = names.find(name);
+  if (found == names.end() || !found->second.seen()) {
+    fatal("cannot " + action + " " + name + ": the directory has no such file");
+  }
+  return *found->second.seen();
+}
+
+}  // namespace
 
 class SimFile : public File {
  public:
@@ -76,8 +92,14 @@ class SimDirectory : public Directory {
   }
 
   void remove(const std::string& name) override {
+    // A destructor may clean up while a SimCrash unwinds the stack. A second
+    // exception would end the test, whereas a real crash runs no destructor.
+    if (!disk_.is_alive_) {
+      ++disk_.late_uses_;
+      return;
+    }
     disk_.check_alive(life_);
-    CHECK(disk_.names_.at(name).seen().has_value());
+    require_file(disk_.names_, name, "remove");
     disk_.set_name(name, std::nullopt);
   }
 
@@ -157,7 +179,8 @@ void SimDisk::cut(const std::string& name, std::uint64_t size) {
 }
 
 void SimDisk::remove(const std::string& name) {
-  CHECK(names_.erase(name) == 1);
+  require_file(names_, name, "remove");
+  names_.erase(name);
 }
 
 void SimDisk::check_alive(std::uint64_t life) {
@@ -227,9 +250,7 @@ SimDisk::FileId SimDisk::create(const std::string& name) {
 // Until the next sync of the names, a loss of power may leave the file with
 // either name, with both or with none.
 void SimDisk::rename(const std::string& from, const std::string& to) {
-  const std::optional<FileId> id = names_.at(from).seen();
-  CHECK(id.has_value());
-  set_name(to, id);
+  set_name(to, require_file(names_, from, "rename"));
   set_name(from, std::nullopt);
 }
 
@@ -255,9 +276,7 @@ void SimDisk::crash(const std::string& reason) {
 }
 
 SimContent& SimDisk::content_of(const std::string& name) {
-  const std::optional<FileId> id = names_.at(name).seen();
-  CHECK(id.has_value());
-  return contents_.at(*id);
+  return contents_.at(require_file(names_, name, "damage"));
 }
 
 }  // namespace raft
