@@ -1,5 +1,6 @@
 // What holds only where the leader is fixed: it leads as soon as it runs, and
 // its followers hold a prefix of its log.
+#include "tests/paper/bounded_while.h"
 #include "tests/paper/follower.h"
 #include "tests/paper/leader.h"
 #include "tests/support/equal.h"
@@ -67,7 +68,9 @@ TEST(all_that_is_acknowledged_is_stored_however_large_fig_2) {
 // to entry 3. Then a copy of its rejection arrives.
 TEST(a_late_refusal_may_name_an_index_beyond_the_match_5_3) {
   RaftNode leader = started_leader_of({1, 3, 3, 3, kTerm});
-  refusal(leader, 2, 5, 1);
+  BOUNDED_WHILE (leader.next_index(2) > 4) {
+    refusal(leader, 2, leader.next_index(2) - 1, 1);
+  }
   success(leader, 2, 3);
 
   refusal(leader, 2, 5, 1);
@@ -98,23 +101,40 @@ TEST(a_success_names_the_last_entry_of_its_request_5_3) {
   ASSERT_EQUAL(result, step(node, heartbeat).result);
 }
 
-TEST(another_leader_of_the_term_is_refused_fig_3_election_safety) {
-  RaftNode node = follower_of({1, 1});
-  AppendEntries args = append(2, 1, {kTerm}, 3);
-  args.leader_id = 3;
+// Node `id` has the log 1 1. It must reject each request that fits its log, but
+// has the term and the leader_id of `sender`.
+void check_rejected(NodeId id, const AppendEntries& sender) {
+  for (AppendEntries args : {append(2, 1, {kTerm}, 3),
+                             append(1, 1, {kTerm}, 2),
+                             append(2, 1, {}, 2),
+                             append(0, 0)}) {
+    RaftNode node = node_of({.id = id, .term = kTerm, .log = log_of({1, 1})});
+    next_output(node);
+    args.term = sender.term;
+    args.leader_id = sender.leader_id;
+    const NodeId from = id == kLeader ? 2 : sender.leader_id;
 
-  CPPUNIT_ASSERT(!step(node, args).result.success);
-  CPPUNIT_ASSERT_EQUAL(std::string("1 1"), terms_in(node.log()));
+    node.receive({.from = from, .to = id, .message = args});
+
+    const std::vector<Envelope> responses = messages_of(next_output(node));
+    ASSERT_EQUAL(1U, responses.size());
+    ASSERT_EQUAL(from, responses.front().to);
+    CPPUNIT_ASSERT_MESSAGE(
+        args.entries.empty() ? "A heartbeat succeeds."
+                             : "The request succeeds.",
+        !std::get<AppendEntriesResult>(responses.front().message).success);
+    ASSERT_EQUAL("1 1", terms_in(node.log()));
+    ASSERT_EQUAL(0U, node.commit_index());
+  }
+}
+
+TEST(another_leader_of_the_term_is_refused_fig_3_election_safety) {
+  check_rejected(kSelf, {.term = kTerm, .leader_id = 3});
 }
 
 // The term never changes here, so a later one belongs to another history.
 TEST(a_later_term_is_refused) {
-  RaftNode node = follower_of({1, 1});
-  AppendEntries args = append(2, 1, {kTerm + 1});
-  args.term = kTerm + 1;
-
-  CPPUNIT_ASSERT(!step(node, args).result.success);
-  CPPUNIT_ASSERT_EQUAL(std::string("1 1"), terms_in(node.log()));
+  check_rejected(kSelf, {.term = kTerm + 1, .leader_id = kLeader});
 }
 
 // Entries 3 and 4 still wait for the disk when a request replaces entry 4.
@@ -127,15 +147,7 @@ TEST(entries_before_a_conflict_are_still_stored_fig_2) {
 }
 
 TEST(a_leader_refuses_entries_in_its_own_name_fig_3_append_only) {
-  RaftNode leader = leader_of({1, 1});
-  next_output(leader);
-
-  leader.receive({.from = 2, .to = kLeader, .message = append(1, 1, {kTerm})});
-
-  const Output output = next_output(leader);
-  const Message answer = messages_of(output).front().message;
-  CPPUNIT_ASSERT(!std::get<AppendEntriesResult>(answer).success);
-  CPPUNIT_ASSERT_EQUAL(std::string("1 1"), terms_in(leader.log()));
+  check_rejected(kLeader, {.term = kTerm, .leader_id = kLeader});
 }
 
 TEST(a_restarted_follower_applies_nothing_unasked_fig_2) {

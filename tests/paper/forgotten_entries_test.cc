@@ -3,7 +3,7 @@
 #include <cstdint>
 
 #include "tests/paper/bounded_while.h"
-#include "tests/paper/follower.h"
+#include "tests/paper/chunks.h"
 #include "tests/support/test.h"
 
 namespace raft::forgotten_entries_test {
@@ -17,6 +17,8 @@ TEST(snapshot_replaces_the_log_up_to_its_last_entry_fig_12) {
 
   CPPUNIT_ASSERT((node.log().base() == EntryId{.index = 3, .term = 2}));
   CPPUNIT_ASSERT_EQUAL(Index{5}, node.log().last_index());
+  const Write write = next_output(node).write.value();
+  CPPUNIT_ASSERT(write.compaction.value().base == node.log().base());
 }
 
 // The follower has forgotten entries 1 to 3. Entries 4 and 5 are those of an
@@ -50,6 +52,34 @@ TEST(compaction_excuses_no_other_entry_and_no_older_term_5_3) {
                          !step(node, deposed).result.success);
 }
 
+// The request begins before the base, and its entry 4 is of a later term than
+// its leader's.
+TEST(compaction_excuses_no_damaged_request) {
+  RaftNode node = follower_of({1, 2, 2});
+  step(node, append(3, 2, {}, 3));
+  node.compact(3, 0);
+
+  step(node, append(2, 2, {2, kTerm + 1}));
+
+  CPPUNIT_ASSERT_MESSAGE("The follower stores the damaged entry.",
+                         node.log().last_index() == 3);
+}
+
+// The follower has installed a snapshot, but a crash would still leave its old
+// log. So a success that names the new base must wait for the disk.
+TEST(success_before_the_base_waits_until_the_base_is_durable_fig_2) {
+  RaftNode node = follower_of({1});
+  step(node, chunk(0, "all", true));
+  finish_work(node);
+  install(node, kSnapshotLast, founded_by(3));
+
+  node.receive({.from = kLeader, .to = kSelf, .message = append(1, 1)});
+  node.receive({.from = kLeader, .to = kSelf, .message = append(1, 1, {2})});
+
+  CPPUNIT_ASSERT_MESSAGE("A response leaves before the base is durable.",
+                         messages_at_once_in(next_output(node)).empty());
+}
+
 TEST(log_keeps_what_the_snapshot_lacks_7) {
   RaftNode node = follower_of({1, 2, 2, 3});
   step(node, append(4, 3, {}, 4));
@@ -66,9 +96,10 @@ TEST(older_snapshot_does_not_replace_a_newer_one) {
   node.compact(3, SIZE_MAX);
   CPPUNIT_ASSERT_EQUAL(Index{3}, node.snapshot_index());
 
-  node.compact(2, SIZE_MAX);
+  node.compact(2, 0);
 
   CPPUNIT_ASSERT_EQUAL(Index{3}, node.snapshot_index());
+  CPPUNIT_ASSERT_EQUAL(Index{1}, node.log().first_index());
 }
 
 // It may lead next, and find that another follower lacks one of them.

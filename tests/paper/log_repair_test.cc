@@ -1,11 +1,10 @@
 // How a leader brings the logs of its followers into line with its own, and in
 // how many messages: Figure 7 and the last paragraphs of §5.3 (L-14, L-15).
 #include "tests/paper/hand_driven.h"
+#include "tests/paper/small_cases.h"
 #include "tests/support/test.h"
 
 namespace raft::log_repair_test {
-
-using Terms = std::vector<Term>;
 
 Terms repeated(std::size_t times, Term term) {
   return Terms(times, term);
@@ -33,15 +32,6 @@ void assert_repaired(Terms leader, Terms follower, std::size_t requests_max) {
   CPPUNIT_ASSERT_EQUAL(terms_in(cluster.leader().log()), cluster.terms(2));
   CPPUNIT_ASSERT(cluster.disk(1) == cluster.disk(2));
   CPPUNIT_ASSERT(cluster.sent(1, 2) <= requests_max);
-}
-
-bool has_log_matching(const Terms& a, const Terms& b) {
-  bool must_match = false;
-  for (std::size_t i = std::min(a.size(), b.size()); i > 0; --i) {
-    must_match = must_match || a[i - 1] == b[i - 1];
-    if (must_match && a[i - 1] != b[i - 1]) return false;
-  }
-  return true;
 }
 
 // A longer follower keeps its tail: no entry of the leader's conflicts yet.
@@ -108,14 +98,7 @@ TEST(L_15_a_long_conflict_of_one_term_takes_three_requests) {
 // Every pair of logs of at most four entries of at most four terms in which
 // one index and term mean one history, as Log Matching (Fig. 3) wants it.
 TEST(L_15_no_pair_of_logs_takes_more_than_one_request_a_term) {
-  std::vector<Terms> logs = {{}};
-  for (std::size_t i = 0; i < logs.size(); ++i) {
-    if (logs[i].size() == 4) continue;
-    const Term last = logs[i].empty() ? 1 : logs[i].back();
-    for (Term term = last; term <= 4; ++term) {
-      logs.push_back(logs[i] + Terms{term});
-    }
-  }
+  const std::vector<Terms> logs = all_logs(4, {1, 2, 3, 4});
   for (const Terms& leader : logs) {
     for (const Terms& follower : logs) {
       if (!has_log_matching(leader, follower)) continue;

@@ -78,6 +78,7 @@ TEST(an_older_terms_entry_is_not_committed_by_counting_5_4_2) {
 
 TEST(a_leader_applies_each_committed_entry_once_in_order_5_3) {
   RaftNode leader = started_leader_of({4, 4, 4});
+  refusal(leader, 2, 2, 4);  // Its log ends at entry 2.
   success(leader, 2, 2);
   const Output first = next_output(leader);
   success(leader, 3, 3);
@@ -105,8 +106,10 @@ TEST(a_part_ends_with_the_entry_that_reaches_its_limit_5_3) {
 // Followers need not wait until the leader has applied an entry.
 TEST(a_leader_says_what_is_committed_fig_2) {
   RaftNode leader = started_leader_of({});
-  for (int i = 0; i < 4; ++i) leader.propose(std::string(40 * 1024, 'x'));
-  next_output(leader);
+  for (int i = 0; i < 4; ++i) {
+    leader.propose(std::string(40 * 1024, 'x'));
+    next_output(leader);
+  }
   success(leader, 2, 5);
   next_output(leader);
   CPPUNIT_ASSERT(leader.last_applied() < 5);
@@ -119,8 +122,10 @@ TEST(a_leader_says_what_is_committed_fig_2) {
 TEST(much_that_is_committed_is_applied_in_parts_5_3) {
   RaftNode leader = started_leader_of({});
   const std::string command(40 * 1024, 'x');
-  for (int i = 0; i < 4; ++i) leader.propose(command);
-  next_output(leader);
+  for (int i = 0; i < 4; ++i) {
+    leader.propose(command);
+    next_output(leader);
+  }
   success(leader, 2, 5);
   int parts = 0;
   Index index = 0;

@@ -1,46 +1,21 @@
 // InstallSnapshot, rule by rule, as Figure 13 numbers them: what one request of
 // its leader does to a follower.
-#include "tests/paper/follower.h"
+#include "tests/paper/chunks.h"
 #include "tests/support/equal.h"
 #include "tests/support/test.h"
 
 namespace raft::snapshot_paper_test {
 
-constexpr EntryId kLast{.index = 3, .term = 2};
-
-struct Install {
-  InstallSnapshotResult result = {};
-  std::optional<SnapshotChunk> stored = {};
-};
-
-InstallSnapshot chunk(std::uint64_t offset,
-                      std::string data,
-                      bool done = false,
-                      EntryId last = kLast) {
-  return {.term = kTerm,
-          .leader_id = kLeader,
-          .last_included_index = last.index,
-          .last_included_term = last.term,
-          .offset = offset,
-          .data = std::move(data),
-          .done = done};
-}
-
-Install step(RaftNode& node, const InstallSnapshot& args) {
-  node.receive({.from = args.leader_id, .to = kSelf, .message = args});
-  const Output output = next_output(node);
-  CPPUNIT_ASSERT_EQUAL(std::size_t{1}, messages_of(output).size());
-  const Message result = messages_of(output).front().message;
-  return {.result = std::get<InstallSnapshotResult>(result),
-          .stored = output.write ? output.write->chunk : std::nullopt};
-}
-
 // A follower with these entries that gets all of a snapshot, and loads it.
-RaftNode installed_in(std::vector<Term> terms, EntryId last = kLast) {
+RaftNode installed_in(std::vector<Term> terms, EntryId last = kSnapshotLast) {
   RaftNode node = follower_of(std::move(terms));
   step(node, chunk(0, "all", true, last));
-  CPPUNIT_ASSERT(next_output(node).received_snapshot == last);
+  CPPUNIT_ASSERT_MESSAGE("The snapshot's only chunk was not stored.",
+                         next_output(node).received_snapshot == last);
   CPPUNIT_ASSERT(install(node, last, founded_by(3)));
+  CPPUNIT_ASSERT_EQUAL_MESSAGE("snapshot_.index after the installation:",
+                               last.index,
+                               node.snapshot_index());
   return node;
 }
 
@@ -49,11 +24,12 @@ TEST(request_of_an_older_term_is_rejected_fig_13_1) {
   InstallSnapshot late = chunk(0, "abcd", true);
   late.term = kTerm - 1;
 
-  const Install done = step(node, late);
+  const ChunkStep done = step(node, late);
 
   CPPUNIT_ASSERT_EQUAL(kTerm, done.result.term);
   CPPUNIT_ASSERT(!done.stored);
-  CPPUNIT_ASSERT_EQUAL(kNoNode, node.leader());
+  CPPUNIT_ASSERT_MESSAGE("The node follows the leader of term 3.",
+                         node.leader() == kNoNode);
 }
 
 // A chunk of an older term is rejected even before the later term is stored.
@@ -62,7 +38,7 @@ TEST(chunk_of_an_older_term_is_rejected_while_the_next_is_stored_fig_13_1) {
   node.receive(
       {.from = 3, .to = kSelf, .message = AppendEntriesResult{kTerm + 1}});
 
-  const Install done = step(node, chunk(0, "abcd"));
+  const ChunkStep done = step(node, chunk(0, "abcd"));
 
   CPPUNIT_ASSERT_EQUAL(kTerm + 1, done.result.term);
   CPPUNIT_ASSERT(!done.stored);
@@ -79,7 +55,7 @@ TEST(chunk_of_what_is_committed_is_answered_and_not_stored) {
   RaftNode node = follower_of({1, 2, 2, 2});
   step(node, append(4, 2, {}, 4));
   for (const std::uint64_t offset : {0u, 4u}) {
-    const Install done = step(node, chunk(offset, "abcd"));
+    const ChunkStep done = step(node, chunk(offset, "abcd"));
     CPPUNIT_ASSERT(!done.stored);
     CPPUNIT_ASSERT_EQUAL(offset, done.result.offset);
     node.compact(4, 0);
@@ -114,12 +90,15 @@ TEST(heartbeat_behind_a_chunk_is_told_that_the_follower_stores) {
   CPPUNIT_ASSERT(std::get<AppendEntriesResult>(result).is_storing);
 }
 
+// The follower has a part of an older snapshot.
 TEST(first_chunk_begins_a_new_file_fig_13_2) {
   RaftNode node = follower_of({1});
+  step(node, chunk(0, "old", false, {.index = 2, .term = 2}));
 
-  const Install done = step(node, chunk(0, "abcd"));
+  const ChunkStep done = step(node, chunk(0, "abcd"));
 
-  const SnapshotChunk expected{.last = kLast, .offset = 0, .data = "abcd"};
+  const SnapshotChunk expected{
+      .last = kSnapshotLast, .offset = 0, .data = "abcd"};
   CPPUNIT_ASSERT(done.stored == expected);
 }
 
@@ -131,9 +110,9 @@ TEST(first_chunk_of_another_leader_begins_a_new_file_fig_13_2) {
   other.term = kTerm + 1;
   other.leader_id = 3;
 
-  const Install middle = step(node, other);
+  const ChunkStep middle = step(node, other);
   other.offset = 0;
-  const Install first = step(node, other);
+  const ChunkStep first = step(node, other);
 
   CPPUNIT_ASSERT_EQUAL(other.term, middle.result.term);
   CPPUNIT_ASSERT_MESSAGE("The file has chunks of two leaders.", !middle.stored);
@@ -157,9 +136,12 @@ TEST(data_is_written_at_its_offset_fig_13_3) {
   RaftNode node = follower_of({1});
   step(node, chunk(0, "abcd"));
 
-  const Install done = step(node, chunk(4, "efg"));
+  const ChunkStep early = step(node, chunk(7, "hij"));
+  const ChunkStep done = step(node, chunk(4, "efg"));
 
-  const SnapshotChunk expected{.last = kLast, .offset = 4, .data = "efg"};
+  const SnapshotChunk expected{
+      .last = kSnapshotLast, .offset = 4, .data = "efg"};
+  CPPUNIT_ASSERT(!early.stored);
   CPPUNIT_ASSERT(done.stored == expected);
 }
 
@@ -168,7 +150,7 @@ TEST(data_behind_a_gap_is_not_written_fig_13_3) {
   RaftNode node = follower_of({1});
   step(node, chunk(0, "abcd"));
 
-  const Install done = step(node, chunk(8, "ijkl", true));
+  const ChunkStep done = step(node, chunk(8, "ijkl", true));
 
   CPPUNIT_ASSERT(!done.stored);
   CPPUNIT_ASSERT_EQUAL(std::uint64_t{4}, done.result.offset);
@@ -181,8 +163,8 @@ TEST(chunk_that_comes_twice_is_written_once_fig_13_3) {
   step(node, chunk(0, "abcd"));
   step(node, chunk(4, "efgh"));
 
-  const Install second = step(node, chunk(4, "efgh"));
-  const Install first = step(node, chunk(0, "abcd"));
+  const ChunkStep second = step(node, chunk(4, "efgh"));
+  const ChunkStep first = step(node, chunk(0, "abcd"));
 
   CPPUNIT_ASSERT_EQUAL(std::uint64_t{8}, second.result.offset);
   CPPUNIT_ASSERT_EQUAL(std::uint64_t{8}, first.result.offset);
@@ -191,14 +173,14 @@ TEST(chunk_that_comes_twice_is_written_once_fig_13_3) {
 TEST(follower_waits_for_more_chunks_until_done_fig_13_4) {
   RaftNode node = follower_of({1});
   for (const std::uint64_t offset : {0u, 4u, 8u}) {
-    const Install done = step(node, chunk(offset, "abcd"));
+    const ChunkStep done = step(node, chunk(offset, "abcd"));
     CPPUNIT_ASSERT_EQUAL(offset + 4, done.result.offset);
     CPPUNIT_ASSERT(!next_output(node).received_snapshot);
   }
 
   step(node, chunk(12, "", true));
 
-  ASSERT_EQUAL(kLast, next_output(node).received_snapshot);
+  ASSERT_EQUAL(kSnapshotLast, next_output(node).received_snapshot);
 }
 
 // No chunk is taken even while the last one is on its way to the disk.
@@ -219,7 +201,7 @@ TEST(snapshot_is_loaded_when_all_of_it_is_durable_fig_13_5) {
 
   node.written();
 
-  CPPUNIT_ASSERT(node.take_output().received_snapshot == kLast);
+  CPPUNIT_ASSERT(node.take_output().received_snapshot == kSnapshotLast);
   CPPUNIT_ASSERT(!node.take_output().received_snapshot);  // only once
 }
 
@@ -231,7 +213,7 @@ TEST(partial_snapshot_with_a_smaller_index_is_discarded_fig_13_5) {
   CPPUNIT_ASSERT(step(node, chunk(0, "ABCD", false, newer)).stored);
   CPPUNIT_ASSERT(!step(node, chunk(4, "efgh", true)).stored);
   step(node, chunk(0, "abcd"));
-  const Install next = step(node, chunk(4, "EFGH", true, newer));
+  const ChunkStep next = step(node, chunk(4, "EFGH", true, newer));
 
   CPPUNIT_ASSERT_MESSAGE(
       "A late chunk of the older snapshot has cost the newer one's progress.",
@@ -250,7 +232,7 @@ TEST(existing_snapshot_with_a_smaller_index_is_discarded_fig_13_5) {
 
   const std::optional<Write> second = next_output(node).write;
 
-  CPPUNIT_ASSERT(first->compaction->base == kLast);
+  CPPUNIT_ASSERT(first->compaction->base == kSnapshotLast);
   CPPUNIT_ASSERT(second->compaction->base == newer);
   CPPUNIT_ASSERT(second->compaction->snapshots_in_use.empty());
 }
@@ -260,15 +242,15 @@ TEST(entries_behind_the_last_included_one_are_retained_fig_13_6) {
 
   const std::optional<Write> write = next_output(node).write;
 
-  ASSERT_EQUAL(kLast, node.log().base());
+  ASSERT_EQUAL(kSnapshotLast, node.log().base());
   CPPUNIT_ASSERT_EQUAL(std::string("2 3"), terms_in(node.log()));
   CPPUNIT_ASSERT_EQUAL(std::string("2 3"), terms_in(write->entries));
-  CPPUNIT_ASSERT_EQUAL(kLast.index, node.commit_index());
+  CPPUNIT_ASSERT_EQUAL(kSnapshotLast.index, node.commit_index());
 }
 
 TEST(log_that_ends_before_the_snapshot_is_discarded_fig_13_7) {
   RaftNode node = installed_in({1, 2});
-  ASSERT_EQUAL(kLast, node.log().base());
+  ASSERT_EQUAL(kSnapshotLast, node.log().base());
   CPPUNIT_ASSERT_EQUAL(Index{3}, node.log().last_index());
 }
 
@@ -277,7 +259,7 @@ TEST(log_with_another_last_included_entry_is_discarded_fig_13_7) {
   for (const auto& terms :
        {std::vector<Term>{1, 1, 1, 1}, {1, 1, 1, 2}, {1, 1, 3, 3}}) {
     RaftNode node = installed_in(terms);
-    ASSERT_EQUAL(kLast, node.log().base());
+    ASSERT_EQUAL(kSnapshotLast, node.log().base());
     CPPUNIT_ASSERT_EQUAL(Index{3}, node.log().last_index());
   }
 }
@@ -289,7 +271,9 @@ TEST(discarded_log_no_longer_counts_as_stored_fig_13_7) {
 
   const std::optional<Write> write = next_output(node).write;
 
-  CPPUNIT_ASSERT_EQUAL(Index{0}, write->compaction->stored);
+  CPPUNIT_ASSERT_EQUAL_MESSAGE("durable_index_ after the installation:",
+                               Index{0},
+                               write->compaction->stored);
   CPPUNIT_ASSERT_EQUAL(std::string("2"), terms_in(write->entries));
 }
 
@@ -298,11 +282,11 @@ TEST(discarded_log_no_longer_counts_as_stored_fig_13_7) {
 TEST(kept_log_counts_as_stored_only_as_far_as_it_is_fig_13_6) {
   RaftNode node = follower_of({1});
   step(node, chunk(0, "all", true));
-  ASSERT_EQUAL(kLast, next_output(node).received_snapshot);
+  ASSERT_EQUAL(kSnapshotLast, next_output(node).received_snapshot);
   node.receive(
       {.from = kLeader, .to = kSelf, .message = append(1, 1, {2, 2, 2})});
 
-  CPPUNIT_ASSERT(install(node, kLast, founded_by(3)));
+  CPPUNIT_ASSERT(install(node, kSnapshotLast, founded_by(3)));
 
   CPPUNIT_ASSERT_MESSAGE("The disk has only entry 1, but more count as stored.",
                          next_output(node).write->compaction->stored <= 1);
@@ -331,14 +315,14 @@ TEST(refused_snapshot_is_no_longer_incoming) {
   RaftNode node = follower_of({1, 2, 2, 2});
   step(node, chunk(0, "all", true));
   step(node, append(4, 2, {}, 4));
-  CPPUNIT_ASSERT(!install(node, kLast, founded_by(3)));
+  CPPUNIT_ASSERT(!install(node, kSnapshotLast, founded_by(3)));
   CPPUNIT_ASSERT(!is_storing_while_it_compacts(node));
 }
 
 TEST(state_machine_is_reset_to_the_snapshot_fig_13_8) {
   RaftNode node = installed_in({1});
-  CPPUNIT_ASSERT_EQUAL(kLast.index, node.last_applied());
-  CPPUNIT_ASSERT_EQUAL(kLast.index, node.commit_index());
+  CPPUNIT_ASSERT_EQUAL(kSnapshotLast.index, node.last_applied());
+  CPPUNIT_ASSERT_EQUAL(kSnapshotLast.index, node.commit_index());
 
   const Step next = step(node, append(3, 2, {2, 4}, 5));
 
@@ -352,7 +336,7 @@ TEST(state_machine_that_has_applied_more_is_not_reset) {
   next_output(node);
   step(node, append(4, 2, {}, 4));
 
-  CPPUNIT_ASSERT(!install(node, kLast, founded_by(3)));
+  CPPUNIT_ASSERT(!install(node, kSnapshotLast, founded_by(3)));
 
   CPPUNIT_ASSERT_EQUAL(Index{4}, node.last_applied());
   CPPUNIT_ASSERT_EQUAL(std::string("1 2 2 2"), terms_in(node.log()));
@@ -365,7 +349,7 @@ TEST(node_that_has_committed_as_much_keeps_its_state_machine) {
   next_output(node);
   node.receive({.from = kLeader, .to = kSelf, .message = append(4, 2, {}, 3)});
 
-  CPPUNIT_ASSERT(!install(node, kLast, founded_by(3)));
+  CPPUNIT_ASSERT(!install(node, kSnapshotLast, founded_by(3)));
 }
 
 // A node may win an election while it loads the snapshot of the last leader.
@@ -379,7 +363,7 @@ TEST(leader_keeps_the_entries_that_its_followers_need) {
   next_output(node);
   ASSERT_EQUAL(Role::kLeader, node.role());
 
-  CPPUNIT_ASSERT(!install(node, kLast, founded_by(3)));
+  CPPUNIT_ASSERT(!install(node, kSnapshotLast, founded_by(3)));
 
   CPPUNIT_ASSERT_EQUAL(Index{1}, node.log().first_index());
 }

@@ -40,8 +40,9 @@ struct DiskHistory {
   void check_found(SimDisk& disk, std::size_t step) const {
     const Found found = look(disk);
     const bool is_done = step < steps.size() && found == steps[step].after;
-    CPPUNIT_ASSERT(is_done ||
-                   found == (step == 0 ? before : steps[step - 1].after));
+    CPPUNIT_ASSERT_MESSAGE(
+        "A restart finds neither the state before the write nor that after it.",
+        is_done || found == (step == 0 ? before : steps[step - 1].after));
   }
 
   // Crashes a copy of `fresh` at each change in turn, and goes on.

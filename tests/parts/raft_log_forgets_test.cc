@@ -4,6 +4,7 @@
 #include <random>
 
 #include "raft/raft_log.h"
+#include "tests/paper/small_cases.h"
 #include "tests/support/equal.h"
 #include "tests/support/logs.h"
 #include "tests/support/test.h"
@@ -52,6 +53,43 @@ TEST(term_that_began_in_forgotten_entries_goes_on) {
   CPPUNIT_ASSERT_EQUAL(Index{1}, log.find_conflict_by_term(1, 1));
 }
 
+// `log` is what remains of `whole`. It now forgets the entries before `first`.
+void check_forgetting(const RaftLog& whole, RaftLog& log, Index first) {
+  const std::string where = "The log [" + terms_in(whole) +
+                            "] starts at entry " + as_text(log.first_index()) +
+                            ", and `first` is " + as_text(first) + ". ";
+
+  log.forget_before(first);
+
+  CPPUNIT_ASSERT_EQUAL_MESSAGE(
+      where + "The base's index:", first - 1, log.base().index);
+  CPPUNIT_ASSERT_EQUAL_MESSAGE(where + "The first run's term:",
+                               whole.term_at(first - 1),
+                               log.base().term);
+  CPPUNIT_ASSERT_EQUAL_MESSAGE(
+      where + "The last index:", whole.last_index(), log.last_index());
+  for (Index index = first - 1; index <= whole.last_index(); ++index) {
+    CPPUNIT_ASSERT_EQUAL_MESSAGE(
+        where + "The term at index " + as_text(index) + ":",
+        whole.term_at(index),
+        log.term_at(index));
+  }
+}
+
+TEST(each_small_log_keeps_its_terms_through_two_compactions) {
+  for (const Terms& terms : all_logs(4, {1, 2, 3, 5})) {
+    const RaftLog whole = log_of(terms);
+    for (Index first = 1; first <= terms.size() + 1; ++first) {
+      RaftLog once = whole;
+      check_forgetting(whole, once, first);
+      for (Index second = first; second <= terms.size() + 1; ++second) {
+        RaftLog twice = once;
+        check_forgetting(whole, twice, second);
+      }
+    }
+  }
+}
+
 #pragma GCC diagnostic ignored "-Wdeprecated-declarations"  // by glibc 2.33
 // Where a sanitizer counts the memory, both numbers are 0.
 TEST(forgotten_entries_take_no_memory) {
@@ -62,8 +100,12 @@ TEST(forgotten_entries_take_no_memory) {
   const std::size_t before = allocated();
   RaftLog log;
   for (Index index = 1; index <= 6; ++index) log.append(large_entry(index, 1));
+  log.forget_before(4);
+  CPPUNIT_ASSERT_MESSAGE("Entries 1 to 3 still take memory.",
+                         allocated() < before + 4 * kLargeBytes);
   log.forget_before(7);
-  CPPUNIT_ASSERT(allocated() < before + kLargeBytes);
+  CPPUNIT_ASSERT_MESSAGE("Entries 4 to 6 still take memory.",
+                         allocated() < before + kLargeBytes);
 }
 
 TEST(end_of_the_log_is_counted_in_whole_blocks) {

@@ -1,6 +1,7 @@
 // The log by itself: what it holds where, and what it refuses to hold.
 #include "raft/raft_log.h"
 
+#include "tests/paper/small_cases.h"
 #include "tests/support/death.h"
 #include "tests/support/logs.h"
 #include "tests/support/test.h"
@@ -53,6 +54,36 @@ TEST(matches_nothing_past_the_end_5_3) {
   CPPUNIT_ASSERT(!RaftLog().matches(1, 0));
 }
 
+void check_matches(EntryId base, const Terms& terms) {
+  RaftLog log(base);
+  std::vector<EntryId> held = {base};
+  for (const Entry& entry : entries_of(base.index + 1, terms)) {
+    log.append(entry);
+    held.push_back({.index = entry.index, .term = entry.term});
+  }
+  constexpr Index kFar = Index{1} << 32;
+  for (const Index index :
+       std::vector<Index>{0, 1, 2, 3, 4, 5, 6, kFar, ~Index{0}}) {
+    for (Term term = 0; term <= 4; ++term) {
+      const bool has =
+          std::count(held.begin(), held.end(), EntryId{index, term}) > 0;
+      CPPUNIT_ASSERT_MESSAGE("The log has " + as_text(terms) + " after index " +
+                                 as_text(base.index) + ". Index " +
+                                 as_text(index) + " with term " +
+                                 as_text(term) +
+                                 (has ? " does not match." : " matches."),
+                             log.matches(index, term) == has);
+    }
+  }
+}
+
+TEST(each_small_log_matches_only_its_base_and_its_entries_5_3) {
+  for (const Terms& terms : all_logs(3, {1, 2, 3})) {
+    check_matches({.index = 0, .term = 0}, terms);
+    check_matches({.index = 2, .term = 1}, terms);
+  }
+}
+
 TEST(find_conflict_by_term_skips_later_terms_5_3) {
   const RaftLog log = log_of({1, 1, 1, 4, 4, 5, 5, 6, 6, 6});
   CPPUNIT_ASSERT_EQUAL(Index{7}, log.find_conflict_by_term(10, 5));
@@ -82,14 +113,18 @@ Index linear_search(const RaftLog& log, Index index, Term term) {
 }
 
 TEST(find_conflict_by_term_agrees_with_a_linear_search) {
-  const RaftLog log = log_of({1, 1, 1, 4, 4, 5, 5, 6, 6, 6});
-  for (Index index = 0; index <= 12; ++index) {
-    for (Term term = 0; term <= 7; ++term) {
-      CPPUNIT_ASSERT_EQUAL_MESSAGE("for index " + std::to_string(index) +
-                                       " and term " + std::to_string(term) +
-                                       ", in the log " + terms_in(log),
-                                   linear_search(log, index, term),
-                                   log.find_conflict_by_term(index, term));
+  std::vector<Terms> logs = all_logs(4, {1, 2, 4});
+  logs.push_back({1, 1, 1, 2, 3, 4, 4, 5, 5, 6, 6, 6});
+  for (const Terms& terms : logs) {
+    const RaftLog log = log_of(terms);
+    for (Index index = 0; index <= log.last_index() + 2; ++index) {
+      for (Term term = 0; term <= log.last_term() + 1; ++term) {
+        CPPUNIT_ASSERT_EQUAL_MESSAGE("The result for index " + as_text(index) +
+                                         " and term " + as_text(term) +
+                                         ", in the log " + as_text(terms) + ":",
+                                     linear_search(log, index, term),
+                                     log.find_conflict_by_term(index, term));
+      }
     }
   }
 }
@@ -97,11 +132,12 @@ TEST(find_conflict_by_term_agrees_with_a_linear_search) {
 // Entry by entry, this would take minutes.
 TEST(find_conflict_by_term_skips_a_long_term_in_one_step_5_3) {
   constexpr Index kLast = 100'000;
-  RaftLog log = log_of({1});
-  while (log.last_index() < kLast)
-    log.append(entry_of(log.last_index() + 1, 2));
-  for (int times = 0; times < 1'000'000; ++times) {
-    CPPUNIT_ASSERT_EQUAL(Index{1}, log.find_conflict_by_term(kLast, 1));
+  RaftLog log;
+  for (Index index = 1; index <= kLast; ++index) {
+    log.append(entry_of(index, index <= kLast / 2 ? 1 : 2));
+  }
+  for (int times = 0; times < 200'000; ++times) {
+    CPPUNIT_ASSERT_EQUAL(kLast / 2, log.find_conflict_by_term(kLast, 1));
   }
 }
 

@@ -45,8 +45,13 @@ SimDisk disk_with_snapshot(int keys, NodeId id = 1) {
   const auto directory = disk.directory();
   const auto bytes =
       store_snapshot(*directory, owner_in("c", id), kLast, snapshot_of(keys));
-  CPPUNIT_ASSERT(bytes.has_value());
-  CPPUNIT_ASSERT_EQUAL(std::uint64_t{disk.contents().at(kName).size()}, *bytes);
+  CPPUNIT_ASSERT_MESSAGE("The function fails: " + complaint_of(bytes),
+                         bytes.has_value());
+  CPPUNIT_ASSERT_MESSAGE("No file has the snapshot's name.",
+                         disk.contents().contains(kName));
+  CPPUNIT_ASSERT_EQUAL_MESSAGE("The size that the function returns:",
+                               std::uint64_t{disk.contents().at(kName).size()},
+                               *bytes);
   disk.lose_power();
   return disk;
 }
@@ -275,7 +280,7 @@ TEST(a_full_disk_keeps_nothing_of_it_D_12) {
     disk.set_bytes_left(left);
     const auto bytes =
         store_snapshot(*directory, owner_in("c"), kLast, snapshot_of(5));
-    CPPUNIT_ASSERT(!bytes);
+    CPPUNIT_ASSERT_MESSAGE("The function reports success.", !bytes);
     CPPUNIT_ASSERT(!bytes.error().message.empty());
     CPPUNIT_ASSERT(disk.contents().empty());
     disk.set_bytes_left(2 * size);  // to allocate, and to write
@@ -292,7 +297,7 @@ TEST(a_snapshot_that_is_given_up_leaves_nothing) {
   const auto bytes = store_snapshot(
       *disk.directory(), owner_in("c"), kLast, snapshot_of(5), &gives_up);
 
-  CPPUNIT_ASSERT(!bytes);
+  CPPUNIT_ASSERT_MESSAGE("The function reports success.", !bytes);
   CPPUNIT_ASSERT(disk.contents().empty());
 }
 
@@ -304,9 +309,8 @@ TEST(a_crash_leaves_all_of_it_or_nothing_that_counts_C_14) {
       disk.crash_at(change);
       try {
         const auto directory = disk.directory();
-        is_done =
-            store_snapshot(*directory, owner_in("c"), kLast, snapshot_of(5))
-                .has_value();
+        store_snapshot(*directory, owner_in("c"), kLast, snapshot_of(5));
+        is_done = true;
       } catch (const SimCrash&) {
       }
       disk.lose_power();
@@ -321,14 +325,100 @@ TEST(a_crash_leaves_all_of_it_or_nothing_that_counts_C_14) {
 
 // The node deletes its old log as soon as it hears of the success.
 TEST(a_reported_snapshot_survives_a_power_failure_C_14) {
-  for (std::uint64_t seed = 1; seed <= 30; ++seed) {
-    SimDisk disk(seed);
-    CPPUNIT_ASSERT(store_snapshot(
-        *disk.directory(), owner_in("c"), kLast, snapshot_of(5)));
-    disk.lose_power();
+  const std::atomic<bool> gives_up = false;
+  for (const int keys : {0, 5, 300}) {
+    const KvSnapshot snapshot = snapshot_of(keys);
+    for (std::uint64_t seed = 1; seed <= 10; ++seed) {
+      SimDisk disk(seed);
+      CPPUNIT_ASSERT(store_snapshot(
+          *disk.directory(), owner_in("c"), kLast, snapshot, &gives_up));
+      disk.lose_power();
+      const auto found = check_snapshot_file(*disk.directory(), kLast.index);
+      CPPUNIT_ASSERT_MESSAGE(
+          "The snapshot has " + std::to_string(keys) +
+              " keys. After the power failure: " + complaint_of(found),
+          found.has_value());
+    }
+  }
+}
+
+// Writes a snapshot beside a log and an `earlier` snapshot. The power fails at
+// the disk's `change`, or after the call. True if the call has returned.
+bool check_beside(EntryId earlier, std::uint64_t seed, std::uint64_t change) {
+  const KvSnapshot snapshot = snapshot_of(1);
+  SimDisk disk(seed);
+  const auto directory = disk.directory();
+  directory->create(kFirstFile);
+  store_snapshot(*directory, owner_in("c"), earlier, snapshot);
+  directory->create("taken.part");  // A crash has left it behind.
+  directory->sync();
+  const auto files = disk.contents();
+  disk.crash_at(change);
+  bool has_returned = false;
+  try {
+    CPPUNIT_ASSERT(store_snapshot(*directory, owner_in("c"), kLast, snapshot));
+    has_returned = true;
+  } catch (const SimCrash&) {
+  }
+  disk.lose_power();
+
+  auto left = disk.contents();
+  for (const std::string& name : {kFirstFile, snapshot_name(earlier.index)}) {
+    CPPUNIT_ASSERT_MESSAGE("After a power failure, " + name + " is lost.",
+                           left.contains(name) && left[name] == files.at(name));
+  }
+  if (has_returned || left.contains(kName)) {
     const auto found = found_on(disk);
-    CPPUNIT_ASSERT_MESSAGE("After the power failure: " + complaint_of(found),
+    CPPUNIT_ASSERT_MESSAGE("After a power failure: " + complaint_of(found),
                            found.has_value());
+  }
+  return has_returned;
+}
+
+// The stored log depends on its snapshot until it is compacted again. That
+// snapshot may even end with the same entry as the new one.
+TEST(a_crash_costs_no_file_that_was_there_before_C_14) {
+  for (const EntryId earlier : {EntryId{.index = 50, .term = 2}, kLast}) {
+    for (std::uint64_t seed = 1; seed <= 8; ++seed) {
+      std::uint64_t change = 1;
+      BOUNDED_WHILE (!check_beside(earlier, seed, change)) ++change;
+    }
+  }
+}
+
+// A node that finds its snapshot damaged takes the same one again.
+TEST(a_snapshot_replaces_a_damaged_file_of_its_name_C_15) {
+  SimDisk disk = disk_with_snapshot(5);
+  disk.flip_bit(kName, 200, 3);
+
+  store_snapshot(*disk.directory(), owner_in("c"), kLast, snapshot_of(5));
+
+  disk.lose_power();
+  const auto found = found_on(disk);
+  CPPUNIT_ASSERT_MESSAGE("Afterwards: " + complaint_of(found),
+                         found.has_value());
+}
+
+TEST(a_failed_attempt_leaves_the_other_files_as_they_are_D_12) {
+  for (const bool is_full : {false, true}) {
+    for (const Index index : {kLast.index, kLast.index + 1}) {
+      SimDisk disk = disk_with_snapshot(5);
+      const auto before = disk.contents();
+      const std::atomic<bool> gives_up = !is_full;
+      if (is_full) disk.set_bytes_left(0);
+
+      store_snapshot(*disk.directory(),
+                     owner_in("c"),
+                     {index, kLast.term},
+                     snapshot_of(5),
+                     &gives_up);
+
+      CPPUNIT_ASSERT_MESSAGE(
+          std::string(is_full ? "The disk is full" : "The node gives up") +
+              " during the snapshot up to entry " + std::to_string(index) +
+              ". The files differ afterwards.",
+          disk.contents() == before);
+    }
   }
 }
 

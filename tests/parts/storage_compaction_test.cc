@@ -258,6 +258,36 @@ TEST(a_crash_at_any_change_leaves_the_old_pair_or_the_new_C_08_C_14) {
   });
 }
 
+void check_compaction(HardState before, HardState after, int entries) {
+  const Stored old{.hard_state = before};
+  const Stored compacted{
+      .hard_state = after, .base = {4, 2}, .entries = batch(5, entries, 2)};
+  const auto compact = [&](Storage& storage) {
+    take_snapshot(storage, compacted.base);
+    storage.compact({.base = compacted.base}, after, compacted.entries);
+  };
+  History changes = kHistory;
+  changes.steps = {
+      {.act = [&](Storage& storage) { storage.append(before, {}); },
+       .after = old},
+      {.act = compact, .after = compacted}};
+
+  SimDisk disk(1);
+  changes.run_from(disk, 0);
+
+  ASSERT_EQUAL(after, found_in(*open_log(disk)).hard_state);
+  changes.crash_at_each_change(SimDisk(1));
+}
+
+// A node that lost its vote could vote twice in one term (§5.2).
+TEST(a_compaction_stores_any_change_of_the_term_or_the_vote_fig_2) {
+  for (const int entries : {0, 2}) {
+    check_compaction({2, kNoNode}, {2, 3}, entries);
+    check_compaction({2, 1}, {3, kNoNode}, entries);
+    check_compaction({2, 1}, {3, 2}, entries);
+  }
+}
+
 // The first process may have died alone: then the next one finds in the page
 // cache what no disk has.
 TEST(a_second_crash_while_recovering_changes_nothing_C_14) {
