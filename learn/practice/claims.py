@@ -9,7 +9,7 @@ import itertools
 import pathlib
 import re
 
-from learn.practice import functions
+from learn.practice import crashes, functions
 
 # The id of a scenario (a row of tests/SCENARIOS.md), such as "E_07", in a test's name.
 _SCENARIO = re.compile(r"(^|_)[A-Zk]_\d\d(?=_|$)")
@@ -27,8 +27,11 @@ _ASSERTION = re.compile(r"(?:\S+:\d+:|##.*## : )(?:Assertion|Error)$", re.MULTIL
 _REPORT = re.compile(
     r"^(?:\S+:\d+:|##.*## : )(?:Assertion|Error)$|^terminate called "
     r"|(?:\.?/.*?)?(?:common|tests|stage\d\w*)/\S+?:\d+: CHECK failed: "
+    r"|/\S+/c\+\+/\S+:\d+: .*Assertion '"
     r"|raft::\S+: its process ended |^error: ", re.MULTILINE)
 _ENDED = re.compile(r"^raft::\S+: its process ended ")
+# Precedes a failed assertion of the standard library: a header, and a template's long signature.
+_IN_LIBRARY = re.compile(r"^/\S+/c\+\+/\S+:\d+: .*(?=Assertion ')")
 _CALLS = re.compile(r"The (last )?calls \(seed ")  # heads the table of a trial's system calls
 _CHECK = re.compile(r"CHECK failed: (.*)")
 _SIGNAL = re.compile(r"its process ended by a signal: (.*)")
@@ -100,23 +103,20 @@ def report(errors: str) -> tuple[str, str]:
 
 
 def message(failure: str) -> str:
-    """Returns the failure's message, shortened, and without the location and the test's name."""
+    """Returns the failure's message, shortened, and without the location and the test's name. A
+    crash or an exception is explained first."""
     lines = [line for line in failure.split("\n")
              if line.strip() and not _ASSERTION.match(line)
              and not line.startswith("Test name:")]
-    text = short([_ENDED.sub("The test's process ended ", line)
+    text = short([_ENDED.sub("The test's process ended ", _IN_LIBRARY.sub("", line))
                   for line in lines[:_REPORT_LINES_MAX]])
-    # -fsanitize=bounds (see kits.py) ends the process with one of these signals: the first
-    # on x86-64, the second on ARM.
-    text = re.sub("Illegal instruction|Trace/breakpoint trap",
-                  r"\g<0>: is an index outside its array?", text)
-    return text.replace("CPU time limit exceeded", "CPU time limit exceeded: an "
-                        "endless loop, or too many steps?")
+    return text if is_wrong_answer(failure) else crashes.explained(text)
 
 
-def finding(failure: str) -> str:
-    """Describes the failure for the learner. For an assertion, shows its message and the expected
-    and actual values. Shows the bare condition only if there is neither."""
+def finding(failure: str, subject: str = "") -> str:
+    """Describes the failure for the learner. For a comparison, shows its message, its `subject`
+    (see assertions.py) and both values. For a condition, shows its message, and the condition too
+    unless the message is a sentence, which ends with a full stop."""
     if not is_wrong_answer(failure):
         return message(failure)
     message_lines, parts = [], {}
@@ -125,13 +125,15 @@ def finding(failure: str) -> str:
             parts[part[1]] = part[2]
         else:
             message_lines.append(line.removeprefix("- "))
-    lines = [" ".join(message_lines)] if message_lines else []
+    lines = [" ".join(["It fails here:", *message_lines])]
+    if subject:
+        lines.append(f"The test checks:  {subject}")
     if "Actual" in parts:
         lines += [f"The test expects: {parts.get('Expected') or '(nothing)'}",
                   f"But it finds:     {parts['Actual'] or '(nothing)'}"]
-    elif not message_lines:
-        lines.append(f"The test expects this to be true: {parts.get('Expression', '')}")
-    return "\n".join(["It fails here:", *lines])
+    elif "Expression" in parts and not lines[0].endswith("."):
+        lines.append(f"The test expects this to be true: {parts['Expression']}")
+    return "\n".join(lines)
 
 
 def is_trial(test: str) -> bool:
@@ -143,9 +145,9 @@ def is_trial(test: str) -> bool:
 def broken_rule(failure: str) -> list[str]:
     """Returns the lines of a trial's report: the broken rule, the system calls and an explanation;
     or the system calls and the crash. Returns [] for any other failure."""
-    calls, crashes, crash = failure.partition("\nYour function gets no further:\n")
-    if crashes:
-        return f"{calls.removeprefix('error: ')}{crashes}{message(crash)}".split("\n")
+    calls, divider, crash = failure.partition("\nYour function gets no further:\n")
+    if divider:
+        return f"{calls.removeprefix('error: ')}{divider}{message(crash)}".split("\n")
     report = _ASSERTION.split(failure)[0].strip()
     if not report.startswith("error: This rule is broken"):
         return []

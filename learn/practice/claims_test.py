@@ -2,7 +2,7 @@
 """Tests how claims.py parses a failed test's output, and how it turns names into sentences."""
 import unittest
 
-from learn.practice import claims
+from learn.practice import assertions, claims
 
 ENDED = ("raft::a_test::one_vote: its process ended by a signal: "
          "Segmentation fault")
@@ -34,11 +34,28 @@ class ClaimsTest(unittest.TestCase):
     def test_a_finding_has_the_tests_own_words_and_values_or_else_its_condition(self):
         for failure, found in [
                 ("- Expected: 0\n- Actual  : 2\n- Two of four.",
-                 "Two of four.\nThe test expects: 0\nBut it finds:     2"),
-                ("- Expression: !a\n- It votes twice.", "It votes twice."),
-                ("- Expression: !a", "The test expects this to be true: !a")]:
-            self.assertEqual(f"It fails here:\n{found}", claims.finding(
+                 " Two of four.\nThe test expects: 0\nBut it finds:     2"),
+                ("- Expression: !a\n- It votes twice.", " It votes twice."),
+                ("- Expression: !a\n- byte 7", " byte 7\nThe test expects this to be true: !a"),
+                ("- Expression: !a", "\nThe test expects this to be true: !a")]:
+            self.assertEqual(f"It fails here:{found}", claims.finding(
                 f"a_test.cc:3:Assertion\nTest name: a\nassertion failed\n{failure}"))
+
+    def test_each_line_of_a_comparison_has_the_expression_that_it_checks(self):
+        source = """void ask() { ASSERT_EQUAL(1, sent.size()); }
+            TEST(a) {
+              CPPUNIT_ASSERT_EQUAL(kNoNode, node.leader_id());  // ASSERT_EQUAL(a, b)
+              CPPUNIT_ASSERT_EQUAL_MESSAGE("a, (b", size / 2 + 1, quorum(
+                  {1, 2}, ")")
+                  .size());
+              ASSERT_EQUAL(std::map<int, int>{{1, 2}}, votes);
+              CPPUNIT_ASSERT_LESS(kMax, count);
+              CPPUNIT_ASSERT(a);
+            }"""
+
+        self.assertEqual({1: "sent.size(), in ask()", 3: "node.leader_id() == kNoNode",
+                          **dict.fromkeys([4, 5, 6], 'quorum({1, 2}, ")").size()'),
+                          7: "votes", 8: "count"}, assertions.subjects_in(source))
 
     def test_a_claim_is_written_as_the_paper_writes(self):
         for name, claim in [("an_older_terms_entry", "an older term's entry"),

@@ -4,7 +4,7 @@ import itertools
 import pathlib
 import shlex
 
-from learn.practice import claims, contracts, drawing, functions, questions
+from learn.practice import assertions, claims, contracts, crashes, drawing, functions, questions
 from learn.practice.course import BLANK, Course, Exercise
 from learn.practice.mine import Mine
 from learn.practice.progress import Progress
@@ -176,8 +176,8 @@ class Pages:
 
     def done(self, verdict: Verdict) -> list[str]:
         rest = f", and so do {verdict.message}" if verdict.message else ""
-        return [self.terminal.paint("green", "  Done.")
-                + f" Your tests pass{rest}: {verdict.seconds:.1f} s."]
+        first, *more = self.terminal.wrap(f"Done. Your tests pass{rest}: {verdict.seconds:.1f} s.")
+        return [self.terminal.paint("green", "  Done.") + first.removeprefix("  Done."), *more]
 
     def question(self, question: Question, answer: int, room: int | None = None) -> list[str]:
         """Shows the closing question. Once `answer` is not 0, also shows the right answer, and a
@@ -249,8 +249,7 @@ class Pages:
             else:
                 lines += terminal.wrap(line_of_report, 4)
         if failed.test != "sim" and not report:
-            finding = self._with_short_path(exercise, claims.finding(failed.message))
-            lines += ["", *terminal.wrap(finding, 4)]
+            lines += ["", *terminal.wrap(self.finding(exercise, failed), 4)]
         if failed.fault:
             lines += terminal.wrap("Probably here: " + self._with_short_path(
                 exercise, failed.fault), 4)
@@ -269,11 +268,17 @@ class Pages:
             return lines
         return [*lines, "", *self._code(failed, 14 if is_short else 24)]
 
+    def finding(self, exercise: Exercise, failed: Failed) -> str:
+        """Says what the test has checked and found, or why it has crashed."""
+        subject = assertions.subject_of(self.course.root, failed.message)
+        return self._with_short_path(exercise, claims.finding(failed.message, subject))
+
     def _story(self, exercise: Exercise, failed: Failed, source: claims.Source | None) -> str:
         """Returns the paragraph that explains the failure: the test's *story* from tests.md, or
         else a sentence made of the test's name and comment."""
         if failed.test == "sim":
-            return f"Your tests pass, but the simulator finds a bug: {failed.message}"
+            return ("Your tests pass, but the simulator finds a bug: "
+                    + crashes.explained(failed.message))
         if failed.test in exercise.stories:
             return exercise.stories[failed.test]
         rule = exercise.claim(failed.test).removesuffix(".")

@@ -15,6 +15,8 @@ class Page:
     body: Sequence[str]
     keys: Sequence[str] = ()  # such as "n next"
     foot: Sequence[str] = ()
+    # This many paragraphs belong on the first screen, if need be without their empty lines.
+    leading_paragraphs: int = 0
 
 
 def room_for_body(page: Page, terminal: Terminal) -> int:
@@ -38,8 +40,12 @@ def screens(page: Page, terminal: Terminal) -> list[list[str]]:
 def _parts(page: Page, terminal: Terminal) -> list[list[str]]:
     """Divides the body. A paragraph is cut only if it fits no screen."""
     room = room_for_body(page, terminal)
+    paragraphs = _paragraphs(page.body)
+    leading = [line for one in paragraphs[:page.leading_paragraphs] for line in one]
+    if terminal.rows(leading) > room:
+        paragraphs[:page.leading_paragraphs] = [[line for line in leading if line.strip()]]
     parts: list[list[str]] = [[]]
-    for paragraph in _paragraphs(page.body):
+    for paragraph in paragraphs:
         if terminal.rows(parts[-1] + paragraph) > room >= terminal.rows(paragraph):
             parts.append([])
         for line in paragraph:

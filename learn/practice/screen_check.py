@@ -71,7 +71,7 @@ class ScreenCheck:
             needed = [failed.message]
         else:
             story = self._exercise.stories.get(failed.test, claims.claim(failed.test))
-            needed = [story, claims.finding(failed.message)]
+            needed = [story, session.pages.finding(self._exercise, failed)]
         return self._check(f"the failure of {name}", needed)
 
     def question(self, question: Question) -> list[str]:

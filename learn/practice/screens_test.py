@@ -9,7 +9,7 @@ import tempfile
 import unittest
 from unittest import mock
 
-from learn.practice import claims, mistakes, paging, questions
+from learn.practice import assertions, claims, mistakes, paging, questions
 from learn.practice.course import Course
 from learn.practice.screen_check import ScreenCheck
 from learn.practice.terminal import Terminal
@@ -17,8 +17,10 @@ from learn.practice.verdicts import Failed, Verdict
 
 COURSE = Course(pathlib.Path(__file__).resolve().parents[2])
 SEED = int(os.environ.get("SEED", 1))
-FINDING = """\
-a_test.cc:1:Assertion
+# The made-up finding names a real comparison, so that the screen shows its subject.
+HEADER = "tests/paper/follower.h"
+FINDING = f"""\
+{HEADER}:{min(assertions.subjects_in((COURSE.root / HEADER).read_text("utf-8")))}:Assertion
 equality assertion failed
 - Expected: 1
 - Actual  : 2
@@ -88,6 +90,15 @@ class PagingTest(unittest.TestCase):
             self.assertEqual(body, [line for one in screens for line in one[1:-3]], f"SEED={SEED}")
             for screen in screens:
                 self.assertLess(sum(1 + max(len(line) - 1, 0) // columns for line in screen), rows)
+
+    @mock.patch.dict(os.environ, COLUMNS="80", LINES="7")
+    def test_the_leading_paragraphs_give_up_their_empty_lines_to_stay_on_the_first_screen(self):
+        terminal = Terminal()
+        terminal.is_interactive = True
+        page = paging.Page("Title", ["a", "", "b", "", "c", "", "d"], leading_paragraphs=3)
+
+        self.assertEqual([["a", "b", "c"], ["", "d"]],
+                         [screen[1:-1] for screen in paging.screens(page, terminal)])
 
     def test_an_excerpt_marks_what_it_leaves_out_between_two_changes(self):
         change = [" a", " b", "-c", " d", " e", " f", "+g", " h"]

@@ -9,7 +9,7 @@ import pathlib
 from collections.abc import Callable
 from typing import Protocol
 
-from learn.practice import editor, paging, questions, traces, timeline_page
+from learn.practice import claims, editor, paging, questions, traces, timeline_page
 from learn.practice.builds import Builds
 from learn.practice.checking import Check, CheckUpdate, describe_error
 from learn.practice.course import Course, Exercise, Failure
@@ -260,7 +260,12 @@ class Session:
         keys = "hstcenlq" if self.difference else "hsenlq"
         if self.can_watch:
             keys += "w"
-        return page_of(lines, keys, f"Checked in {verdict.seconds:.1f} s. Save to try again.")
+        page = page_of(lines, keys, f"Checked in {verdict.seconds:.1f} s. Save to try again.")
+        if not (failed := verdict.failed):
+            return page
+        has_finding = failed.test != "sim" and not claims.broken_rule(failed.message)
+        # The file's name and the story come before the finding.
+        return dataclasses.replace(page, leading_paragraphs=3 if has_finding else 2)
 
     def press(self, key: str) -> bool:
         """Handles a key. Returns False to leave the exercise."""

@@ -149,6 +149,11 @@ class SessionTest(unittest.TestCase):
         self.session.step()
         self.assertIn("in the end", self.terminal.page)
 
+    @mock.patch.dict(os.environ, COLUMNS="80")
+    def test_the_sentence_that_says_done_is_wrapped_between_its_words(self):
+        verdict = Verdict("done", message="the other tests of the core and the simulator")
+        self.assertEqual("  simulator: 0.0 s.", self.session.pages.done(verdict)[-1])
+
     def test_a_full_disk_is_named_in_one_line(self):
         problem = BuildError("ERROR: cp: error writing x: No space left on device")
         self.assertIn("The disk is full. Make room", checking.describe_error(problem))

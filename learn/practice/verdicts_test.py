@@ -63,6 +63,21 @@ class VerdictsTest(unittest.TestCase):
                          "It fails here: Nodes 3 and 2 both get this node's vote. "
                          ".* your node next:")
 
+    def test_two_values_come_with_the_expression_that_the_test_has_checked(self):
+        page = self.page("  if (args.term < current_term()) return;\n" + RIGHT)
+        self.assertRegex(page, r"The test checks: \S+\.size\(\) The test expects: 3 .* finds: 2")
+
+    def test_an_exception_or_a_crash_is_explained_in_words(self):
+        for body, words in [("std::map<int, int>().at(1);", "a key that is not in its map"),
+                            ("std::vector<int>().at(1);", "beyond the end of its container"),
+                            ("std::vector<int>().back();", "an empty container"),
+                            ("*std::optional<int>();", "but it has none"),
+                            ("throw 1;", "nothing has caught it"),
+                            ("*static_cast<volatile int*>(nullptr) = 1;", "an invalid address")]:
+            page = self.page(f"  {body}\n")
+            self.assertIn(words, page)
+            self.assertNotIn("has printed", page)
+
     def test_a_long_message_keeps_its_words_whole(self):
         words = " ".join(["unbreakable"] * 20)
         self.assertIn(words, self.page(f'  throw std::runtime_error("{words}");\n'))

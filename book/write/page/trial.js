@@ -13,9 +13,10 @@ const ABANDONED = Symbol();
 // Pairs of a pattern for a WebAssembly trap, and its explanation for the learner.
 /** @type {[RegExp, string][]} */
 const TRAP_MESSAGES = [
-  [/unreachable/i, "The program aborted: it used a missing value or an index outside an array, or " +
-    "reached the end of the function without a return."],
-  [/out of bounds|null function|signature/i, "Invalid memory access."],
+  [/unreachable/i, "The program aborted: it used a missing value, a key that is not in its map " +
+    "or an index outside an array, or reached the end of the function without a return."],
+  [/out of bounds|null function|signature/i, "Invalid memory access: a null pointer, or an " +
+    "iterator at the end or of an erased element?"],
   [/call stack|recursion/i, "Stack overflow: is there an endless recursion?"],
   [/divi\w+ by zero/i, "Division by zero."],
 ];
@@ -95,7 +96,7 @@ export function runTest(program, test, callsMax = -1, onTrial = () => {}) {
     if (error instanceof Missing) return {said: "", printed, missing: error.message};
     if (error instanceof Failed) return {said: error.message, printed, ...more};
     const said = TRAP_MESSAGES.find(([name]) => name.test(error.message))?.[1] ||
-      error.message || "It throws an exception.";
+      error.message || "An exception was thrown, and nothing has caught it.";
     // A failed CHECK at the end of the output explains the trap better.
     const [check] = printed.match(/\S+: CHECK failed: .*\n$/) || [];
     return {said: check || said, printed: printed.slice(0, -check?.length || undefined),
