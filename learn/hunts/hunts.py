@@ -210,8 +210,8 @@ class Session:
                 if self.terminal.has_changed:
                     self.terminal.has_changed = False
                     self.show()
-                self.terminal.status("  Each save is judged." if built.done() else
-                                     f"  Building: {self.progress}")
+                status = "Each save is judged." if built.done() else f"Building: {self.progress}"
+                self.terminal.status(f"  {self.terminal.alert() or status}")
             return key
         finally:
             self.bazel.stop()

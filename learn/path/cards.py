@@ -94,6 +94,7 @@ class Card:
             elif key == " " or self.terminal.has_changed:
                 self.terminal.show(self.lines() + keys)
             self.terminal.has_changed = False
+            self.terminal.status(f"  {self.terminal.alert()}".rstrip())
             key = self.terminal.key(0.2, (*LEAVING, "\n", "l", " "))
         return key
 
@@ -125,6 +126,7 @@ class Card:
 
     def _start(self) -> int:
         """Lends the terminal to the command, and returns its exit status."""
+        self.terminal.status("")
         self.terminal.restore()  # The command gets the terminal's original settings.
         # Ignore Ctrl-C here: it is meant for the command.
         previous_handler = signal.signal(signal.SIGINT, lambda *_: None)

@@ -147,6 +147,8 @@ class Scroll:
         terminal = self._terminal
         while True:
             lines = self._key_lines(labels)
+            if alert := terminal.alert():  # It takes the empty row above the keys.
+                terminal.write(terminal.paint("yellow", f"  {alert}"[:terminal.width]))
             terminal.write("\n" + terminal.paint("dim", "\n".join(lines)))
             actions = {label[0]: action
                        for label, action in (self.actions | self._source_actions()).items()}

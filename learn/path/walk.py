@@ -12,6 +12,7 @@ from collections.abc import Iterable
 
 from learn.hunts import hunts, ladder
 from learn.path import cards, lesson, mission, opening
+from learn.path.reminders import Reminders
 from learn.path.steps import Step, duration, without_repeats
 from learn.path.table import NETWORKS, OPTIONAL, WHOLE_COURSE
 from learn.playground.watching import Watching
@@ -45,6 +46,7 @@ class Walk:
                                exercises or self.course.exercises,
                                self.nearby, Watching(mine, terminal))
         self.progress = self.session.progress
+        self.reminders = Reminders(self.session)
         # The directory in which the programs for the chapters' questions are built.
         self.work = mine.build / f"questions-{os.getpid()}"
 
@@ -64,12 +66,15 @@ class Walk:
         """Shows the `news`, if any, and then the steps from `first` on. Returns True when all steps
         are done, and False if the learner quits."""
         step: Step | None = first
+        self.terminal.alert = self.reminders.alert
         try:
             with self.terminal:
                 if news and not self._tell("Welcome back", news, "n goes on"):
                     return False
                 while step:
                     self.previous, self.step = self.step, step
+                    if not self.reminders.tell_before(step):
+                        return False
                     self.terminal.place = self._place(step)
                     key = self._run_step(step)
                     self.terminal.place = ""
@@ -89,7 +94,7 @@ class Walk:
             self.session.close()
             shutil.rmtree(self.work, ignore_errors=True)
             with contextlib.suppress(OSError):  # Its window is closed.
-                self.terminal.write("\n")
+                self.terminal.write("\n".join(["", *self.reminders.lines(), ""]))
 
     def once(self, step: Step) -> int:
         """Handles one step without interaction: checks an exercise or a hunt, and prints the card
@@ -131,7 +136,7 @@ class Walk:
                   f"All of a file at once: {wholes}")
         if more:
             legend += f"\nMore exercises, off the path: {more}"
-        return [*lines[1:], "", *self.terminal.wrap(legend, 0)]
+        return [*lines[1:], "", *self.terminal.wrap(legend, 0), *self.reminders.lines()]
 
     def nearby(self) -> list[str]:
         """Lists the steps around the current one, as many as fit the window."""

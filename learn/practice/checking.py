@@ -21,6 +21,7 @@ from learn.practice.kits import BuildError, Workbench
 from learn.practice.mine import Mine, stamp
 from learn.practice.progress import Progress
 from learn.practice.regression import RegressionSuites
+from learn.practice.unseen import UnseenVerdicts
 from learn.practice.verdicts import Checker, Verdict
 
 _POLL_SECONDS = 0.05
@@ -53,6 +54,9 @@ class Check:
         self.exercise = exercise
         self.status = "Checking"
         self.is_over = False
+        self.written = ""  # the code that is being checked, once it is known
+        self.latest: CheckUpdate | None = None
+        self._unseen = UnseenVerdicts(mine)
         self._bench = Workbench(course, mine.build)
         self._updates: queue.SimpleQueue[CheckUpdate] = queue.SimpleQueue()
         self._is_stopped = False
@@ -85,6 +89,7 @@ class Check:
         try:
             for update in self.results(with_question=True):
                 self._raise_if_stopped()
+                self.latest = update
                 self._updates.put(update)
         except Stopped:
             pass
@@ -110,14 +115,21 @@ class Check:
 
     def _judge(self, checker: Checker, with_question: bool) -> Iterator[CheckUpdate]:
         verdict = checker.check(self.mine.file(self.exercise))
+        self.written = checker.written
         if verdict.state == "done":
             verdict.state = "passed"
+            self._unseen.mark_passed(self.exercise)
             yield self._update_for(verdict)
             verdict = self._check_regressions(checker, verdict)
         if verdict.state == "done":
             self.progress.mark_done(self.exercise, checker.written)
         elif verdict.state == "failed":
             self.progress.mark_wrong(self.exercise, checker.written)
+        self._raise_if_stopped()  # A compiler that stop() has killed is no failure.
+        if verdict.state in ("done", "unwritten"):
+            self._unseen.forget(self.exercise)
+        else:
+            self._unseen.mark_failed(self.exercise)
         update = self._update_for(verdict)
         yield update
         self.status = ""

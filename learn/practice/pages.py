@@ -168,11 +168,11 @@ class Pages:
         return next((part for part in self.course.parts(exercise) if failed in part.tests),
                     exercise)
 
-    def passed(self) -> list[str]:
+    def passed(self, has_failed_before: bool) -> list[str]:
+        advice = ("Last time, the check failed, so wait for them." if has_failed_before else
+                  "You need not wait: press n. You will be told if one fails.")
         return [self.terminal.paint("green", "  All tests of this exercise pass."),
-                *self.terminal.wrap(
-                    "The remaining tests are running. You need not wait: press n. If "
-                    "you save any exercise before they finish, this one comes back later.")]
+                *self.terminal.wrap(f"The remaining tests are running. {advice}")]
 
     def done(self, verdict: Verdict) -> list[str]:
         rest = f", and so do {verdict.message}" if verdict.message else ""

@@ -9,7 +9,7 @@ import pathlib
 from collections.abc import Callable
 from typing import Protocol
 
-from learn.practice import claims, editor, paging, questions, traces, timeline_page
+from learn.practice import claims, editor, functions, paging, questions, traces, timeline_page
 from learn.practice.builds import Builds
 from learn.practice.checking import Check, CheckUpdate, describe_error
 from learn.practice.course import Course, Exercise, Failure
@@ -19,6 +19,7 @@ from learn.practice.pages import Pages
 from learn.practice.paging import Page, Pager
 from learn.practice.progress import Progress, State
 from learn.practice.terminal import LEAVING, Terminal
+from learn.practice.unseen import UnseenVerdicts
 from learn.practice.verdicts import Verdict
 from learn.practice.written import is_at_start
 
@@ -56,12 +57,14 @@ class Session:
         self.playground = playground
         self.last_key = ""
         self.progress = Progress(mine)
+        self.unseen = UnseenVerdicts(mine)
         self.pages = Pages(course, mine, self.progress, terminal, home, chosen)
         self.pager = Pager(terminal)
         self.builds = Builds(course, Workbench(course, mine.build))
         self.check: Check | None = None  # the latest check, which may still be running
         self.exercise = chosen[0]
         self.verdict: Verdict | None = None
+        self.is_verdict_final = False  # It is about the saved file, and no test is left to run.
         # between the failed test's traces with the learner's functions and with the course's
         self.difference: traces.Difference | None = None
         self.question: questions.Question | None = None
@@ -85,7 +88,16 @@ class Session:
         self.open(exercise)
         while self.step():
             pass
+        if stamp(self.mine.file(exercise)) not in (self.opened_stamp, self.checked_stamp):
+            self.unseen.mark_saved(exercise)  # No poll has seen this save.
         return self.last_key
+
+    def is_checking(self, exercise: Exercise) -> bool:
+        """Whether a check is still on its way to a verdict on the exercise."""
+        check = self.check
+        if not check or check.exercise is not exercise or check.is_over:
+            return False
+        return not check.latest or check.latest.verdict.state == "passed"
 
     def close(self) -> None:
         if self.check:
@@ -130,7 +142,7 @@ class Session:
             self.show()
         if now and is_stable and now != self.checked_stamp:
             self.begin_check(now)
-        self.terminal.status(f"  {self.status()}".rstrip())
+        self.terminal.status(f"  {self.status() or self.terminal.alert()}".rstrip())
         return True
 
     def poll_check(self) -> None:
@@ -161,6 +173,7 @@ class Session:
     def apply_update(self, update: CheckUpdate) -> None:
         self.verdict, self.difference = update.verdict, update.difference
         self.question, self.note = update.question, update.note
+        self.is_verdict_final = update.verdict.state not in ("passed", "broken")
 
     def status(self) -> str:
         """Returns the status line, which says what is running in the background."""
@@ -176,6 +189,9 @@ class Session:
     def begin_check(self, saved: Stamp) -> None:
         """Starts a check of the saved file if the build and the previous check have ended.
         Otherwise step() calls this method again."""
+        self.is_verdict_final = False
+        if saved != self.opened_stamp:
+            self.unseen.mark_saved(self.exercise)
         built = self.builds.exercise(self.exercise)
         if not built.done():
             return
@@ -199,7 +215,7 @@ class Session:
         self.exercise = exercise
         self.opened_stamp = stamp(self.mine.file(exercise))
         self.verdict = self.difference = self.question = self.checked_stamp = None
-        self.note = ""
+        self.note, self.is_verdict_final = "", False
         self.hints = self.answer = 0
         self.builds.prioritize(exercise)
         # While the learner writes, build the regression suites and the next exercise.
@@ -209,12 +225,29 @@ class Session:
             self.builds.exercise(following)
         if is_at_start(self.course, exercise, self.mine.text(exercise)):
             self.checked_stamp = stamp(self.mine.file(exercise))  # nothing to check yet
+            self.is_verdict_final = True
+        elif failure := self.unseen_failure():
+            self.checked_stamp = self.opened_stamp
+            self.apply_update(failure)
         self.show()
+
+    def unseen_failure(self) -> CheckUpdate | None:
+        """Returns the failed test that the latest check has found since the learner left the
+        exercise, if the code is still the same."""
+        check, exercise = self.check, self.exercise
+        if not check or check.exercise is not exercise or not self.unseen.has_failed(exercise):
+            return None
+        check.take_updates()  # They are no newer than `latest`.
+        is_same_code = functions.is_same_code(check.written, self.mine.text_of(exercise))
+        latest = check.latest
+        return latest if is_same_code and latest and latest.verdict.failed else None
 
     def show(self, at: int = 0) -> None:
         """Shows the screen with this index of the exercise's main page."""
         self.is_reading = self.has_unseen_update = False
         self.pager.show(self.fitting_page(), at)
+        if self.is_verdict_final:
+            self.unseen.forget(self.exercise)
 
     def show_other(self, lines: list[str], keys: str, at: int = 0) -> None:
         """Shows another page, which stays until the learner leaves it or saves."""
@@ -256,7 +289,7 @@ class Session:
         if verdict.state == "done":
             return page_of([*lines, "", *pages.done(verdict)], "snlq")
         if verdict.state == "passed":
-            return page_of([*lines, "", *pages.passed()], "hsenlq")
+            return page_of([*lines, "", *pages.passed(self.unseen.has_failed(exercise))], "hsenlq")
         keys = "hstcenlq" if self.difference else "hsenlq"
         if self.can_watch:
             keys += "w"

@@ -14,7 +14,7 @@ import sys
 import termios
 import textwrap
 import tty
-from collections.abc import Collection, Iterable
+from collections.abc import Callable, Collection, Iterable
 from types import FrameType, TracebackType
 from typing import Any
 
@@ -52,6 +52,8 @@ class Terminal:
         self.is_ascii = "utf" not in (sys.stdout.encoding or "").lower()
         self.has_changed = False  # The page must be redrawn, as after a resize.
         self.place = ""           # such as "step 3 of 10"; added to each page's first line
+        # Returns a line of news from the background, or "". Each screen shows it near its keys.
+        self.alert: Callable[[], str] = lambda: ""
         self._is_lent = False     # Another program, such as an editor, is using the terminal.
         self._status = ""         # the status line that is on the screen
         self._keyboard = Keyboard(self._read)

@@ -12,6 +12,7 @@ from learn.practice.kits import Bazel, BuildError, Workbench
 from learn.practice.mine import Mine, Source
 from learn.practice.progress import Progress
 from learn.practice.regression import RegressionSuites
+from learn.practice.unseen import UnseenVerdicts
 from learn.practice.verdicts import Checker, Verdict
 from learn.practice.written import find_in
 
@@ -92,6 +93,7 @@ def _verdict(course: Course, mine: Mine, exercise: Exercise, bazel: Bazel,
             Progress(mine).mark_done(exercise, checker.written)
         elif verdict.state == "failed":
             Progress(mine).mark_wrong(exercise, checker.written)
+        UnseenVerdicts(mine).forget(exercise)
         return verdict
     except (BuildError, Failure) as problem:
         return Verdict("broken", message=str(problem))
