@@ -24,7 +24,8 @@ def place_for(mine: Mine, path: list[Step], name: str) -> str:
     """
     names = [one.id for one in path]
     is_in_detour = name in names and path[names.index(name)].subject == table.NETWORKS
-    if not is_in_detour or not _are_news_due(mine):
+    knows_order = (mine.build / _NEWS_FILE).exists()  # No detour has moved since the first news.
+    if not is_in_detour or knows_order or not _are_news_due(mine):
         return name
     is_step_done = progress.Progress(mine).is_step_done
     lessons = [one for one in path[:names.index(name)] if one.name.startswith("chapter-")]
