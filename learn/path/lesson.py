@@ -32,6 +32,7 @@ from learn.practice.rendering import Block
 from learn.practice.terminal import LEAVING, Terminal
 
 PUT_OFF = "g"  # the key that postpones an optional detour on networking
+_TAKE_OVER, _SHOW_SET_UP = "t take over", "s set-up"  # the keys that belong to one question's run
 _POLL_SECONDS = 0.05
 # The commands that load the chapters' shell functions, and clean up. Only the key s shows them.
 _SET_UP = re.compile(rf"source {SHELL} .*|finish")
@@ -104,6 +105,11 @@ class Lesson:
     def _show_text_and_questions(self) -> None:
         """Shows the whole text, and asks each question at its place."""
         for number, prediction in enumerate(self.predictions):
+            if number > 0:
+                self.scroll.turn()
+            # The text before a question may already show that question's cluster.
+            for label in _TAKE_OVER, _SHOW_SET_UP:
+                self.scroll.actions.pop(label, None)
             self.scroll.show([*self._blocks(self.passages[number]), self._question(prediction)])
             self._ask(prediction, number)
             self.scroll.end_screen()  # The answer stays visible until the next key.
@@ -160,7 +166,7 @@ class Lesson:
         paint = terminal.paint if terminal.has_colours else None
         table = Table(take.cluster, terminal.width, paint)
         self._show(table.rows(take.before) + table.legend())
-        self.scroll.actions["t take over"] = lambda: self._take_over(prediction, program)
+        self.scroll.actions[_TAKE_OVER] = lambda: self._take_over(prediction, program)
 
     def _take_over(self, prediction: Prediction, program: pathlib.Path) -> None:
         """Replays the question's run, and lets the learner command the resulting cluster."""
@@ -190,7 +196,7 @@ class Lesson:
             runs.run_in_shell(session, prediction, self._show_command)
         if set_up:
             functions = (self.root / SHELL).read_text(encoding="utf-8")
-            self.scroll.actions["s set-up"] = lambda: self._show_in_pager(
+            self.scroll.actions[_SHOW_SET_UP] = lambda: self._show_in_pager(
                 ["The run has also typed:", *set_up, "", f"This is {SHELL}:", functions])
 
     def _wait_for_programs(self, number: int) -> list[pathlib.Path]:

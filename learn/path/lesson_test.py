@@ -108,6 +108,12 @@ class LessonTest(unittest.TestCase):
         self.assertIn("t take over", after)
         self.assertRegex(taken, r'as it was before "kill 1".*1 leader .*Node 1 commits it. → ok')
 
+    def test_a_question_does_not_offer_the_cluster_of_the_question_before_it(self):
+        screens = self.run_lesson("2\n2rq", page=f"{PAGE}\n{PAGE}")
+
+        self.assertEqual([False, True, False, True, False],
+                         ["t take over" in screen for screen in screens[:-1]])
+
     def test_a_run_that_differs_from_the_page_gives_no_verdict(self):
         after = self.run_lesson("2q", page=PAGE.replace("*  1   down  ", "*  1   leader"))[1]
 

@@ -141,6 +141,13 @@ class ScreensTest(unittest.TestCase):
                 self.assertTrue((ROOT / path).is_file(), path)
                 self.assertIn(f" open {os.path.basename(path)}:{line}", screen.keys)
 
+    def test_within_a_step_each_source_has_one_key_and_each_key_one_source(self):
+        for step in LESSONS.values():
+            pairs = {pair for screen in self.take(step)
+                     for pair in re.findall(r"(\w) open (\S+\.\S+)", screen.keys)}
+            for column in zip(*pairs):
+                self.assertCountEqual(set(column), column, step.id)
+
     def test_the_code_that_a_question_needs_is_one_key_away_in_any_window(self):
         for step, rows in itertools.product(TOURS, [12, 24, 40, 200]):
             os.environ["LINES"] = str(rows)

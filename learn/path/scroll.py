@@ -44,6 +44,7 @@ class Scroll:
         self._written: list[str] = []  # all lines since begin()
         self._on_screen: list[Source] = []
         self._named_last: list[Source] = []
+        self._key_of: dict[Source, str] = {}  # A source keeps its key throughout the step.
 
     def begin(self, heading: list[str]) -> None:
         """Clears the window, and begins the first screen."""
@@ -65,6 +66,8 @@ class Scroll:
         self._print(held)
         for block, following in itertools.pairwise([*_with_headings(blocks), Block([])]):
             named = [one for target in block.links if (one := linked_by(target, self._page))]
+            for source in named:
+                self._key_of.setdefault(source, _SOURCE_KEYS[len(self._key_of) % len(_SOURCE_KEYS)])
             first, *rest = [block.lines] if self._fits(block.lines) else _items_of(block.lines)
             both = [*block.lines, "", *following.lines]
             # The first lead-in stays with the step's title, which would otherwise be alone.
@@ -103,6 +106,10 @@ class Scroll:
         """Shows the prompt, and waits for one of `keys`, which it returns."""
         return self._read_key([prompt, "n skip the rest"], keys)
 
+    def turn(self) -> None:
+        """Waits until the learner asks for the next screen."""
+        self.wait("Enter continues", _ONWARD)
+
     def wait_at_end(self) -> None:
         """Waits below the last screen. Returns only if the learner wants to repeat the step."""
         if self._read_key(["Enter or n next step", "r repeat"], _ONWARD + "r") != "r":
@@ -115,7 +122,7 @@ class Scroll:
     def _make_room(self, lines: list[str], named: Iterable[Source] = ()) -> None:
         """Waits for the next screen, unless this one has room for the lines and their files."""
         if self._rows and self._rows + self._terminal.rows(lines) > self._room(named):
-            self.wait("Enter continues", _ONWARD)
+            self.turn()
 
     def _room(self, further: Iterable[Source] = ()) -> int:
         """Returns how many rows the screen may have, if it also links to the `further` files."""
@@ -124,8 +131,8 @@ class Scroll:
 
     def _source_actions(self, further: Iterable[Source] = ()) -> dict[str, Callable[[], object]]:
         offered = dict.fromkeys([*self._on_screen, *further] or self._named_last)
-        return {f"{key} open {source}": functools.partial(self._view, source)
-                for key, source in zip(_SOURCE_KEYS, offered)}
+        return {f"{self._key_of[source]} open {source}": functools.partial(self._view, source)
+                for source in offered}
 
     def _key_lines(self, labels: list[str], further: Iterable[Source] = ()) -> list[str]:
         return [*self._terminal.key_lines(self._source_actions(further)),
