@@ -1,6 +1,8 @@
 """Loads the sequence of hunts from hunts.bzl, and manages the learner's file for each hunt.
 
 docs/testing.md describes the hunts."""
+from __future__ import annotations
+
 import dataclasses
 import pathlib
 import re

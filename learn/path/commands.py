@@ -4,6 +4,8 @@ A console block is Markdown's ```console, in which "$ " begins a command, "> " c
 other lines are its expected output. A block marked "nightly" builds or takes long, and shows only
 an excerpt of the output. tests/chapters.py has the details.
 """
+from __future__ import annotations
+
 import contextlib
 import os
 import pathlib

@@ -142,8 +142,9 @@ class Lesson:
         except (BuildError, Failure, OSError) as problem:
             self.builds.forget()  # A repetition builds again.
             terminal.drop_keys()
+            course = self.builds.course
             self._show([*terminal.wrap(f"No verdict: {problem}", 0), "",
-                        *terminal.wrap(self.builds.course.warning_if_changed("stage*"), 0),
+                        *terminal.wrap(course.warning_if_changed(*course.stages), 0),
                         "The step stays open. At its end, r repeats it."])
             return
         terminal.drop_keys()  # those that were pressed during the run

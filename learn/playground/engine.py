@@ -1,6 +1,8 @@
 """Runs the playground's engine, a C++ program that simulates a cluster, as a child process.
 
 The engine returns a JSON report for each command. report.h describes the fields of these types."""
+from __future__ import annotations
+
 import contextlib
 import json
 import pathlib

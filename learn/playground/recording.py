@@ -11,6 +11,8 @@
 The number is the stage. A line with one command is followed by its story. A line with several
 commands is only set-up, and has no story. A comment follows two spaces and a "#".
 """
+from __future__ import annotations
+
 import dataclasses
 import re
 from collections.abc import Iterator

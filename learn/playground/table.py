@@ -3,6 +3,8 @@
 Brackets show an entry's state, so the table is clear without colour: [committed], (only stored) or
 <only in memory>. With colours, a committed entry is filled with the colour of its term.
 """
+from __future__ import annotations
+
 import dataclasses
 import textwrap
 from collections.abc import Callable

@@ -2,6 +2,8 @@
 
 Most builds produce kits (see kit.bzl). Each build has a key, under which its result is cached.
 """
+from __future__ import annotations
+
 import concurrent.futures
 import functools
 import threading

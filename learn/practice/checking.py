@@ -5,6 +5,8 @@ publishes the first failing test, and then the first difference from the course'
 If the exercise's tests pass, it publishes that, runs the regression suites (regression.py), and
 prepares the closing question (questions.py).
 """
+from __future__ import annotations
+
 import contextlib
 import dataclasses
 import errno

@@ -4,6 +4,8 @@ A test's *claim* is its name, written as a sentence. This module derives the cla
 source, and parses the output of a failed test. A `failure` is the text of that output, and `test`
 is a name like "suite.case".
 """
+from __future__ import annotations
+
 import dataclasses
 import itertools
 import pathlib

@@ -3,6 +3,8 @@
 A function's *contract* is the comment at its declaration, and the comment above its definition. The
 later hints also come from the course's function: first the names that it uses, then its comments.
 """
+from __future__ import annotations
+
 import dataclasses
 import pathlib
 import re

@@ -10,6 +10,8 @@ In a window that is too narrow for columns, each event becomes a line of text.
 An event is a JSON object whose field "event" is its kind. `mine` is the trace with the learner's
 function, and `course` that with the course's.
 """
+from __future__ import annotations
+
 import textwrap
 from typing import Any
 

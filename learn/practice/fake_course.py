@@ -70,6 +70,8 @@ def make(root: pathlib.Path) -> Course:
     (stage / "BUILD").write_text("")
     (stage / "raft" / "node.h").write_text(HEADER)
     (stage / "raft" / "node.cc").write_text(SOURCE)
+    (root / "tools").mkdir()
+    (root / "tools/stages.bzl").write_text(f'STAGES = ["{stage.name}"]')
     for name, text in EXERCISES.items():
         file = root / "exercises" / name
         file.parent.mkdir(parents=True, exist_ok=True)

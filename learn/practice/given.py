@@ -13,7 +13,6 @@ and members that are defined outside their class. It does not know /* */ comment
 macros. course_test.py checks that each name in a solution gets its declaration.
 """
 import functools
-import itertools
 import os
 import pathlib
 import re
@@ -122,9 +121,9 @@ def types_of(course: Course, exercise: Exercise) -> list[tuple[str, str]]:
                 *re.findall("`(.*?)`", " ".join(exercise.rules))]
     words = [token.text for token in functions.tokens(";\n".join(snippets))]
     # The names in the snippets, by how they are used: name(, x.name, plain name, {.name = ...}.
-    called = {name for name, after in itertools.pairwise(words) if after == "("}
-    selected = {name for before, name in itertools.pairwise(words) if before in (".", "->", "::")}
-    bare = {name for before, name in itertools.pairwise(["", *words]) if before not in (".", "->")}
+    called = {name for name, after in zip(words, words[1:]) if after == "("}
+    selected = {name for before, name in zip(words, words[1:]) if before in (".", "->", "::")}
+    bare = {name for before, name in zip(["", *words], words) if before not in (".", "->")}
     designated = set(re.findall(r"[{,] \. (\w+)", " ".join(words)))
     named = [*re.findall(r"\w+", " ".join(exercise.functions)), *words]
     # The classes whose members the functions can use without naming an object.

@@ -1,4 +1,6 @@
 """Builds a stage's programs with the learner's functions in them, from kits: see kit.bzl."""
+from __future__ import annotations
+
 import contextlib
 import dataclasses
 import fcntl
@@ -245,7 +247,7 @@ class Workbench:
             return output.replace("[abi:cxx11]", "").splitlines()
 
         symbols = {}
-        for mangled, demangled in zip(nm("--no-demangle"), nm("--demangle"), strict=True):
+        for mangled, demangled in zip(nm("--no-demangle"), nm("--demangle")):
             _address, kind, name = demangled.split(" ", 2)
             # Only code (T) and data (D, B) count. Weak symbols are inline functions or
             # templates, and for those the linker takes the course's definition.

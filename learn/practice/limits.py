@@ -3,13 +3,16 @@
 A learner's code has bugs. So each run has a limit for each resource that it could use up, and all
 its processes are killed when it ends.
 """
+from __future__ import annotations
+
+import contextlib
 import dataclasses
 import os
 import re
 import subprocess
 import tempfile
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from typing import IO
 
 from learn import processes
@@ -50,7 +53,7 @@ def run(command: list[str], limits: Limits = Limits(),
     deadline = time.monotonic() + limits.seconds
     reason = ""
     with tempfile.TemporaryFile() as output, tempfile.TemporaryFile() as errors, \
-            tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as scratch:
+            _scratch_directory() as scratch:
         process = processes.start(
             _with_limits(command, limits), cwd=scratch, stdin=subprocess.DEVNULL,
             stdout=output, stderr=errors,
@@ -78,6 +81,18 @@ def run(command: list[str], limits: Limits = Limits(),
             processes.end(process)
         return Finished(None if reason else process.returncode,
                         _text(output, limits), _text(errors, limits), reason)
+
+
+@contextlib.contextmanager
+def _scratch_directory() -> Iterator[str]:
+    """A temporary directory. It is no error if the program leaves something that can't be
+    removed."""
+    directory = tempfile.TemporaryDirectory()
+    try:
+        yield directory.name
+    finally:
+        with contextlib.suppress(OSError):
+            directory.cleanup()
 
 
 def _exits_soon(process: subprocess.Popen[bytes]) -> bool:

@@ -6,6 +6,8 @@ atomic: a full disk or Ctrl-C leaves the file as it was.
 
 Here, a function's `name` is its whole signature.
 """
+from __future__ import annotations
+
 import codecs
 import contextlib
 import dataclasses

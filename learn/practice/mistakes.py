@@ -5,6 +5,8 @@ mutants in tests/sim/mutants.bzl. The exercise's tests must catch them. Once the
 the closing question (questions.py) asks about one of them. The answers in the folder right/ must
 pass.
 """
+from __future__ import annotations
+
 import dataclasses
 from collections.abc import Sequence
 

@@ -1,5 +1,7 @@
 """Renders the pages of an exercise in ./practice. Each method returns lines for the terminal.
 session.py chooses the page."""
+from __future__ import annotations
+
 import itertools
 import pathlib
 import shlex

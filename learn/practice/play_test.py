@@ -54,7 +54,8 @@ class PlayTest(unittest.TestCase):
         file.parent.mkdir(parents=True)
         tree = self.mine.path / "tree"  # a course to which the test can add headers
         (tree / "common").mkdir(parents=True)
-        for one in [COURSE.root / exercise.stage, *(COURSE.root / "common").iterdir()]:
+        for one in [COURSE.root / exercise.stage, COURSE.root / "tools",
+                    *(COURSE.root / "common").iterdir()]:
             (tree / one.relative_to(COURSE.root)).symlink_to(one)
         bench = kits.Workbench(Course(tree), self.mine.build)
 

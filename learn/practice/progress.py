@@ -10,6 +10,8 @@ The digest covers the learner's functions and the helpers that they call, withou
 comments. If that code changes, the exercise is open again until it is checked. Other lines
 are ignored, so the files of two machines can be merged line by line.
 """
+from __future__ import annotations
+
 import collections
 import enum
 import hashlib

@@ -26,6 +26,8 @@ import tempfile
 import time
 from collections.abc import Iterable
 
+if sys.version_info < (3, 9):
+    sys.exit("This needs Python 3.9 or later.")
 if not __package__:  # It was started by its path.
     sys.path[0] = str(pathlib.Path(__file__).resolve().parents[2])
 
@@ -84,8 +86,8 @@ class Prover:
         text = with_functions(self.course, self.exercise, text,
                               self.exercise.functions)
         programs = checker.build(text, checker.work / "mine.cc")
-        return {test: failed.message for test in tests
-                if (failed := checker.run_test(programs, test))}
+        results = {test: checker.run_test(programs, test) for test in tests}
+        return {test: failed.message for test, failed in results.items() if failed}
 
     def prove_released(self) -> list[str]:
         """Checks that each released solution compiles, and passes the exercise's suites. Returns a
@@ -98,7 +100,8 @@ class Prover:
                 problems.append(f"{name}: does not compile. If a name has changed, add the old one "
                                 f"to learn/practice/earlier.py.\n{str(error)[:2000]}")
                 continue
-            if not failed and (other := RegressionSuites(self.checker).run_suites()):
+            other = None if failed else RegressionSuites(self.checker).run_suites()
+            if other:
                 failed = {other.test: other.message}
             problems += [f"{name}: fails {test}: {message[:300]}"
                          for test, message in failed.items()]
@@ -110,7 +113,8 @@ class Prover:
         problems = []
         for name, bodies in answers.items():
             failed = self.failing(bodies, self.exercise.tests)
-            if not failed and (other := RegressionSuites(self.checker).check(self.core).failed):
+            other = None if failed else RegressionSuites(self.checker).check(self.core).failed
+            if other:
                 failed = {other.test: other.message}
             problems += [f"{name}: fails {test}: {message[:300]}"
                       for test, message in failed.items()]

@@ -4,9 +4,10 @@ The learner sees a change that removes one rule from the course's function, and 
 which one is now possible. A passing test would not prove a symptom impossible, so the exercise's
 tests.md lists the impossible ones.
 """
+from __future__ import annotations
+
 import dataclasses
 import difflib
-import itertools
 import re
 
 from learn.practice import mistakes, traces
@@ -51,7 +52,7 @@ def excerpt(change: list[str], context: int) -> list[str]:
     changed = [at for at, line in enumerate(change) if line[0] != " "]
     kept = [at for at in range(len(change)) if any(abs(at - one) <= context for one in changed)]
     lines = [change[kept[0]]]
-    for before, at in itertools.pairwise(kept):
+    for before, at in zip(kept, kept[1:]):
         lines += [change[at]] if at == before + 1 else ["   \u2026", change[at]]
     return lines
 

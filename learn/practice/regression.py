@@ -4,6 +4,8 @@ These are the other tests of the exercise's suites, the tests of the Raft core, 
 deterministic simulator. The simulator runs in parallel with the tests. The verdict is the first
 failure in the order of this list.
 """
+from __future__ import annotations
+
 import concurrent.futures
 import dataclasses
 import pathlib

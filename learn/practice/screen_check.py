@@ -3,6 +3,8 @@
 screens_test.py uses it without any build, and prove.py with the real failures of wrong answers.
 Each method returns a line for each problem.
 """
+from __future__ import annotations
+
 import os
 import pathlib
 import re

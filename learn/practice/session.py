@@ -4,6 +4,8 @@ learn/path/walk.py chooses the exercises, pages.py renders the pages, paging.py 
 screens, and checking.py runs the checks. The file is polled, because inotify does not see a Windows
 editor under WSL2.
 """
+from __future__ import annotations
+
 import dataclasses
 import pathlib
 from collections.abc import Callable

@@ -4,6 +4,8 @@ It runs the exercise's known mistakes, and the mutants that mutants.py generates
 *survives* if it passes all that a learner's answer must pass. Then either a test is missing, or the
 mutant is equivalent to the solution, and the exercise's equal.md must say why.
 """
+from __future__ import annotations
+
 import os
 import pathlib
 import re

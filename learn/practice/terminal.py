@@ -3,6 +3,8 @@
 If stdout is not a terminal, the text is plain and the screen is never cleared. Ctrl-C, Ctrl-Z and
 resizing the window work as usual.
 """
+from __future__ import annotations
+
 import contextlib
 import math
 import os

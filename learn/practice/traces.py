@@ -5,6 +5,8 @@ deterministic, so the same inputs give the same outputs. The first difference be
 therefore shows where the learner's function has decided differently. The order in which a node
 sends to different receivers is no decision, because the network may change it anyway.
 """
+from __future__ import annotations
+
 import contextlib
 import dataclasses
 import json

@@ -3,6 +3,8 @@
 The tests run one after the other, each with resource limits (limits.py). The first failure is the
 verdict. If all pass, the caller goes on with the regression suites (regression.py).
 """
+from __future__ import annotations
+
 import dataclasses
 import pathlib
 import re
