@@ -36,9 +36,9 @@ constexpr Usage kUsages[] = {
     {Verb::kKill, "kill N...",
      "ends these nodes, as kill -9 does", "kill 2 3"},
     {Verb::kRestart, "restart N...",
-     "starts them again", "restart 2"},
+     "starts these nodes again", "restart 2"},
     {Verb::kWipe, "wipe N...",
-     "starts them again, with empty disks", "wipe 2", 3},
+     "starts these nodes again, with empty disks", "wipe 2", 3},
     {Verb::kHangDisk, "hang disk N",
      "its disk stores nothing until it restarts", "hang disk 1", 6},
     {Verb::kCut, "cut N [[to] M]",
@@ -46,7 +46,7 @@ constexpr Usage kUsages[] = {
     {Verb::kHeal, "heal [N [[to] M]]",
      "repairs all links, or those named", "heal 1 3"},
     {Verb::kDelay, "delay TIME [for LINK]",
-     "messages take this long; LINK is as for cut", "delay 3s for 1 to 3"},
+     "messages take this long; LINK is N [[to] M]", "delay 3s for 1 to 3"},
     {Verb::kWait, "wait TIME",
      "lets time pass", "wait 3s"},
     {Verb::kSnapshot, "snapshot N...",
@@ -319,12 +319,7 @@ std::vector<Usage> usages_in(int stage) {
 }
 
 std::vector<std::string> commands_in(std::string_view line) {
-  std::string printable;
-  for (const char byte : line.substr(0, line.find('#'))) {
-    const bool is_space = std::string_view("\t\r\n,").find(byte) != line.npos;
-    const bool is_printable = byte >= ' ' && byte <= '~';
-    printable += is_space ? ' ' : is_printable ? byte : '?';
-  }
+  const std::string printable = as_ascii(line.substr(0, line.find('#')));
   std::vector<std::string> commands;
   for (const std::string& part : split(printable, ';')) {
     std::string command;
@@ -337,6 +332,10 @@ std::vector<std::string> commands_in(std::string_view line) {
 }
 
 std::variant<Action, Mistake> parse(const std::string& command, int stage) {
+  if (command.find(kNotAscii) != std::string::npos) {
+    return Mistake{"A command takes only ASCII. Retype what stands at " +
+                   std::string(kNotAscii) + " in: " + command};
+  }
   Words words(command);
   const std::string name = words.any("a command");
   if (name == "judge") return read_judge(words);

@@ -102,8 +102,8 @@ struct Usage {
 std::vector<Usage> usages_in(int stage);
 
 // Splits a line into commands: ";" separates them, and "#" begins a comment.
-// Each result is printable ASCII, with single spaces. A comma counts as a
-// space, and "?" replaces each byte that is not printable ASCII.
+// Each result is printable ASCII, with single spaces. See as_ascii() in
+// words.h for what becomes of other characters.
 std::vector<std::string> commands_in(std::string_view line);
 
 // Parses a command as it is understood in this stage. REQUIRES: `command` is a

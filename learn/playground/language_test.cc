@@ -244,6 +244,25 @@ TEST(a_line_has_commands_and_a_comment) {
   ASSERT_EQUAL(Texts({"get ??"}), commands_in("get ü"));
 }
 
+// A web page or a terminal adds these to text that is copied from it.
+TEST(a_pasted_command_may_have_colour_codes_and_any_kind_of_space) {
+  for (const char* line : {"kill\u00a01",
+                           "kill\u20091\u3000",
+                           "\ufeffkill\u200b 1",
+                           "\x1b[1;32mkill\x1b[m 1\x1b[K",
+                           "kill 1\x1b[0"}) {
+    ASSERT_EQUAL(Texts({"kill 1"}), commands_in(line));
+  }
+}
+
+TEST(another_character_outside_ascii_is_refused_with_its_place) {
+  const auto parsed = parse(commands_in("cut 1–3").at(0), 6);
+
+  ASSERT_EQUAL(
+      "A command takes only ASCII. Retype what stands at ?? in: cut 1??3",
+      std::get<Mistake>(parsed).text);
+}
+
 TEST(a_typo_or_a_synonym_leads_to_the_command) {
   const std::pair<std::string, std::string> guesses[] = {
       {"kil", "kill"},

@@ -16,6 +16,13 @@ namespace raft::playground {
 // Splits the text at each separator, and returns the parts that are not empty.
 std::vector<std::string> split(std::string_view text, char separator);
 
+inline constexpr std::string_view kNotAscii = "??";
+
+// Turns typed or pasted UTF-8 into printable ASCII. A comma and each kind of
+// space become a space. Colour codes and characters without a width are
+// dropped. kNotAscii replaces any other character.
+std::string as_ascii(std::string_view text);
+
 class Words {
  public:
   // A bracket and a colon are words, also without spaces around them.
