@@ -49,7 +49,10 @@ class LostWrite : public Mission {
                  Verb::kRestart,
                  Verb::kWipe,
                  Verb::kCut,
-                 Verb::kHeal}) {}
+                 Verb::kHeal},
+                {{Verb::kWipe,
+                  "wipe N",
+                  "starts node N again, with an empty disk"}}) {}
 
  private:
   std::string rule_against(const Action& action,

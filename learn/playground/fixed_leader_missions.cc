@@ -17,7 +17,10 @@ const NodeView& fixed_leader(const Report& report) {
 class TwoOwners : public Mission {
  public:
   TwoOwners()
-      : Mission({Verb::kCas, Verb::kCut, Verb::kHeal, Verb::kRestart}) {}
+      : Mission({Verb::kCas, Verb::kCut, Verb::kHeal, Verb::kRestart},
+                {{Verb::kRestart,
+                  "restart N",
+                  "kills node N, and starts it again"}}) {}
 
  private:
   std::string rule_against(const Action& action,
@@ -75,7 +78,9 @@ class TwoOwners : public Mission {
 // leader finds no such key.
 class Ahead : public Mission {
  public:
-  Ahead() : Mission({Verb::kKill, Verb::kRestart}) {}
+  Ahead()
+      : Mission({Verb::kKill, Verb::kRestart},
+                {{Verb::kKill, "kill N", "ends node N, as kill -9 does"}}) {}
 
  private:
   std::string rule_against(const Action& action,
@@ -217,7 +222,11 @@ class TwoUnknowns : public Mission {
 class NeverCommitted : public Mission {
  public:
   NeverCommitted()
-      : Mission({Verb::kPut, Verb::kCut, Verb::kHeal, Verb::kDelay}) {}
+      : Mission({Verb::kPut, Verb::kCut, Verb::kHeal, Verb::kDelay},
+                {{Verb::kCut, "cut N M", "cuts the link between nodes N and M"},
+                 {Verb::kHeal,
+                  "heal [N [M]]",
+                  "repairs all links, or those named"}}) {}
 
  private:
   static constexpr std::size_t kCutsMax = 3;

@@ -20,6 +20,9 @@ class Judge {
   // verbs.
   virtual bool permits(Verb) const { return true; }
 
+  // Returns a row of the help, without the forms that the rules refuse.
+  virtual Usage permitted_part(const Usage& usage) const { return usage; }
+
   // Returns why the player may not make this move, or std::nullopt if it is
   // allowed. The action may name nodes that don't exist.
   virtual std::optional<Mistake> objection(const Action&,

@@ -18,6 +18,14 @@ bool Mission::permits(Verb verb) const {
          verbs_.contains(verb);
 }
 
+Usage Mission::permitted_part(const Usage& usage) const {
+  if (verdict_.state == Standing::kWon) return usage;
+  for (const Usage& narrowed : narrowed_) {
+    if (narrowed.verb == usage.verb) return narrowed;
+  }
+  return usage;
+}
+
 std::optional<Mistake> Mission::objection(const Action& action,
                                           const ClusterView& view) const {
   if (is_no_move(action.verb)) return std::nullopt;

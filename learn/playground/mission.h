@@ -11,6 +11,7 @@
 #include <set>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "learn/playground/judge.h"
 
@@ -20,13 +21,16 @@ class Mission : public Judge {
  public:
   // These implement Judge.
   bool permits(Verb verb) const final;
+  Usage permitted_part(const Usage& usage) const final;
   std::optional<Mistake> objection(const Action& action,
                                    const ClusterView& view) const final;
   Verdict verdict_after(const Action& action, const Report& report) final;
 
  protected:
   // Permits `verbs`, and always "get", "wait", "show", "undo" and "help".
-  explicit Mission(std::set<Verb> verbs) : verbs_(std::move(verbs)) {}
+  // `narrowed` has the help for verbs of which the rules refuse some forms.
+  explicit Mission(std::set<Verb> verbs, std::vector<Usage> narrowed = {})
+      : verbs_(std::move(verbs)), narrowed_(std::move(narrowed)) {}
 
   static Verdict open(std::string text) {
     return {Standing::kOpen, std::move(text)};
@@ -48,6 +52,7 @@ class Mission : public Judge {
   virtual Verdict judge(const Action& action, const Report& report) = 0;
 
   const std::set<Verb> verbs_;
+  const std::vector<Usage> narrowed_;
   Verdict verdict_ = {Standing::kOpen};
 };
 

@@ -202,6 +202,14 @@ class MissionsTest(unittest.TestCase):
                 self.assertEqual("", engine.run(line)[-1]["mistake"])
             yield engine
 
+    def test_the_help_of_a_mission_has_only_the_forms_that_its_rules_permit(self):
+        for name, form in (("never-committed", "cut N M"), ("never-committed", "heal [N [M]]"),
+                           ("two-owners", "restart N"), ("ahead", "kill N"),
+                           ("lost-write", "wipe N")):
+            with self.begin(name) as engine:
+                report, = engine.run(f"help {form.split()[0]}")
+            self.assertEqual([form], [row["form"] for row in report["help"]])
+
     def test_each_solution_wins_with_its_last_command_and_needs_all_of_them(self):
         self.assertEqual(NEAR_MISSES.keys(), MISSIONS.keys())
         for name, mission in MISSIONS.items():

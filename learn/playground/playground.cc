@@ -94,7 +94,8 @@ Report Playground::help(const std::string& command,
   Report report = unchanged(command);
   for (const Usage& usage : usages_in(kStage)) {
     if (topic && usage.verb != topic) continue;
-    if (!judge_ || judge_->permits(usage.verb)) report.help.push_back(usage);
+    if (judge_ && !judge_->permits(usage.verb)) continue;
+    report.help.push_back(judge_ ? judge_->permitted_part(usage) : usage);
   }
   return report;
 }

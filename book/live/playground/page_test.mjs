@@ -1,7 +1,9 @@
-// Tests, without a browser, the format of the links that hold a run of the playground.
+// Tests, without a browser, the format of the links that hold a run of the playground, and which
+// commands its menus offer.
 import assert from "node:assert/strict";
 import test from "node:test";
 import {CHARACTERS_MAX, COMMANDS_MAX, fragmentOf, linesIn} from "./page/link.js";
+import {isInHelp} from "./page/words.js";
 
 const PLACE = "stage=6";
 const SEEDS = Array.from({length: 300}, (_, i) => i + 1);
@@ -89,4 +91,12 @@ test("an oversized link is refused, whatever it holds", () => {
   }
   // Its checksum is right, but it has 201 commands.
   assert.throws(() => linesIn(PLACE, `#v1/${"heal/".repeat(201)}0nj0`), /too long/);
+});
+
+test("a menu offers only those forms of a link that the help has", () => {
+  const all = ["cut 1", "cut 1 2", "cut 1 to 2", "heal", "heal 1", "heal 1 2", "heal 1 to 2"];
+  const offered = (...forms) => all.filter((one) => isInHelp(forms.map((form) => ({form})), one));
+
+  assert.deepEqual(offered("cut N [[to] M]", "heal [N [[to] M]]"), all);
+  assert.deepEqual(offered("cut N M", "heal [N [M]]"), ["cut 1 2", "heal", "heal 1", "heal 1 2"]);
 });

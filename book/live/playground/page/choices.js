@@ -1,7 +1,7 @@
 // Lists what a visitor can do with a node or a link of the picture, as commands of the playground's
 // language. A choice is a command, and its meaning in a few words.
 import {isCut} from "./picture.js";
-import {examplesOf, usagesOf} from "./words.js";
+import {examplesOf, isInHelp} from "./words.js";
 
 const SLOW = "600ms";  // longer than a call's timeout, and than an election timeout
 const VALUES_MAX = 2;
@@ -67,7 +67,7 @@ function choicesOfLink(cluster, a, b) {
  * leaves out what the stage lacks or the mission forbids. `names` is as for words.js.
  */
 export function choicesOf([a, b], cluster, usages, names) {
-  const isPermitted = (command) => usagesOf(usages, command).length > 0;
+  const isPermitted = (command) => isInHelp(usages, command);
   const node = cluster.nodes.find(({id}) => id === a);
   const own = b ? choicesOfLink(cluster, a, b)
     : [...choicesOfClient(cluster, node, names, isPermitted), ...choicesOfNode(cluster, node)];

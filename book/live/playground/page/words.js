@@ -26,6 +26,16 @@ export const verbsOf = (usages) => [...new Set(usages.map(verbOf))];
 export const usagesOf = (usages, begun) =>
   usages.filter((usage) => `${begun.toLowerCase()} `.startsWith(`${verbOf(usage)} `));
 
+/**
+ * Returns whether the help has this command. A mission may permit only some forms of a link, so a
+ * form such as "cut N M" must fit as a whole. For any other form, the verb is enough.
+ */
+export const isInHelp = (usages, command) => usagesOf(usages, command).some(({form}) => {
+  if (!/\bM\b/.test(form)) return true;
+  const pattern = form.replaceAll("[", "(").replaceAll("]", ")?").replace(/[NM]/g, "\\d");
+  return new RegExp(`^${pattern.replaceAll(" ", " ?")}$`).test(command);
+});
+
 /** Returns the arguments to offer for these usages. */
 export function argumentsOf(usages, cluster, names) {
   return [...new Set(usages.flatMap((usage) => {
