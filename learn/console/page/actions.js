@@ -12,6 +12,8 @@ import {answerOf} from "./words.js";
 
 let chosen = 0;  // The id of the selected node, or 0.
 let puts = 0;  // Counts the clicks on "Put", to give each a new value.
+let lastLine = "";  // The latest command, which stays in the client's field.
+let lastKey = "n";  // The key of the latest put, as it was typed. "Get" reads it.
 
 /** Returns the id of the selected node. Until the learner selects one, that is the leader. */
 export function picked() {
@@ -100,7 +102,8 @@ export async function client(line) {
   status = 0;
   const mine = pending =
     {began: performance.now(), isLoad: words[0] === "bench"};
-  $("line").value = line;
+  $("line").value = lastLine = line;
+  lastKey = line.match(/^\s*put\s+(?!-)("[^"]*"|'[^']*'|\S+)\s/)?.[1] ?? lastKey;
   $("answer").textContent = "";
   if (view.isLive) followLive();
   const show = ({text, kind}) => {
@@ -160,6 +163,9 @@ function jumpToTurningPoint(by) {
   if (note) jumpTo(note.at.d); else if (by > 0 && !view.isSaved) followLive();
 }
 
+// Returns what the learner has typed into the client's field and not yet run, or "".
+const unsentLine = () => $("line").value === lastLine ? "" : $("line").value.trim();
+
 /** The actions, by the data-act attribute of their buttons. keys.js binds keys to them. */
 export const acts = {
   kill: () => act("kill"),
@@ -170,8 +176,8 @@ export const acts = {
     const id = chosen = picked();
     run(() => isCutOff(recording.last, id) ? heal([id]) : cutOff(id));
   },
-  put: () => client(`put n ${++puts}`),
-  get: () => client("get n"),
+  put: () => client(unsentLine() || `put n ${++puts}`),
+  get: () => client(unsentLine() || `get ${lastKey}`),
   load: () => client("bench 5"),
   join,
   leave: () => client(`remove-member ${picked()}`),
