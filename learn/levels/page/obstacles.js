@@ -235,12 +235,15 @@ export const reasonOf = (s) =>
 
 /**
  * Explains the dead end `s`, whose last winnable position was after `back` moves. If no reason
- * applies, it names the fatal move, and what every win needs.
+ * applies, it names the fatal move, and what every win needs. That would give a hidden bug away,
+ * so it is left out until the player has had a hint.
  * @param {State} s
  */
-export function deadEndOf(s, back) {
+export function deadEndOf(s, back, hasHadHint) {
   const {before, move} = pathTo(s)[back + 1];
   const loss = move.verb === "drop" ? " You needed it." : "";
   const fatal = moveText(before, move).replace(/^./, (letter) => letter.toLowerCase());
-  return reasonOf(s) || `In that move, ${fatal}${loss} To win: ${s.level.needs}`;
+  const isBugHidden = s.level.flaw && !s.level.states_flaw && !hasHadHint;
+  const needs = isBugHidden ? "" : ` To win: ${s.level.needs}`;
+  return reasonOf(s) || `In that move, ${fatal}${loss}${needs}`;
 }

@@ -251,7 +251,10 @@ function checkDeadEnd(s, advise) {
   if (back === undefined) return assert.ok(!reason, `${textsTo(s).join(", ")} can be won, but: ${reason}`);
   if (reason) return check([deadEndOf(s, back)], s);
   const fatal = pathTo(s)[back + 1];
-  const [, move, loss, needs] = deadEndOf(s, back).match(/^In that move, (.*?\.)( You needed it\.)? To win: (.*)/);
+  assert.equal(deadEndOf(s, back, /*hasHadHint=*/false).includes(s.level.needs),
+    Boolean(!s.level.flaw || s.level.states_flaw));
+  const [, move, loss, needs] = deadEndOf(s, back, /*hasHadHint=*/true)
+    .match(/^In that move, (.*?\.)( You needed it\.)? To win: (.*)/);
   check([capital(move)], fatal);
   return assert.deepEqual([Boolean(loss), needs], [fatal.move.verb === "drop", s.level.needs]);
 }
