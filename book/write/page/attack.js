@@ -58,6 +58,10 @@ export class Attack {
     this.stage.hidden = !hasBoard;
   }
 
+  #sayUnavailable() {
+    this.#say("", "The level's board could not be loaded", "", /*hasBoard=*/false);
+  }
+
   /**
    * Returns the result of attacker.js, with a phrase that says `whose` moves these are. Returns
    * null if a later request has begun.
@@ -81,9 +85,7 @@ export class Attack {
   async showIdle() {
     const run = await this.#run(/*program=*/null);
     if (!run) return;
-    if (!run.states) {
-      return this.#say("", "The level's board could not be loaded", "", /*hasBoard=*/false);
-    }
+    if (!run.states) return this.#sayUnavailable();
     this.#say("", run.isOwn ? "Your attack" : "The attack",
       `This is what ${run.whose} did. Run the tests, and they are played against your function.`,
       /*hasBoard=*/true);
@@ -100,6 +102,7 @@ export class Attack {
   async play(program, passes) {
     const run = await this.#run(program);
     if (!run) return;
+    if (run.isUnavailable) return this.#sayUnavailable();
     if (run.isEndless) {
       return this.#say("bad", "The attack was stopped after ten seconds",
         "An endless loop?", /*hasBoard=*/false);

@@ -33,10 +33,13 @@ function statesOn(core, won) {
  * Replays the first of `games`, which are lists of moves, that wins. `program` is a core with the
  * learner's function, as WebAssembly; without it, the level's own buggy core plays. Returns that
  * game's index, its `count` of moves, the `states`, and the index of the `first` state in which the
- * program behaves differently from the bug, or -1.
+ * program behaves differently from the bug, or -1. Returns only `isUnavailable` if the level's core
+ * can't be loaded.
  */
 async function attack({level, games, program}) {
-  const start = begin(level, serversOf(level, await fetchCore(`../levels/${coreOf(level)}`)));
+  const buggy = await fetchCore(`../levels/${coreOf(level)}`).catch(() => null);
+  if (!buggy) return {isUnavailable: true};
+  const start = begin(level, serversOf(level, buggy));
   const ends = games.map((moves) => playAll(start, moves));
   const game = ends.findIndex((state) => state?.won);
   const originals = pathTo(ends[game]);
