@@ -18,9 +18,9 @@ class _Chapter:
     title: str
     steps: list[Step]
 
-    def ideas(self) -> list[tuple[str, list[Step]]]:
+    def ideas(self) -> list[list[Step]]:
         grouped = itertools.groupby(self.steps, lambda step: step.idea)
-        return [(idea, list(steps)) for idea, steps in grouped]
+        return [list(steps) for _, steps in grouped]
 
     def minutes(self) -> int:
         """Projects are optional, so their time does not count."""
@@ -29,7 +29,7 @@ class _Chapter:
 
 def map_html() -> str:
     chapters = [_chapter(name, steps) for name, steps in markup.chapters().items()]
-    return pages.render("map.html", chapters=chapters, way_of=_way_of)
+    return pages.render("map.html", chapters=chapters, heading_of=_heading_of, way_of=_way_of)
 
 
 def _chapter(name: str, steps: list[Step]) -> _Chapter:
@@ -38,6 +38,14 @@ def _chapter(name: str, steps: list[Step]) -> _Chapter:
     page = (site.COURSE.root / table.PAGES[name][1]).read_text(encoding="utf-8")
     number, title = re.findall(r"\A# Stage (\d+): (.*)", page)[0]
     return _Chapter(name, number, title, steps)
+
+
+def _heading_of(step: Step) -> str:
+    """Returns the heading of the step's idea. It names a detour, which numbers its steps anew."""
+    if not step.chapter.startswith("detour-"):
+        return step.idea
+    optional = " (optional)" if step.idea in table.OPTIONAL else ""
+    return f"{table.PAGES[step.chapter].label}: {step.idea}{optional}"
 
 
 def _way_of(step: Step) -> str:

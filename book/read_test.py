@@ -38,7 +38,8 @@ FORMS_OF_TERMS = {
     "latency": ["latencies"], "lease": ["leased"], "liveness": ["live"],
     "linearizable": ["linearizability", "What is linearizability?"],
     "log compaction": ["compaction"], "network partition": ["partition", "partitioned"],
-    "non-voting member": ["non-voting"], "pipelining": ["pipeline", "pipelined"],
+    "non-voting member (learner)": ["non-voting member", "non-voting", "learner", "learners"],
+    "pipelining": ["pipeline", "pipelined"],
     "quorum": ["what is a quorum"], "safety": ["safe"], "shard": ["sharded", "sharding"],
     "snapshot": ["snapshotting"], "stale read": ["stale", "staleness"], "torn write": ["torn"],
 }
@@ -142,6 +143,33 @@ class ReadTest(SiteTest):
 
         self.assertEqual("Members", self.find("#search-results a").text)
 
+    def first_results(self, searches):
+        """Returns the address of each search's first result."""
+        self.open("search.html")
+        first = """const results = document.getElementById("search-results");
+            results.replaceChildren();
+            search(arguments[0]);
+            return results.querySelector("a")?.href ?? "";"""
+        return {words: self.browser.driver.execute_script(first, words) for words in searches}
+
+    def test_a_search_for_one_word_of_a_term_begins_with_its_lesson(self):
+        searches = "nagle", "completeness", "stickiness", "joint", "fencing"
+        for word, address in self.first_results(searches).items():
+            self.assertIn(word, address.partition("#")[2])
+
+    def test_a_search_for_a_place_in_the_paper_begins_with_its_lesson_however_it_is_typed(self):
+        for anchor, searches in {
+                "#the-commit-rule": ["§5.4.2", "§ 5.4.2", "5.4.2", "sec. 5.4.2", "§5.4.2 commit",
+                                     "Section 5.4.2 of the Raft paper", "raft 5.4.2",
+                                     "5.4.2 Committing entries from previous terms"],
+                "#the-election-restriction": ["§5.4.1"],
+                "README.html#figure-8-an-old": ["Figure 8", "Fig. 8", "fig8", "figure 8(c)"],
+                "#membership-in-the-paper": ["Figure 11"],  # It has "Figures 10 and 11".
+                "#readindex": ["diss. §6.4", "thesis 6.4", "§6.4"]}.items():
+            for words, address in self.first_results(searches).items():
+                self.assertIn(anchor, address, words)
+        self.assertEqual({""}, set(self.first_results(["§5.42", "5.4.9", "Figure 80"]).values()))
+
     def test_a_search_takes_any_text_as_text(self):
         for words in "((a*[\\", headless.MARKUP, "x" * 5000, "\u65e5\u672c":
             self.open(f"search.html?q={urllib.parse.quote(words)}")
@@ -167,6 +195,11 @@ class ReadTest(SiteTest):
                           self.find(".banner small").text)
             self.open(f"{site.MAP}#{steps[0].id}")
             self.assertEqual("1", self.find("li:target .entry").text)
+
+    def test_the_map_says_which_steps_of_a_chapter_are_a_detour_or_optional(self):
+        self.open(f"{site.MAP}#late-calls")
+        self.assertRegex(self.find(".chapter[open]").text,
+                         r"(?s)Detour 4: Latency \(optional\).*TCP server\s+optional project")
 
     def test_a_reload_keeps_the_chosen_answer(self):
         self.open(site.address(STEPS["full-buffers"]))

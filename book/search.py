@@ -18,6 +18,8 @@ class Index:
     def __init__(self) -> None:
         self._sections: list[dict[str, Any]] = []
         self._terms: dict[str, str] = {}  # the URL of each term's explanation
+        # By a section's URL: where the paper has each term that this section explains.
+        self._places_of_terms: dict[str, list[str]] = {}
         self._pages_on_path = {step.page for step in site.path()}
 
     def add(self, name: str, doctree: nodes.document) -> None:
@@ -32,17 +34,22 @@ class Index:
             self._add_terms(doctree)
 
     def write(self, site_root: pathlib.Path) -> None:
+        for section in self._sections:
+            if places := self._places_of_terms.get(section["href"]):
+                section["placesOfTerms"] = places
         index = json.dumps({"sections": self._sections, "terms": self._terms}, ensure_ascii=False)
         (site_root / "_static/sections.js").write_text(f"const INDEX = {index};\n", "utf-8")
 
     def _add_terms(self, glossary: nodes.document) -> None:
         """A row's first cell is a term, which may have an abbreviation in parentheses. Its last
-        cell links to the explanation."""
+        cell links to the explanation, and the one before it cites the paper."""
         for row in glossary.findall(nodes.row):
             link = next(row[-1].findall(nodes.reference), None)
             if link and "refuri" in link:
+                url = urljoin(_GLOSSARY, link["refuri"])
+                self._places_of_terms.setdefault(url, []).append(row[-2].astext())
                 for term in re.findall(r"[^()]+", row[0].astext()):
-                    self._terms[term.strip()] = urljoin(_GLOSSARY, link["refuri"])
+                    self._terms[term.strip()] = url
 
 
 def _own_text(section: nodes.section) -> str:
