@@ -4,7 +4,7 @@ import pathlib
 import sys
 
 print('{"protocol": "raft-state-machine/1"}', flush=True)
-seats: dict[str, str] = {}
+seats: "dict[str, str]" = {}
 for request in map(json.loads, sys.stdin):
     kind, result = request["kind"], ""
     if kind == "snapshot":

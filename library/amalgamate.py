@@ -10,6 +10,9 @@ import pathlib
 import re
 import sys
 
+if sys.version_info < (3, 9):
+    sys.exit("This needs Python 3.9 or later.")
+
 HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parent
 STAGE = ROOT / "stage8_membership"
@@ -107,13 +110,15 @@ def amalgamate(directory: pathlib.Path) -> None:
                 sources.append(file.with_suffix(".cc"))
             included, own = "", ""
             for line in file.read_text(encoding="utf-8").splitlines(keepends=True):
-                if not (include := re.match('#include [<"](.+)[>"]', line)):
+                include = re.match('#include [<"](.+)[>"]', line)
+                if not include:
                     own += line.replace("#pragma once\n", "")
                     continue
                 places = [folder / include[1] for folder in (file.parent, OPERATIONS, STAGE, ROOT)]
                 if include[1] in STAND_INS:
                     places = [HERE / STAND_INS[include[1]]]
-                if found := next(filter(pathlib.Path.is_file, places), None):
+                found = next(filter(pathlib.Path.is_file, places), None)
+                if found:
                     included += text_of(pathlib.Path(os.path.normpath(found)))
                 else:
                     system_includes.add(line)

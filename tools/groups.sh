@@ -33,7 +33,7 @@ declare -rA tests_of_group=(
   [mutants]='//tests:mutants'
   [seeds]='//tests:seeds + //tests:change_raft_test + //tests/playground:random_test'
   [builds]='//tests:examples + //tests:tags_test + //library:cmake_test + //tools:conda_test +
-    //tools:newest_test + //tests:mixed_cluster_test'
+    //tools:newest_test + //tools:old_pythons_test + //tests:mixed_cluster_test'
   [asan]=$sanitized_tests
   [tsan]="$sanitized_tests - $single_threaded_tests"
   [root]='//tests:operating_test + //tests/net:real_links_test'

@@ -24,6 +24,9 @@ import re
 import sys
 from collections.abc import Iterator
 
+if sys.version_info < (3, 9):
+    sys.exit("This needs Python 3.9 or later.")
+
 ROOT = pathlib.Path(__file__).resolve().parent.parent
 
 LINK = re.compile(r'(?P<shown>:\d+)?\]\((?P<file>[\w./-]+)#L(?P<line>\d+) "(?P<text>[^"]+)"\)')

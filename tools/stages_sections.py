@@ -1,4 +1,6 @@
 """Finds the sections of a stage's pages to which a part of its diff refers the reader."""
+from __future__ import annotations
+
 import pathlib
 import re
 from typing import NamedTuple

@@ -5,8 +5,6 @@ A Raft node reads events from stdin and prints its responses: see docs/own_node.
 A server, a client or a relay uses sockets, and gets its ports as further arguments. A client
 also gets a timeout: see docs/own_network.md.
 """
-from __future__ import annotations
-
 import argparse
 import itertools
 import json
@@ -21,6 +19,8 @@ import tempfile
 import threading
 from typing import List
 
+if sys.version_info < (3, 8):
+    sys.exit("This needs Python 3.8 or later.")
 if not __package__:  # The script was started by its path, from the learner's directory.
     sys.path[0] = str(pathlib.Path(__file__).resolve().parents[2])
 

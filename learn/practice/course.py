@@ -231,7 +231,7 @@ class Course:
     def start(self, exercise: Exercise) -> dict[str, str]:
         """Returns the bodies that the learner starts with, by signature."""
         bodies = exercise.start or (BLANK,) * len(exercise.functions)
-        return dict(zip(exercise.functions, bodies, strict=True))
+        return dict(zip(exercise.functions, bodies))
 
     def head(self, stage: str, file: str) -> str:
         """Returns the text of the *head*, the generated header that the learner's file includes.

@@ -1,6 +1,10 @@
 """Sends 1,000 bytes one by one, and counts the packets that carry them. Detour 4 asks about it."""
 import socket
 import struct
+import sys
+
+if sys.version_info < (3, 8):
+    sys.exit("This needs Python 3.8 or later.")
 
 SENDS = 1000
 DATA_SEGS_OUT_OFFSET = 156  # of the field tcpi_data_segs_out, in Linux's struct tcp_info
@@ -13,9 +17,9 @@ def packets_with_data(connection: socket.socket) -> int:
 
 
 def main() -> None:
-    with (socket.create_server(("127.0.0.1", 0)) as server,
-          socket.create_connection(server.getsockname()) as sender,
-          server.accept()[0] as receiver):
+    with socket.create_server(("127.0.0.1", 0)) as server, \
+            socket.create_connection(server.getsockname()) as sender, \
+            server.accept()[0] as receiver:
         for _ in range(SENDS):
             sender.send(b"!")
         receiver.recv(SENDS, socket.MSG_WAITALL)  # Now all packets have arrived.
