@@ -1,13 +1,13 @@
 load("@rules_cc//cc:defs.bzl", "cc_library")
 load("//tools:cc.bzl", "string_of")
-load("//tools:tree.bzl", "package_files")
+load("//tools:tree.bzl", "course_glob", "package_files")
 
 package_files()
 
 # The modules that the Python packages below this folder share.
 filegroup(
     name = "sources",
-    srcs = glob(["*.py"]) + [":bzl_tables"],
+    srcs = course_glob(["*.py"]) + [":bzl_tables"],
     visibility = ["//:__subpackages__"],
 )
 
@@ -19,6 +19,7 @@ filegroup(
         "bzl_tables.py",
         "//tests/sim:mutants.bzl",
         "//tools:stages.bzl",
+        "//tools:tree.bzl",
     ],
     visibility = ["//:__subpackages__"],
 )

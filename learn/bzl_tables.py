@@ -1,7 +1,7 @@
-"""Gives Python the tables that Bazel reads: the stages, their folders, and the mutants.
+"""Gives Python the tables that Bazel reads: the stages, their files, and the mutants.
 
-tools/stages.bzl and tests/sim/mutants.bzl explain each name. They are also valid Python, and this
-module adds the types. All folders are relative to the root of the course.
+tools/stages.bzl, tools/tree.bzl and tests/sim/mutants.bzl explain each name. They are also valid
+Python, and this module adds the types. All folders are relative to the root of the course.
 """
 import dataclasses
 import functools
@@ -13,9 +13,10 @@ from typing import Any
 ROOT = pathlib.Path(__file__).resolve().parents[1]
 
 
-def definitions(file: pathlib.Path) -> dict[str, Any]:
-    """Runs a .bzl file, and returns what it defines. Its load() statements do nothing."""
-    return runpy.run_path(str(file), {"load": lambda *_: None})
+def definitions(file: pathlib.Path, **loaded: Any) -> dict[str, Any]:
+    """Runs a .bzl file, and returns what it defines. Its load() statements do nothing, so
+    `loaded` has the names that it needs from them."""
+    return runpy.run_path(str(file), {"load": lambda *_: None, **loaded})
 
 
 _STAGES_BZL = definitions(ROOT / "tools/stages.bzl")
@@ -30,12 +31,38 @@ operations_folder: Callable[[str], str] = _STAGES_BZL["operations_folder"]
 include_path: Callable[[str], list[str]] = _STAGES_BZL["include_path"]
 folders_of: Callable[[str], list[str]] = _STAGES_BZL["folders_of"]
 
+_TREE_BZL = definitions(ROOT / "tools/tree.bzl", STAGES=STAGES)
+
+is_clutter: Callable[[str], bool] = _TREE_BZL["is_clutter"]
+is_course_file: Callable[[str], bool] = _TREE_BZL["is_course_file"]
+
+
+def course_glob(folder: pathlib.Path, *patterns: str) -> list[pathlib.Path]:
+    """Returns the paths in the folder that match a pattern and belong to the course, sorted."""
+    return sorted(path for pattern in patterns for path in folder.glob(pattern)
+                  if is_course_file(path.relative_to(folder).as_posix()))
+
+
+def stages_in(root: pathlib.Path) -> list[str]:
+    """Returns the stages that the course at `root` lists and has, in their order."""
+    listed = definitions(root / "tools/stages.bzl")["STAGES"]
+    return [stage for stage in listed if (root / stage).is_dir()]
+
+
+def copies_of_stages(root: pathlib.Path) -> list[str]:
+    """Returns the folders that look like a stage's, but belong to no listed stage."""
+    found = [file.parent for pattern in ("*/lesson.parts", "operations/*/EXTRAS.md")
+             for file in sorted(root.glob(pattern))]
+    stages = stages_in(root)
+    return [folder.relative_to(root).as_posix() for folder in found
+            if folder.name not in [*stages, "mine"]]
+
 
 def include_path_of_copies(stage: str, root: pathlib.Path = ROOT) -> list[str]:
     """Returns the include path for a copy of a stage's file, such as a learner's. The copy lies
     elsewhere, but must find the headers beside the original. So this adds each subfolder."""
     tops = include_path(stage)
-    return tops + [f"{top}/{path.name}" for top in tops for path in sorted((root / top).glob("*"))
+    return tops + [f"{top}/{path.name}" for top in tops for path in course_glob(root / top, "*")
                    if path.is_dir()]
 
 
@@ -60,8 +87,8 @@ class Mutant:
         """Returns the file that the mutant changes in this stage."""
         if self.operations_folder:
             return pathlib.Path(operations_folder(stage), self.operations_folder, self.file)
-        own = next(ROOT.glob(f"{stage}/*/{self.file}"), None)
-        return own.relative_to(ROOT) if own else pathlib.Path("common/store", self.file)
+        own = course_glob(ROOT / stage, f"*/{self.file}")
+        return own[0].relative_to(ROOT) if own else pathlib.Path("common/store", self.file)
 
     def applied_to(self, text: str) -> str:
         """Returns the file's text with the changes. Raises a ValueError if one does not fit."""

@@ -83,7 +83,7 @@ def without_operator_text(text: str) -> str:
 def amalgamate(directory: pathlib.Path) -> None:
     """Writes the four files into `directory`."""
     done = {STAGE / "raft/library.cc"}  # files that are already copied, or left out
-    sources = sorted(one for one in STAGE.glob("raft/*.cc") if not one.match("*_test.cc"))
+    sources = sorted(one for one in STAGE.glob("raft/[!.]*.cc") if not one.match("*_test.cc"))
     unused = set(EDITS)  # edits that have not matched yet
 
     def edited(file: pathlib.Path, text: str) -> str:

@@ -1,17 +1,14 @@
 # The features for operators: see README.md. This package only lists their files. Each
 # stage compiles them into its own libraries, in its BUILD.
 load("//tools:stages.bzl", "stages_with")
-load("//tools:tree.bzl", "package_files")
+load("//tools:tree.bzl", "course_glob", "package_files")
 
 package(default_visibility = ["//:__subpackages__"])
 
 package_files()
 
 # For mutation testing (//tests/sim), which builds a stage with one source altered.
-exports_files(glob(
-    ["*/*/*.cc"],
-    allow_empty = True,
-))
+exports_files(course_glob(["*/*/*.cc"]))
 
 # A file of extras/ or shared/ goes into the stage's library that lists its name's prefix.
 _PREFIXES_OF_LIBRARY = {
@@ -47,9 +44,8 @@ _FILES_OF_LIBRARY.update(
 [
     filegroup(
         name = "%s_%s_%s" % (stage, library, extension),
-        srcs = glob(
+        srcs = course_glob(
             [file.format(stage = stage) + "." + extension for file in files],
-            allow_empty = True,
         ),
     )
     for stage in stages_with("operations")
@@ -62,9 +58,8 @@ _FILES_OF_LIBRARY.update(
     fail(("operations/%s is in no library. A source here ends in .cc or .h. It lies in " % file) +
          "STAGE/guard/, or else in STAGE/extras/ or shared/ with one of these prefixes: " +
          " ".join([prefix for prefixes in _PREFIXES_OF_LIBRARY.values() for prefix in prefixes]))
-    for file in glob(
+    for file in course_glob(
         ["**/*." + extension for extension in ("c", "cc", "cpp", "cxx", "h", "hh", "hpp")],
-        allow_empty = True,
         exclude = [
             file.format(stage = "stage*") + "." + extension
             for files in _FILES_OF_LIBRARY.values()

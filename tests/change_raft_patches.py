@@ -10,7 +10,10 @@ import subprocess
 import sys
 from collections.abc import Iterator
 
-ROOT = pathlib.Path(__file__).resolve().parent.parent
+# The tools leave no __pycache__ in the tree.
+sys.dont_write_bytecode = True
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
+from learn.bzl_tables import ROOT, course_glob  # noqa: E402
 
 
 def git_apply_check(patch: pathlib.Path, *options: str) -> subprocess.CompletedProcess[str]:
@@ -38,7 +41,7 @@ def complaints_about(patch: pathlib.Path) -> Iterator[str]:
 
 
 def main() -> int:
-    patches = sorted(ROOT.glob("docs/change_raft/*.patch"))
+    patches = course_glob(ROOT, "docs/change_raft/*.patch")
     if not patches:
         sys.exit("docs/change_raft/ has no patches")
     complaints = [text for patch in patches for text in complaints_about(patch)]

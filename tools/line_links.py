@@ -22,19 +22,21 @@ import argparse
 import pathlib
 import re
 import sys
-from collections.abc import Iterator
 
 if sys.version_info < (3, 9):
     sys.exit("This needs Python 3.9 or later.")
 
-ROOT = pathlib.Path(__file__).resolve().parent.parent
+# The tools leave no __pycache__ in the tree.
+sys.dont_write_bytecode = True
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
+from learn.bzl_tables import ROOT, STAGES, course_glob, operations_folder  # noqa: E402
 
 LINK = re.compile(r'(?P<shown>:\d+)?\]\((?P<file>[\w./-]+)#L(?P<line>\d+) "(?P<text>[^"]+)"\)')
 
 
-def pages() -> Iterator[pathlib.Path]:
-    for pattern in ("*.md", "docs/*.md", "stage*/*.md", "operations/**/*.md"):
-        yield from sorted(ROOT.glob(pattern))
+def pages() -> list[pathlib.Path]:
+    folders = ["docs", *STAGES, "operations", *map(operations_folder, STAGES)]
+    return course_glob(ROOT, "*.md", *(f"{folder}/*.md" for folder in folders))
 
 
 class Page:

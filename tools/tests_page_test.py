@@ -35,6 +35,7 @@ class TestsPageTest(unittest.TestCase):
         self.addCleanup(scratch.cleanup)
         self.addCleanup(setattr, stages, "ROOT", stages.ROOT)
         stages.ROOT = self.root = pathlib.Path(scratch.name)
+        self.put("tools/stages.bzl", f"STAGES = {[A, B]}")
         self.put("tests/suites.bzl", SUITES)
         self.put("tests/old_test.cc", "// It adds\n// a | b.\n//\n// More.\nTEST(it_adds) {}\n")
         self.put("tests/gone_test.cc", "// It goes.\n")

@@ -8,6 +8,11 @@ import subprocess
 import sys
 import tempfile
 
+# The tools leave no __pycache__ in the tree.
+sys.dont_write_bytecode = True
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
+from learn.bzl_tables import is_clutter  # noqa: E402
+
 TREE = pathlib.Path(__file__).resolve().parents[1]
 DECLARED = pathlib.Path.cwd()  # Bazel has put a link to each declared file here.
 
@@ -35,6 +40,8 @@ def files_in_tree() -> list[pathlib.Path]:
 def must_be_declared(file: pathlib.Path) -> bool:
     """BUILD files and C++ must be declared anywhere; Markdown and Python only in the top-level
     folders that have some declared file."""
+    if is_clutter(file.as_posix()):
+        return False
     is_in_course = (DECLARED / file.parts[0]).is_dir()
     return (file.name in ("BUILD", "BUILD.bazel") or file.suffix in (".h", ".cc")
             or is_in_course and file.suffix in (".md", ".py"))

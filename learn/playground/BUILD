@@ -4,7 +4,7 @@ load("//tools:cc.bzl", "layer", "shared_sources")
 load("//tools:python.bzl", "python_test")
 load("//tools:stages.bzl", "STAGES", "needs_stage", "stages_with")
 load("//tools:suites.bzl", "suite", "test_program")
-load("//tools:tree.bzl", "ALL_CODE", "ALL_PAGES", "code_in", "package_files", "pages_in")
+load("//tools:tree.bzl", "ALL_CODE", "ALL_PAGES", "code_in", "course_glob", "package_files", "pages_in")
 
 package(default_visibility = ["//:__subpackages__"])
 
@@ -53,7 +53,7 @@ test_program(
 
 filegroup(
     name = "sources",
-    srcs = glob(
+    srcs = course_glob(
         ["*.py", "missions/*.md", "watch/*.md"],
         exclude = ["*_test.py"],
     ) + ["//learn/practice:sources"],

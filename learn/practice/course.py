@@ -117,12 +117,15 @@ class Course:
 
     def __init__(self, root: pathlib.Path, table: pathlib.Path = TABLE) -> None:
         self.root = root
-        self.stages = sorted((path.name for path in root.glob("stage*_*")
-                              if (path / "BUILD").exists()), key=_stage_number)
+        self.stages = [stage for stage in bzl_tables.stages_in(root)
+                       if (root / stage / "BUILD").exists()]
         lists = bzl_tables.definitions(table)
         stage_by_number = {str(_stage_number(stage)): stage for stage in self.stages}
         self.exercises: list[Exercise] = []
-        for folder in sorted(table.parent.glob("exercises/*.*"), key=folders.numbers):
+        # A copy of an exercise's folder, such as 6.4_old, is no exercise.
+        numbered = [folder for folder in table.parent.glob("exercises/*")
+                    if re.fullmatch(r"\d+\.\d+", folder.name)]
+        for folder in sorted(numbered, key=folders.numbers):
             if stage := stage_by_number.get(folder.name.split(".")[0]):
                 self.exercises.append(_exercise(folder, stage, folder.name in lists["EVENING"]))
         self.whole_files: list[Exercise] = []  # the exercises 0.all, 1.all and so on
@@ -185,7 +188,8 @@ class Course:
             if one.home:
                 return self.root / one.home
         directory = self.root / stage
-        return next(directory.glob(f"**/{file}"), directory / file)
+        found = bzl_tables.course_glob(directory, f"**/{file}")
+        return found[0] if found else directory / file
 
     def warning_if_changed(self, *stages: str) -> str:
         """Returns a warning to add to a failure if files of these stages, or shared files, differ

@@ -1,11 +1,11 @@
 # The echo servers of the detours (docs/detour_*.md), which those pages compile with g++ alone. The
 # Python programs beside them are experiments that answer questions in the course.
 load("//tools:cc.bzl", "raft_cc_binary")
-load("//tools:tree.bzl", "package_files")
+load("//tools:tree.bzl", "course_glob", "package_files")
 
 package_files()
 
 [
     raft_cc_binary(name = source[:-len(".cc")], srcs = [source])
-    for source in glob(["*.cc"])
+    for source in course_glob(["*.cc"])
 ]

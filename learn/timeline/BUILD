@@ -1,6 +1,6 @@
 # Traces as a space-time diagram in the browser. Learners run it as //tools:timeline.
 load("//tools:python.bzl", "python_test")
-load("//tools:tree.bzl", "package_files")
+load("//tools:tree.bzl", "course_glob", "package_files")
 
 package(default_visibility = ["//:__subpackages__"])
 
@@ -8,7 +8,7 @@ package_files()
 
 filegroup(
     name = "sources",
-    srcs = ["//learn:sources"] + glob(
+    srcs = ["//learn:sources"] + course_glob(
         ["*.py"],
         exclude = ["*_test.py"],
     ),
