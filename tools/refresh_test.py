@@ -9,9 +9,10 @@ import sys
 import tempfile
 import unittest
 
-from stages_refresh import FORMATTER
-
 TREE = pathlib.Path(__file__).resolve().parent.parent
+sys.path.append(str(TREE))
+from stages_refresh import FORMATTER  # noqa: E402
+
 SOURCE = "raft/raft_replication.cc"
 
 

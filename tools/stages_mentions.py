@@ -3,14 +3,18 @@
 The quick checks of stages_refresh.py read no prose, no starting code and no quoted output, so only
 a search finds an old name there. A match may be about something else, so it fails no check.
 """
-import pathlib
-import subprocess
+import shlex
 from collections.abc import Iterator
 
 import stages_parts
+from learn.bzl_tables import copies_of_stages, is_course_file
+from stages_git import Git
 
 # This file maps old names to today's, so it has them on purpose.
 TRANSLATIONS = "learn/practice/earlier.py"
+
+# More matches than this are only counted. Such a name, as `tick`, usually has other meanings too.
+LINES_MAX = 60
 
 
 def defined_names(sources: list[str]) -> set[str]:
@@ -34,12 +38,24 @@ def removed(before: list[str], after: list[str]) -> list[str]:
     return sorted(names | {text for text in sentences(before) if text not in kept})
 
 
-def reports(root: pathlib.Path, before: list[str], after: list[str]) -> Iterator[str]:
+def lines_with(git: Git, text: str) -> list[str]:
+    """Returns the course's lines that have the text, as FILE:NUMBER:LINE."""
+    left_out = [TRANSLATIONS, *copies_of_stages(git.root)]
+    found = git("grep", "--untracked", "--no-recurse-submodules", "--no-color", "--no-column", "-I",
+                "--null", "--line-number", "--word-regexp", "--fixed-strings", "-e", text,
+                "--", *(f":!{path}" for path in left_out),
+                statuses=(0, 1))  # 1 means that nothing matches.
+    matches = [line.split("\0") for line in found.split("\n")[:-1]]
+    return [":".join(fields) for fields in matches if is_course_file(fields[0])]
+
+
+def reports(git: Git, before: list[str], after: list[str]) -> Iterator[str]:
     """Yields a paragraph for each text of removed() that the course still has, with its places."""
     for text in removed(before, after):
-        found = subprocess.run(
-            ["git", "grep", "--untracked", "--no-color", "-I", "--line-number", "--word-regexp",
-             "--fixed-strings", "-e", text, "--", f":!{TRANSLATIONS}"],
-            cwd=root, stdout=subprocess.PIPE, encoding="utf-8", errors="replace", check=False)
-        if found.stdout:
-            yield f'\nThe change removes "{text}", but these lines still have it:\n{found.stdout}'
+        lines = lines_with(git, text)
+        if len(lines) > LINES_MAX:
+            yield (f'\nThe change removes "{text}", but {len(lines)} lines still have it: '
+                   f"git grep -nwF -e {shlex.quote(text)}\n")
+        elif lines:
+            places = "\n".join(lines)
+            yield f'\nThe change removes "{text}", but these lines still have it:\n{places}\n'

@@ -45,9 +45,9 @@ def is_of_tag(readme: str) -> bool:
 
 
 def readme_of_tag(titles: dict[str, str], readme: str) -> str:
-    """`titles` has the first line of each chapter of the tag, by the stage's folder. The last
+    """`titles` has the title of each chapter of the tag, by the stage's folder. The last
     stage is the tag's own. `readme` is the course's README.md."""
-    rows = [f"| `{stage}` | [{title.lstrip('# ')}]({stage}/README.md) |"
+    rows = [f"| `{stage}` | [{title}]({stage}/README.md) |"
             for stage, title in titles.items()]
     text = TEXT.format(number=len(titles) - 1, stage=list(titles)[-1], rows="\n".join(rows))
     for title in KEPT_SECTIONS:

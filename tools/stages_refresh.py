@@ -10,6 +10,9 @@ import shutil
 import subprocess
 import sys
 
+from learn.bzl_tables import copies_of_stages, is_course_file
+from stages_git import Git
+
 FORMATTER = "clang-format-14"  # the version of format_test.sh
 
 # Arguments of Python. The writers run one after the other, because two of them edit the chapters.
@@ -18,13 +21,27 @@ CHECKS = ("tools/stages.py check", "tests/sim/mutants.py find", "-m learn.practi
           "tests/chapters.py --text", "tests/change_raft_patches.py")
 
 
+def changed_sources(git: Git, paths: list[str], since: str) -> list[str]:
+    """Returns the course's C++ files in `paths` that are new, changed or deleted since the revision
+    `since`."""
+    where = ["--", *paths, *(f":!{copy}" for copy in copies_of_stages(git.root))]
+    files = {*git.listed("diff", "--name-only", "--no-renames", since, *where),
+             *git.listed("ls-files", "--others", "--exclude-standard", *where)}
+    return sorted(file for file in files if file.endswith((".h", ".cc")) and is_course_file(file))
+
+
+@functools.cache  # A cascade formats each stage, but says this only once.
+def _has_formatter() -> bool:
+    if shutil.which(FORMATTER):
+        return True
+    print(f"The sources are not formatted, because {FORMATTER} is not installed.")
+    return False
+
+
 def format_sources(root: pathlib.Path, paths: list[str]) -> bool:
     """Formats those of the C++ files that exist. Returns False if the formatter fails."""
     existing = [path for path in paths if (root / path).is_file()]
-    if not existing:
-        return True
-    if not shutil.which(FORMATTER):
-        print(f"The sources are not formatted, because {FORMATTER} is not installed.")
+    if not existing or not _has_formatter():
         return True
     return subprocess.call([FORMATTER, "--style=file", "-i", *existing], cwd=root) == 0
 

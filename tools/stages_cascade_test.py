@@ -1,0 +1,233 @@
+"""A cascade carries the whole change, or says what it has not carried, also in an untidy checkout.
+
+SEED=N in the environment repeats one run of the random test, and RUNS=N sets their number.
+"""
+import contextlib
+import io
+import os
+import random
+import re
+import shlex
+import shutil
+import subprocess
+import unittest
+import unittest.mock
+
+import stages
+import stages_refresh
+from stages_test import A, B, BASE, C, CLUTTER, FIXED, MadeUpRepository
+
+
+def named_command(said):
+    return shlex.split(said.partition("then run python3 tools/stages.py")[2])
+
+
+class UntidyRepository(MadeUpRepository):
+    def setUp(self):
+        super().setUp()
+        # The formatter is slow to start, and stages_test.py covers it.
+        patch = unittest.mock.patch.object(stages_refresh, "FORMATTER", "true")
+        patch.start()
+        self.addCleanup(patch.stop)
+
+    def edit(self, path, old, new):
+        self.put(path, self.get(path).replace(old, new))
+
+    def names_in(self, stage):
+        return {path.name for path in (self.root / stage).iterdir()} - {"lesson.parts"}
+
+
+class ObstaclesTest(UntidyRepository, unittest.TestCase):
+    def test_a_later_file_may_be_merely_saved_or_have_an_unstaged_edit(self):
+        os.utime(self.root / B / "x.cc", (1, 1))
+        self.edit(f"{C}/x.cc", "line_15", "mine")
+        self.put(f"{A}/x.cc", FIXED)
+
+        self.run_main("cascade", A)
+
+        self.assertEqual(FIXED.replace("line_15", "mine") + "int c();\n", self.get(f"{C}/x.cc"))
+
+    def test_a_renamed_file_keeps_each_stages_own_lines_also_after_a_second_cascade(self):
+        (self.root / A / "x.cc").unlink()
+        self.put(f"{A}/y.cc", FIXED)
+
+        for _ in range(2):
+            self.run_main("cascade", A)
+
+            self.assertEqual({"y.cc"}, self.names_in(C))
+            self.assertEqual(FIXED + "int c();\n", self.get(f"{C}/y.cc"))
+
+    def test_a_deleted_file_that_differs_later_holds_back_the_whole_change(self):
+        (self.root / A / "x.cc").unlink()
+        self.put(f"{A}/new.h", "int n;\n")
+
+        said = self.run_main("cascade", A, status=1)
+
+        self.assertIn(f"nothing was carried into {B}", said)
+        self.assertEqual(["cascade", A], named_command(said))
+        self.assertEqual({"x.cc"}, self.names_in(B))
+
+    def test_no_untracked_namesake_of_a_new_file_is_overwritten(self):
+        self.put(f"{A}/raft/new.h", "int n;\n")
+        for namesake in "raft", "raft/new.h", "raft/new.h/notes":
+            self.put(f"{C}/{namesake}", "mine\n")
+
+            said = self.run_main("cascade", A, status=1)
+
+            self.assertEqual(["cascade", B], named_command(said))
+            self.assertEqual("mine\n", self.get(f"{C}/{namesake}"))
+            (self.root / C / namesake).unlink()
+
+    def test_the_named_command_keeps_the_revision(self):
+        self.put(f"{A}/x.cc", FIXED)
+        self.commit()
+        (self.root / B / "x.cc").unlink()
+
+        said = self.run_main("cascade", A, "--since", "HEAD~1", status=1)
+        self.git("restore", B)
+        self.run_main(*named_command(said))
+
+        self.assertIn("fixed", self.get(f"{C}/x.cc"))
+
+    def test_a_change_that_ends_early_is_named(self):
+        self.put(f"{B}/x.cc", FIXED)
+        self.commit()
+        for name in "x.cc", "old.h", "notes.txt":
+            self.put(f"{A}/{name}", FIXED)
+
+        said = self.run_main("cascade", A)
+
+        self.assertIn(f"{B}/x.cc is committed with the change already", said)
+        self.assertIn(f"There is no {B}/old.h", said)
+        self.assertIn(f"{A}/notes.txt is not carried", said)
+
+    def test_whichever_git_command_fails_the_cascade_fails_and_can_go_on(self):
+        run = subprocess.run
+        for broken in ("ls-tree", "ls-files", "diff", "diff-index", "diff-files", "update-index",
+                       "hash-object", "cat-file", "merge-file", "checkout-index", "show", "grep"):
+            def run_or_fail(command, **options):
+                return run(["sh", "-c", "exit 2"] if command[1] == broken else command, **options)
+
+            with self.subTest(broken):
+                self.git("reset", "--hard")
+                self.put(f"{A}/x.cc", FIXED)
+
+                with unittest.mock.patch.object(subprocess, "run", run_or_fail):
+                    said = self.run_main("cascade", A, status=1)
+                self.run_main(*named_command(said) or ["cascade", A])
+
+                self.assertIn(f"git {broken} has failed", said)
+                self.assertEqual(FIXED + "int c();\n", self.get(f"{C}/x.cc"))
+
+
+class RandomTest(UntidyRepository, unittest.TestCase):
+    """Each edit adds a line that no other has, so the test can look for it in each stage."""
+    NAMES = "p.h", "q.h", "r.h"
+
+    def add_line(self, path, line):
+        lines = self.get(path).splitlines(keepends=True) if (self.root / path).exists() else []
+        lines.insert(self.rng.randint(0, min(len(lines), 3)), line)
+        self.put(path, "".join(lines))
+
+    def commit_random_stages(self):
+        for name in self.NAMES:
+            text = BASE.replace("line", name[0])
+            for stage in A, B, C:
+                self.put(f"{stage}/{name}", text)
+                if self.rng.random() < 0.4:
+                    self.add_line(f"{stage}/{name}", f"// Since {stage}.\n")
+                text = self.get(f"{stage}/{name}")
+        self.commit()
+
+    def change_first_stage(self):
+        """Returns, by file, the line that each stage must get; None if the file must go."""
+        expected = {}
+        for name in self.NAMES:
+            kind = self.rng.choice(["edit", "add", "rename", "delete"])
+            edited = name if kind == "edit" else f"new_{name}"
+            if kind == "rename":
+                self.put(f"{A}/{edited}", self.get(f"{A}/{name}"))
+            if kind in ("rename", "delete"):
+                (self.root / A / name).unlink()
+                expected[name] = None
+            if kind != "delete":
+                expected[edited] = f"// The fix of {name}.\n"
+                self.add_line(f"{A}/{edited}", expected[edited])
+        return expected
+
+    def make_untidy(self):
+        """Returns the user's other edits, as (stage, line)."""
+        edits = []
+        for name in self.NAMES:
+            stage = self.rng.choice([B, C])
+            kind = self.rng.choice(["touch", "delete", "edit", "staged edit", "namesake"])
+            path = f"{stage}/new_{name}" if kind == "namesake" else f"{stage}/{name}"
+            if kind == "touch":
+                os.utime(self.root / path, (1, 1))
+            elif kind == "delete":
+                (self.root / path).unlink()
+            else:
+                line = f"// My edit of {path}.\n"
+                self.add_line(path, line)
+                edits.append((stage, line))
+            if kind == "staged edit":
+                self.git("add", path)
+        shutil.copytree(self.root / B, self.root / "stage1_copy")
+        for name in self.rng.sample([*CLUTTER, "notes.txt"], 3):
+            self.put(f"{self.rng.choice([A, B])}/{name}", "clutter\n")
+        return edits
+
+    def follow_advice(self, said):
+        conflicts = re.findall(r"(?:resolve the conflict in| and) (stage\S+\.h)", said)
+        for path in conflicts + re.findall(r"(\S+) has conflict markers", said):
+            text, markers = re.subn(r"(?m)^[<=>]{7}.*\n", "", self.get(path))
+            self.assertGreater(markers, 0, said)
+            self.put(path, text)
+        for path in re.findall(r"`git add (\S+)`", said):
+            self.git("add", path)
+        for path in re.findall(r"(\S+) needs the change, but you have deleted", said):
+            self.git("checkout", "--quiet", "HEAD", "--", path)
+        for path in re.findall(r"(\S+)(?: differs from the file|, but both exist)", said):
+            (self.root / path).rename(self.root / f"{path}.bak")
+
+    def cascade_to_the_end(self):
+        command = ["cascade", A]
+        for _ in range(30):
+            out = io.StringIO()
+            with contextlib.redirect_stdout(out), contextlib.redirect_stderr(out):
+                if stages.main(command) == 0:
+                    return
+            if self.rng.random() < 0.8:  # A hasty user only runs the named command.
+                self.follow_advice(out.getvalue())
+            command = named_command(out.getvalue())
+        self.fail(f"the advice leads nowhere:\n{out.getvalue()}")
+
+    def check_one_run(self):
+        self.commit_random_stages()
+        expected = self.change_first_stage()
+        edits = self.make_untidy()
+
+        self.cascade_to_the_end()
+
+        for stage in A, B, C:
+            for name, line in expected.items():
+                if line:
+                    self.assertEqual(1, self.get(f"{stage}/{name}").count(line), f"{stage}/{name}")
+                else:
+                    self.assertNotIn(name, self.names_in(stage))
+        for stage, line in edits:
+            files = (self.root / stage).glob("*.h*")
+            self.assertIn(line, "".join(file.read_text() for file in files if file.is_file()))
+        self.assertNotRegex(self.git("diff", "--cached"), "clutter|stage1_copy|<<<<<<<")
+
+    def test_following_the_advice_carries_each_change_and_loses_no_edit(self):
+        seeds = range(int(os.environ.get("RUNS", 12)))
+        for seed in [int(os.environ["SEED"])] if "SEED" in os.environ else seeds:
+            with self.subTest(seed=seed):
+                self.setUp()
+                self.rng = random.Random(seed)
+                self.check_one_run()
+
+
+if __name__ == "__main__":
+    unittest.main()

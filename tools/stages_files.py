@@ -1,0 +1,29 @@
+"""The kinds of files in a stage, as the modules of stages.py tell them apart."""
+import re
+
+# What each stage has of its own, beside its pictures.
+PAGES = ("README.md", "TESTS.md", "lesson.parts")
+
+# A stage's features for operators are in operations/STAGE, with this page.
+EXTRAS = "EXTRAS.md"
+
+CONFLICT = re.compile(rb"^(<{7}|>{7})( |\r?$)", re.MULTILINE)
+
+
+def is_source(name: str) -> bool:
+    return name.endswith((".h", ".cc", ".proto"))
+
+
+def is_test(name: str) -> bool:
+    return name.endswith("_test.cc")
+
+
+def is_inherited(name: str) -> bool:
+    """Whether the next stage begins with a copy of this file of a stage. Each stage has its own
+    pages, pictures and tests, and its guard/ only forwards to operations/."""
+    return name not in PAGES and not is_test(name) and not name.startswith(("pictures/", "guard/"))
+
+
+def is_lesson(name: str) -> bool:
+    """Whether the file belongs to the step from one stage to the next."""
+    return is_inherited(name) and name != "BUILD"
