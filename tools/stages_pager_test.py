@@ -1,0 +1,47 @@
+"""`stages.py diff` pages on a terminal, and only there."""
+import contextlib
+import os
+import pathlib
+import subprocess
+import sys
+import unittest
+
+DIFF = [sys.executable, pathlib.Path(__file__).with_name("stages.py"), "diff", "0"]
+MARKING_PAGER = "sed 's/^/paged /'"
+
+
+def environment_with(pager):
+    return {"PATH": os.environ["PATH"], "GIT_PAGER": pager}
+
+
+def on_a_terminal(pager):
+    screen, terminal = os.openpty()
+    shown = b""
+    with subprocess.Popen(DIFF, stdout=terminal, stderr=subprocess.DEVNULL,
+                          env=environment_with(pager)):
+        os.close(terminal)
+        with contextlib.suppress(OSError):  # The program has closed the terminal.
+            while part := os.read(screen, 65536):
+                shown += part
+    os.close(screen)
+    return shown.decode()
+
+
+class PagerTest(unittest.TestCase):
+    def test_the_pager_gets_the_table_of_parts_and_the_colours(self):
+        shown = on_a_terminal(MARKING_PAGER)
+        self.assertRegex(shown, "^paged From nothing to stage0_kv")
+        self.assertIn("paged \x1b[32m+", shown)
+
+    def test_without_its_pager_a_terminal_gets_the_whole_diff(self):
+        self.assertEqual(on_a_terminal(MARKING_PAGER).replace("paged ", ""),
+                         on_a_terminal("no-such-pager"))
+
+    def test_a_pipe_gets_neither_a_pager_nor_colours(self):
+        piped = subprocess.check_output(DIFF, env=environment_with(MARKING_PAGER))
+        self.assertRegex(piped, b"^From nothing to stage0_kv")
+        self.assertNotIn(b"\x1b", piped)
+
+
+if __name__ == "__main__":
+    unittest.main()
