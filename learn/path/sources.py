@@ -63,6 +63,7 @@ def _view_in_less(source: Source, text: str) -> None:
         # LESSSECURE turns off the keys that save a file or run a command.
         subprocess.run(["less", "-R", "-c", f"-Ps{prompt}", f"+{top}g"],
                        input="\n".join(lines).encode(),
-                       env=os.environ | {"LESS": "", "LESSSECURE": "1"}, check=False)
+                       env=os.environ | {"LESS": "", "LESSCHARSET": "utf-8", "LESSSECURE": "1"},
+                       check=False)
     finally:
         signal.signal(signal.SIGINT, previous_handler)
