@@ -52,10 +52,14 @@ def run_step(name: str, builds: Builds, progress: Progress, terminal: Terminal) 
 
 def _play(mission: Mission, builds: Builds, progress: Progress, terminal: Terminal,
           is_on_path: bool) -> str:
+    def record_win() -> None:
+        progress.mark_step_done(mission.step)
+        if not progress.mine.commit(f"{mission.step}: won"):
+            terminal.write("Your win is saved, but git can't commit it in mine/.\n")
+
     stage = builds.course.stages[mission.stage]
     program, whose = building.with_finished(builds, progress.mine, terminal, stage)
     with Engine(program, program.with_name("output.txt")) as engine:
-        screen = MissionScreen(terminal, engine, mission,
-                               lambda: progress.mark_step_done(mission.step), is_on_path)
+        screen = MissionScreen(terminal, engine, mission, record_win, is_on_path)
         screen.begin(whose)
         return screen.interact()
