@@ -193,13 +193,17 @@ class Course:
 
     def warning_if_changed(self, *stages: str) -> str:
         """Returns a warning to add to a failure if files of these stages, or shared files, differ
-        from git's HEAD. Returns "" if none does."""
+        from git's HEAD. Returns "" if none does, or if the course is no clone."""
+        repository = (self.root / "common").resolve().parent  # The root may be a tree of links.
         changed = subprocess.run(
-            ["git", "diff", "--name-only", "--relative", "--diff-filter=MDT", "-z", "HEAD", "--",
+            # A teacher's shared copy belongs to another user.
+            ["git", "-c", f"safe.directory={repository}",
+             "diff", "--name-only", "--relative", "--diff-filter=MDT", "-z", "HEAD", "--",
              *stages, "common", "operations", "tests", "learn/hunts", ":!*.md"],
-            # The root may be a tree of links to the repository.
-            cwd=(self.root / "common").resolve().parent,
-            capture_output=True, text=True, errors="replace", check=False)
+            cwd=repository, capture_output=True, text=True, errors="replace", check=False)
+        if changed.returncode != 0 and (repository / ".git").exists():
+            complaint = changed.stderr.partition("\n")[0]
+            return f"git can't tell whether files of the course have been changed: {complaint}"
         files = shlex.join(changed.stdout.split("\0")[:-1])
         return files and ("Files of the course have been changed, and that may be the cause. To "
                           f"discard these changes:\n  git checkout HEAD -- {files}")
