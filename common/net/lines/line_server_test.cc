@@ -294,15 +294,19 @@ TEST(stop_does_not_wait_for_a_client_that_got_an_error) {
 
 // It would hold the server until its idle timeout, five minutes later.
 TEST(stop_gives_up_a_client_that_never_reads) {
+  constexpr std::size_t kResponseBytes = 1 << 26;  // more than sockets buffer
   options_.handler = [](std::string_view) {
-    return std::string(16 * 1024 * 1024, 'x');
+    return std::string(kResponseBytes, 'x');
   };
   options_.stop_timeout_ms = 50;
   LineServer server(options_);
   Client client(server.port());
   client.send("a\nb\n");
+  client.await_arrival();
 
   server.stop();
+
+  CPPUNIT_ASSERT(client.rest().size() < kResponseBytes);
 }
 
 // The disk needs descriptors, too. Here the clients' own ones count as well.
