@@ -72,6 +72,10 @@ class ChangeRaftTest(CourseByGitTest):
                         "run", f"//{STAGE}:log_judge", "--", "--guarantees-only",
                         "--seeds", "1000", "--faults", faults))
 
+    def test_a_feature_that_is_added_to_one_stage_leaves_the_next_one_alone(self) -> None:
+        with self.patched("pre_vote.patch"):
+            self.bazel("build", "//stage7_compaction:server")
+
     def test_each_unsafe_idea_violates_what_its_answer_says(self) -> None:
         for guarantees, patch in UNSAFE:
             with self.subTest(patch), self.patched(patch):

@@ -35,10 +35,15 @@ FIRST_WITH = {
     "tls": 8,
 }
 
+# What an experiment has added to a single stage, such as {6: ["check_quorum"]}. That stage's
+# tests, simulator and log output then expect it: see docs/change_raft.md.
+ADDED_TO = {}
+
 def what_has(stage):
     """What there is, and whether the stage has it: {"log": True, "tls": False}."""
     number = int(stage[len("stage")])
-    return {what: first <= number for what, first in FIRST_WITH.items()}
+    added = ADDED_TO.get(number, [])
+    return {what: first <= number or what in added for what, first in FIRST_WITH.items()}
 
 def defines_of(stage):
     """The macros of a stage's own C++: RAFT_HAS_LOG is true or false."""
