@@ -169,8 +169,10 @@ std::optional<Objection> objection_to(const Envelope& envelope,
     return is_in_log ? log.at(entry.index) != entry
                      : replaces_committed(entry.index, entry.term);
   };
-  const auto contradicts = [&](const auto& args) {
-    if constexpr (requires { args.leader_id; }) {
+  const auto contradicts = [&]<typename T>(const T& args) {
+    constexpr bool kHasEntries = std::is_same_v<T, AppendEntries>;
+    constexpr bool kIsSnapshot = std::is_same_v<T, InstallSnapshot>;
+    if constexpr (kHasEntries || kIsSnapshot) {
       // The entries of an earlier term's leader may have been replaced since.
       // That is no contradiction, and the node rejects the message by itself.
       if (args.term < node.current_term()) return false;
@@ -178,9 +180,9 @@ std::optional<Objection> objection_to(const Envelope& envelope,
           node.leader() != kNoNode && node.leader() != args.leader_id;
       if (has_other_leader && args.term == node.current_term()) return true;
     }
-    if constexpr (requires { args.entries; }) {
+    if constexpr (kHasEntries) {
       return std::ranges::any_of(args.entries, conflicts_with_log);
-    } else if constexpr (requires { args.data; }) {
+    } else if constexpr (kIsSnapshot) {
       return replaces_committed(args.last_included_index,
                                 args.last_included_term);
     }

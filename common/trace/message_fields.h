@@ -9,28 +9,9 @@
 #include <vector>
 
 #include "common/json_writer.h"
+#include "common/trace/message_types.h"
 
 namespace raft {
-
-template <typename T>
-std::string trace_type_of(const T& message) {
-  if constexpr (requires { message.prev_log_index; }) return "append_entries";
-  if constexpr (requires { message.entry; }) return "append_entries";  // naive
-  if constexpr (requires { message.index; }) return "append_entries_result";
-  if constexpr (requires { message.match_index; }) {
-    return "append_entries_result";
-  }
-  if constexpr (requires { message.last_log_index; }) return "request_vote";
-  if constexpr (requires { message.vote_granted; }) {
-    return "request_vote_result";
-  }
-  if constexpr (requires { message.read_index; }) return "read_index_result";
-  if constexpr (requires { message.request_id; }) return "read_index";
-  if constexpr (requires { message.data; }) return "install_snapshot";
-  if constexpr (requires { message.offset; }) return "install_snapshot_result";
-  if constexpr (requires { typename T::Request; }) return "timeout_now_result";
-  return "timeout_now";
-}
 
 // The message's own fields. //tools:timeline knows them by their names.
 template <typename... Types>
@@ -81,16 +62,6 @@ JsonWriter trace_fields_of(const std::variant<Types...>& any) {
         ADD(done);
 #undef ADD
         return fields;
-      },
-      any);
-}
-
-// True for an RPC's request, and false for its result.
-template <typename... Types>
-bool is_request(const std::variant<Types...>& any) {
-  return !std::visit(
-      [](const auto& message) {
-        return trace_type_of(message).ends_with("_result");
       },
       any);
 }

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "common/json_writer.h"
+#include "common/trace/message_types.h"
 #include "raft/raft_node.h"
 #include "store/kv_store.h"
 #if RAFT_HAS_LOG
@@ -54,7 +55,8 @@ inline JsonWriter json_of_entry(const auto& any) {
 }
 
 // Describes a message of any type.
-inline JsonWriter json_of(const auto& any) {
+template <typename T>
+JsonWriter json_of(const T& any) {
   JsonWriter json;
   FIELD(term);
   FIELD(success);
@@ -69,8 +71,7 @@ inline JsonWriter json_of(const auto& any) {
   FIELD(read_index);
   FIELD(last_included_index);
   FIELD(last_included_term);
-  // Only a follower's request for a read index, and its result, have this id.
-  if constexpr (requires { any.request_id; }) json.add("is_for_read", true);
+  if (kIsOneOf<T, ReadIndex, ReadIndexResult>) json.add("is_for_read", true);
   if constexpr (requires { any.entry; }) {
     json.add_objects("entries", {json_of_entry(any.entry)});
   } else if constexpr (requires { any.entries; }) {

@@ -1,11 +1,11 @@
 // Describes a message between nodes in a word or two, for the web site's
-// picture. The stages have different types of messages, so this recognizes each
-// type by a field that only it has.
+// picture.
 #pragma once
 
 #include <string>
 #include <variant>
 
+#include "common/trace/message_types.h"
 #include "learn/playground/english.h"
 #include "learn/playground/report.h"
 
@@ -15,34 +15,41 @@ inline MessageView response_view(bool is_yes) {
   return {.label = is_yes ? "yes" : "no"};
 }
 
-template <typename Content>
-MessageView view_of_content(const Content& message) {
-  if constexpr (requires { message.entry; }) {  // the naive AppendEntries
-    return {.label = "write"};
-  } else if constexpr (requires { message.entries; }) {
-    const auto& entries = message.entries;
-    if (entries.empty()) return {.label = "heartbeat"};
-    const std::string first = "#" + text_of(entries.front().index);
-    if (entries.size() == 1) return {.label = first};
-    return {.label = first + "-" + text_of(entries.back().index)};
-  } else if constexpr (requires { message.pre_vote; }) {
-    return {.label = message.pre_vote ? "pre-vote?" : "vote?"};
-  } else if constexpr (requires { message.candidate_id; }) {
+std::string label_of_entries([[maybe_unused]] const auto& request) {
+#if RAFT_HAS_LOG
+  const auto& entries = request.entries;
+  if (entries.empty()) return "heartbeat";
+  std::string first = "#" + text_of(entries.front().index);
+  if (entries.size() == 1) return first;
+  return first + "-" + text_of(entries.back().index);
+#else
+  return "write";
+#endif
+}
+
+template <typename T>
+MessageView view_of_content(const T& message) {
+  if constexpr (kIsOneOf<T, AppendEntries>) {
+    return {.label = label_of_entries(message)};
+  } else if constexpr (kIsOneOf<T, RequestVote>) {
+    if constexpr (requires { message.pre_vote; }) {
+      if (message.pre_vote) return {.label = "pre-vote?"};
+    }
     return {.label = "vote?"};
-  } else if constexpr (requires { message.vote_granted; }) {
+  } else if constexpr (kIsOneOf<T, RequestVoteResult>) {
     return response_view(message.vote_granted);
-  } else if constexpr (requires { message.success; }) {
+  } else if constexpr (kIsOneOf<T, AppendEntriesResult, ReadIndexResult>) {
     return response_view(message.success);
-  } else if constexpr (requires { message.request_id; }) {
+  } else if constexpr (kIsOneOf<T, ReadIndex>) {
     return {.label = "read index?"};
-  } else if constexpr (requires { message.data; }) {
+  } else if constexpr (kIsOneOf<T, InstallSnapshot>) {
     return {.label = "snapshot"};
-  } else if constexpr (requires {
-                         typename Content::Request;
-                       }) {  // another result
+  } else if constexpr (kIsOneOf<T, TimeoutNow>) {
+    return {.label = "take over"};
+  } else if constexpr (kIsOneOf<T, InstallSnapshotResult, TimeoutNowResult>) {
     return response_view(/*is_yes=*/true);
   } else {
-    return {.label = "take over"};  // TimeoutNow
+    return {.label = RequestMessage<T> ? "request" : "result"};
   }
 }
 

@@ -175,9 +175,9 @@ void write_changes(const RaftNode& node) {
 // which the voter compares with the candidate's. Other messages get no fields.
 JsonWriter log_end_of(const RaftNode& node, const Message& message) {
   return std::visit(
-      [&](const auto& args) {
+      [&]<typename T>(const T&) {
         JsonWriter fields;
-        if constexpr (requires { args.last_log_index; }) {
+        if constexpr (kIsOneOf<T, RequestVote>) {
           fields.add("own_last_index", node.log_.last_index())
               .add("own_last_term", node.log_.last_term());
         }

@@ -23,6 +23,7 @@
 #include "common/check.h"
 #include "common/json.h"
 #include "common/program/child_process.h"
+#include "common/trace/message_types.h"
 #include "peers/rpc_message.h"
 #include "raft/raft_node.h"
 
@@ -374,13 +375,11 @@ std::optional<Index> RaftNode::propose(std::string command) {
 
 void RaftNode::receive(const Envelope& envelope) {
   std::visit(
-      [&](const auto& message) {
+      [&]<typename T>(const T& message) {
         // The program never sees the messages about reads, so the mirror must
         // not adopt their terms. Otherwise the program might campaign in a term
         // that the mirror considers over.
-        constexpr bool is_read = requires {
-          message.request_id;
-        };
+        constexpr bool is_read = kIsOneOf<T, ReadIndex, ReadIndexResult>;
         if constexpr (!is_read) learn_term(*this, message.term);
         pass_on(*this, envelope.from, message);
       },
