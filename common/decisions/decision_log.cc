@@ -96,12 +96,14 @@ bool DecisionLog::is_repeat(Decision decision, TimePoint now) {
   std::erase_if(recent_, [now](const auto& made) {
     return made.second + kRepeatTime < now;
   });
+  std::string key;
   // The logs grow while clients write, but the reason stays the same.
   if (auto* vote = std::get_if<decision::Votes>(&decision)) {
     vote->candidates_log = {};
     vote->own_log = {};
+    key = std::to_string(vote->term);  // A pre-vote's sentence lacks it.
   }
-  const std::string key = sentence_of(self_, decision);
+  key += sentence_of(self_, decision);
   const bool is_recent = recent_.contains(key);
   recent_[key] = now;
   return is_recent;

@@ -28,13 +28,21 @@ struct Fixture : Test {
   TimePoint now = {};
 };
 
+TEST(a_pre_vote_for_another_term_is_no_repeat) {
+  for (const decision::Term term : {3U, 4U}) {
+    const Votes yes{
+        .candidate = 2, .term = term, .is_pre_vote = true, .is_granted = true};
+    expect_part("node 1 would vote for node 2: ", logged({yes}));
+  }
+}
+
 TEST(a_refusal_that_repeats_is_logged_once_although_the_log_grows) {
   Votes refusal{.candidate = 2,
                 .term = 3,
                 .is_pre_vote = true,
                 .own_log = {.term = 2, .index = 5},
                 .obstacle = Votes::kOlderLog};
-  expect_part("node 1 would not vote for node 2 in term 3", logged({refusal}));
+  expect_part("node 1 would not vote for node 2: ", logged({refusal}));
 
   for (int i = 0; i < 100; ++i) {
     now += 1s;

@@ -147,16 +147,22 @@ std::string reason_for(NodeId self, const Votes& vote) {
 }
 
 std::string words(NodeId self, const Votes& vote) {
+  // This names no term, because a changed core may ask for pre-votes with its
+  // current term or with the next one.
+  if (vote.is_pre_vote) {
+    const std::string verb = vote.is_granted ? "would vote" : "would not vote";
+    return sentence(self,
+                    verb + " for " + node_name(vote.candidate),
+                    reason_for(self, vote));
+  }
   const std::string whom =
       node_name(vote.candidate) + " in " + term_name(vote.term);
   // A changed core may forget its vote, or have a pre-vote of its own making.
-  if (vote.is_granted && !vote.is_pre_vote && !vote.is_recorded) {
+  if (vote.is_granted && !vote.is_recorded) {
     return sentence(
         self, "grants the RequestVote of " + whom + ", but records no vote");
   }
-  std::string verb = vote.is_granted ? "votes" : "refuses to vote";
-  if (vote.is_pre_vote)
-    verb = vote.is_granted ? "would vote" : "would not vote";
+  const std::string verb = vote.is_granted ? "votes" : "refuses to vote";
   return sentence(self, verb + " for " + whom, reason_for(self, vote));
 }
 

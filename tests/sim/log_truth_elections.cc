@@ -52,12 +52,11 @@ std::string compared(const RequestVote& args,
 }
 
 std::string response_to(const RequestVote& args, bool is_granted) {
-  const std::string whom = " for " + node_name(args.candidate_id) + " in ";
+  const std::string whom = " for " + node_name(args.candidate_id);
   if (is_pre_vote(args)) {
-    return (is_granted ? "would vote" : "would not vote") + whom +
-           term_name(args.term + 1);
+    return (is_granted ? "would vote" : "would not vote") + whom;
   }
-  return (is_granted ? "votes" : "refuses to vote") + whom +
+  return (is_granted ? "votes" : "refuses to vote") + whom + " in " +
          term_name(args.term);
 }
 
