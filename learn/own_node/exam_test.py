@@ -47,6 +47,9 @@ MISTAKES = [
     ("Leaders 1", "self.next_index[peer] += len", "if not entries:\n            return\n"
      "        self.next_index[peer] += len"),
     ("Leaders 3", 'max(event["match_index"], self.match_index[peer]) + 1', "self.next_index[peer]"),
+    ("§5.3, retries", "self.next_index[peer] += len(entries)",
+     "self.next_index[peer] += len(entries); "
+     "index = index if entries else max(self.match_index[peer], self.first())"),
     ("Leaders 4", "copies = 1 +", "copies = 2 +"),
     ("Leaders 4", "match_index = {", "match_index = getattr(self, 'match_index', 0) or {"),
     ("§5.4.2, Fig. 8", "and self.term_at(index) == self.current_term", ""),

@@ -28,6 +28,9 @@ class Peer:
         self.leads = False
         self.votes: Set[int] = set()
         self.match_index: Dict[int, int] = {}
+        # The term and prev_log_index of each request with entries that has not arrived here.
+        self.missed: Set[Tuple[int, int]] = set()
+        self.has_rejected = False  # the last AppendEntries
 
     def last_term_and_index(self) -> Tuple[int, int]:
         """Returns the term and index of the last entry, or (0, 0). Raft ranks logs by this pair."""
@@ -53,6 +56,9 @@ class Peer:
         if request["type"] == "append_entries":
             answer["success"] = is_current and self.log.matches(request["prev_log_index"],
                                                                 request["prev_log_term"])
+            self.has_rejected = not answer["success"]
+            if request["entries"]:
+                self.missed.discard((request["term"], request["prev_log_index"]))
         result = self.log.store({**request, "to": self.id}, answer)
         if request["type"] != "request_vote" and is_current and answer.get("success", True):
             self.commit_index = max(self.commit_index, min(
@@ -141,7 +147,11 @@ class Conversation:
         me = self.judge.id
         self.requests += [{**request, "from": me, "candidate_id": me, "leader_id": me}
                           for request in answer["send"]]
-        return self.judge.check(event, answer)
+        result = self.judge.check(event, answer)
+        for request in answer["send"]:
+            if request["type"] == "append_entries" and request["entries"]:
+                self.peers[request["to"]].missed.add((request["term"], request["prev_log_index"]))
+        return result
 
     def tick(self, times: int = 1) -> None:
         for _ in range(times):
@@ -211,6 +221,8 @@ class Conversation:
         if judge.role != "leader" or judge.may_step_down:
             return
         term, missing = judge.term, None
+        for peer in reachable:
+            self.peers[peer].has_rejected = False  # An earlier rejection may have been lost.
         # Allows two heartbeats for each entry, for a leader that repairs logs one entry at a time.
         for _ in range(20 + 2 * self.node.first_event["heartbeat_ticks"] * len(judge.log.entries)):
             self.tick()
@@ -235,6 +247,11 @@ class Conversation:
         for peer in followers:
             if peer.log.entries != entries:
                 rule, hint = self.why_behind(len(peer.log.entries))
+                has_missed = any(term == judge.term for term, _ in peer.missed)
+                if rule == "repair" and has_missed and not peer.has_rejected:
+                    rule = "lost_messages"
+                    hint = ("sends each entry only once. A message may be lost, so a heartbeat "
+                            "must repeat the unconfirmed entries, or name the last one sent")
                 return Diagnosis(rule, f"at node {peer.id} the {len(entries)} entries of this "
                                  f"leader. It has {len(peer.log.entries)}, or others", hint)
         if judge.commit_index < len(entries) or not judge.has_committed_in_term():
