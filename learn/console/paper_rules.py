@@ -33,7 +33,7 @@ def code_around(text: str, file: pathlib.Path, stage: pathlib.Path) -> Any:
     root = stage.parent
     if file.parts[0] == "operations":
         stage = root / "operations" / stage.name
-    files = sorted(stage.glob(f"**/{file.name}")) or sorted(stage.glob("**/*.cc"))
+    files = sorted(stage.glob(f"**/{file.name}")) or sorted(stage.glob("**/[!.]*.cc"))
     found = [(path, lines, number) for path in files
              for lines in [path.read_text(encoding="utf-8").split("\n")]
              for number, line in enumerate(lines) if text in line]

@@ -19,6 +19,7 @@ import pathlib
 import re
 import time
 
+from learn.bzl_tables import course_glob
 from learn.hunts import ladder, record, recordings
 from learn.hunts.judge import Verdict, judge
 from learn.hunts.ladder import HUNTS, NUMBERED, Hunt, Work
@@ -122,7 +123,7 @@ def _recordings(work: Work) -> dict[str, pathlib.Path]:
     """Returns the files of recorded histories by their displayed names: first the course's, then
     the learner's, oldest first."""
     own = sorted(work.recordings.glob("*.txt"), key=lambda path: path.stat().st_mtime)
-    return {**{path.stem: path for path in sorted(ladder.HERE.glob("recordings/*.txt"))},
+    return {**{path.stem: path for path in course_glob(ladder.HERE, "recordings/*.txt")},
             **{f"your {path.name}": path for path in own}}
 
 

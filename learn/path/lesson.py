@@ -242,7 +242,8 @@ class Lesson:
         try:
             subprocess.run(os.environ.get("PAGER") or shutil.which("less") or "more", shell=True,
                            input="\n".join(["Space shows more, and q leads back.", "", *lines]),
-                           text=True, env=os.environ | {"LESS": "R"}, check=False)
+                           text=True, env=os.environ | {"LESS": "R", "LESSCHARSET": "utf-8"},
+                           check=False)
         finally:
             signal.signal(signal.SIGINT, previous_handler)
             self.terminal.resume()

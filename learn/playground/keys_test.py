@@ -176,6 +176,8 @@ class KeysTest(unittest.TestCase):
 
         self.assertEqual(0, self.process.wait())
         self.assertTrue(Progress(self.mine).is_step_done(mission.step))
+        self.assertIn(mission.step, subprocess.check_output(
+            ["git", "show", "HEAD:progress.txt"], cwd=self.mine.path, text=True))
 
     def test_after_a_failed_check_w_shows_the_function_and_quit_leads_back(self):
         exercise = COURSE.get("2.1")

@@ -9,7 +9,7 @@ import dataclasses
 import pathlib
 import re
 
-from learn.bzl_tables import folders_of
+from learn.bzl_tables import course_glob, folders_of
 from learn.practice import functions
 from learn.practice.course import Course, Exercise, Shipped
 
@@ -36,7 +36,7 @@ def declaration(course: Course, stage: str, signature: str) -> Declaration | Non
     # A declaration inside a class lacks the prefix "Class::".
     wanted = functions.key_of(re.sub(r"\b\w+::(?=\w+\()", "", signature, count=1))
     folders = [*folders_of(stage), "common/journal", "common/net"]
-    headers = [path for folder in folders for path in (course.root / folder).rglob("*.h")]
+    headers = [path for folder in folders for path in course_glob(course.root / folder, "**/*.h")]
     for header in sorted(headers):
         text = header.read_text(encoding="utf-8")
         if owner and not re.search(rf"\b(class|struct) {owner} ", text):

@@ -183,6 +183,21 @@ class CourseTest(unittest.TestCase):
             self.assertRegex(command, "node.cc .*node.h$")
             self.assertEqual("", course.warning_if_changed("stage0_small"))
 
+            pathlib.Path(folder, ".git/index").write_text("damaged")
+            self.assertIn("git can't tell", course.warning_if_changed("stage0_small"))
+
+    def test_copies_and_backups_are_no_stages_exercises_or_answers(self):
+        with tempfile.TemporaryDirectory() as folder:
+            clean = fake_course.make(pathlib.Path(folder))
+            subprocess.run("cp -r stage0_small stage0_mine && cd exercises && cp -r 0.1 0.1_old && "
+                           "mkdir 0.1/wrong && ln -s nowhere '0.1/wrong/.#1.diff'",
+                           shell=True, cwd=folder, check=True)
+
+            course = Course(clean.root, clean.root / "exercises.bzl")
+
+        self.assertEqual(["stage0_small"], course.stages)
+        self.assertEqual(repr(clean.exercises), repr(course.exercises))
+
     def test_an_exercise_is_hashable(self):
         self.assertEqual(len(COURSE.exercises), len({*COURSE.exercises}))
 

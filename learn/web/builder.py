@@ -16,7 +16,8 @@ from collections.abc import Callable, Iterable
 from concurrent.futures import Future, ThreadPoolExecutor
 from typing import NamedTuple
 
-from learn.bzl_tables import LOG_STAGES, ROOT, defines_of, folders_of, include_path, mutant_named
+from learn.bzl_tables import (
+    LOG_STAGES, ROOT, course_glob, defines_of, folders_of, include_path, mutant_named)
 
 # The sources of the simulator's server, as a pattern for files().
 SERVER = "tests/sim/sim_{content,core,core_log,disk,keys,members,server,snapshots,store}.cc"
@@ -54,7 +55,7 @@ def files(*patterns: str) -> list[str]:
 def core_of(stage: str) -> list[str]:
     """Returns the stage's sources that need no thread, socket or file, and the shared sources that
     they use."""
-    paths = [path for folder in folders_of(stage) for path in sorted((ROOT / folder).rglob("*.cc"))]
+    paths = [path for folder in folders_of(stage) for path in course_glob(ROOT / folder, "**/*.cc")]
     # The stage's guard/ only forwards to operations/.
     sources = [str(path.relative_to(ROOT)) for path in paths
                if path.parent != ROOT / stage / "guard"]
