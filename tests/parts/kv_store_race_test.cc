@@ -247,6 +247,7 @@ TEST(a_snapshot_has_a_write_that_comes_meanwhile_or_not) {
         moment, [&] { snapshot = store.snapshot(); }, [&] { write(2); });
     const Index last = snapshot.last_applied;
     CPPUNIT_ASSERT_EQUAL(last, snapshot.sessions.front().serial);
+    CPPUNIT_ASSERT_EQUAL(last, snapshot.sessions.front().result.index);
     ASSERT_EQUAL(std::to_string(last), snapshot.values.find("k"));
   }
 }
