@@ -12,16 +12,18 @@ namespace {
 // The longest wait for a status. A running node responds at once.
 constexpr std::int64_t kAnswerMsMax = 2'000;
 
-Result<HttpResponse> get_status(const std::string& address, Deadline deadline) {
-  auto server = HttpConnection::connect(address, deadline);
-  if (!server) return tl::make_unexpected(server.error());
-  const auto sent = server->send({.target = "/v1/status"}, deadline);
+Result<HttpResponse> fetch(HttpConnection& server,
+                           const char* path,
+                           Deadline deadline) {
+  const auto sent = server.send({.target = path}, deadline);
   if (!sent) return tl::make_unexpected(sent.error());
-  return server->receive(deadline);
+  return server.receive(deadline);
 }
 
-NodeStatus ask(const std::string& address, Deadline deadline) {
-  const auto response = get_status(address, deadline);
+NodeStatus ask(const std::string& address, Ask what, Deadline deadline) {
+  auto server = HttpConnection::connect(address, deadline);
+  if (!server) return {.address = address, .failure = server.error().message};
+  const auto response = fetch(*server, "/v1/status", deadline);
   if (!response) {
     return {.address = address, .failure = response.error().message};
   }
@@ -33,7 +35,12 @@ NodeStatus ask(const std::string& address, Deadline deadline) {
     return {.address = address,
             .failure = said.value_or("no node of a cluster")};
   }
-  return status_in(*json, address);
+  NodeStatus status = status_in(*json, address);
+  if (what == Ask::kStatusAndReadiness) {
+    const auto readiness = fetch(*server, "/readyz", deadline);
+    status.is_ready = readiness && readiness->status == 200;
+  }
+  return status;
 }
 
 }  // namespace
@@ -103,12 +110,13 @@ Result<std::string> latest_of(const std::vector<NodeStatus>& nodes,
 }
 
 std::vector<NodeStatus> ask_nodes(const std::vector<std::string>& addresses,
-                                  std::int64_t timeout_ms) {
+                                  std::int64_t timeout_ms,
+                                  Ask what) {
   const Deadline deadline = deadline_in_ms(std::min(timeout_ms, kAnswerMsMax));
   std::vector<std::future<NodeStatus>> answers;
   for (const std::string& address : addresses) {
-    answers.push_back(
-        std::async(std::launch::async, ask, std::cref(address), deadline));
+    answers.push_back(std::async(
+        std::launch::async, ask, std::cref(address), what, deadline));
   }
   std::vector<NodeStatus> all;
   for (auto& answer : answers) all.push_back(answer.get());

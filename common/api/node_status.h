@@ -37,6 +37,7 @@ struct NodeStatus {
   std::vector<NodeAddress> members = {};
   std::string leader_address = {};  // for clients; empty if it knows no leader
   bool is_of_other_cluster = false;  // than the client's cluster file names
+  bool is_ready = false;  // by /readyz; only with Ask::kStatusAndReadiness
 };
 
 // Parses the status `json` of the node at `address`.
@@ -54,10 +55,13 @@ bool are_together(const NodeStatus& one, const NodeStatus& other);
 Result<std::string> latest_of(const std::vector<NodeStatus>& nodes,
                               bool is_named);
 
+enum class Ask { kStatus, kStatusAndReadiness };
+
 // The answers of `addresses` (HOST:PORT each), in their order. A dead one takes
 // `timeout_ms`, at most two seconds, and holds up no other.
 std::vector<NodeStatus> ask_nodes(const std::vector<std::string>& addresses,
-                                  std::int64_t timeout_ms);
+                                  std::int64_t timeout_ms,
+                                  Ask what = Ask::kStatus);
 
 // True if the cluster whose backup ends at `last_index` still runs: a majority
 // of its members respond, and have committed at least that entry.

@@ -1,6 +1,7 @@
 #include "common/api/server_choice.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "common/check.h"
 
@@ -9,14 +10,27 @@ namespace {
 
 constexpr std::int64_t kStatusMsMax = 1000;
 
-// Returns how long a command with this timeout waits for a status.
-std::int64_t status_ms(std::int64_t timeout_ms) {
-  return std::min(timeout_ms / 4, kStatusMsMax);
+// Asks the nodes how they are, for a command that has this timeout.
+std::vector<NodeStatus> examine(const std::vector<std::string>& addresses,
+                                std::int64_t timeout_ms) {
+  return ask_nodes(addresses,
+                   std::min(timeout_ms / 4, kStatusMsMax),
+                   Ask::kStatusAndReadiness);
 }
 
 // True if the node has responded, and takes this client's requests.
 bool is_usable(const NodeStatus& node) {
   return node.failure.empty() && !node.is_of_other_cluster;
+}
+
+// True if the node leads, or is a member that follows a leader.
+bool knows_leader(const NodeStatus& node) {
+  if (!is_usable(node)) return false;
+  // A leader that removes itself still leads for a while (§6).
+  if (node.role == "leader") return true;
+  const bool is_member =
+      std::ranges::count(node.members, node.id, &NodeAddress::id) > 0;
+  return is_member && node.leader != kNoNode;
 }
 
 // True if the node is evidence of a cluster. One that waits to join is not, and
@@ -52,13 +66,18 @@ Result<void> check_one_cluster(std::vector<NodeStatus> nodes) {
   return {};
 }
 
-// Returns a node that knows the leader of the latest term; null if no node
-// knows a leader. A deposed leader that is cut off still has an earlier term.
+// Orders the nodes that know a leader. A deposed leader that is cut off has an
+// earlier term. A follower that hangs or lags has the term, but is not ready.
+std::pair<std::uint64_t, bool> rank_of(const NodeStatus& node) {
+  return {node.term, node.is_ready};
+}
+
+// Returns a node of the highest rank; null if no node knows a leader.
 const NodeStatus* best_informed(const std::vector<NodeStatus>& nodes) {
   const NodeStatus* best = nullptr;
   for (const NodeStatus& node : nodes) {
     if (!knows_leader(node)) continue;
-    if (best == nullptr || node.term > best->term) best = &node;
+    if (best == nullptr || rank_of(node) > rank_of(*best)) best = &node;
   }
   return best;
 }
@@ -69,7 +88,7 @@ Result<ServerChoice> choose_servers(const std::vector<std::string>& addresses,
                                     std::int64_t timeout_ms) {
   CHECK(!addresses.empty());
   if (addresses.size() == 1) return ServerChoice{.preferred = addresses};
-  return choose_among(ask_nodes(addresses, status_ms(timeout_ms)));
+  return choose_among(examine(addresses, timeout_ms));
 }
 
 Result<ServerChoice> choose_among(const std::vector<NodeStatus>& nodes) {
@@ -77,7 +96,9 @@ Result<ServerChoice> choose_among(const std::vector<NodeStatus>& nodes) {
   if (!checked) return tl::make_unexpected(checked.error());
   const NodeStatus* best = best_informed(nodes);
   const auto is_preferred = [&](const NodeStatus& node) {
-    if (best != nullptr) return knows_leader(node) && node.term == best->term;
+    if (best != nullptr) {
+      return knows_leader(node) && rank_of(node) == rank_of(*best);
+    }
     return is_usable(node) || std::ranges::none_of(nodes, is_usable);
   };
   ServerChoice choice;
@@ -92,19 +113,11 @@ Result<ServerChoice> choose_among(const std::vector<NodeStatus>& nodes) {
   return choice;
 }
 
-bool knows_leader(const NodeStatus& node) {
-  if (!is_usable(node)) return false;
-  // A leader that removes itself still leads for a while (§6).
-  if (node.role == "leader") return true;
-  const bool is_member =
-      std::ranges::count(node.members, node.id, &NodeAddress::id) > 0;
-  return is_member && node.leader != kNoNode;
-}
-
-std::optional<NodeStatus> leader_of(const NodeStatus& node) {
+std::optional<NodeStatus> leader_of(const NodeStatus& node,
+                                    std::int64_t timeout_ms) {
   if (node.role == "leader") return node;
   if (node.leader_address.empty()) return std::nullopt;
-  NodeStatus leader = ask_nodes({node.leader_address}, kStatusMsMax).front();
+  NodeStatus leader = examine({node.leader_address}, timeout_ms).front();
   // Beyond a tunnel, that address may lead to a node of another cluster.
   if (leader.role != "leader" || !are_together(node, leader)) {
     return std::nullopt;
@@ -118,11 +131,14 @@ bool is_left_behind(const std::string& server,
   std::vector<std::string> others = addresses;
   std::erase(others, server);
   if (others.empty()) return false;
-  const std::int64_t wait_ms = status_ms(timeout_ms);
-  if (knows_leader(ask_nodes({server}, wait_ms).front())) return false;
-  const std::vector<NodeStatus> nodes = ask_nodes(others, wait_ms);
+  const NodeStatus own = examine({server}, timeout_ms).front();
+  if (own.is_ready) return false;
+  const std::vector<NodeStatus> nodes = examine(others, timeout_ms);
   const NodeStatus* best = best_informed(nodes);
-  return best != nullptr && best->leader_address != server;
+  if (best == nullptr || !best->is_ready) return false;
+  const bool still_leads =
+      best->leader == own.id || best->leader_address == server;
+  return !still_leads;
 }
 
 }  // namespace raft

@@ -17,8 +17,8 @@ namespace raft {
 
 // Each address is in one of the two lists, which keep the given order.
 struct ServerChoice {
-  // The servers that know the latest leader. If there are none, as during an
-  // election, those that have responded, or else all.
+  // The servers that know the latest leader, and are ready if any of them is.
+  // During an election, they are those that have responded, or else all.
   std::vector<std::string> preferred = {};
   std::vector<std::string> last_resort = {};
   // The preferred server that leads; empty if none does.
@@ -36,16 +36,15 @@ Result<ServerChoice> choose_servers(const std::vector<std::string>& addresses,
 // The same choice, among nodes that have been asked already.
 Result<ServerChoice> choose_among(const std::vector<NodeStatus>& nodes);
 
-// True if the node leads, or is a member that follows a leader.
-bool knows_leader(const NodeStatus& node);
-
-// Returns the status of the leader that `node` knows, if that leader responds
-// within a second. It may be `node` itself.
-std::optional<NodeStatus> leader_of(const NodeStatus& node);
+// Returns the status of the leader that `node` knows, which may be `node`
+// itself. Returns nothing if that leader is silent, as choose_servers() judges
+// it.
+std::optional<NodeStatus> leader_of(const NodeStatus& node,
+                                    std::int64_t timeout_ms);
 
 // True if the cluster at `addresses` goes on without `server`: that server is
-// silent or knows no leader, whereas another one knows a leader elsewhere.
-// Takes at most half of `timeout_ms`.
+// silent or not ready, whereas another one is ready, and has a leader
+// elsewhere. Takes at most half of `timeout_ms`.
 bool is_left_behind(const std::string& server,
                     const std::vector<std::string>& addresses,
                     std::int64_t timeout_ms);

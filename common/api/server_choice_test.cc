@@ -22,7 +22,8 @@ NodeStatus node(NodeId id) {
           .leader = 1,
           .term = 5,
           .commit_index = 9,
-          .members = {{.id = 1}, {.id = 2}, {.id = 3}}};
+          .members = {{.id = 1}, {.id = 2}, {.id = 3}},
+          .is_ready = true};
 }
 
 NodeStatus without_leader(NodeStatus node) {
@@ -41,6 +42,8 @@ std::map<std::string, NodeStatus> sick_nodes() {
   NodeStatus deposed = node(3);
   deposed.role = "leader";
   deposed.term = 4;
+  NodeStatus hanging = node(3);
+  hanging.is_ready = false;
   NodeStatus removed = node(3);
   removed.members.pop_back();
   NodeStatus failed_first_leader = without_leader(node(3));
@@ -53,6 +56,7 @@ std::map<std::string, NodeStatus> sick_nodes() {
   return {{"silent", silent(3)},
           {"cut off", without_leader(node(3))},
           {"deposed", deposed},
+          {"hanging", hanging},
           {"removed", removed},
           {"waits to join", {.address = "h:3", .cluster_id = "local", .id = 3}},
           {"failed first leader", failed_first_leader},

@@ -46,8 +46,8 @@ void print_progress(const std::string& members) {
 
 // Returns the leader's list of members as JSON, or "" without a leader. Only
 // the leader knows how many entries new members have.
-std::string members_at_leader(Client& client) {
-  const auto status = JsonObject::parse(client.status().json);
+std::string members_at_leader(const Reply& any_status) {
+  const auto status = JsonObject::parse(any_status.json);
   if (!status) return "";
   const auto leader = status->string("leader_client_address");
   if (!leader || leader->empty()) return "";
@@ -58,7 +58,11 @@ std::string members_at_leader(Client& client) {
 Reply ask_with_progress(Client& client, const HttpRequest& request) {
   Client observer = client.with_timeout(kRequestMs);
   const PeriodicTask progress(kBetweenLines, [&] {
-    const std::string members = members_at_leader(observer);
+    const Reply status = observer.status();
+    if (status.message.find(kJsonLineError) != std::string::npos) {
+      std::fprintf(stderr, "%s\n", kJsonLineError);
+    }
+    const std::string members = members_at_leader(status);
     if (members.empty()) std::fputs("no leader has responded yet\n", stderr);
     print_progress(members);
   });
@@ -133,7 +137,8 @@ std::optional<Reply> refuse_members(Client& client,
                    "the file describes the cluster " + cluster.cluster_id +
                        ", and the servers are those of " + id);
   }
-  const auto members = leader_of(server).value_or(server).members;
+  const auto members =
+      leader_of(server, options.timeout_ms).value_or(server).members;
   for (const NodeAddress& node : cluster.nodes) {
     if (std::ranges::count(members, node) > 0) continue;
     const auto refused = refuse_address(node, options);
@@ -141,6 +146,17 @@ std::optional<Reply> refuse_members(Client& client,
   }
   announce_removal(cluster, members);
   return std::nullopt;
+}
+
+// Returns the status and the readiness of the server that has last answered.
+NodeStatus last_server_of(Client& client, Deadline deadline) {
+  const auto json = JsonObject::parse(
+      client.ask_last_server({.target = "/v1/status"}, deadline).json);
+  if (!json) return {.address = client.last_server()};
+  NodeStatus node = status_in(*json, client.last_server());
+  const Reply ready = client.ask_last_server({.target = "/readyz"}, deadline);
+  node.is_ready = ready.outcome == Outcome::kDone;
+  return node;
 }
 
 }  // namespace
@@ -183,23 +199,26 @@ Reply change_cluster(const ClientOptions& options) {
 }
 
 Reply list_members(const ClientOptions& options) {
+  const Deadline deadline = deadline_in_ms(options.timeout_ms);
+  const auto left_ms = [&] { return microseconds_until(deadline) / 1000; };
   Client client(options.servers, options.timeout_ms);
-  Reply reply = client.choose_servers();
-  if (reply.outcome != Outcome::kDone) return reply;
-  reply = client.members();
-  if (reply.outcome != Outcome::kDone) return reply;
-  const NodeStatus node = ask_nodes({client.last_server()}, kRequestMs).front();
-  if (node.role == "leader") return reply;
-  if (options.servers.size() == 1 && knows_leader(node)) return reply;
-  // The client's addresses may lack that of a leader that has joined later.
-  if (const auto leader = leader_of(node)) {
-    Reply latest = Client({leader->address}, kRequestMs).members();
+  Reply chosen = client.choose_servers();
+  if (chosen.outcome != Outcome::kDone) return chosen;
+  Reply reply = client.members();
+  const bool is_from_leader = client.last_server() == chosen.value;
+  if (reply.outcome != Outcome::kDone || is_from_leader) return reply;
+  const NodeStatus node = last_server_of(client, deadline);
+  if (options.servers.size() == 1) {
+    if (node.is_ready) return reply;
+  } else if (const auto leader = leader_of(node, left_ms())) {
+    // The client's addresses may lack that of a leader that has joined later.
+    Reply latest = Client({leader->address}, left_ms()).members();
     if (latest.outcome == Outcome::kDone) return latest;
   }
   const std::string name =
       node.id == kNoNode ? "the node" : "node " + std::to_string(node.id);
-  reply.message = "no leader was reached, so this is the list of " + name +
-                  " at " + node.address + ", which may be out of date";
+  reply.message = "this is the list of " + name + " at " + node.address +
+                  ", which may be out of date";
   return reply;
 }
 

@@ -15,9 +15,9 @@ bool changes_cluster(const ClientOptions& options);
 // that takes a while. REQUIRES: changes_cluster(options)
 Reply change_cluster(const ClientOptions& options);
 
-// Runs the command `members`: returns the leader's list. If no leader responds,
-// the reply's message says whose list it is. A single address that follows a
-// leader gives its own list, because the user has asked for that node.
+// Runs the command `members`: returns the leader's list, or else a message that
+// says whose list it is. A single address gives its own list, because the user
+// has asked for that node; it gets the message only if that node is not ready.
 Reply list_members(const ClientOptions& options);
 
 }  // namespace raft

@@ -35,6 +35,16 @@ Reply poll_until_failure(Client& client,
   }
 }
 
+// True if a server runs, but is not the one that the options describe. Before
+// the first response, that is the user's mistake, and not an outage.
+bool is_wrong_set_up(const Reply& failed) {
+  const auto says = [&](const char* text) {
+    return failed.message.find(text) != std::string::npos;
+  };
+  return failed.error == "other_cluster" || says(" certificate") ||
+         says(kJsonLineError);
+}
+
 void report_outage(const std::string& message) {
   // Only one request has given up, so leave that part out.
   const std::string cause = message.substr(0, message.rfind("; gave up"));
@@ -65,10 +75,7 @@ Reply watch(const ClientOptions& options,
     if (chosen.outcome != Outcome::kDone) return chosen;
     Reply failed = poll_until_failure(client, options, show_if_new);
     if (failed.outcome != Outcome::kNotExecuted) return failed;
-    // A certificate that has never worked is a mistake, and not an outage.
-    if (!last && failed.message.find(" certificate") != std::string::npos) {
-      return failed;
-    }
+    if (!last && is_wrong_set_up(failed)) return failed;
     if (!std::exchange(is_in_outage, true)) report_outage(failed.message);
     pause.wait(Deadline::max());
   }

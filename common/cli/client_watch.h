@@ -11,8 +11,8 @@ namespace raft {
 
 // Passes the watched value or list to `show`, at the start and after each
 // change. It outlasts any outage, and reports a long one on stderr. Returns
-// only if a server refuses the read as invalid or forbidden, or if the servers
-// belong to two clusters.
+// only if the read is invalid or forbidden, or if the servers are the wrong
+// ones, such as those of two clusters.
 Reply watch(const ClientOptions& options,
             const std::function<void(const Reply&)>& show);
 

@@ -43,15 +43,13 @@ Reply Client::choose_servers() {
     return {.outcome = Outcome::kNotExecuted,
             .message = choice.error().message};
   }
-  const TimePoint now = Clock::now();
   for (const auto& server : choice->preferred) order_.note_success(server);
-  for (const auto& server : choice->last_resort) {
-    order_.note_failure(server, now);
-  }
+  for (const auto& server : choice->last_resort)
+    order_.make_last_resort(server);
   leader_ = choice->leader;
   checks_silent_servers_ = true;
-  time_for_choice_ = now - began;
-  return {.outcome = Outcome::kDone};
+  time_for_choice_ = Clock::now() - began;
+  return {.outcome = Outcome::kDone, .value = leader_};
 }
 
 Client Client::with_timeout(std::int64_t timeout_ms) const {
@@ -60,6 +58,10 @@ Client Client::with_timeout(std::int64_t timeout_ms) const {
   other.leader_ = leader_;
   other.checks_silent_servers_ = checks_silent_servers_;
   return other;
+}
+
+Reply Client::ask_last_server(const HttpRequest& request, Deadline deadline) {
+  return attempt(last_server_, request, deadline);
 }
 
 Reply Client::members() {

@@ -20,7 +20,8 @@ std::string ServerOrder::next() {
 }
 
 void ServerOrder::note_failure(const std::string& server, TimePoint now) {
-  failed_at_[server] = now;
+  // A last resort stays one.
+  failed_at_[server] = std::max(failed_at_[server], now);
   std::erase(round_, server);
 }
 

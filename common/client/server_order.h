@@ -35,6 +35,11 @@ class ServerOrder {
   void note_failure(const std::string& server, TimePoint now);
   void note_success(const std::string& server) { failed_at_.erase(server); }
 
+  // The server comes after all others, until it has served a request.
+  void make_last_resort(const std::string& server) {
+    failed_at_[server] = TimePoint::max();
+  }
+
  private:
   void begin_round();
 

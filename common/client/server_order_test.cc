@@ -47,6 +47,15 @@ TEST(a_failure_is_forgotten_after_a_success_or_after_a_while) {
   ASSERT_EQUAL("abc", first_round(0));
 }
 
+TEST(a_last_resort_stays_last_however_much_time_passes) {
+  order_.make_last_resort("a");
+  order_.note_failure("a", now_);
+  now_ += 2 * ServerOrder::kFailureMemory;
+  order_.note_failure("b", now_);
+
+  ASSERT_EQUAL("cba", first_round(0));
+}
+
 // A client asks its leader, or follows a redirect, without calling next().
 TEST(a_server_that_fails_out_of_turn_is_left_out_of_the_round) {
   order_.begin_request(0, now_);

@@ -1,5 +1,6 @@
 // The client's commands beside one sick node: a frozen one, one that is cut
 // off, or one of another cluster.
+#include <atomic>
 #include <string>
 #include <vector>
 
@@ -71,6 +72,31 @@ TEST(a_frozen_server_is_asked_for_nothing_but_its_status) {
                                  lines_with(frozen, "GET /v1/status").size(),
                                  lines_with(frozen, "Host: ").size());
   }
+}
+
+// This follower is healthy while the client chooses, and answers nothing else.
+// The command lasts long enough for a renewal.
+TEST(the_holder_of_a_lock_never_waits_for_a_follower) {
+  const HttpResponse status{
+      .body = http_.ask(follower_, get_request("/v1/status")).body};
+  std::atomic<int> unanswered = 0;
+  const ScriptedServer freezing({[&](ScriptedServer::Connection& connection) {
+    while (const auto request = receive_request(connection)) {
+      if (request->target == "/v1/status" || request->target == "/readyz") {
+        connection.send(bytes_of(status));
+      } else {
+        ++unanswered;
+      }
+    }
+  }});
+
+  const ClientResult result =
+      run_client(RAFT_STAGE,
+                 in_place_of(follower_, freezing.address()),
+                 {"lock", "--ttl-s=16", "l", "--", "sleep", "5"});
+
+  CPPUNIT_ASSERT_EQUAL(printed(""), result);
+  CPPUNIT_ASSERT_EQUAL(0, unanswered.load());
 }
 
 TEST(a_command_names_two_clusters_and_does_nothing) {
