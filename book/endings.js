@@ -57,9 +57,9 @@ function drawEnding() {
   $("headline").textContent = headline(isOwn ? "You" : "Your friend");
   $("own").hidden = !isOwn;
   $("invitation").hidden = isOwn;
-  // After the evening, #ways offers two ways to continue: "more", with only the further levels,
-  // missions and hunts, and "whole", the whole course. The button of "more" leads to its first step
-  // that is not done.
+  // The element #ways offers two ways to continue. The way "whole" is the whole course, and "more"
+  // is a list of selected steps. Point the button of "more" at the first of these steps that is not
+  // done.
   const [open] = all("#ways li:not(:has(.committed)) a");
   if (open) all("[data-way=more] .next")[0].href = open.href;
 }

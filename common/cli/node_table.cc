@@ -56,10 +56,10 @@ std::vector<NodeAddress> members_of(const std::vector<NodeStatus>& nodes) {
   return members;
 }
 
-// Asks the nodes that have responded again, and also the members that were not
-// asked yet. Silent nodes are not retried. Afterwards `nodes` has all members,
-// but no silent address of a non-member, because the list of servers may be
-// outdated.
+// Sends another status request to each node that has responded, and a first one
+// to the members that were not asked yet. Silent nodes are not retried.
+// Afterwards `nodes` has all members, but no silent address of a non-member,
+// because the list of servers may be outdated.
 void ask_again(std::vector<NodeStatus>& nodes, std::int64_t timeout_ms) {
   const std::vector<NodeAddress> members = members_of(nodes);
   std::vector<std::string> addresses;

@@ -17,8 +17,8 @@ void note(const std::string& text);
 // long value is shortened.
 std::string literal(const std::optional<std::string>& value);
 
-// Adds a value that the test has used to the values that observed() may return
-// in place of the true one.
+// Records a value that the test has used. observed() may later return it in
+// place of the true value.
 void add_value(const std::string& value);
 
 // Returns `truth`, except in the "lie" mode, where it may return a random other

@@ -21,7 +21,8 @@ class LostEntries {
   // Call this when a node sends a message.
   void note_sent(const Letter& letter, const RaftNode& sender);
 
-  // Returns a note for each leader that still counts on such entries.
+  // Returns a note for each leader whose match_index for a follower still
+  // covers entries that the follower has lost.
   Sentences notes_on(const ClusterView& view) const;
 
  private:

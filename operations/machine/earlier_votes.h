@@ -15,8 +15,9 @@
 
 namespace raft {
 
-// The outcome of a command that no vote has covered, although the log has moved
-// past it. Such a command counts as applied, unless the program fails at it.
+// The outcome of a command that the log declares decided, although no node has
+// reported its program's answer. Such a command counts as applied, unless the
+// program fails at it.
 inline constexpr std::string_view kAssumedOutcome = "~";
 
 struct Vote {

@@ -10,7 +10,8 @@ namespace {
 
 using AimedAction = AimedFault::Action;
 
-// Faults that follow each other at once. Only the first one waits for a moment.
+// A sequence of faults. The first waits until a certain event of the run occurs
+// (moments.h), and the others follow it at once.
 using Pattern = std::vector<AimedFault>;
 
 // The event number of the first aimed fault. It is above the numbers of the

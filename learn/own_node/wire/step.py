@@ -129,11 +129,10 @@ class Step:
         A leaked slot of a fixed table eventually makes a cycle fail. Other leaks show as growth: a
         pool or a heap grows for a while, but a leak never stops."""
         self.program.settle()
-        # Threads, descriptors and MiB are simply added up below.
         first = last = self.program.footprint()
         self.cycles = 0
-        # A batch of 100 cycles that adds less than 5 passes the check. It fails once the total
-        # growth is 200, and `growth_cycles` are over.
+        # The check passes when 100 cycles add less than 5 to the sum of threads, descriptors and
+        # MiB. It fails once that sum has grown by 200, and `growth_cycles` cycles are over.
         while self.cycles < self.growth_cycles or sum(last) < sum(first) + 200:
             try:
                 if not self.repeat(cycle, 100 if self.cycles else CYCLES - 100):

@@ -73,8 +73,8 @@ Letter Guard::mark(Envelope envelope) const {
           .origin = origin_};
 }
 
-// Only the leader that wrote the log's first entry picks the number. A log that
-// an older version began and compacted never gets a number.
+// Only the leader that wrote the log's first entry picks the cluster's random
+// number. A log that an older version began and compacted never gets one.
 bool Guard::note_commit(const RaftNode& leader) {
   const RaftLog& log = leader.log();
   const Term term = leader.current_term();

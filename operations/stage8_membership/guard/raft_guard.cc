@@ -137,8 +137,8 @@ Letter Guard::mark(Envelope envelope, const RaftNode& node) const {
   return letter;
 }
 
-// Only the leader that wrote the log's first entry picks the number. A log that
-// an older version began and compacted never gets a number.
+// Only the leader that wrote the log's first entry picks the cluster's random
+// number. A log that an older version began and compacted never gets one.
 bool Guard::note_commit(const RaftNode& leader) {
   const RaftLog& log = leader.log();
   std::map<NodeId, Index> stored;
