@@ -15,10 +15,10 @@ STAGE = "stage6_election"
 # A number of seeds, unlike a time, gives the same verdict on each machine.
 OPTIONS = ("--", "--guarantees-only", "--seeds", "2000")
 SEARCH = ("run", f"//{STAGE}:sim", *OPTIONS)
-# Which of several violations is told depends on how far shrinking gets, so let it finish.
+# Which of several violations is reported depends on how far shrinking gets, so let it finish.
 SHRINK_FULLY = ("--shrink-seconds", "3600")
 
-# The beginnings of the page's answers.
+# The patches that the page's answers call safe, and those that they call unsafe.
 SAFE = re.findall(r"\*\*Safe:\*\* \[(\w+\.patch)\]", PAGE)
 UNSAFE = re.findall(r"\*\*Unsafe\*\*, it violates ([\w ]+): \[(\w+\.patch)\]", PAGE)
 WALKTHROUGH = "check_quorum.patch"
@@ -32,7 +32,7 @@ class ChangeRaftTest(CourseByGitTest):
     @classmethod
     def setUpClass(cls) -> None:
         super().setUpClass()
-        # This machine's options, such as its cache.
+        # The copy uses this machine's Bazel options, such as its cache.
         (cls.workspace / "user.bazelrc").write_text(f"try-import {TREE}/user.bazelrc\n")
 
     @contextlib.contextmanager
@@ -103,7 +103,7 @@ class ChangeRaftTest(CourseByGitTest):
             said, r"fails an assertion of the code: \S*raft_replication.cc:\d+: CHECK failed")
 
     def test_a_vote_that_is_not_always_stored_is_refuted(self) -> None:
-        """Faults that come by chance need far longer for it: see tests/sim/openings.h."""
+        """Random faults need far longer to expose this bug: see tests/sim/openings.h."""
         with self.patched():
             self.insert_before(
                 "raft/raft_node.cc", "  taken_hard_state_ = hard_state_;",

@@ -109,7 +109,7 @@ class Cluster(contextlib.ExitStack):
 
 
 def for_each_stage_with(feature):
-    """Runs the decorated test for these stages, three at a time, because it mostly waits."""
+    """Runs the decorated test for each stage with `feature` (None: all), three at a time."""
     def decorate(test):
         def run_all(self):
             stages = stages_with(feature) if feature else STAGES
@@ -186,7 +186,7 @@ class LoggingTest(unittest.TestCase):
 
             cluster.start([*cluster.server, *options, "--id", str(follower)])
 
-            if cluster.has["members"]:  # Its guard ends such a node.
+            if cluster.has["members"]:  # The guard stops a node that has lost data.
                 cluster.wait_for(f"node {follower} has lost data.*its latest data directory")
                 return
             cluster.wait_for(rf"node {follower} has lost entries 1 to \d+.*former --data-dir")

@@ -33,8 +33,8 @@ class ChaosLocks {
   // Stops the clients. May be called again.
   void stop();
 
-  // Return one line for each violated guarantee, and a summary of the run.
-  // REQUIRES: stop() was called.
+  // broken_promises() returns one line for each violated guarantee, and
+  // summary() describes the run. REQUIRES: stop() was called.
   std::string broken_promises() const;
   std::string summary() const;
 

@@ -7,7 +7,7 @@ namespace raft {
 namespace {
 
 constexpr std::int64_t kConnectMs = 1'000;
-constexpr int kServersMax = 3;  // that ask_leader() tries
+constexpr int kServersMax = 3;  // ask_leader() tries at most this many
 
 }  // namespace
 

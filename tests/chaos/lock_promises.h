@@ -26,7 +26,7 @@ struct Ownership {
 // A watcher is a client that long-polls a key. The key's changes are numbered.
 // This records a moment when a watcher must have seen a certain change.
 struct WatchCheck {
-  std::string server = {};  // that the watcher polls
+  std::string server = {};  // the server that the watcher polls
   std::uint64_t required_change = 0;
   std::uint64_t seen_change = 0;
 };

@@ -110,7 +110,7 @@ function check() {
 async function play(data) {
   const scene = {data, step: 0, began: 0, old: 0};
   for (const {do: lines = [], until = []} of data.steps) {
-    // What "play" shows has happened already.
+    // A "play" step shows events that have already happened, so it keeps the earlier start time.
     if (lines[0] !== "play") scene.began = recording.moments[recording.moments.length - 1].t;
     let isOver = false;
     const runStep = async () => {

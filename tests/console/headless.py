@@ -106,7 +106,7 @@ class Browser:
         self.profile = tempfile.TemporaryDirectory()
         start = {"firefox": firefox, "webkit": webkit}.get(os.environ.get("BROWSER", ""), chromium)
         self.driver = start(pathlib.Path(self.profile.name), is_dark, reduces_motion)
-        self.is_chromium = start is chromium  # Only it has execute_cdp_cmd().
+        self.is_chromium = start is chromium  # Only Chromium has execute_cdp_cmd().
         self._logged = 0
 
     def errors(self) -> list[str]:
@@ -209,7 +209,7 @@ class PageTest(unittest.TestCase):
 
     browser: Browser
 
-    # Starting a browser takes longer than most tests.
+    # The tests share a browser, because starting one takes longer than most tests.
     @classmethod
     def setUpClass(cls) -> None:
         cls.browser = Browser()

@@ -64,7 +64,7 @@ test("a paused node reads later what was sent to it", async () => {
   await waitFor(({event, node}) => event === "apply" && node === slow);
   events.push(...await pass(5));  // Between two ticks, no heartbeat is on its way.
   call("POST", "client?word=put&word=late&word=1");
-  await act(slow, "pause");  // The leader has just sent it.
+  await act(slow, "pause");  // The leader has just sent the put's entry.
   await waitFor((event) => event.to === slow && carriesLatePut(event));
   await act(slow, "faults", {drop_to: others, drop_from: others});
 

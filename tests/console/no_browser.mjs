@@ -13,7 +13,7 @@ Object.assign(globalThis, {
   matchMedia: () => ({matches: true}),
   fetch: async (name) => new Response(readFileSync(String(name))),
   setTimeout: (next, _, ...more) => setImmediate(() => next(...more)),
-  // Node 18 lacks the format of the page's links.
+  // Node 18 lacks "deflate-raw", the compression format of the page's links.
   CompressionStream: function() { return Duplex.toWeb(createDeflateRaw()); },
   DecompressionStream: function() { return Duplex.toWeb(createInflateRaw()); },
 });

@@ -1,6 +1,6 @@
-// Members that have less than they had, and nodes that must not be taken for
-// them. Without the rule, a majority that has forgotten an acknowledged write
-// could elect a leader that never had it.
+// The guard detects members that have lost stored entries, and does not mistake
+// other nodes for them. Otherwise a majority that has forgotten an acknowledged
+// write could elect a leader that never had it.
 #include <string>
 
 #include "tests/guard/guarded.h"
@@ -18,8 +18,8 @@ RaftNode node_that_knows(decltype(GuardMemory::stored) stored,
                  {.id = kSelf});
 }
 
-// With the vote of node 3, node 2 would lead without "b". It has heard how much
-// the others had when it was cut off.
+// With the vote of node 3, node 2 would lead without the committed write "b".
+// But before node 2 was cut off, it heard that node 3 had stored entries.
 TEST(candidate_stops_a_member_that_has_lost_its_disk) {
   ChangingCluster cluster({.founders = 3});
   cluster.write(1, {"a"});
@@ -41,7 +41,8 @@ TEST(candidate_stops_a_member_that_has_lost_its_disk) {
   expect_part("its log ends at entry 0", cluster.end(3));
 }
 
-// Only node 1 knew it from node 3 itself.
+// Node 3 has acknowledged its entries only to node 1, so node 2 knows of them
+// only from node 1's heartbeats.
 TEST(next_leader_stops_a_member_that_has_lost_its_disk) {
   ChangingCluster cluster({.founders = 3});
   cluster.write(1, {"x"});
@@ -57,7 +58,8 @@ TEST(next_leader_stops_a_member_that_has_lost_its_disk) {
   expect_part("it had stored entry 2", cluster.end(3));
 }
 
-// Both logs end before entry 5, which the candidate had.
+// The candidate once stored entry 5. If its log now ends at entry 4, it gets no
+// vote, although the voter's log is even shorter.
 TEST(member_that_has_lost_data_gets_no_vote) {
   for (const Index last_index : {Index{4}, Index{5}}) {
     RaftNode node = node_that_knows({{3, 5}}, {1, 3});
@@ -75,7 +77,8 @@ TEST(member_that_has_lost_data_gets_no_vote) {
   }
 }
 
-// Its term says that it is damaged, so nothing in it counts.
+// The message says that node 3 once stored 1,000 entries. But its term is so
+// far ahead that it counts as damaged, so node 3 does not stop.
 TEST(damaged_message_does_not_tell_what_a_node_has_lost) {
   ChangingCluster cluster({.founders = 3});
 
@@ -88,8 +91,9 @@ TEST(damaged_message_does_not_tell_what_a_node_has_lost) {
   CPPUNIT_ASSERT_EQUAL(std::string(), cluster.end(3));
 }
 
-// Two of three nodes come back with old disks, and elect a leader. This node
-// has two entries that it lacks, and knows of one that it is committed.
+// Two of three nodes come back with old disks, and elect a leader that lacks
+// this node's entries 3 and 4. The node refuses that leader only if it knows
+// that entry 3 is committed.
 TEST(node_does_not_follow_a_leader_without_a_committed_entry_5_4) {
   for (const Index committed : {Index{3}, Index{2}}) {
     RaftNode node = node_that_knows({{kSelf, committed}}, {1, 1, 2, 2});
@@ -101,7 +105,8 @@ TEST(node_does_not_follow_a_leader_without_a_committed_entry_5_4) {
     CPPUNIT_ASSERT_EQUAL(Index{must_refuse ? 4u : 5u}, node.log().last_index());
     CPPUNIT_ASSERT_EQUAL(must_refuse, done.output.objection.has_value());
     if (!must_refuse) continue;
-    // Nor does it wait for that leader, whose heartbeats match.
+    // The node also rejects that leader's heartbeats, although they match its
+    // log.
     CPPUNIT_ASSERT(!step(node, append(2, 1)).result.success);
     CPPUNIT_ASSERT_EQUAL(NodeId{kNoNode}, node.leader());
     expect_part("Lose a majority", done.output.objection->reason);
@@ -109,7 +114,9 @@ TEST(node_does_not_follow_a_leader_without_a_committed_entry_5_4) {
   }
 }
 
-// Its leader has lost data, too, so they have stored other entries since.
+// The node's log is long enough again, because it has followed a leader that
+// lost data too. It stops if a candidate shows that the committed entry 2 has
+// another term than its own entry 2.
 TEST(member_whose_log_has_grown_since_it_lost_data_stops) {
   for (const Term common_term : {Term{1}, Term{2}}) {
     RaftNode node = node_that_knows({}, {1, 2, 3});
@@ -127,7 +134,8 @@ TEST(member_whose_log_has_grown_since_it_lost_data_stops) {
   }
 }
 
-// The others can't know whether they are new, or have lost their disks.
+// Until node 3 responds, nodes 1 and 2 can't know whether the cluster is new,
+// or whether they have lost their disks.
 TEST(member_that_has_never_answered_may_have_the_data) {
   ChangingCluster cluster({.founders = 3, .leader = kNoNode});
   cluster.crash(3);
@@ -155,8 +163,8 @@ TEST(each_member_that_has_never_answered_is_known) {
   }
 }
 
-// Otherwise node 3 would seem to have lost the entry when a later leader has
-// deleted it.
+// Node 3 has stored entry 2, which is not committed. A later leader may delete
+// that entry, and then node 3 must not seem to have lost data.
 TEST(only_what_is_committed_counts_as_stored) {
   ChangingCluster cluster({.founders = 5});
   for (const NodeId other : {2u, 4u, 5u}) cluster.cut_link(1, other);
@@ -170,7 +178,8 @@ TEST(only_what_is_committed_counts_as_stored) {
   CPPUNIT_ASSERT_EQUAL(Index{1}, said.stored.at(3));
 }
 
-// The leader of another cluster wants to add node 3, which has a cluster.
+// The leader of another cluster wants to add node 3, which is already a member
+// of this one.
 TEST(mistyped_address_harms_no_other_cluster) {
   ChangingCluster cluster({.founders = 3});
   cluster.write(1, {"x"});
@@ -187,8 +196,8 @@ TEST(mistyped_address_harms_no_other_cluster) {
   CPPUNIT_ASSERT_EQUAL(term, cluster.term(3));
 }
 
-// It has forgotten its term and its entries, and has won the same term again.
-// Its new entry has the index and the term of the old one.
+// The leader has forgotten its term and its entries, and has won the same term
+// again. Its new entry has the index and the term of the old one.
 TEST(node_does_not_follow_a_leader_that_repeats_its_term_5_3) {
   RaftNode node = node_that_knows({}, {1, kTerm});
   AppendEntries again = append(1, 1, {kTerm}, 2);

@@ -17,7 +17,7 @@ RaftNode node_with(NodeId id, std::uint32_t process) {
                    .log = with_members(RaftLog(), founded_by(3))});
 }
 
-// Node 2. Its leader has told it who runs as node 3.
+// The voter is node 2. Its leader has told it that process kKnown is node 3.
 struct Fixture : Test {
   void setUp() override {
     voter_.receive({.from = kLeader,
@@ -27,7 +27,9 @@ struct Fixture : Test {
     next_output(voter_);
   }
 
-  // What comes of a candidacy: a result, and maybe a question to node 3.
+  // Lets `process` ask for a vote as node 3, and returns the voter's messages.
+  // The last is the result. Before it may come a probe, which asks who runs at
+  // node 3's address.
   std::vector<Envelope> campaign(std::uint32_t process) {
     voter_.receive({.from = 3,
                     .to = kSelf,
@@ -41,7 +43,7 @@ struct Fixture : Test {
     return std::get<RequestVoteResult>(result.message).vote_granted;
   }
 
-  // The process at the address of node 3 gets the question.
+  // Lets `process`, which runs at node 3's address, answer the voter's probe.
   void answer(const Envelope& question, std::uint32_t process) {
     RaftNode node = node_with(3, process);
     node.receive(question);
@@ -79,8 +81,9 @@ TEST(candidate_that_may_be_a_copy_changes_no_term) {
   CPPUNIT_ASSERT_EQUAL(kTerm, voter.current_term());
 }
 
-// Both have asked, and the guard's result has overtaken the one that waited for
-// the disk. So the copy gets the vote of the other process.
+// If two processes ask for a vote as node 3, the guard's refusal can overtake
+// the vote, which waits for the disk. Then the vote reaches the wrong process,
+// which must ignore it.
 TEST(vote_counts_only_for_the_process_that_it_is_for) {
   const Envelope vote = campaign(kKnown).back();
   for (const std::uint32_t process : {kOther, kKnown}) {
@@ -96,7 +99,8 @@ TEST(member_that_has_started_anew_wins_at_its_next_candidacy) {
   CPPUNIT_ASSERT(wins(kOther));
 }
 
-// The address that the voter knows may be an old one.
+// Nobody answers the voter's probes. The member may have moved to a new
+// address, so the voter must not refuse it forever.
 TEST(member_whose_address_is_silent_wins_in_the_end) {
   int candidacies = 1;
   while (!wins(kOther)) CPPUNIT_ASSERT(++candidacies < 100);

@@ -1,6 +1,6 @@
-// A node with the data of another cluster of the same name can't take part, and
-// a node that only looks like that can. A number tells the clusters apart: 17,
-// for example, is that of the first one.
+// A node with the data of another cluster of the same name can't take part, but
+// a node that only seems to have such data can. The random number that a
+// cluster's first leader picks tells the clusters apart.
 #include <string>
 #include <utility>
 #include <variant>
@@ -82,7 +82,7 @@ class NewCluster : public Compactions {
     restart(id);
   }
 
-  // The leader goes on for a while, and all that run hear of it.
+  // Elects node `id`, and delivers two of its heartbeats to all running nodes.
   void lead(NodeId id, const std::set<NodeId>& voters) {
     elect(id, voters);
     settle_heartbeats(2, id);
@@ -121,7 +121,8 @@ TEST(restored_node_gives_empty_ones_its_data) {
   CPPUNIT_ASSERT_EQUAL(std::string("a b"), cluster.state(3));
 }
 
-// Index and term match, and the entries don't.
+// The same backup is restored twice. Node 3 keeps its log from the first time,
+// whose entries have the same indexes and terms, but another command.
 TEST(node_of_the_first_restoration_is_no_member_of_the_second) {
   NewCluster cluster;
   for (NodeId id = 1; id <= 3; ++id) cluster.start_with(id, 5);
@@ -153,7 +154,8 @@ TEST(two_backups_that_end_at_the_same_entry_are_two_clusters) {
   expect_part("node 1 began with backup 5,", cluster.end(3));
 }
 
-// Until something is committed, each first leader has a number of its own.
+// Until an entry is committed, each first leader picks its own cluster number.
+// So a voter refuses another number only if its own is final.
 TEST(vote_is_for_a_node_of_the_same_cluster) {
   for (const Origin& own : {kOwn, kOwnForEver}) {
     CPPUNIT_ASSERT(grants(node_with(own), from_candidate(kOwn)));
@@ -165,8 +167,8 @@ TEST(vote_is_for_a_node_of_the_same_cluster) {
   }
 }
 
-// Nodes 1 and 2 have led before any other node had an entry. So each has a
-// number of its own.
+// Nodes 1 and 2 have led before any other node had an entry. So each has picked
+// its own cluster number.
 TEST(first_leaders_that_have_failed_elect_one_of_them_5_2) {
   NewCluster cluster;
   cluster.restart(3);
@@ -188,7 +190,8 @@ TEST(first_leaders_that_have_failed_elect_one_of_them_5_2) {
   CPPUNIT_ASSERT(origin(cluster, 1) == origin(cluster, 2));
 }
 
-// Node 3 was away for a year.
+// Node 3 crashes before its first entry reaches anybody. When it returns, the
+// others have committed entries under another cluster number.
 TEST(first_leader_that_has_failed_votes_for_a_later_one_5_4) {
   NewCluster cluster;
   for (NodeId id = 1; id <= 3; ++id) cluster.restart(id);
@@ -205,8 +208,9 @@ TEST(first_leader_that_has_failed_votes_for_a_later_one_5_4) {
   CPPUNIT_ASSERT_EQUAL(std::string("x"), cluster.state(3));
 }
 
-// As long as they don't, a node of another cluster could win, and delete the
-// first writes. No time passes here.
+// Until the followers know that the cluster number is final, a node of another
+// cluster could win their votes, and delete the first writes. So the leader
+// tells them without waiting for a heartbeat.
 TEST(followers_hear_at_once_that_the_number_is_for_ever) {
   NewCluster cluster;
   for (NodeId id = 1; id <= 3; ++id) cluster.restart(id);
@@ -219,7 +223,8 @@ TEST(followers_hear_at_once_that_the_number_is_for_ever) {
   }
 }
 
-// The first one has failed before anything was committed.
+// Node 1 crashes before it commits anything, so it later adopts the cluster
+// number of node 2.
 TEST(of_two_first_leaders_the_later_one_counts) {
   NewCluster cluster;
   for (NodeId id = 1; id <= 3; ++id) cluster.restart(id);
@@ -252,8 +257,8 @@ TEST(late_message_of_a_failed_first_leader_does_no_harm) {
   CPPUNIT_ASSERT(messages_of(output).front().message == none);
 }
 
-// Its term says that it is damaged. So nothing in it counts, of whatever kind
-// it is: neither the term, nor that it comes from another cluster.
+// A message with so high a term counts as damaged. So the node neither adopts
+// the term, nor objects that the message comes from another cluster.
 TEST(message_whose_term_is_far_ahead_changes_nothing) {
   for (Message& message : one_of_each_kind()) {
     RaftNode node = node_with(kOwnForEver);
@@ -273,7 +278,8 @@ TEST(message_whose_term_is_far_ahead_changes_nothing) {
   }
 }
 
-// A node that does not belong here asks it for a vote.
+// The request comes from a candidate with another cluster number, so the wrong
+// data may well be the candidate's.
 TEST(healthy_node_does_not_advise_to_delete_its_data) {
   RaftNode node = node_with(kOwnForEver);
 
@@ -284,7 +290,8 @@ TEST(healthy_node_does_not_advise_to_delete_its_data) {
   CPPUNIT_ASSERT(reason.find("Start this node") == std::string::npos);
 }
 
-// Otherwise that node would never hear a leader of a term as late as its own.
+// If the others stayed in an earlier term, the failed first leader would reject
+// each of their leaders.
 TEST(later_term_of_a_failed_first_leader_is_adopted_5_1) {
   RaftNode node = node_with(kOwnForEver);
   const Term later = node.current_term() + 1;
@@ -297,8 +304,8 @@ TEST(later_term_of_a_failed_first_leader_is_adopted_5_1) {
   CPPUNIT_ASSERT_EQUAL(later, node.current_term());
 }
 
-// That candidate gets no vote, but it may have to give one. It would refuse a
-// node that stands in a term that is over.
+// A failed first leader (kOther) gets no vote, but this node may need its vote.
+// It would refuse a request of an earlier term, so this node adopts its term.
 TEST(term_of_a_candidate_counts_if_it_may_vote_for_this_node_5_1) {
   for (const Origin& other : {kOther, kOtherForEver, kRestored}) {
     RaftNode node = node_with(kOwnForEver);
@@ -320,7 +327,8 @@ TEST(candidate_of_another_origin_deposes_no_leader) {
   CPPUNIT_ASSERT_EQUAL(kLeader, node.leader());
 }
 
-// It might vote for a node that lacks what it has lost.
+// The node drops even a vote that it has just granted, because with the wrong
+// data it might elect a candidate that lacks committed entries.
 TEST(node_that_must_stop_says_nothing_else) {
   RaftNode node = node_with(kOwnForEver);
 
@@ -344,7 +352,8 @@ TEST(older_program_has_no_number_and_takes_part) {
   }
 }
 
-// While programs of both ages lead in turn, two leaders could draw one.
+// While older and newer versions lead in turn, two leaders could pick different
+// numbers for the same cluster.
 TEST(cluster_of_an_older_program_gets_no_number) {
   Compactions cluster({.term = 2, .logs = {{1, 1}, {1, 1}, {1, 1}}});
 

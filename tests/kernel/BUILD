@@ -10,7 +10,7 @@ package_files()
 
 exports_files(glob(["*_trial_test.cc"]))
 
-# What calls_of_*.cc replace.
+# The calls that calls_of_*.cc replace with simulated ones.
 _CALLS = """
     accept accept4 bind close connect fcntl getpeername getsockopt ioctl listen setsockopt
     shutdown read readv recv recvfrom recvmsg send sendmsg sendto write writev
@@ -23,7 +23,7 @@ layer(
     name = "kernel",
     testonly = True,
     files = ["*"],
-    # A suite may also replace a function of the course.
+    # With muldefs, a suite may also replace a function of the course.
     linkopts = ["-Wl,--wrap=" + call for call in _CALLS if call] + ["-Wl,-z,muldefs"],
     without = ["scenes*"],
     deps = [
@@ -56,7 +56,8 @@ raft_cc_binary(
     ],
 )
 
-# A raft_cc_binary would begin by asking the model for its standard descriptors.
+# This is no raft_cc_binary, because such a program checks its standard descriptors when it starts,
+# and would ask the simulated kernel for them.
 cc_binary(
     name = "scenes_on_model",
     testonly = True,
@@ -75,7 +76,7 @@ sh_test(
         ":scenes_on_linux",
         ":scenes_on_model",
     ],
-    # With a network of its own, no other test takes a port that has become free.
+    # The test gets a network of its own, so that no other test can take a port that it has freed.
     tags = [
         "block-network",
         "thorough",

@@ -1,4 +1,5 @@
-// accept_all(), with a queue that is empty, short, or longer than the limit.
+// Tests accept_all() with a queue of connections that is empty, short, or
+// longer than the limit.
 #include <cerrno>
 
 #include "common/net/loop/accept.h"
@@ -10,7 +11,8 @@ namespace raft::accept_trial_test {
 using namespace simulated;
 
 constexpr int kTakenMax = 1024;
-constexpr std::size_t kTriesMin = 8;  // before it may leave the others waiting
+// accept_all() may leave connections in the queue only after this many tries.
+constexpr std::size_t kTriesMin = 8;
 
 void take(int descriptor) {
   const std::string name = "Socket " + std::to_string(descriptor);
@@ -42,7 +44,7 @@ void trial() {
     socket.queue.push_back(one_of({EMFILE, ENFILE, ENOBUFS, ENOMEM}));
   const std::size_t queued = socket.queue.size();
   const int errno_of_take = one_of({0, EAGAIN, EINVAL});
-  const bool take_closes = one_in(4);  // then the next one has the same number
+  const bool take_closes = one_in(4);  // then the descriptor is reused
   int taken = 0;
 
   enter("accept_all(a queue of " + std::to_string(queued) + ")");

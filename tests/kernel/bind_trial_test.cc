@@ -1,4 +1,5 @@
-// bind_to(), for a first server and then for a second one on the same port.
+// Tests bind_to() for a first server, and then for a second one on the same
+// port.
 #include <cerrno>
 
 #include "common/net/socket/socket.h"
@@ -15,7 +16,8 @@ Socket& add_socket(const std::string& address) {
   return kernel.open[kernel.descriptor];
 }
 
-// `why` says why the result must be `due`.
+// Calls bind_to(), which must return `due`. `why` gives the reason, for the
+// report of a failure.
 void try_bind_to(const Socket& socket, int due, const std::string& why) {
   enter("bind_to(" + std::to_string(kernel.descriptor) + ")");
   const int result =

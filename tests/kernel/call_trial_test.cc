@@ -1,5 +1,5 @@
-// ConnectClient::call(), several times. This file replaces exchange() by one
-// that draws its outcome, and takes simulated time.
+// Tests several calls of ConnectClient::call() in a row. This file replaces
+// exchange() by a version that has a random outcome, and takes simulated time.
 #include <google/protobuf/wrappers.pb.h>
 #include <memory>
 #include <vector>
@@ -17,14 +17,14 @@ using google::protobuf::StringValue;
 
 struct Exchange {
   bool had_connection = false;
-  bool was_kept = false;  // one that owes a response is not used again
+  bool was_kept = false;  // it reused a connection that owed no response
   bool is_late = false;
-  int status = 0;  // 0: it has failed
+  int status = 0;  // 0 if the exchange has failed
   bool is_garbled = false;  // decode() fails, although the status is 200
   std::string text = {};  // the response's value, or what the caller must learn
 };
-std::vector<Exchange> exchanges;  // of this call
-std::string method, question;  // likewise
+std::vector<Exchange> exchanges;  // the exchanges of the current call()
+std::string method, question;  // the arguments of the current call()
 
 StringValue value_of(const std::string& text) {
   StringValue message;

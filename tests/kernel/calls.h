@@ -9,21 +9,24 @@
 
 namespace raft::simulated {
 
-// Traces a call, and returns as it does. A negative `result` is an errno.
+// Adds a call to the trace, and returns as a system call does: if `result` is a
+// negated errno, this sets errno and returns -1.
 int finish(const std::string& call, int result, const std::string& more = "");
 
-// One call on a descriptor. `act` returns a `result` as above, and may set
-// `more`.
+// Simulates one system call on a descriptor. `act` returns the call's result or
+// a negated errno. It may set `more`, which ends the call's line in the trace.
 int call(const std::string& name,
          int descriptor,
          const std::string& arguments,
          const std::function<int(Socket&)>& act,
          const std::string& more = "");
 
-// The result for an error that the function must pass on.
+// Returns -error, and records that the function under test must pass an error
+// on to its caller.
 int report(int error);
 
-// The result for a call that would have to wait.
+// Returns -EAGAIN, for a call that would have to wait. If the socket is
+// blocking, the trial fails instead.
 int would_block(const Socket& socket);
 
 }  // namespace raft::simulated

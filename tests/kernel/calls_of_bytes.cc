@@ -1,4 +1,4 @@
-// send() and recv(), and their relatives.
+// Simulates send(), recv() and their relatives.
 #include <algorithm>
 #include <cerrno>
 #include <span>
@@ -148,7 +148,7 @@ ssize_t __wrap_recvmsg(int descriptor, msghdr* message, int flags) {
       "recvmsg", descriptor, {message->msg_iov, message->msg_iovlen}, flags);
 }
 
-// On a connected socket, the address does not count.
+// sendto() and recvfrom() ignore the address, because the socket is connected.
 ssize_t __wrap_sendto(
     int descriptor, void* bytes, size_t size, int flags, sockaddr*, socklen_t) {
   return __wrap_send(descriptor, bytes, size, flags);

@@ -1,4 +1,5 @@
-// The calls that connect, bind, accept, change and close sockets.
+// Simulates the system calls that connect, bind, accept, change and close
+// sockets.
 #include <algorithm>
 #include <cerrno>
 #include <cstdarg>
@@ -14,7 +15,8 @@
 namespace raft::simulated {
 namespace {
 
-// The result of connect() or bind() as far as the address alone decides.
+// Fails the trial unless connect() or bind() got the caller's address. Returns
+// the negated errno with which the kernel refuses that address, or 0.
 int check_address(const Socket& socket,
                   const sockaddr* address,
                   socklen_t size) {
@@ -28,7 +30,8 @@ int check_address(const Socket& socket,
   return socket.refusal != 0 ? report(socket.refusal) : 0;
 }
 
-// Both sockets must have the option, and SO_REUSEADDR does not beat a listener.
+// Two sockets may share a port if both have SO_REUSEPORT, or if both have
+// SO_REUSEADDR and `other` does not listen.
 bool may_share_a_port(Socket& socket, Socket& other) {
   const auto both_have = [&](int option) {
     return socket.options[option] != 0 && other.options[option] != 0;
@@ -63,7 +66,7 @@ int __wrap_connect(int descriptor, const sockaddr* address, socklen_t size) {
       socket.on_connect();
       if (socket.state != Socket::kConnected) return -EINPROGRESS;
     }
-    // Success is reported once.
+    // connect() reports its success once, and EISCONN from then on.
     return std::exchange(socket.is_bound, true) ? -EISCONN : 0;
   });
 }
@@ -100,7 +103,7 @@ int __wrap_accept4(int descriptor, sockaddr*, socklen_t*, int flags) {
     if (socket.queue.empty()) return would_block(socket);
     const int error = socket.queue.front();
     for (const int shortage : {EMFILE, ENFILE, ENOBUFS, ENOMEM}) {
-      if (error == shortage) return report(error);  // it stays
+      if (error == shortage) return report(error);  // a shortage lasts
     }
     socket.queue.pop_front();
     kernel.fruitless_calls = 0;

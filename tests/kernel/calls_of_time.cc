@@ -1,4 +1,4 @@
-// The calls that wait, and the clocks.
+// Simulates the clocks, and the system calls that wait.
 #include <cerrno>
 #include <ctime>
 #include <poll.h>
@@ -40,7 +40,7 @@ int count_ready(std::span<pollfd> all) {
   return count;
 }
 
-// A negative `timeout` is invalid.
+// Implements poll() and its relatives. A negative `timeout` gives EINVAL.
 int wait(const std::string& name, std::span<pollfd> all, Time timeout) {
   let_others_run();
   spend_a_call();
@@ -83,7 +83,8 @@ Time time_of(const timespec* time) {
   return time->tv_sec * kSecond + (time->tv_nsec + 999) / 1000;
 }
 
-// This takes time too, or a loop that only reads the clock would never end.
+// Reading the clock takes simulated time. Otherwise a loop that only reads the
+// clock would never end.
 Time read_clock() {
   ++kernel.now;
   if (++kernel.clock_reads % 10 == 0) spend_a_call();
@@ -93,7 +94,8 @@ Time read_clock() {
 // The model's epoll watches one socket, level-triggered.
 std::map<int, std::pair<int, epoll_event>> watched;
 
-// Each trial boots, so one that the function has kept is gone.
+// Each trial boots a new kernel, so an epoll descriptor that the function under
+// test has kept from an earlier trial is gone. Such a function gets no verdict.
 void expect_epoll(int descriptor) {
   const auto found = kernel.open.find(descriptor);
   if (found == kernel.open.end() || found->second.state != Socket::kEpoll) {
@@ -181,7 +183,8 @@ int __wrap_epoll_wait(int epoll, epoll_event* ready, int, int ms) {
   return count;
 }
 
-// For the course's Poller, which the function finds ready.
+// Only the course's Poller may call eventfd(), before the function under test
+// runs.
 int __wrap_eventfd(unsigned, int) {
   if (kernel.is_running) leave_the_model("eventfd()");
   return open_new(Socket::kIdle);
@@ -205,7 +208,8 @@ int __wrap_clock_gettime(clockid_t, timespec* time) {
   return 0;
 }
 
-// Linux answers these without a system call, so the sandbox would miss them.
+// Linux answers gettimeofday() and time() without a system call, so the sandbox
+// would not notice them.
 int __wrap_gettimeofday(timeval*, void*) {
   leave_the_model("gettimeofday()");
 }

@@ -1,5 +1,5 @@
-// connect_to(), with a handshake that succeeds, fails or gets no response, at
-// once or later.
+// Tests connect_to() with a handshake that succeeds or fails, at once or later,
+// or that gets no response.
 #include <cerrno>
 #include <poll.h>
 

@@ -1,5 +1,5 @@
-// The judge itself: it finds a broken rule and shrinks its trial, survives a
-// crash, and leaves alone what the model lacks.
+// Tests judge() of trial.h: it finds a broken rule and shrinks the trial,
+// survives a crash, and gives no verdict on a call that is not simulated.
 #include <csignal>
 #include <cstdio>
 #include <poll.h>
@@ -56,7 +56,7 @@ TEST(a_sleep_past_the_deadline_takes_no_real_time) {
           "The deadline has passed, but your function keeps sleeping.\n"));
 }
 
-// A timeout that is rounded up does that.
+// A correct function may sleep that long, because it rounds its timeout up.
 TEST(a_late_caller_may_sleep_for_a_millisecond) {
   const Verdict verdict = judge([] {
     boot();

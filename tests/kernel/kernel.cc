@@ -17,8 +17,8 @@ namespace {
 constexpr Time kBootTime = 86'400 * kSecond;
 constexpr Time kCallTime = 10;
 
-// The tolerances. A timeout that is rounded down ends a millisecond early, or
-// spins for that long: 100 calls.
+// The tolerances for the function under test. A timeout that is rounded down
+// ends a millisecond early, or spins for that long: 100 calls.
 constexpr Time kEarlyMax = kMs;
 constexpr Time kLateMax = 20 * kMs;
 constexpr int kFruitlessCallsMax = 300;
@@ -39,7 +39,8 @@ bool means(const Error& failure, int error) {
          failure.message == std::strerror(error);
 }
 
-// Words of the learner's own are fine, but not those of another error.
+// A failure may describe `cause` in the learner's own words, but it must not
+// have the message of another errno.
 void check_words(const Error& failure, int cause) {
   if (means(failure, cause)) return;
   for (int other = 0; other <= EHWPOISON; ++other) {
@@ -86,7 +87,7 @@ void check_failure(const Error& failure, bool is_done) {
          "Your function gives up before the deadline." + likely_mistake());
 }
 
-// The function has decided to sleep until `next`.
+// Checks that the function under test may sleep until `next`.
 void check_sleep(Time next) {
   if (kernel.is_reactor) {
     broken(Rule::kReactor,
@@ -99,13 +100,14 @@ void check_sleep(Time next) {
                (kernel.needed & POLLOUT ? "POLLOUT" : "POLLIN") +
                ", but your function keeps sleeping.");
   }
-  // A function that is called after its deadline has the same tolerance.
+  // If the function was called after its deadline, kLateMax counts from the
+  // call.
   if (next - kLateMax > std::max(kernel.deadline, kernel.entered_at)) {
     advance_to(kernel.deadline);
     broken(Rule::kDeadline,
            "The deadline has passed, but your function keeps sleeping.");
   }
-  if (next == kNever) pass();  // without a deadline, that is right
+  if (next == kNever) pass();  // without a deadline, it may sleep forever
 }
 
 }  // namespace
@@ -138,7 +140,7 @@ int Socket::ready() const {
 Socket& boot() {
   kernel = {.now = kBootTime};
   // A busy server's descriptors do not fit into the fd_set of select(). In a
-  // process that has closed its standard input, 0 is one like any other.
+  // process that has closed its standard input, a socket may be descriptor 0.
   kernel.descriptor = one_of({5, 5, 0, 1030});
   kernel.free_from = one_of({5, 5, 0, 1023, 70'000});
   if (kernel.descriptor > 1023) {
@@ -149,7 +151,7 @@ Socket& boot() {
 
 int open_new(Socket::State state) {
   int& descriptor = kernel.free_from;
-  // 1 and 2 stay open, for what the function prints.
+  // Skip stdout and stderr, because the function under test may print.
   while (kernel.open.contains(descriptor) || descriptor == 1 ||
          descriptor == 2) {
     ++descriptor;
@@ -165,7 +167,8 @@ void enter(const std::string& call) {
   kernel.cause = kernel.last_error = 0;
   kernel.fruitless_calls = kernel.refused_calls = 0;
   kernel.napped = 0;
-  // A call that succeeds leaves errno as it was.
+  // errno may begin with a stale value, because a system call that succeeds
+  // leaves it as it was.
   const int stale = one_of({0, EAGAIN, EINTR, EINVAL, EINPROGRESS});
   std::string line = call;
   if (kernel.deadline != kNever) {
@@ -182,7 +185,7 @@ void leave(const std::string& result) {
   kernel.is_running = false;
   for (const auto& [descriptor, socket] : kernel.open) {
     const std::string name = "Socket " + std::to_string(descriptor);
-    // Each of the two threads may keep one for its next call.
+    // Each of the two threads may keep one epoll descriptor for its next call.
     if (!socket.is_callers && socket.state == Socket::kEpoll) {
       if (++epolls_left_open <= 2) pass();
       broken(Rule::kOwnership,
@@ -243,7 +246,8 @@ std::string name_of(int error) {
 }
 
 void spend_a_call() {
-  // A long job in very small steps is slow, but not wrong.
+  // After very many calls the trial passes, because a long job in very small
+  // steps is slow, but not wrong.
   const int calls_max = kernel.is_reactor ? kReactorCallsMax : kCallsMax;
   if (++kernel.calls > calls_max) pass();
   if (++kernel.fruitless_calls <= kFruitlessCallsMax) {
@@ -274,7 +278,8 @@ void spend_a_call() {
 void let_others_run() {
   if (!kernel.is_running || !kernel.second_thread) return;
   if (kernel.chances_to_skip-- > 0) return;
-  // Both belong to the first thread. A web page has only one errno.
+  // Save the first thread's errno and sent_at, which the second thread may
+  // overwrite. In a web page, both threads share one errno.
   const int error = errno;
   const Time sent_at = kernel.sent_at;
   on_another_thread(std::exchange(kernel.second_thread, {}));

@@ -32,7 +32,7 @@ struct Socket {
   int ready() const;  // the events of poll(2)
 
   State state = kConnected;
-  bool is_callers = true;  // or else the function has opened it
+  bool is_callers = true;  // false if the function under test must close it
   bool is_blocking = false;
   bool closes_on_exec = true;
   int error = 0;  // pending, as SO_ERROR has it
@@ -45,7 +45,7 @@ struct Socket {
   bool has_fin = false;
 
   std::string address = {};  // the only one that connect() and bind() may name
-  int refusal = 0;  // their immediate error
+  int refusal = 0;  // the errno with which connect() and bind() fail at once
   bool is_bound = false;
   std::function<void()> on_connect = [] {};
   std::map<int, int> options = {};  // of SOL_SOCKET
@@ -61,14 +61,14 @@ struct Kernel {
   std::function<void()> second_thread = {};  // see let_others_run()
   std::size_t chances_to_skip = 0;
 
-  // What the trial says of the function.
+  // What the trial tells the kernel about the function under test.
   int descriptor = 0;  // its socket
-  int needed = 0;  // the event that lets it go on
+  int needed = 0;  // the poll(2) events that let the function go on
   bool is_reactor = false;
   bool may_nap = false;
   bool is_hangup_bare = false;  // without POLLIN or POLLOUT, as POSIX allows
 
-  // What the function has done and learned.
+  // What the function under test has done and learned.
   bool is_running = false;
   Time entered_at = 0;
   int cause = 0;  // the first real error that it has been told
@@ -84,18 +84,20 @@ struct Kernel {
 };
 extern Kernel kernel;
 
-// Begins a trial, and returns the function's socket, which is connected.
+// Begins a trial, and returns a connected socket for the function under test.
 Socket& boot();
 
 // Returns the descriptor of a new socket: the lowest one that is free.
 int open_new(Socket::State state);
 
-// Around the call of the function; both texts are for the trace.
+// A trial calls enter() before the function under test, and leave() after it.
+// `call` and `result` are texts for the trace.
 void enter(const std::string& call);
 void leave(const std::string& result);
 
-// Also checks that the result is true. `is_done`: the work is complete; if it
-// is not, `missing` says why.
+// Like leave(result), but also checks that the function's success or `error`
+// tells the truth. `is_done` says whether the work is complete; if it is not,
+// `missing` says why.
 void leave(const Error* error, bool is_done, const std::string& missing);
 
 template <typename T>
@@ -103,7 +105,7 @@ const Error* error_in(const Result<T>& result) {
   return result ? nullptr : &result.error();
 }
 
-// Whether the function may report a timeout now.
+// Whether the function under test may report a timeout now.
 bool is_late();
 
 // For a function that has given up too early: a space and a sentence about what
@@ -115,16 +117,18 @@ void at(Time time, std::function<void()> event);
 // Adds a line with the time to the trace.
 void note(const std::string& text);
 
-// "EAGAIN", for a value of errno.
+// Returns the name of an errno value, such as "EAGAIN".
 std::string name_of(int error);
 
-// Each system call takes time, and a function must not make them for nothing.
+// Advances the clock by the time of one system call. Fails the trial after too
+// many calls without progress.
 void spend_a_call();
 
 // Before and after each system call, the second thread has a chance to run.
 void let_others_run();
 
-// Returns what `count_ready` does, 0 at the timeout, or -EINTR.
+// Sleeps until `count_ready` is not 0, and returns that count. Returns 0 at the
+// timeout, and -EINTR after a signal.
 int sleep_until(const std::function<int()>& count_ready, Time timeout);
 
 }  // namespace raft::simulated

@@ -1,5 +1,5 @@
-// LineConnection::receive(), with lines that are cut anywhere, or very long.
-// Two connections may take turns.
+// Tests LineConnection::receive() with lines that are cut anywhere, or are very
+// long. Two connections may take turns.
 #include <array>
 #include <memory>
 
@@ -32,7 +32,8 @@ void draw_lines(Socket& socket) {
   }
 }
 
-// `unread` has been received, but not returned.
+// Checks that `input` still has `unread`: the bytes that were received, but not
+// yet returned as a line.
 void check_kept(const std::string& input, std::string_view unread) {
   if (input.ends_with(unread)) return;
   if (unread.ends_with(input)) unread.remove_suffix(input.size());
@@ -107,7 +108,8 @@ void connect(Client& client, int descriptor) {
   };
 }
 
-// False when the connection is over: only after a timeout can it go on.
+// Checks one call of receive(). Returns whether the connection can go on, which
+// it can after a line or a timeout.
 bool try_receive(Client& client, const std::string& call) {
   const Deadline deadline = draw_deadline();
   client.stream->error.clear();
@@ -137,7 +139,8 @@ bool try_receive(Client& client, const std::string& call) {
 
 void trial() {
   boot();
-  // They may hold megabytes, and broken() runs no destructor.
+  // The clients are static, because they may hold megabytes, and broken() runs
+  // no destructor.
   static std::array<Client, 2> clients;
   connect(clients[0], kernel.descriptor);
   const bool has_two = one_in(2);

@@ -1,4 +1,4 @@
-// send_output() and wanted_events(), over several turns of the event loop.
+// Tests send_output() and wanted_events() over several turns of the event loop.
 #include <cerrno>
 #include <poll.h>
 #include <sys/epoll.h>
@@ -68,7 +68,7 @@ void try_wanted_events(const HttpServerConnection& connection) {
   }
 }
 
-// False when the connection has ended.
+// Checks one call of send_output(). Returns false if the connection has ended.
 bool try_send_output(HttpServerConnection& connection, const Socket& socket) {
   const std::size_t before = socket.sent;
   const std::size_t bytes = socket.to_send.size() - before;

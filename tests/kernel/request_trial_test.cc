@@ -1,5 +1,5 @@
-// HttpConnection::send_all(), with any requests, to a peer that may be slow or
-// go away.
+// Tests HttpConnection::send_all() with random requests, and a peer that may be
+// slow or go away.
 #include <memory>
 #include <vector>
 
@@ -56,7 +56,8 @@ void send_on_another_connection(int descriptor) {
 
 void trial() {
   Socket& socket = boot();
-  // They may hold megabytes, and broken() runs no destructor.
+  // The requests are static, because they may hold megabytes, and broken() runs
+  // no destructor.
   static std::vector<HttpRequest> requests;
   requests = draw_requests();
   for (const HttpRequest& request : requests) {

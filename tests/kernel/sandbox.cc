@@ -26,7 +26,8 @@
 namespace raft::simulated {
 namespace {
 
-// Memory, signals, printing, the second thread's pipes, yielding, and the end.
+// The system calls that may reach the real kernel: those for memory, signals,
+// printing, the second thread's pipes, yielding and exiting.
 constexpr std::array kHarmless = {
     SYS_brk,          SYS_mmap,         SYS_mremap,
     SYS_munmap,       SYS_mprotect,     SYS_madvise,
@@ -36,7 +37,8 @@ constexpr std::array kHarmless = {
     SYS_getpid,       SYS_gettid,       SYS_tgkill,
     SYS_sched_yield,  SYS_exit_group};
 
-// Of the calls that the model lacks, those that an answer is likely to make.
+// Names for the system calls that are not simulated, but that a learner's
+// function is likely to make.
 constexpr std::pair<int, const char*> kLacking[] = {
     {SYS_clock_nanosleep, "clock_nanosleep()"},
     {SYS_clone, "a new thread"},
@@ -83,7 +85,7 @@ void confine() {
   for (const int call : kHarmless) {
     code.insert(code.end(), {unless(call, 1), allow});
   }
-  // Waking others is harmless too, but waiting for them is not.
+  // Allow a futex call that wakes other threads, but not one that waits.
   code.insert(code.end(),
               {unless(SYS_futex, 3),
                load(offsetof(seccomp_data, args[1])),
@@ -103,7 +105,8 @@ void confine() {
                   &filter) == 0);
 }
 
-// The calls of this name are simulated; syscall() is not.
+// signal_to() and await() use syscall(), because write() and read() are
+// simulated.
 void signal_to(const std::array<int, 2>& pipe) {
   CHECK(::syscall(SYS_write, pipe[1], "!", 1) == 1);
 }
@@ -115,9 +118,10 @@ void await(const std::array<int, 2>& pipe) {
 
 [[noreturn]] void be_the_sandbox(const std::function<void()>& job) noexcept {
   ::prctl(PR_SET_PDEATHSIG, SIGKILL);
-  ::prctl(PR_SET_DUMPABLE, 0);  // its end is no reason for a core file
+  ::prctl(PR_SET_DUMPABLE, 0);  // a crash leaves no core file
   for (const int number : {SIGSEGV, SIGPIPE}) std::signal(number, SIG_DFL);
-  // Poco blocks SIGPIPE in each program that links it.
+  // Unblock all signals, because Poco blocks SIGPIPE in each program that links
+  // it.
   const sigset_t none = {};
   ::pthread_sigmask(SIG_SETMASK, &none, nullptr);
   for (std::FILE* stream : {stdout, stderr}) {
@@ -141,7 +145,8 @@ End run_in_sandbox(const std::function<void()>& job, std::string& missing) {
   if (child == 0) be_the_sandbox(job);
   int status = 0;
   CHECK(::waitpid(child, &status, 0) == child);
-  // No handler runs while a function blocks all signals.
+  // If the job has blocked all signals, a refused system call kills the child,
+  // and name_the_call() does not run.
   const bool is_refused = WIFSIGNALED(status) && WTERMSIG(status) == SIGSYS;
   missing = is_refused ? "one of your system calls" : missing_in_model;
   if (!missing.empty()) return End::kLeftTheModel;

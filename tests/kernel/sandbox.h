@@ -17,18 +17,20 @@ namespace raft::simulated {
 
 enum class End { kReturned, kCrashed, kLeftTheModel };
 
-// Runs `job` there, and discards what it prints. With kLeftTheModel, `missing`
-// names what the model lacks. REQUIRES: no other thread.
+// Runs `job` in a sandbox, and discards what it prints. With kLeftTheModel,
+// `missing` names what the model lacks. REQUIRES: no other thread.
 End run_in_sandbox(const std::function<void()>& job, std::string& missing);
 
-// False where there is no seccomp, and with a sanitizer, which makes system
-// calls of its own. Then no job ends with kLeftTheModel.
+// Whether the sandbox can catch the system calls that are not simulated. It
+// can't without seccomp, or with a sanitizer, which makes system calls of its
+// own.
 bool can_confine();
 
 // Ends the job with kLeftTheModel. REQUIRES: the job runs in a sandbox.
 [[noreturn]] void leave_the_model(const char* missing);
 
-// The job counts as crashed if it computes for a second after the last call.
+// Gives the job one second of CPU time from now. If the job uses that up, it
+// counts as crashed.
 void renew_time_limit();
 
 // Memory that is zero at first, and that later sandboxes share with the caller.

@@ -20,8 +20,9 @@ int connected(Peer peer);
 int about_to_connect(bool has_server);
 int listening_with_a_client();
 
-// The same for a socket that is about to be bound, after a first server with
-// this option (or 0) was. That server still runs, or has crashed.
+// Begins a scene, and returns a socket that is about to be bound to the port of
+// a first server. That server has set `option_of_first` (0 for none), and
+// either still runs or has crashed.
 int second_server(int option_of_first, bool is_first_running);
 
 }  // namespace raft::scenes

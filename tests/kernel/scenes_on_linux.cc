@@ -20,7 +20,8 @@ void await(int socket, short events) {
   CHECK(::poll(&wanted, 1, -1) == 1);
 }
 
-// On a port that the kernel picks.
+// Returns a socket that is bound to a port that the kernel picks, and stores
+// its address in `place`.
 int bound(int option = 0) {
   const int socket = new_socket();
   const int yes = 1;

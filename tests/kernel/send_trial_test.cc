@@ -1,4 +1,5 @@
-// send_all(), to a peer that reads slowly, stops, talks back or goes away.
+// Tests send_all() with a peer that reads slowly, stops, talks back or goes
+// away.
 #include <poll.h>
 
 #include "common/net/socket/tcp.h"
@@ -23,7 +24,8 @@ void trial() {
   });
   const Deadline deadline = draw_deadline();
   kernel.needed = POLLOUT;
-  // A view has no zero at its end.
+  // Other bytes follow the data, because a string_view need not end with a zero
+  // byte.
   const std::string longer = socket.to_send + "not yours";
   const std::string_view data(longer.data(), socket.to_send.size());
 

@@ -22,7 +22,8 @@ struct SocketStream : Stream {
   Result<std::size_t> receive(std::string& input, Deadline deadline) override {
     before_receive();
     auto size = remember(receive_some(number, input, deadline));
-    // With large pieces, a function that searches all input each time is fast.
+    // Return large pieces, so that even a function that searches all its input
+    // after each piece is fast.
     const Socket& socket = kernel.open[number];
     while (size && *size < 1 << 20 && socket.received < socket.arrived.size()) {
       *size += *receive_some(number, input, deadline);
@@ -49,7 +50,7 @@ struct SocketStream : Stream {
 
   int number;  // the descriptor
   int sends = 0;
-  std::string error;  // the first
+  std::string error;  // the message of the first failure
   std::function<void()> before_receive = [] {};
 };
 

@@ -13,7 +13,7 @@ def _trials(stage, names, tested):
     test_program(
         name = "kernel_trials_test",
         folder = "//tests/kernel",
-        of = "raft",  # the least that a stage has: these tests use none of it
+        of = "raft",  # the stage's lowest layer, because these tests use none of its code
         deps = ["//tests/kernel", tested],
         suite_copts = ["-fno-access-control"],
         suites = [suite(name + "_trial_test", since = stage, until = stage) for name in names],

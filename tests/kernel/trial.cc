@@ -18,9 +18,9 @@ namespace {
 constexpr unsigned kTrials = 1000;
 constexpr int kShrinksMax = 300;
 constexpr std::size_t kTraceLinesMax = 14;
-constexpr std::size_t kFirstLines = 4;  // of a trace that is longer
+constexpr std::size_t kFirstLines = 4;  // a shortened trace keeps these lines
 
-// In the order of Rule.
+// The text of each Rule, in the enum's order.
 constexpr std::array kRules = {
     "Bytes arrive whole, once and in order.",
     "Each line is returned once, unchanged, as soon as it has arrived.",
@@ -48,7 +48,7 @@ struct Run {
 
 // What the sandbox leaves for its parent, even if it crashes.
 struct Record {
-  unsigned seed;  // of the last trial, like its draws
+  unsigned seed;  // `seed` and `draws` are those of the last trial
   std::array<std::size_t, 1024> draws;
   std::size_t count;
   std::array<std::array<char, 160>, kTraceLinesMax> last_lines;  // a ring
@@ -57,7 +57,7 @@ struct Record {
 };
 
 Run run;
-std::optional<Draws> script;  // is replayed, and followed by zeros
+std::optional<Draws> script;  // draws to replay; all further draws are 0
 std::mt19937 random_bits;
 
 Record& record() {
@@ -128,6 +128,7 @@ std::string report_of_crash() {
   return text + "Your function gets no further:\n";
 }
 
+// Runs trials until one fails, shrinks it, and leaves its report in record().
 // Leaves no report if all trials pass.
 void search(void (*trial)()) {
   const char* const chosen = std::getenv("SEED");

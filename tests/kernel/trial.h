@@ -17,7 +17,7 @@
 
 namespace raft::simulated {
 
-// trial.cc has each one in words.
+// The rules that a function can break. kRules in trial.cc states each in words.
 enum class Rule {
   kBytes,
   kLines,
@@ -41,12 +41,14 @@ struct Verdict {
 };
 
 // Runs 1,000 trials, from the seed $SEED or 0 on, and shrinks the first that
-// fails. kNotJudged: one has made a system call that the model lacks.
+// fails. The verdict is kNotJudged if a trial has made a system call that the
+// model lacks.
 Verdict judge(void (*trial)());
 
-// The same as a test. The trial that fails runs once more in this process, so
-// the learner sees what the function prints, and where it crashes. Without a
-// verdict the test passes, and prints "No verdict: " and the reason.
+// Calls judge(), and fails the calling test if a rule is broken. The trial that
+// fails runs once more in this process, so the learner sees what the function
+// prints, and where it crashes. Without a verdict the test passes, and prints
+// "No verdict: " and the reason.
 void run_trials(void (*trial)());
 
 // A number below `count`. 0 must be the simplest case: shrinking moves to it.
@@ -64,10 +66,11 @@ T one_of(std::initializer_list<T> all) {
 // Adds a line to the trial's trace.
 void trace(const std::string& line);
 
-// The first bytes, as a string literal.
+// Formats the beginning of `bytes` as a string literal, for a report.
 std::string shown(std::string_view bytes);
 
-// Both end the trial from any depth, and run no destructor.
+// broken() ends the trial as failed, and pass() as passed. Both work from any
+// depth of calls, and run no destructor.
 [[noreturn]] void broken(Rule rule, const std::string& why);
 [[noreturn]] void pass();
 

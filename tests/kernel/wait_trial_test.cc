@@ -1,5 +1,5 @@
-// wait_for() and receive_some(), with a peer that trickles, closes, resets or
-// is silent.
+// Tests wait_for() and receive_some() with a peer that trickles, closes, resets
+// or is silent.
 #include <cerrno>
 #include <poll.h>
 
@@ -50,7 +50,8 @@ void try_wait_for(Socket& socket, Deadline deadline) {
          "Your function gives up before the deadline." + likely_mistake());
 }
 
-// False when the stream is over.
+// Checks one call of receive_some(). Returns false after a failure, or at the
+// end of the stream.
 bool try_receive_some(Socket& socket, std::string& input, Deadline deadline) {
   const std::string before = input;
   const std::size_t from = socket.received;

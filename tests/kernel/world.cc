@@ -7,8 +7,8 @@
 namespace raft::simulated {
 namespace {
 
-// A peer that trickles outlasts most deadlines, but not a timeout that starts
-// over.
+// A peer that trickles moves a few bytes kDrops times. That outlasts most
+// deadlines, but never triggers a timeout that wrongly restarts at each step.
 constexpr std::size_t kDrops = 150;
 constexpr Time kDropPause = 30 * kMs;
 
@@ -33,8 +33,9 @@ Deadline draw_deadline() {
                                               -kSecond,
                                               kBeyondAnInt,
                                               kNever});
-  // After 200 seconds, all has happened. The silence may go on for almost as
-  // long as one poll() can sleep.
+  // With so distant a deadline, end the trial after 200 seconds, when all
+  // events have happened. Sometimes wait for 24 days, which is almost the
+  // longest timeout of poll().
   if (left >= kBeyondAnInt) {
     at(kernel.now + (one_in(4) ? 24 * 86'400 : 200) * kSecond, pass);
   }

@@ -13,26 +13,28 @@
 
 namespace raft::simulated {
 
-// Also tells the kernel. It may have passed, never come, or come just after a
-// pause of draw_pause() ends.
+// Draws a deadline, and stores it in `kernel`. The deadline may have passed,
+// never come, or come just after a pause of draw_pause() ends.
 Deadline draw_deadline();
 
 Time draw_pause();
 std::size_t draw_size();
 
-// Text, or any bytes but the newline.
+// Returns `size` bytes of text or of binary data, without a newline.
 std::string draw_bytes(std::size_t size);
 
 // The bytes of a sockaddr_in or a sockaddr_in6.
 std::string draw_address();
 
-// The peer reads now and then, or never. Returns when it reads last.
+// Lets the peer read now and then, or never. Returns the time of its last read.
 Time draw_reader(Socket& socket);
 
-// The peer sends `bytes` in pieces. Returns when the last one arrives.
+// Lets the peer send `bytes` in pieces. Returns the time at which the last
+// piece arrives.
 Time draw_arrivals(Socket& socket, const std::string& bytes);
 
-// What follows `after`: silence or an error; for a receiver also a FIN.
+// These draw what happens to the connection after the time `after`: nothing, an
+// error or, only for a receiver, a FIN.
 void draw_end_of_sending(Socket& socket, Time after);
 void draw_end_of_receiving(Socket& socket, Time after);
 

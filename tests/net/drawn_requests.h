@@ -1,5 +1,6 @@
 // Tests HttpRequestReader with random requests, in all the ways that a body may
-// be framed. A draw knows what it contains, so the test needs no second parser.
+// be framed. The generator knows what its bytes mean, so the test needs no
+// second parser.
 //
 // Belongs to one thread at a time.
 #pragma once
@@ -26,7 +27,8 @@ class DrawnRequests {
     add_request(last);
   }
 
-  // The meaning that a reader finds, when the bytes arrive in random pieces.
+  // Feeds `bytes` to a reader in random pieces. Returns what the reader finds,
+  // in the format of `meaning`.
   std::string read() {
     HttpRequestReader reader(kHeadBytesMax, kBodyBytesMax);
     std::string found;
@@ -58,7 +60,8 @@ class DrawnRequests {
     return all.begin()[below(all.size())];
   }
 
-  // It looks like framing.
+  // Returns a random body, made of bytes that a reader could mistake for
+  // framing.
   std::string data(std::size_t size) {
     std::string all;
     while (all.size() < size)
@@ -66,7 +69,8 @@ class DrawnRequests {
     return all.substr(0, size);
   }
 
-  // One time in six, `text`; `remark` explains it to the reader of a failure.
+  // Returns `text` one time in six, and otherwise "". `remark` explains the
+  // text in the report of a failure.
   std::string seldom(const char* text, const char* remark) {
     if (below(6) != 0) return "";
     remarks.insert(remark);
@@ -91,7 +95,8 @@ class DrawnRequests {
     return digits.str() + extra;
   }
 
-  // Fills a size line until the request has `total` bytes that are not digits.
+  // Pads the current size line, until the request's size lines have `total`
+  // bytes besides their digits.
   void add_extra(std::size_t total) {
     remarks.insert("Besides digits, the size lines have " +
                    std::to_string(total) + " bytes; the limit is " +
@@ -182,7 +187,8 @@ inline std::string escaped(const std::string& bytes) {
   return text;
 }
 
-// As string literals, one for each line: a terminal wraps between them.
+// Formats `bytes` as one string literal for each line, so that a terminal can
+// wrap between them.
 inline std::string literals_of(const std::string& bytes) {
   std::istringstream lines(bytes);
   std::string text;

@@ -111,7 +111,7 @@ struct Calls {
     theirs.sendBytes(response.data(), static_cast<int>(response.size()));
   }
 
-  // Afterwards the client keeps a connection.
+  // Makes one successful call, after which the client keeps its connection.
   void succeed_once() {
     WatchedCall first = call();
     expect_new_connection(first);
@@ -129,7 +129,8 @@ struct Calls {
     }
   }
 
-  // The client is asleep, so only the kernel has work left.
+  // Waits up to three seconds for input. That is enough, because the client is
+  // already asleep, so only the kernel has work left.
   static bool is_readable(const Poco::Net::Socket& socket) {
     return socket.poll({3, 0}, Poco::Net::Socket::SELECT_READ);
   }
@@ -165,7 +166,8 @@ TEST(a_call_on_a_kept_connection_that_breaks_is_sent_again) {
   CPPUNIT_ASSERT_EQUAL("it returns [pong]"s, call.end());
 }
 
-// A new connection breaks only if the server is in trouble: back off.
+// A new connection breaks only if the server is in trouble, so an immediate
+// retry would not help.
 TEST(a_call_on_a_new_connection_that_breaks_fails) {
   Calls calls(listening);
   WatchedCall call = calls.call();
@@ -191,7 +193,8 @@ TEST(a_call_is_sent_again_only_once) {
   CPPUNIT_ASSERT_MESSAGE(does, does.starts_with("it fails"));
 }
 
-// The name may have moved, and another server may have the old address.
+// The server's host name may now have another address, and a different server
+// may be responding at the old one.
 TEST(after_an_error_response_the_next_call_connects_again) {
   Calls calls(listening);
   WatchedCall call = calls.call();

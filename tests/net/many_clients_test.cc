@@ -21,7 +21,7 @@ using namespace std::string_literals;
 // A listening Unix socket: a connection is in its queue when connect() returns.
 struct Listening {
   Listening() {
-    // Without a name, the kernel picks one.
+    // bind() gets no name for the socket, so the kernel picks one.
     CHECK(::bind(socket, generic(), sizeof address.sun_family) == 0);
     CHECK(::getsockname(socket, generic(), &size) == 0);
     CHECK(::listen(socket, 16) == 0);
@@ -106,7 +106,8 @@ TEST(a_process_without_a_free_descriptor_gets_a_failure) {
 
 // The server's end of a connection. The test is the client.
 struct Served : SocketPair {
-  // The body of the request that these bytes complete, if they do.
+  // Sends `bytes` as the client. Returns the body of the request that they
+  // complete, in brackets, or the status of an error, or "nothing".
   std::string after(std::string_view bytes) {
     they_send(bytes);
     CHECK(connection.receive());
@@ -120,7 +121,8 @@ struct Served : SocketPair {
     return response.empty() ? "nothing" : "status " + response.substr(9, 3);
   }
 
-  // What the connection does with its response to a new request.
+  // Responds to a new request with `body`. Returns what send_responses() does,
+  // in the words of WatchedCall.
   std::string respond(const std::string& body) {
     CHECK(after("GET / HTTP/1.1\r\nHost: a\r\n\r\n") == "[]");
     connection.respond(connection.requests(), {.body = body});
@@ -181,7 +183,8 @@ TEST(only_a_connection_with_output_waits_for_room) {
   CPPUNIT_ASSERT_EQUAL("[IN]"s, served.waits_for());
 }
 
-// Backpressure: its requests stay in the kernel, which then stops the client.
+// Backpressure: the client's requests stay in the kernel's buffers, and when
+// those are full, it can send no more.
 TEST(a_client_that_does_not_read_is_not_read_from) {
   Served served;
 
@@ -201,7 +204,8 @@ TEST(a_client_that_has_half_closed_is_not_read_from) {
   CPPUNIT_ASSERT_EQUAL("[OUT]"s, served.waits_for());
 }
 
-// The kernel answers such a send() with SIGPIPE, unless it is told not to.
+// A send() to a peer that has closed its socket raises SIGPIPE, unless the
+// kernel is told not to.
 TEST(a_client_that_has_gone_ends_its_connection_and_no_process) {
   Served served;
   served.respond(large_text());
@@ -224,7 +228,6 @@ TEST(a_body_that_arrives_in_pieces_is_one_body) {
   CPPUNIT_ASSERT_EQUAL("[abc\r\nd]"s, served.after("d"));
 }
 
-// No byte follows the head, and the request is whole all the same.
 TEST(an_empty_body_needs_no_further_byte) {
   Served served;
 
@@ -254,7 +257,8 @@ TEST(chunks_are_joined_into_one_body) {
   CPPUNIT_ASSERT_EQUAL("[ab0123456789]"s, served.after("\n"));
 }
 
-// A proxy may read it in another way, and see another end of the body.
+// A proxy may read a malformed size differently, and then disagree with the
+// server about where the body ends.
 TEST(a_chunk_size_that_is_not_a_number_is_refused) {
   for (const std::string size : {"", "g", "-1", " 1", "1 2"}) {
     CPPUNIT_ASSERT_EQUAL_MESSAGE(

@@ -33,7 +33,7 @@ ip link set lo up
 ip link add name switch address 02:00:00:00:00:10 up type bridge
 ip address add 10.9.0.10/24 dev switch
 """
-# This fails where the kernel can't build a link.
+# This script fails if the kernel can't create the links that the test needs.
 PROBE = """
 ip netns add probe
 ip link add name probe type veth peer name eth0 netns probe

@@ -36,8 +36,8 @@ TEST(a_socket_with_room_is_ready_for_sending) {
   CPPUNIT_ASSERT_EQUAL("it returns true"s, call.end());
 }
 
-// As when the other machine has lost its power: nothing arrives, not even an
-// end.
+// Nothing arrives, not even the end of the stream, as when the peer's machine
+// has lost power.
 TEST(a_silent_peer_is_given_up_at_the_deadline) {
   const Deadline deadline = deadline_in_ms(50);
   WatchedCall call([&] { return receive_some(ours, input, deadline); });
@@ -140,7 +140,7 @@ TEST(a_handshake_without_a_response_is_given_up_at_the_deadline) {
   CPPUNIT_ASSERT_MESSAGE(does, is_failure_with(ETIMEDOUT, does));
 }
 
-// Here the address is too short. No handshake begins, and none can fail.
+// The address is too short, so connect() fails before any handshake begins.
 TEST(an_immediate_error_of_connect_is_a_failure) {
   const int socket = ::socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK, 0);
   const sockaddr half = {.sa_family = AF_INET, .sa_data = {}};
@@ -170,7 +170,8 @@ TEST(a_bound_socket_has_its_address) {
   CPPUNIT_ASSERT(server.socket.address().host().isLoopback());
 }
 
-// The end that closes first keeps the connection, in TIME-WAIT.
+// The old server has closed its connection first, so that connection still
+// holds the port, in TIME-WAIT.
 TEST(a_server_that_restarts_gets_its_port_back) {
   const ReservedPort port;  // keeps other tests away from it
   Bound first(port.address());
@@ -184,7 +185,7 @@ TEST(a_server_that_restarts_gets_its_port_back) {
   CPPUNIT_ASSERT_EQUAL(0, Bound(port.address()).error);
 }
 
-// Each of the two would get some of the clients.
+// If two servers shared a port, each would get some of the clients.
 TEST(two_servers_do_not_share_a_port) {
   Bound first("127.0.0.1:0");
   first.socket.listen();

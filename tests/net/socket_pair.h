@@ -26,7 +26,7 @@ struct SocketPair {
     CHECK(::write(theirs, bytes.data(), bytes.size()) == std::ssize(bytes));
   }
 
-  // All that has arrived.
+  // Reads all bytes that have arrived at the peer's end.
   std::string they_read() const {
     char bytes[128 * 1024];  // more than the buffer takes
     const ssize_t size = ::read(theirs, bytes, sizeof bytes);
@@ -37,7 +37,8 @@ struct SocketPair {
   int theirs = -1;
 };
 
-// More than the buffer of a SocketPair takes. No two parts of it are alike.
+// Returns a text that is too large for the buffer of a SocketPair. No two parts
+// of it are alike.
 inline std::string large_text() {
   std::string text;
   for (int i = 0; i < 20'000; ++i) text += std::to_string(i) + ' ';

@@ -51,7 +51,8 @@ TEST(a_peer_that_never_reads_is_given_up_at_the_deadline) {
   CPPUNIT_ASSERT(microseconds_until(deadline) <= 1000);  // poll() rounds
 }
 
-// The kernel answers such a send() with SIGPIPE, unless it is told not to.
+// A send() to a peer that has closed its socket raises SIGPIPE, unless the
+// kernel is told not to.
 TEST(a_peer_that_has_gone_is_a_failure_and_ends_no_process) {
   ::close(theirs);
 

@@ -13,7 +13,7 @@ def _detour(name, stage, deps):
     test_program(
         name = "net_%s_test" % name,
         folder = "//tests/net",
-        of = "raft",  # the least that a stage has: these tests use none of it
+        of = "raft",  # the stage's lowest layer, because these tests use none of its code
         deps = deps + ["//tests/net:headers"],
         suite_copts = ["-fno-access-control"],
         suites = [suite(name + "_test", since = stage, until = stage)],

@@ -30,7 +30,8 @@ namespace raft {
 
 inline const std::string kSleeps = "it sleeps";
 
-// A function may use its own words for `error`, but not those of another one.
+// Whether `does` describes a failure with the errno `error`. A function may use
+// its own words, but not the message of another errno.
 inline bool is_failure_with(int error, const std::string& does) {
   const auto names = [&](int one) {
     return does == "it fails: " + failure_of(one).value().message;
@@ -48,7 +49,8 @@ class WatchedCall {
   explicit WatchedCall(Function function)
       : thread_([this, function] {
           id_ = ::syscall(SYS_gettid);
-          // As in any program without Poco, which blocks SIGPIPE.
+          // Unblock SIGPIPE, which Poco blocks, so that the function runs as in
+          // any other program.
           const sigset_t none = {};
           pthread_sigmask(SIG_SETMASK, &none, nullptr);
           try {
@@ -59,7 +61,8 @@ class WatchedCall {
           has_ended_ = true;
         }) {}
 
-  // After a failed assertion, the function may still wait.
+  // Cancels the thread if the function still waits, as it may after a failed
+  // assertion.
   ~WatchedCall() {
     if (!has_ended_) pthread_cancel(thread_.native_handle());
     thread_.join();
@@ -71,7 +74,7 @@ class WatchedCall {
   // Waits until the function has returned, or seems never to.
   std::string end() { return watch(false); }
 
-  // Like next(). If the function sleeps, a signal comes that has a handler.
+  // Like next(), but then interrupts the function's sleep with a signal.
   std::string interrupt() {
     std::signal(SIGUSR1, [](int) {});
     const std::string does = next();
@@ -102,7 +105,8 @@ class WatchedCall {
         return "it spins: it waits without sleeping";
       }
       const std::string sleeps = status("voluntary_ctxt_switches:");
-      // The thread may run between two looks.
+      // Read the count again, because the thread may have run between the
+      // reads.
       const bool is_asleep = status("State:") == "S" &&
                              status("voluntary_ctxt_switches:") == sleeps;
       if (!is_asleep || sleeps != sleeps_) {
@@ -127,7 +131,7 @@ class WatchedCall {
     return value;
   }
 
-  // In nanoseconds; 0 when the thread has ended.
+  // Returns the thread's CPU time in nanoseconds, or 0 if it has ended.
   std::int64_t processor_time() {
     clockid_t clock = {};
     timespec time = {};
@@ -136,7 +140,7 @@ class WatchedCall {
     return time.tv_sec * 1'000'000'000 + time.tv_nsec;
   }
 
-  std::atomic<long> id_ = 0;  // the kernel's, of the thread
+  std::atomic<long> id_ = 0;  // the thread's id in the kernel
   std::atomic<bool> has_ended_ = false;
   std::string result_;
   std::string sleeps_;  // how often it had slept when it was last seen asleep

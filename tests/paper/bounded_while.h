@@ -13,7 +13,7 @@ namespace raft {
 // Counts the rounds of one loop.
 class LoopBound {
  public:
-  // The course's own code needs far fewer.
+  // The course's own code needs far fewer rounds than this.
   static constexpr int kRoundsMax = 10'000;
 
   LoopBound(const char* file, int line, const char* condition)

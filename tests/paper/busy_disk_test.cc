@@ -1,6 +1,6 @@
 // A slow disk is no dead node. While a follower stores entries, it answers
 // heartbeats at once, and its results claim only what is durable (Fig. 2).
-// Results of entries are in leader_write_test.cc.
+// leader_write_test.cc tests the results of requests with entries.
 #include "tests/paper/elections.h"
 #include "tests/support/test.h"
 
@@ -49,9 +49,8 @@ TEST(follower_answers_heartbeat_while_it_stores_entries_5_2) {
   CPPUNIT_ASSERT_EQUAL(Index{2}, stored.match_index);
 }
 
-// A new leader begins behind its own last entry, which the follower lacks.
-// The heartbeat from there is late. Meanwhile the follower has got the entry,
-// but not stored it.
+// A new leader's heartbeat names entry 2, which node 2 lacks. The heartbeat is
+// delayed until node 2 has received that entry, but not yet stored it.
 TEST(result_of_heartbeat_claims_no_entry_that_is_being_stored_fig_2) {
   Elections cluster({.term = 1, .logs = {{1, 1}, {1}, {1}}});
   cluster.elect(1, {3});
@@ -85,7 +84,7 @@ TEST(result_of_heartbeat_waits_for_its_term_fig_2) {
   CPPUNIT_ASSERT_EQUAL(std::size_t{1}, node.take_output().messages.size());
 }
 
-// The term is durable already.
+// The node's term is already durable, so only its vote is being written.
 TEST(result_of_heartbeat_waits_for_a_vote_fig_2) {
   RaftNode node = node_of({.id = 2, .term = 4});
   node.receive(vote_request(1, 2, 4));
@@ -114,7 +113,8 @@ TEST(request_for_a_read_index_waits_for_its_term_fig_2) {
   CPPUNIT_ASSERT_EQUAL(Term{5}, std::get<ReadIndex>(last).term);
 }
 
-// The next tick stops its election timer, so that tick does more than count.
+// A disk write can pause the follower's election timer, so the server must
+// deliver each tick, and can't skip ahead to the timeout.
 TEST(follower_has_no_idle_ticks_while_it_stores_entries) {
   TwoBusyFollowers cluster;
   CPPUNIT_ASSERT_EQUAL(0, cluster.node(2).idle_ticks());
@@ -141,7 +141,8 @@ TEST(leader_leads_on_while_its_followers_store_entries_5_2) {
   }
 }
 
-// A disk that is already slow would get the same work again and again.
+// The followers have already received the entries, so sending them again would
+// only add load.
 TEST(leader_does_not_repeat_entries_that_are_being_stored_5_3) {
   TwoBusyFollowers cluster;
   const std::size_t bytes = cluster.command_bytes_sent();
@@ -155,7 +156,7 @@ TEST(leader_answers_reads_while_its_followers_store_entries_8) {
   cluster.settle();
   CPPUNIT_ASSERT_EQUAL(std::string("7 ok"), cluster.reads(1));
 
-  // Also if it comes together with an entry.
+  // The leader also serves a read that arrives together with a write.
   cluster.node(1).propose("y");
   cluster.read(1, 8);
   cluster.settle();
@@ -169,7 +170,8 @@ TEST(follower_answers_reads_while_it_stores_entries_8) {
   CPPUNIT_ASSERT_EQUAL(std::string("7 ok"), cluster.reads(2));
 }
 
-// The followers may have voted for another leader since.
+// The followers respond before read 8 arrives, and may have voted for another
+// leader in between.
 TEST(result_for_an_earlier_round_confirms_no_later_read_8) {
   TwoBusyFollowers cluster;
   cluster.read(1, 7);

@@ -41,7 +41,8 @@ void check_request(const RaftNode& follower,
       result.term == kTerm && result.read_round == args.read_round);
   const Index match = fits ? result.match_index : 0;
   if (fits) {
-    // The leader sends again what a request from before the base has brought.
+    // If a request begins before the base, the follower may confirm only the
+    // base, because the leader then sends the later entries again.
     const Index least = prev < base ? base : leader.size();
     const Index most = std::max<Index>(leader.size(), committed);
     CPPUNIT_ASSERT_MESSAGE(
@@ -51,7 +52,7 @@ void check_request(const RaftNode& follower,
         where + "The response names an entry that its log lacks.",
         node.log().matches(match, result.match_term));
   }
-  // It may store more than it confirms.
+  // The follower may store more entries than it confirms.
   const bool has_changed = entries_in(node.log()) != entries_in(follower.log());
   const bool is_stored =
       fits && shared < leader.size() && (match > shared || has_changed);
@@ -257,7 +258,9 @@ void check_transfer(RaftNode leader, std::uint64_t confirmed, Index base) {
 }
 
 // The leader takes a newer snapshot during a transfer, whose chunks are lost
-// from then on. A living follower gets the right one with each heartbeat.
+// from then on. A living follower gets a chunk again with each heartbeat. The
+// leader switches to the newer snapshot only if no byte is confirmed yet, and
+// its log no longer continues the older one.
 TEST(each_transfer_repeats_the_right_chunk_to_a_living_follower_7) {
   const RaftNode leader = leader_of_large_entries(0);
   for (const std::uint64_t confirmed : {0U, 1U, 5'000'000U}) {

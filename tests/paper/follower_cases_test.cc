@@ -16,8 +16,8 @@ AppendEntries request_for(const Terms& leader, Index prev) {
 }
 
 // The last entry that a follower can be sure to share with its leader, after a
-// request has proved that up to `proved`. Only the leader makes entries of its
-// term, so such an entry vouches for the whole log.
+// request has shown that their logs match up to index `proved`. Only the leader
+// makes entries of its term, so such an entry vouches for the whole log.
 Index last_certain(const RaftLog& log, Index proved) {
   return log.last_term() == kTerm ? log.last_index() : proved;
 }

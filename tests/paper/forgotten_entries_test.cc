@@ -8,7 +8,8 @@
 
 namespace raft::forgotten_entries_test {
 
-// The log keeps that entry's index and term, for the consistency check.
+// The log keeps the index and term of the snapshot's last entry, for the
+// consistency check.
 TEST(snapshot_replaces_the_log_up_to_its_last_entry_fig_12) {
   RaftNode node = follower_of({1, 2, 2, 3, 3});
   step(node, append(3, 2, {}, 3));
@@ -21,8 +22,9 @@ TEST(snapshot_replaces_the_log_up_to_its_last_entry_fig_12) {
   CPPUNIT_ASSERT(write.compaction.value().base == node.log().base());
 }
 
-// The follower has forgotten entries 1 to 3. Entries 4 and 5 are those of an
-// old leader, and this one would count them as copies of its own.
+// The follower has forgotten entries 1 to 3, and has entries 4 and 5 from an
+// old leader. If it acknowledged those two, the current leader would count them
+// as copies of its own.
 TEST(late_message_does_not_prove_what_follows_it_5_3) {
   RaftNode node = follower_of({1, 2, 2, 3, 3});
   step(node, append(3, 2, {}, 3));
@@ -102,7 +104,8 @@ TEST(older_snapshot_does_not_replace_a_newer_one) {
   CPPUNIT_ASSERT_EQUAL(Index{1}, node.log().first_index());
 }
 
-// It may lead next, and find that another follower lacks one of them.
+// The follower may become the leader, and find that another node lacks one of
+// these entries.
 TEST(follower_keeps_its_last_entries_for_others) {
   RaftNode node = follower_of({1, 2, 2, 3});
   step(node, append(4, 3, {}, 4));

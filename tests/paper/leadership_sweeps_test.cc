@@ -56,10 +56,10 @@ std::vector<NodeCase> restarted_nodes() {
   return cases;
 }
 
-// The node after so many ticks since a heartbeat of leader 1.
+// Returns the node `ticks` ticks after a heartbeat of leader 1.
 NodeCase following(NodeCase its, int ticks) {
   RaftNode& node = its.node;
-  // Each heartbeat lets it draw a new timeout, which must outlast the ticks.
+  // Repeat the heartbeat until the node draws a timeout that outlasts `ticks`.
   BOUNDED_WHILE (node.leader() != kLeader || node.idle_ticks() < ticks) {
     node.receive(
         {kLeader,

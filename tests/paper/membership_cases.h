@@ -64,7 +64,8 @@ enum class Phase {
   kJoint,
   kNew,
   kDone,
-  // Its predecessor was asked, and its own no-op is not committed yet.
+  // The previous leader was asked for the change, and this leader's no-op is
+  // not committed yet.
   kInheritedJoint,
   kInheritedCommittedJoint,
   kInheritedJointInSnapshot,
@@ -132,7 +133,7 @@ inline std::vector<LeaderCase> leader_cases(const std::vector<Phase>& phases) {
   return cases;
 }
 
-// The same in all phases.
+// Changes among the nodes 1 to 5, each in all phases.
 inline std::vector<LeaderCase> leader_cases() {
   return leader_cases({Phase::kAsked,
                        Phase::kJoint,

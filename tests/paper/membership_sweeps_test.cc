@@ -27,8 +27,8 @@ std::string reaction_to(const std::set<NodeId>& members,
                                      : "refuses";
 }
 
-// The rule also holds for a request that names the old or the new members
-// again, because its client would hear kDone while the members may still
+// During a change, the leader also refuses a request for the old or the new
+// members. Otherwise its client would hear kDone while the members may still
 // change.
 TEST(leader_accepts_a_change_exactly_if_the_last_one_is_complete_6) {
   for (const LeaderCase& its : leader_cases()) {

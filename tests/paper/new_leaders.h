@@ -51,7 +51,7 @@ inline RaftNode follower_with(const Inheritance& inheritance, NodeId nodes) {
   return node;
 }
 
-// The same node after its election. Its disk is writing the no-op, and no
+// Node 1 after it has won term 4. Its disk is writing the no-op, and no
 // follower has responded.
 inline RaftNode new_leader_with(const Inheritance& inheritance, NodeId nodes) {
   RaftNode node = follower_with(inheritance, nodes);

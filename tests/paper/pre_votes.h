@@ -24,7 +24,8 @@ inline bool is_pre_vote_request(const Envelope& envelope) {
   return args != nullptr && is_pre_vote(*args);
 }
 
-// False if `request` does not ask for a pre-vote.
+// Grants the pre-vote that `sender` asks for. Returns false if `request` is any
+// other message.
 inline bool grant_pre_vote(RaftNode& sender, const Envelope& request) {
   if (!is_pre_vote_request(request)) return false;
   const Term term = std::get<RequestVote>(request.message).term;
@@ -42,6 +43,7 @@ inline std::vector<Envelope> take_requests(RaftNode& node) {
   return output.write ? output.write->messages : output.messages;
 }
 
+// Grants the node all pre-votes, which makes it a candidate.
 // REQUIRES: the node's next Output asks for pre-votes.
 inline void make_candidate(RaftNode& node) {
   for (const Envelope& request : take_requests(node)) {

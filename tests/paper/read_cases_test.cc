@@ -10,7 +10,7 @@
 
 namespace raft::read_cases_test {
 
-// How far a follower is, by its response.
+// The match index and the read round that a follower reports.
 struct Reached {
   Index entry = 1;
   std::uint64_t round = 0;

@@ -42,9 +42,9 @@ struct ReadingNode {
   RaftNode node;
   bool is_disk_held = false;
   std::vector<ReadId> served = {};
-  std::uint64_t round = 0;  // the latest that it has sent as a leader
-  std::vector<Index> read_indexes = {};  // that it has given to followers
-  std::vector<std::uint64_t> request_ids = {};  // that it has sent to a leader
+  std::uint64_t round = 0;  // the latest read round that it has sent
+  std::vector<Index> read_indexes = {};  // from its responses to followers
+  std::vector<std::uint64_t> request_ids = {};  // from its requests to a leader
 };
 
 }  // namespace raft

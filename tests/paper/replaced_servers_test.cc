@@ -8,7 +8,8 @@
 
 namespace raft::replaced_servers_test {
 
-// The leader has not let it go yet, and knows what its disk once held.
+// Node 3 is added again while the leader still tracks it as a leaving server,
+// with the match index of its old disk.
 TEST(M_26_server_that_comes_back_at_once_begins_with_nothing) {
   ChangingCluster cluster({.founders = 3});
   cluster.write(1, {"x"});
@@ -26,7 +27,8 @@ TEST(M_26_server_that_comes_back_at_once_begins_with_nothing) {
   CPPUNIT_ASSERT_EQUAL(std::string("x"), cluster.state(3));
 }
 
-// The server has sent it while it left.
+// Node 3 sends a result while it is being removed. That result arrives only
+// after node 3 has come back with an empty disk.
 TEST(M_26_last_result_before_the_disk_was_lost_does_not_count) {
   ChangingCluster cluster({.founders = 3});
   cluster.write(1, {"x"});
@@ -44,8 +46,8 @@ TEST(M_26_last_result_before_the_disk_was_lost_does_not_count) {
   CPPUNIT_ASSERT_EQUAL(Index{0}, cluster.node(1).match_index(3));
 }
 
-// A server that has lost its disk without leaving gets only an objection. A
-// shell that skips empty outputs must not miss it.
+// If a member has lost its disk, its output may hold nothing but an objection.
+// A server that skips empty outputs must not miss that.
 TEST(output_with_only_an_objection_is_not_empty) {
   Output output;
   CPPUNIT_ASSERT(output.empty());

@@ -16,7 +16,7 @@ struct Situation {
   Role role = Role::kFollower;
   NodeId voted_for = kNoNode;
   NodeId leader = kNoNode;
-  bool is_writing = false;  // its term and vote, or as a leader an entry
+  bool is_writing = false;  // it is storing a vote or, as a leader, an entry
 };
 
 inline std::vector<Situation> situations() {
@@ -52,7 +52,8 @@ inline RaftNode node_with_vote_of(const Situation& situation) {
   return has_lost ? candidate() : follower({1, 3}, situation.voted_for);
 }
 
-// The node's timer expires with the next tick, so that a reset is visible.
+// Returns a node in this situation. Its timer expires with the next tick, so
+// that a reset is visible.
 inline RaftNode node_in(const Situation& situation) {
   RaftNode node = node_with_vote_of(situation);
   const NodeId leader = situation.leader;

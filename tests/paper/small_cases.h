@@ -57,7 +57,7 @@ inline std::string as_text(const std::vector<std::uint64_t>& numbers) {
   return "[" + list + "]";
 }
 
-// Such as "[2 2] after entry 1 of term 1".
+// Describes a request, as in "[2 2] after entry 1 of term 1".
 inline std::string as_text(const AppendEntries& args) {
   const std::string entries =
       args.entries.empty() ? "a heartbeat" : "[" + terms_in(args.entries) + "]";

@@ -82,6 +82,7 @@ class CheckedFollower {
     history_ += "A write begins. ";
   }
 
+  // Checks that the next output waits for the disk, and then ends the write.
   // Does nothing unless a write is under way.
   void end_write() {
     if (!node_.is_writing()) return;

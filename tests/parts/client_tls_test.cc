@@ -31,8 +31,9 @@ void shake_hands_without_verdict(Poco::Net::StreamSocket& socket) {
   }
 }
 
-// The client waits for the verdict until its time is up, so it never sends the
-// write, and its user need not find out what has become of it.
+// The server never says whether it accepts the client's certificate. So the
+// client times out before it sends the write, and knows that it was not
+// executed.
 TEST(a_write_is_not_executed_if_the_handshake_uses_up_the_time) {
   const TemporaryDirectory directory;
   const TestAuthority authority;

@@ -1,7 +1,7 @@
 // Each file of a data directory is whole, empty, cut or missing, in every
-// combination. A start, a start with a `restore` line, and a salvage each have
-// all that was acknowledged, or name a file that is not whole. The exceptions
-// are listed: they look like a crash, or like a new directory.
+// combination. A start, a start with a `restore` line, and a salvage must each
+// recover all acknowledged writes, or name a file that is not whole. The
+// exceptions are listed: they look like a crash, or like a new directory.
 #include <cstdlib>
 #include <filesystem>
 #include <map>
@@ -66,14 +66,16 @@ bool has_all_data(const Row& row) {
          row.snapshot == kWhole;
 }
 
-// The note is empty, as in an earlier release, and the log has lost its end.
+// The log has lost its end, and the file "lock", which notes where the log
+// ends, is empty, as in an earlier release.
 bool looks_like_a_crash(const Row& row) {
   return row.lock == kEmpty && row.first_log == kWhole &&
          row.snapshot == kWhole && row.last_log != kWhole &&
          row.last_log != kCut;
 }
 
-// The note is empty, and at most an empty first log file is left.
+// The file "lock" does not note where the log ends, and at most an empty first
+// log file is left.
 bool has_no_sign_of_a_log(const Row& row) {
   return row.lock == kEmpty && row.last_log == kMissing &&
          (row.first_log == kEmpty || row.first_log == kMissing);
@@ -88,7 +90,8 @@ bool has(const std::string& text, const std::string& part) {
   return text.find(part) != std::string::npos;
 }
 
-// The rows need thousands of syncs, which take half a minute on a busy disk.
+// Uses /dev/shm if possible, because the tests need thousands of syncs, which
+// take half a minute on a busy disk.
 TemporaryDirectory directory_in_memory() {
   if (access("/dev/shm", W_OK) == 0) setenv("TMPDIR", "/dev/shm", 1);
   return TemporaryDirectory();
@@ -153,8 +156,9 @@ struct Fixture : Test {
     }
   }
 
-  // Runs `act` in a process of its own, since a refusal ends that. Returns its
-  // warnings and its error. If `act` returns true, the last line is kHasAll.
+  // Runs `act` in a process of its own, because a refusal to start ends the
+  // process. Returns its warnings and its error. If `act` returns true, the
+  // last line is kHasAll.
   template <typename Act>
   static std::string output_of(Act act) {
     return death_message([&] {
@@ -175,7 +179,7 @@ struct Fixture : Test {
   bool names_a_cause(const std::string& output, const Row& row) const {
     std::istringstream lines(output);
     for (std::string line; std::getline(lines, line);) {
-      // These name a file, but no loss.
+      // Skip the warnings that name a file, but report no loss.
       if (has(line, "never held anything") || has(line, "is slow")) continue;
       if (has(line, "but no log") || has(line, "no readable")) return true;
       for (const auto& [name, fate] : fates_in(row)) {
@@ -260,7 +264,8 @@ TEST(a_salvage_has_all_data_or_names_the_cause_D_02) {
   }
 }
 
-// On the command line, the option is meant for this start.
+// Unlike a `restore` line in the config file, --restore on the command line
+// asks for a restore at this very start.
 TEST(a_restore_refuses_a_directory_that_has_lost_its_log) {
   lay_out({.first_log = kEmpty, .last_log = kEmpty});
 

@@ -22,8 +22,8 @@ struct DiskHistory {
   Found before = {};
   std::vector<Step> steps = {};
 
-  // A process: starts on `disk`, goes on from `step`, and may crash. Returns
-  // the step that is not done.
+  // Plays one process, which opens `disk` and runs the steps from `step` on,
+  // until it crashes. Returns the first step that is not done.
   std::size_t run_from(SimDisk& disk, std::size_t step) const {
     try {
       const auto storage = open(disk);
@@ -36,7 +36,8 @@ struct DiskHistory {
     return step;
   }
 
-  // Nothing before the step is lost. The step itself may be done.
+  // Checks that the disk has the effect of all steps before `step`. That step
+  // itself may be done or not.
   void check_found(SimDisk& disk, std::size_t step) const {
     const Found found = look(disk);
     const bool is_done = step < steps.size() && found == steps[step].after;

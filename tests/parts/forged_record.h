@@ -11,7 +11,7 @@
 
 namespace raft {
 
-// One at `position` of a file.
+// Returns a record whose checksum is valid at `position`.
 inline std::string forged_record(FilePosition position,
                                  char type,
                                  std::string_view payload) {

@@ -26,7 +26,8 @@ inline Command cas(const std::string& key,
           .expected = expected};
 }
 
-// The same in a session, where there are sessions.
+// Returns `command` as the write number `serial` of the client's session. It is
+// a template, so that stages without sessions can include this file.
 template <typename AnyCommand = Command>
 AnyCommand as(const std::string& client,
               std::uint64_t serial,

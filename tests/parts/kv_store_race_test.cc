@@ -1,6 +1,6 @@
-// Two threads use the store at the same moment. No luck is needed for that
-// moment: one allocates memory, or releases a lock, and then the other one
-// comes.
+// Two threads use the store at the same moment. The race needs no luck: the
+// test pauses one thread when it allocates memory or releases a lock, and then
+// runs the other.
 #include <atomic>
 #include <cstdlib>
 #include <dlfcn.h>
@@ -21,8 +21,8 @@
 
 namespace raft::kv_store_race_test {
 
-// What this thread does when it allocates memory, or has released a lock, for
-// the N-th time from now on.
+// Each allocation and each release of a lock is a *moment*. This thread calls
+// `meanwhile` after `moments_left` more of them.
 thread_local int moments_left = 0;
 thread_local std::function<void()> meanwhile;
 
@@ -32,7 +32,7 @@ void note_moment() {
 
 }  // namespace raft::kv_store_race_test
 
-// The other forms of both call these.
+// The array and nothrow forms of new and delete call these replacements.
 void* operator new(std::size_t size) {
   raft::kv_store_race_test::note_moment();
   void* memory = std::malloc(size);
@@ -40,7 +40,7 @@ void* operator new(std::size_t size) {
   return memory;
 }
 
-// Inlined, g++ would not know that they belong together.
+// If this were inlined, g++ would take free() for a mismatch with operator new.
 [[gnu::noinline]] void operator delete(void* memory) noexcept {
   std::free(memory);
 }
@@ -69,7 +69,7 @@ bool is_asleep(pid_t thread) {
   return state == "S";
 }
 
-// Returns whether the key still had the old value.
+// Applies a cas that expects the value "old". Returns whether it has succeeded.
 bool write(KvStore& store, char letter) {
   const Command command = {.operation = Operation::kCas,
                            .key = "k",
@@ -78,9 +78,9 @@ bool write(KvStore& store, char letter) {
   return store.apply(command).status == ApplyStatus::kDone;
 }
 
-// Calls both, the second one in a thread of its own: when the first one
-// allocates memory, or releases a lock, for the N-th time. False if it does so
-// less often. Then only the first one was called.
+// Calls `first`, pauses it at its `moment`-th allocation or release of a lock,
+// and starts `second` on another thread. If `first` ends before that moment,
+// returns false without calling `second`.
 bool meet(int moment,
           const std::function<void()>& first,
           const std::function<void()>& second) {
@@ -101,7 +101,7 @@ bool meet(int moment,
   return thread.joinable();
 }
 
-// Both expect the value that is there, so one of them must fail.
+// Both calls expect the value that is there, so one of them must fail.
 TEST(of_two_cas_at_the_same_moment_one_succeeds) {
   bool has_met = true;
   for (int moment = 1; has_met; ++moment) {
@@ -229,7 +229,8 @@ TEST(any_two_calls_at_the_same_moment_act_one_after_the_other) {
 }
 
 #if RAFT_HAS_SNAPSHOTS
-// Every write of the client tells the same to the key and to its session.
+// Each write stores its index both as the key's value and as the session's
+// serial, so a snapshot with half of a write would show.
 TEST(a_snapshot_has_a_write_that_comes_meanwhile_or_not) {
   bool has_met = true;
   for (int moment = 1; has_met; ++moment) {

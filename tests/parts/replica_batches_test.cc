@@ -12,7 +12,7 @@ struct Fixture : Test {
 
   Index last_index() const { return node_.node().log().last_index(); }
 
-  // Two clients are answered together.
+  // Commits a batch of two writes, so that two clients are answered together.
   void answer_two() {
     node_.put("before");
     node_.put("one");
@@ -74,9 +74,12 @@ TEST(batch_does_not_wait_long_for_one_that_is_stuck) {
 }
 
 #if RAFT_HAS_MEMBERS
-// The clients of a user's program come again only after the program's note.
+// The clients of a user's program are answered only after the *note*, an entry
+// with their commands' outcomes. They send nothing before that, so the note
+// must not wait for them.
 TEST(batch_waits_for_one_note_after_any_number_of_commands_for_a_program) {
-  const auto hear_format_of = [&](NodeId from) {  // It knows such commands.
+  // The node reports that it supports commands for a program.
+  const auto hear_format_of = [&](NodeId from) {
     const AppendEntriesResult result{.term = node_.node().current_term(),
                                      .success = true};
     node_.run(node_.one(Letter{.from = from,

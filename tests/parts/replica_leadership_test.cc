@@ -13,7 +13,7 @@ constexpr Index kOpening = 1;  // the first entry of a term has no command
 constexpr Index kPut = 2;
 
 struct Fixture : Test {
-  // The term that it leads.
+  // Makes the node the leader, with one uncommitted put. Returns its term.
   Term lead_and_put() {
     node_.lead();
     node_.put("ours");
@@ -54,7 +54,8 @@ TEST(K_10_of_a_put_that_is_nowhere_committed_nobody_knows) {
   CPPUNIT_ASSERT_EQUAL(std::string("leadership lost"), node_.told());
 }
 
-// The same message deposes the leader and commits what stands there now.
+// One message deposes the leader, replaces the put's entry, and commits the
+// replacement.
 TEST(K_11_a_put_gets_no_answer_to_another_one_at_its_index) {
   const Term term = lead_and_put();
   const Entry another{.term = term + 1,
@@ -88,7 +89,8 @@ TEST(read_that_no_leader_confirms_ends_as_unavailable) {
   CPPUNIT_ASSERT_EQUAL(std::string("unavailable"), told);
 }
 
-// Its timeout is over when it runs again. The leader's message is there, too.
+// The follower's process was paused for longer than its election timeout, and a
+// heartbeat has arrived meanwhile.
 TEST(follower_that_was_held_up_hears_its_leader_first) {
   node_.hear(AppendEntries{.term = 1, .leader_id = 2});
 

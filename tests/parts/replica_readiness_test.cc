@@ -7,13 +7,13 @@
 
 namespace raft::replica_readiness_test {
 
-// Time passes in steps.
+// The tests advance the time in steps of this many ticks.
 constexpr int kStepTicks = 5;
 constexpr int kStepsPerSecond = 20;
 constexpr int kStepsOfARead = kReadTicksMax / kStepTicks;  // until it times out
 
 struct Fixture : Test {
-  // The follower gets the entries up to `last`, and the leader's commit index.
+  // Returns a request that brings the follower's log up to entry `last`.
   AppendEntries entries_up_to(Index last, Index leader_commit) const {
     const RaftLog& log = follower_.node().log();
     AppendEntries args{.term = 1,

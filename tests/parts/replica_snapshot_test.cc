@@ -1,4 +1,5 @@
-// When a replica wants a snapshot (§7), and what the leader's does to it.
+// When a replica takes a snapshot (§7), and how it installs one from its
+// leader.
 #include <optional>
 #include <string>
 
@@ -27,7 +28,7 @@ struct Fixture : Test {
     leader_.run(leader_.one(std::move(request)));
   }
 
-  // That the leader has put out since the last call.
+  // Returns the snapshot that the leader has begun since the last call, if any.
   std::optional<NewSnapshot> take_new_snapshot() {
     std::optional<NewSnapshot> taken;
     for (ReplicaOutput& output : std::exchange(leader_.outputs(), {})) {
@@ -63,7 +64,7 @@ TEST(snapshot_is_due_after_so_many_bytes_of_log_7) {
   const auto snapshot = take_new_snapshot();
   CPPUNIT_ASSERT(snapshot.has_value());
   CPPUNIT_ASSERT_EQUAL(leader_.node().last_applied(), snapshot->last.index);
-  // One at a time.
+  // No second snapshot begins while the first is being written.
   put(std::string(kSnapshotLogBytes, 'w'));
   CPPUNIT_ASSERT(!take_new_snapshot());
 }
@@ -107,7 +108,8 @@ TEST(operator_is_answered_only_when_a_damaged_snapshot_is_replaced) {
   CPPUNIT_ASSERT_EQUAL(std::string("up to 2"), leader_.told());
 }
 
-// The earlier file of the same name may have gone bad.
+// The existing snapshot has the same index, but its file may have been damaged
+// since.
 TEST(stale_request_waits_for_its_own_file_also_without_a_new_entry) {
   put(std::string(kSnapshotLogBytes, 'v'));
   const Index index = take_new_snapshot().value().last.index;
@@ -146,8 +148,9 @@ TEST(operator_learns_that_the_disk_has_no_room) {
   CPPUNIT_ASSERT_EQUAL(Index{0}, leader_.node().snapshot_index());
 }
 
-// The others may be lost, and with them the word that the last entry is
-// committed. The log goes on without the entry only when it is.
+// A stale snapshot includes entries that may be committed without this node's
+// knowledge, because the other nodes may be lost. It replaces the log only once
+// those entries are known to be committed.
 TEST(stale_snapshot_has_all_of_the_log) {
   put("v");
   leader_.put("w");
@@ -167,8 +170,8 @@ TEST(stale_snapshot_has_all_of_the_log) {
   CPPUNIT_ASSERT_EQUAL(Index{3}, leader_.node().snapshot_index());
 }
 
-// With later entries and without that one, it would hold a state that the
-// cluster never had.
+// This version can't apply entry 3. A snapshot that skipped it, but included
+// entry 4, would hold a state that the cluster never had.
 TEST(stale_snapshot_ends_before_a_command_of_a_newer_program) {
   const Term term = leader_.node().current_term() + 1;
   leader_.hear(AppendEntries{
@@ -187,7 +190,8 @@ TEST(stale_snapshot_ends_before_a_command_of_a_newer_program) {
   CPPUNIT_ASSERT(snapshot.store->values.find("k") == "before");
 }
 
-// Another leader has put its own entry there.
+// While the stale snapshot up to entry 3 is being written, another leader
+// replaces that entry.
 TEST(log_does_not_begin_after_a_snapshot_of_replaced_entries) {
   put("v");
   leader_.put("w");

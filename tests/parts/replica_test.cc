@@ -22,8 +22,8 @@ TEST(client_is_answered_when_its_entry_is_applied_5_3) {
   CPPUNIT_ASSERT(leader.replica().store().get("k") == "v");
 }
 
-// The client may look for its write in the status next, so the server
-// publishes that first.
+// run() itself answers no client. The server first publishes its status,
+// because the client may look for its write there next.
 TEST(client_is_answered_when_the_server_says_so) {
   DrivenReplica follower(2);
 
@@ -52,7 +52,8 @@ TEST(follower_applies_what_its_leader_has_committed_5_3) {
   CPPUNIT_ASSERT(follower.replica().store().get("k") == "v");
 }
 
-// Its log would grow, and its clients would wait in vain.
+// If the leader accepted writes, its log would grow, and its clients would wait
+// in vain.
 TEST(leader_without_a_majority_refuses_a_put) {
   DrivenReplica leader;
   leader.lead();
@@ -69,7 +70,7 @@ TEST(leader_without_a_majority_refuses_a_put) {
   CPPUNIT_ASSERT_EQUAL(last, leader.node().log().last_index());
 }
 
-// Its client was told that nobody knows what becomes of it.
+// The put's deadline has passed, so its client no longer waits for the result.
 TEST(put_that_comes_too_late_is_not_executed) {
   DrivenReplica leader;
   leader.lead();
@@ -81,7 +82,7 @@ TEST(put_that_comes_too_late_is_not_executed) {
   CPPUNIT_ASSERT_EQUAL(last, leader.node().log().last_index());
 }
 
-// In between, the server takes new events in: it does not sleep.
+// Between two pieces, the server handles new events, but does not sleep.
 TEST(long_log_is_applied_in_pieces) {
   RaftLog log;
   const std::string command =
@@ -104,7 +105,8 @@ TEST(long_log_is_applied_in_pieces) {
 }
 
 #if RAFT_HAS_SESSIONS
-// A follower refuses every write, and all refusals take the same way.
+// A follower's "not leader" stands for all refusals here, because the same code
+// handles them.
 TEST(retry_of_an_applied_write_gets_its_result_in_place_of_a_refusal_8) {
   DrivenReplica follower(2);
   Command write = {.key = "k", .value = "v", .client_id = "c", .serial = 1};

@@ -34,9 +34,10 @@ std::vector<Entry> put_all(int first, int last) {
   return entries;
 }
 
-// A node that has stopped.
+// The data directory of a node that has stopped.
 struct Fixture : Test {
-  // Founds its log after a snapshot of the first `keys`, and adds the others.
+  // Stores kKeys puts: the first `keys` in a snapshot, and the others in the
+  // log.
   void write(int keys) {
     if (keys > 0) {
       const EntryId last = take_snapshot(keys);
@@ -52,7 +53,7 @@ struct Fixture : Test {
     return std::move(*storage);
   }
 
-  // Of the first `keys`. Returns its last entry.
+  // Stores a snapshot of the first `keys` puts, and returns its last entry.
   EntryId take_snapshot(int keys) const {
     KvStore store;
     for (const Entry& entry : put_all(1, keys)) {
@@ -73,7 +74,8 @@ struct Fixture : Test {
     directory_.write("node-1/" + kFirstFile, first);
   }
 
-  // The test's own writes may have logged that the real disk is slow.
+  // Discards the log output first, because the test's own writes may have
+  // logged that the real disk is slow.
   auto clear_output_and_salvage() {
     log_.take();
     return salvage(path_);
@@ -87,7 +89,8 @@ struct Fixture : Test {
     CPPUNIT_ASSERT_EQUAL(std::string(), log_.take());
   }
 
-  // One sector of the file has this part of its records before it.
+  // Zeroes one sector of the file. `part` says where: 0 is the start of its
+  // records, and 1 their end.
   void damage(const std::string& name, double part) const {
     const std::string file = path_ + "/" + name;
     std::string bytes = text_of_file(file);
@@ -151,7 +154,8 @@ TEST(entries_that_were_replaced_are_not_restored) {
   }
 }
 
-// Unlike an entry of another term, a repeated one deletes nothing after it.
+// The new file repeats only entries 601 to 700. Unlike an entry of another
+// term, a repeated entry deletes nothing after it.
 TEST(new_log_file_that_was_cut_short_costs_no_entry_of_the_old_one) {
   write(0);
 
@@ -169,7 +173,8 @@ TEST(new_log_file_makes_up_for_a_bad_sector_of_the_old_one) {
   expect_all_keys();
 }
 
-// A later one may hold entries that were never committed, and were replaced.
+// A later snapshot may hold entries that were never committed, and were
+// replaced.
 TEST(of_several_snapshots_the_one_before_the_log_counts) {
   write(600);
   take_snapshot(300);
@@ -210,7 +215,8 @@ TEST(a_newer_snapshot_replaces_a_damaged_one) {
   expect_all_keys();
 }
 
-// It was a stale backup, and is longer than the log that has replaced it.
+// The newer snapshot was a stale backup, with uncommitted entries that a later
+// leader has replaced.
 TEST(a_snapshot_that_was_overruled_replaces_no_damaged_or_missing_one) {
   write(600);
   take_snapshot(kKeys + 50);
@@ -274,7 +280,7 @@ TEST(command_of_a_newer_program_is_reported_and_later_writes_are_kept) {
   expect_part("Missing: a write by a newer program.", log_.take());
 }
 
-// All writes that the sector does not have, also the later ones.
+// The salvage keeps all writes outside the bad sector, also those after it.
 TEST(bad_sector_of_the_log_costs_the_writes_there) {
   write(0);
   damage("00000001.log", 0.5);
@@ -283,7 +289,7 @@ TEST(bad_sector_of_the_log_costs_the_writes_there) {
 
   CPPUNIT_ASSERT(found->snapshot.values.size() >= kKeys - 4);
   expect_part("Missing: entries ", log_.take());
-  damage("00000001.log", 0);  // also whose log it is
+  damage("00000001.log", 0);  // this sector also names the log's owner
   CPPUNIT_ASSERT(salvage(path_)->snapshot.values.size() >= kKeys - 8);
 }
 
@@ -309,7 +315,8 @@ TEST(damaged_last_entry_gives_the_others_and_a_warning) {
   expect_part("the latest writes may be missing", log_.take());
 }
 
-// No entry follows it, so no gap between two entries shows the loss.
+// No entry follows the missing snapshot, so no gap between two entries shows
+// the loss.
 TEST(an_older_snapshot_in_place_of_a_missing_one_gives_a_warning) {
   write(kKeys);
   take_snapshot(300);

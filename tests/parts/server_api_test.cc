@@ -117,7 +117,8 @@ struct Fixture : Test {
     wait_until("node 1 follows", [&] { return status().term == term_; });
   }
 
-  // Node 2 hands over. On a busy machine, its vote may be late and so be lost.
+  // Makes node 1 the leader, by a handover from node 2. It may take several
+  // attempts, because on a busy machine node 2's vote may come too late.
   void lead() {
     wait_until("node 1 leads", [&] {
       follow();
@@ -137,7 +138,7 @@ struct Fixture : Test {
     return raft::ask(options_.client_address, request);
   }
 
-  // Does not wait for the response.
+  // Sends the request to node 1, without waiting for the response.
   HttpConnection send(const HttpRequest& request) const {
     auto connection =
         HttpConnection::connect(options_.client_address, patience());
@@ -198,7 +199,7 @@ struct Fixture : Test {
   const ThreePorts ports_;
   const ReservedPort fourth_port_;
   const std::array<ReservedPort, 4> client_ports_{};
-  // Unless a test changes them, nothing happens because time passes.
+  // The timeouts are an hour long, so none expires unless a test shortens it.
   ServerOptions options_ = {
       .stage = RAFT_STAGE,
       .id = 1,
@@ -208,7 +209,7 @@ struct Fixture : Test {
       .election_timeout = {kHourMs, kHourMs},
       .request_timeout_ms = kHourMs};
   PlayedPeer two_{ports_};
-  Term term_ = 0;  // that node 2 has led last
+  Term term_ = 0;  // the last term that node 2 has led
   std::optional<Server> server_;
   std::optional<Api> api_;
 };
@@ -222,7 +223,7 @@ TEST(second_change_is_refused_while_a_new_member_catches_up_6) {
 
   CPPUNIT_ASSERT_EQUAL("409 change_in_progress not_executed"s,
                        summary_of(second));
-  follow();  // ends the first one
+  follow();  // ends the first change
 }
 
 TEST(operator_sees_how_many_entries_a_new_member_lacks) {
@@ -291,8 +292,9 @@ TEST(change_that_leaves_no_majority_names_all_unreachable_members) {
   CPPUNIT_ASSERT(options_.cluster.nodes == status().configuration.members);
 }
 
-// The leader steps down at its next heartbeat. Until then, a write would enter
-// its log, and have an unknown outcome. Node 2 elects it again and again.
+// A leader without a quorum steps down only at its next heartbeat. A write that
+// it accepted until then would have an unknown outcome. Node 2 keeps reelecting
+// it, so that a put can arrive in that interval.
 TEST(leader_without_a_quorum_says_that_a_write_was_not_executed) {
   options_.election_timeout = {200, 200};
   options_.heartbeat_ms = 190;
@@ -306,7 +308,8 @@ TEST(leader_without_a_quorum_says_that_a_write_was_not_executed) {
   CPPUNIT_ASSERT_EQUAL("503 unavailable not_executed"s, summary_of(response));
 }
 
-// Node 2 names no format of commands, as a program of an earlier release.
+// Like a server of an earlier release, node 2 does not report which format of
+// commands it supports.
 TEST(write_that_an_older_member_cannot_apply_is_refused) {
   options_.cluster.nodes = {node(1), node(2)};
   start();

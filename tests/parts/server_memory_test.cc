@@ -42,7 +42,8 @@ std::string conflict_on(const std::string& key) {
   return cas(key, "other", "new");
 }
 
-// As the first write of this client.
+// Adds the headers that make `request` the first write of this client's
+// session.
 std::string in_session(const std::string& client_id, std::string request) {
   return request.insert(
       request.find("\r\n"),
@@ -87,7 +88,7 @@ struct Fixture : Test {
     return RawConnection(port.address()).ask(request);
   }
 
-  // Returns when the request waits for the budget.
+  // Sends the request, and returns once it waits for the memory budget.
   RawConnection& begin_to_wait(const std::string& request) {
     const std::uint64_t before = memory_shortages.waits;
     clients.emplace_back(port.address()).send(request);
@@ -158,7 +159,8 @@ TEST(a_page_ends_by_its_size_as_json_and_has_one_entry_at_least) {
   CPPUNIT_ASSERT(written == listed);
 }
 
-// The list occupies its thread. So only another one can reach the budget.
+// The waiting list request blocks its thread. So the get can begin to wait for
+// the budget only if it runs on another thread.
 TEST(a_large_get_does_not_wait_for_the_thread_of_lists) {
   start(kHourMs);
   use_up_the_budget();

@@ -1,5 +1,5 @@
-// Heartbeats arrive, and all seems well. But most nodes store nothing, or the
-// leader itself does not.
+// A leader stalls although its heartbeats are answered, because most nodes
+// store nothing, or because its own disk hangs.
 #include <algorithm>
 #include <optional>
 #include <utility>
@@ -37,8 +37,9 @@ struct Fixture : Test {
     }
   }
 
-  // The leader's next write never ends, and the `living` nodes store all.
-  // Nothing if it does not hand over in twice its patience.
+  // The leader's next disk write never ends, while the `living` nodes store all
+  // entries. Returns the number of steps until it sends TimeoutNow, or nothing
+  // if it sends none in 2 * kPatienceSteps.
   std::optional<int> steps_until_hand_over(const std::vector<NodeId>& living) {
     Replica& replica = leader_.replica();
     const auto is_timeout_now = [](const Letter& letter) {
@@ -93,7 +94,8 @@ TEST(followers_of_such_a_leader_are_not_ready) {
   }
 }
 
-// It would keep all that others store in its memory.
+// If the leader stayed, the entries that it can't store would pile up in its
+// memory.
 TEST(leader_whose_disk_stands_still_hands_over) {
   const std::optional<int> steps = steps_until_hand_over({2, 3});
 

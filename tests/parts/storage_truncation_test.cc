@@ -28,7 +28,8 @@ SimDisk disk_that_ends_in(const std::string& last) {
   return disk;
 }
 
-// The refusal also leaves the disk as it is.
+// Checks that a start is refused with these words, and leaves the disk
+// unchanged.
 void expect_refusal(SimDisk& disk, const std::string& words) {
   const auto before = disk.contents();
   expect_part(words, start_on(disk, kFileBytes).refusal);
@@ -49,7 +50,7 @@ void expect_refusal_at_any_length(const SimDisk& disk,
 
 using Fixture = StorageFixture;
 
-// Also between two records, and at length 0.
+// The lengths include 0, and the boundaries between records.
 TEST(the_newest_file_is_refused_at_any_shorter_length_D_02) {
   for (const std::string& name : {kFirstFile, kSecondFile}) {
     expect_refusal_at_any_length(disk_that_ends_in(name), name);
@@ -86,7 +87,8 @@ TEST(the_check_of_the_owner_creates_no_file_in_place_of_a_missing_one) {
   expect_refusal(disk, "disk/" + kFirstFile + " is missing");
 }
 
-// It looks like a file that was allocated just before a crash.
+// A file of zeros looks like one that was allocated just before a crash, but
+// the file "lock" notes that it had records.
 TEST(the_newest_file_is_refused_if_it_holds_only_zeros_D_02) {
   SimDisk disk = disk_that_ends_in(kSecondFile);
   disk.damage(kSecondFile, 0, std::string(kFileBytes, '\0'));
@@ -94,7 +96,8 @@ TEST(the_newest_file_is_refused_if_it_holds_only_zeros_D_02) {
   expect_refusal(disk, "disk/" + kSecondFile + " has lost its first records");
 }
 
-// An earlier release wrote the directory, or a copy stopped before the note.
+// The note in the file "lock" says where the log ends. It is absent if an
+// earlier release wrote the directory, or if a copy was interrupted.
 TEST(without_a_note_a_file_that_ends_inside_an_entry_is_refused_D_02) {
   auto log = must_start_on(disk_, kFileBytes);
   const std::size_t start = end_of_records(disk_, kFirstFile);
@@ -123,7 +126,8 @@ TEST(without_a_note_a_torn_write_is_still_cut_off_D_01) {
   }
 }
 
-// Each of the first bytes looks like the length of a record that does not fit.
+// Both kinds of rubbish begin like the length of a record that does not fit
+// into the file.
 TEST(without_a_note_rubbish_after_the_last_record_is_a_torn_write_D_01) {
   must_start_on(disk_, kFileBytes).append(batch(1, 1, 1));
   const std::size_t end = end_of_records(disk_, kFirstFile);
@@ -138,7 +142,7 @@ TEST(without_a_note_rubbish_after_the_last_record_is_a_torn_write_D_01) {
   }
 }
 
-// The file then ends in zeros, as it does after a torn write.
+// The truncated file ends in zeros, as it does after a torn write.
 TEST(without_a_note_a_cut_within_a_value_of_zeros_gives_a_warning_D_02) {
   must_start_on(disk_, kFileBytes).append({{1, 1, std::string(200, '\0')}});
   disk_.lose_note();
@@ -181,7 +185,8 @@ TEST(a_damaged_note_gives_one_warning_and_is_replaced) {
   CPPUNIT_ASSERT(note == disk.directory()->note());
 }
 
-// Earlier releases left it empty, and a crash can leave it empty or zeros.
+// Earlier releases left the file "lock" empty, and a crash can leave it empty
+// or full of zeros.
 TEST(a_note_that_was_never_written_gives_no_warning) {
   for (const std::size_t zeros : {std::size_t{0}, marker_bytes()}) {
     SimDisk disk = disk_that_ends_in(kSecondFile);

@@ -91,7 +91,7 @@ class Comparison:
         """Describes the first difference in these nodes' rows, or returns ""."""
         for node in sorted(nodes):
             real, simulated = self._real.row(node), step.row(node)
-            # README.md explains these two exceptions.
+            # README.md explains why a real node may lack a vote, or have a lower commit index.
             lacks_vote = real.get("vote") == 0 and simulated["vote"] != 0
             if lacks_vote and self._was_too_late(node, real["term"]):
                 del real["vote"]

@@ -39,7 +39,8 @@ class ApiPageTest(unittest.TestCase):
                   for method, path in re.findall(
                       r'^    \{"([A-Z]+)",\s+("[^"]+"|k\w+),\s+&(?:Api|Front)::',
                       source, re.MULTILINE)}
-        # What follows a path that ends in "/" has a name on the page.
+        # The sources have the route "/v1/kv/" where the page has "/v1/kv/{key}", so cut off
+        # placeholders and queries.
         on_page = {re.sub(r"\{.*|\?.*", "", row[0].strip("`"))
                    for row in rows("## Requests") if row[0].startswith("`")}
         self.assertGreater(len(routes), 10)

@@ -117,7 +117,7 @@ class LockTest(unittest.TestCase):
         self.assertEqual(4, job.returncode)
 
     def test_a_command_ends_without_proc_too(self):
-        # As in a container that has its own pids, but the host's /proc.
+        # Run the client as in a container that has its own pids, but the host's /proc.
         launcher = ["unshare", "--map-root-user", "--pid", "--fork"]
         if subprocess.run([*launcher, "true"], check=False).returncode != 0:
             self.skipTest("needs namespaces")
@@ -223,7 +223,7 @@ class LockTest(unittest.TestCase):
         self.assertEqual("done\n", job.communicate(timeout=DEADLINE_S)[0])
 
     def test_a_backup_goes_into_a_file_that_is_mounted(self):
-        # A container gets such a file by `-v /srv/backup:/backup`.
+        # `-v /srv/backup:/backup` mounts a single file into a container in the same way.
         for name in "outside", "backup":
             (self.directory / name).write_text("an older one, and longer" * 1000)
         launcher = ["unshare", "--map-root-user", "--mount", "sh", "-c",

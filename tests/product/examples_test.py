@@ -18,7 +18,8 @@ from course_by_git import TREE, CourseByGitTest, run
 sys.path.insert(0, str(TREE / "tests/console"))
 import console_process  # noqa: E402 (The path comes first.)
 
-# What another workspace may use, and what it may not: a lesson can change.
+# The targets that another workspace may use, and some that it may not, because they can change with
+# a lesson.
 OFFERED = ["server", "client", "client_lib", "raft", "guard"]
 PRIVATE = ["replica", "disk", "server_lib"]
 RELEASED = {"80f3ba45": ["raft"], "8dbc3160": ["raft", "client_lib"],
@@ -37,7 +38,7 @@ class ExamplesTest(CourseByGitTest):
                                 file.read_text())
         assert changed == 1, text
         file.write_text(text)
-        # It may have a common/, too.
+        # The user's workspace may have its own common/, whose headers must not replace the store's.
         (cls.workspace / "common").mkdir()
         (cls.workspace / "common/json.h").write_text("#error This is not the store's.\n")
         build = cls.workspace / "BUILD"
@@ -52,7 +53,7 @@ class ExamplesTest(CourseByGitTest):
                 rules.write(f'cc_binary(name = "of_{name}", deps = {deps}, srcs = '
                             f'["released/{name}.cc", "released/program.h", "expect.h"])\n')
         with open(cls.workspace / ".bazelrc", "a") as options:
-            # This machine's, like its cache.
+            # The copy uses this machine's Bazel options, such as its cache.
             options.write(f"try-import {TREE}/user.bazelrc\n")
 
     def test_programs_from_another_workspace_use_the_store(self):

@@ -72,7 +72,7 @@ class MixedCluster(contextlib.ExitStack):
         return next((status for status in statuses if status.get("role") == "leader"), {})
 
     def put(self, key):
-        """The value is the key in capitals. Returns when it is durable on all nodes."""
+        """Puts the key, with its name in capitals as the value, and waits until all store it."""
         def is_written():
             leader = self.leader()
             return leader and self.servers[leader["id"]].ask(
@@ -112,7 +112,7 @@ class MixedCluster(contextlib.ExitStack):
                       lambda: self.servers[node].http("POST", "/v1/snapshot").get("ok"))
 
     def save_backup(self, node):
-        """Returns the file."""
+        """Downloads a new snapshot of the node, and returns the file's path."""
         self.take_snapshot(node)
         connection = http.client.HTTPConnection(self.servers[node].member["client"],
                                                 timeout=DEADLINE_SECONDS)
@@ -134,7 +134,7 @@ class MixedClusterTest(CourseByGitTest):
         run("git", "-c", "safe.directory=*", "archive", f"--output={archive}", RELEASES[-1],
             cwd=TREE)
         run("tar", "--extract", f"--file={archive}", cwd=cls.workspace)
-        # This machine's options, such as its cache.
+        # The release's build uses this machine's Bazel options, such as its cache.
         (cls.workspace / "user.bazelrc").write_text(f"try-import {TREE}/user.bazelrc\n")
         cls.bazel("build", *(f"//{name}:node_server" for name in STAGES.values()))
 

@@ -86,7 +86,7 @@ class PackageTest(unittest.TestCase):
         for name in "chown", "deb-systemd-helper", "install", "systemd-sysusers":
             self.write_script(f"bin/{name}", "")
         self.write_script("bin/systemctl", 'echo "$1" >>calls; exit 1')
-        # The real program consults the operator's policy-rc.d, and then calls systemctl.
+        # The real deb-systemd-invoke consults the operator's policy-rc.d, and then calls systemctl.
         self.write_script("bin/deb-systemd-invoke", 'echo "asked: $1" >>calls; exit 1')
         for name, *words in (("postinst", "configure", "0.9.0"),
                              ("prerm", "remove"), ("postrm", "remove")):

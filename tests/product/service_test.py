@@ -103,7 +103,7 @@ class ServiceTest(unittest.TestCase):
         git("commit", "--quiet", "--allow-empty", "--message=A commit")
         commit = git("rev-parse", "HEAD")
         for program in SERVER, CLIENT:
-            # `bazel run` sets this variable.
+            # `bazel run` sets BUILD_WORKSPACE_DIRECTORY.
             done = subprocess.run(
                 [program, "--version"], check=True, text=True,
                 env={**os.environ, "BUILD_WORKSPACE_DIRECTORY": self.directory},
@@ -180,7 +180,7 @@ class ServiceTest(unittest.TestCase):
     def test_a_disk_that_the_unit_keeps_read_only_leads_to_the_unit(self):
         disk = self.directory / "disk"
         disk.mkdir()
-        # As systemd does, by ProtectSystem.
+        # Mount the disk read-only, as systemd's ProtectSystem does.
         launcher = ["unshare", "--map-root-user", "--mount", "sh", "-c",
                     'mount --bind "$0" "$0" && mount -o remount,bind,ro "$0" && '
                     'SYSTEMD_EXEC_PID=$$ exec "$@"', disk]
@@ -278,7 +278,7 @@ class ServiceTest(unittest.TestCase):
         self.wait_until_ready(server)
         self.client("put", "k", "v")
         self.stop(server)
-        # As when the data gets a larger disk.
+        # Keep an old copy of the data, as an operator does who moves it to a larger disk.
         shutil.copytree(self.directory / "data", self.directory / "old")
         server = self.start(**state)
         self.wait_until_ready(server)
@@ -324,7 +324,7 @@ class ServiceTest(unittest.TestCase):
     def test_a_mounted_backup_survives_a_full_disk(self):
         (self.directory / "disk").mkdir()
         (self.directory / "backup").touch()
-        # Such a file can't be replaced by a rename, only overwritten.
+        # A mounted file can't be replaced by a rename, only overwritten.
         launcher = ["unshare", "--map-root-user", "--mount", "sh", "-c",
                     "mount -t tmpfs -o size=64k none disk && echo old >disk/backup && "
                     'mount --bind disk/backup backup && { "$@"; cat backup; }', "sh"]
@@ -431,7 +431,7 @@ class ServiceTest(unittest.TestCase):
             ([dead, follower, follower], "NoSpareNode NodeDown"),
             ([leader, follower, leaderless], "NoSpareNode NodeCutOff"),
             ([leaderless, dead, dead], "NoLeader NoSpareNode NodeDown"),
-            # This also happens if the nodes require TLS, and Prometheus has none.
+            # All nodes also seem dead if they require TLS, and Prometheus does not use it.
             ([dead] * 3, "NodeDown NothingKnown")]
         for changes, alert in [
                 ({"raft_last_applied": "-2000000+450000"}, "NodeBehind"),

@@ -48,7 +48,8 @@ class OperatedNodes {
     programs_.try_emplace(id, words);
   }
 
-  // For a node that listens where another one should.
+  // Returns the options that make a node listen at the addresses of node
+  // `other`.
   Words in_place_of(int other) const {
     return {"--listen",
             ports_.address(other) + "," + ports_.address(100 + other)};
@@ -63,7 +64,8 @@ class OperatedNodes {
     while (!programs_.empty()) stop(programs_.begin()->first);
   }
 
-  // The node ends with status 1, and says all of this.
+  // Checks that the node exits with status 1, and that its stderr has all
+  // `parts`.
   void expect_end(int id, const Words& parts) {
     Program& program = programs_.at(id);
     CPPUNIT_ASSERT_EQUAL(1, program.wait().code);
@@ -76,7 +78,8 @@ class OperatedNodes {
     CPPUNIT_ASSERT_EQUAL(printed(""), done);
   }
 
-  // Asks one node, which then has the entry.
+  // Checks the key's value by a get at this node. Afterwards, the node is known
+  // to have applied the write.
   void expect_at(int id,
                  const std::string& key,
                  const std::string& value) const {
@@ -84,13 +87,14 @@ class OperatedNodes {
                          client(ports_.address(id), {"get", key}));
   }
 
-  // The node says `why` it does not do that.
+  // Checks that the node refuses the client's command, with `why` in the error.
   void expect_refused(int id, Words command, const std::string& why) const {
     command.insert(command.begin(), {"--timeout-ms", "2000"});
     expect_part(why, client(ports_.address(id), command).error);
   }
 
-  // The same of a request that the client program would not send.
+  // Repeats an HTTP request until the node's response contains `why`. This is
+  // for requests that the client program would not send.
   void wait_until_refused(int id,
                           const HttpRequest& request,
                           const std::string& why) const {
@@ -114,7 +118,7 @@ class OperatedNodes {
     return backup;
   }
 
-  // A backup of what one node has.
+  // Saves a backup of one node's data, and returns its path.
   std::string save(int id, const std::string& file, Words options = {}) const {
     const std::string backup = directory_.file(file);
     options.insert(options.end(), {"snapshot", "--output", backup});
@@ -123,7 +127,8 @@ class OperatedNodes {
     return backup;
   }
 
-  // Of all nodes, none has a backup that can be called one: so says the client.
+  // Checks that `snapshot --stale`, given all nodes' addresses, fails with
+  // `why` and writes no file.
   void expect_not_saved(const std::string& why) const {
     const std::string backup = directory_.file("none");
     const ClientResult done =
@@ -133,7 +138,7 @@ class OperatedNodes {
     CPPUNIT_ASSERT(!std::filesystem::exists(backup));
   }
 
-  // The node serves clients, though it may have no leader.
+  // Waits until the node responds to clients, even if it has no leader.
   void wait_until_served(int id) const {
     CPPUNIT_ASSERT_EQUAL(0, client(ports_.address(id), {"status"}).status);
   }
@@ -142,7 +147,8 @@ class OperatedNodes {
     return directory_.file(data) + "/node-" + std::to_string(id);
   }
 
-  // Writes the cluster's file. One that is restored needs another name.
+  // Writes the cluster file for later starts. A restored cluster needs a new
+  // `cluster_id`.
   void name(const std::string& cluster_id, int nodes = kNodes) {
     std::string list;
     for (int id = 1; id <= nodes; ++id) {

@@ -1,5 +1,6 @@
 // Programs that are started without some of their standard descriptors, as by
-// `server <&- >&- 2>&-`. Then the next file that they open has such a number.
+// `server <&- >&- 2>&-`. The next file that they open must not become
+// descriptor 0, 1 or 2.
 #include <algorithm>
 #include <filesystem>
 #include <string>
@@ -15,12 +16,13 @@ namespace raft::story_closed_descriptors_test {
 
 using Words = std::vector<std::string>;
 
-// Each choice of the three but the empty one.
+// Each non-empty subset of stdin, stdout and stderr.
 const std::vector<std::vector<int>> kClosed = {
     {0}, {1}, {2}, {0, 1}, {0, 2}, {1, 2}, {0, 1, 2}};
 
-// The beginning of a command that runs without these. The test still has the
-// other end of stderr, by which it knows that the program runs.
+// Returns a prefix that runs a command with these descriptors closed.
+// Descriptor 9 keeps the pipe of stderr open, because the test tells by that
+// pipe whether the program still runs.
 Words without(const std::vector<int>& closed) {
   std::string script = "exec \"$@\" 9>&2";
   for (const int one : closed) script += " " + std::to_string(one) + ">&-";
@@ -48,7 +50,8 @@ TEST(server_opens_no_file_in_place_of_a_closed_descriptor) {
   }
 }
 
-// The client's connection is no place for its messages either.
+// If the client's socket became descriptor 1, its output would go to the
+// server.
 TEST(client_without_standard_output_says_that_its_output_is_lost) {
   TestCluster cluster(RAFT_STAGE);
   cluster.start();

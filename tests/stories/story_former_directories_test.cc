@@ -14,8 +14,9 @@
 
 namespace raft::story_former_directories_test {
 
-// A log that begins after a snapshot, with the members in both. A log has
-// 16 MiB, of which the zeros at the end are not stored.
+// Starts a server on the stored directory `name`, which has a snapshot and a
+// log, and checks that the client lists `list`. The log is stored without its
+// trailing zeros, so this pads it to 16 MiB.
 void expect_opens_whole(const std::string& name,
                         const std::string& snapshot_index,
                         const std::string& list,
@@ -24,7 +25,8 @@ void expect_opens_whole(const std::string& name,
   const PortBlock ports(1);
   const std::string stored = "tests/parts/stored/" + name;
   std::filesystem::create_directories(data.file("node-1"));
-  // Empty for a release that wrote no note.
+  // The file "lock" is empty if the release did not note there where the log
+  // ends.
   data.write("node-1/lock", text_of_file(stored + ".lock"));
   data.write("node-1/0000000000000000000" + snapshot_index + ".snapshot",
              text_of_file(stored + ".snapshot"));
@@ -65,20 +67,21 @@ TEST(the_format_of_release_14d4446_opens_whole) {
   expect_opens_whole("stage8_with_origin", "4", kList);
 }
 
-// With a key whose ttl is a day.
+// This directory has a key whose ttl is a day.
 TEST(the_format_of_release_57fbc27_opens_whole) {
   expect_opens_whole("stage8_with_lease",
                      "4",
                      "color\tdark blue\nk\tw\nlease\tme\nname\tGrace\n");
 }
 
-// Of a cluster that was restored twice. Its snapshot names both former ones.
+// This directory's cluster was restored twice, so its snapshot names two former
+// clusters.
 TEST(the_format_of_release_8dbc316_opens_whole) {
   expect_opens_whole("stage8_restored_twice", "7", kList, "00000003.log");
 }
 
-// Its file `lock` notes the last log file. A note that this program could not
-// read would cause a warning.
+// This directory's file `lock` notes the last log file. A note that this
+// program could not read would cause a warning.
 TEST(the_format_of_release_6b38d5ff_opens_whole) {
   expect_opens_whole("stage8_with_note", "4", kList);
 }

@@ -88,7 +88,8 @@ TEST(follower_that_is_left_alone_warns_its_operator) {
   expect_one_warning_on(http_.follower());
 }
 
-// It may think that it leads, for it hears of no other leader.
+// A lone leader may still think that it leads, because it hears of no later
+// term.
 TEST(leader_that_is_left_alone_warns_its_operator) {
   expect_one_warning_on(http_.leader());
 }

@@ -25,7 +25,8 @@ TEST(a_full_store_takes_writes_again_after_a_delete) {
   http.expect("200 ok", put_request("second", large));
 }
 
-// An open file keeps its room on the disk when a newer snapshot replaces it.
+// A download keeps its snapshot's file open, and so uses disk space even after
+// a newer snapshot has replaced that file.
 TEST(the_fifth_unfinished_download_ends_the_oldest) {
   TestCluster cluster(RAFT_STAGE);
   const HttpCluster http(cluster);

@@ -16,7 +16,8 @@ struct Fixture : Test {
   OperatedNodes nodes_{RAFT_STAGE};
 };
 
-// The others have restarted since. So they know it from their disks only.
+// Nodes 1 and 2 restart too, so they know only from their disks how much node 3
+// had stored.
 TEST(member_with_an_empty_disk_or_an_old_copy_stops) {
   for (int id = 1; id <= 3; ++id) nodes_.start(id, "data");
   nodes_.put("k", "1");
@@ -50,8 +51,8 @@ TEST(machine_with_the_number_of_another_one_stops) {
   nodes_.expect_end(1, {"runs as node 1, and is at the address of node 2"});
 }
 
-// Node 2 is said to be there, too. The first call of node 1 to itself gets no
-// answer, as when its machine stands still.
+// By mistake, the cluster file gives node 2 an address of node 1. Node 1 finds
+// that out by calling itself, although its first call gets no response.
 TEST(node_at_the_wrong_address_of_another_one_goes_on) {
   const ReservedPort client;
   const ReservedPort peer;

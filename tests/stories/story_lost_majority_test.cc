@@ -18,15 +18,15 @@ std::string key(int number) {
 struct Fixture : Test {
   void put(int first) {
     for (int i = first; i < first + kWrites; ++i) nodes_.put(key(i), "v");
-    // Then node 1 has stored them.
+    // After this read, node 1 is certain to have stored all of the puts.
     nodes_.expect_at(1, key(first + kWrites - 1), "v");
   }
 
   OperatedNodes nodes_{RAFT_STAGE};
 };
 
-// After a power cut, as docs/operating.md says it. The last snapshot of node 1
-// is an older one.
+// The test follows "Lose a majority" in docs/operating.md, after a power cut.
+// Node 1's last snapshot lacks half of the writes.
 TEST(all_writes_on_the_last_disk_are_in_the_new_cluster) {
   for (int id = 1; id <= 3; ++id) nodes_.start(id, "data");
   put(0);
@@ -141,8 +141,8 @@ TEST(all_writes_but_those_in_a_bad_sector_are_in_the_new_cluster) {
   nodes_.stop_all();
 }
 
-// An interrupted copy. With node 3, which is behind, node 1 would elect a
-// leader that lacks acknowledged writes.
+// A copy of node 1's directory was interrupted. If node 1 started, it and node
+// 3, which is behind, could elect a leader that lacks acknowledged writes.
 TEST(node_whose_log_was_truncated_does_not_start) {
   for (int id = 1; id <= 2; ++id) nodes_.start(id, "data");
   put(0);

@@ -1,5 +1,5 @@
-// The log of each node says who the members are after a change. A node that was
-// removed while it was off can't know that, but its log leads there.
+// Each node logs who the members are after a change. A node that was removed
+// while it was down can't know that, but it logs that it may have been removed.
 #include <string>
 
 #include "tests/stories/members.h"
@@ -43,7 +43,8 @@ TEST(each_member_logs_a_change_that_is_complete) {
   CPPUNIT_ASSERT_EQUAL(0, operator_.remove(3).status);
   wait_until_logged("1, 2 and 4", {1, 2, 4});
 
-  // Until then, the leader would tell node 3 that it was removed.
+  // As long as the leader still calls node 3, it would tell node 3 of its
+  // removal.
   wait_until("the leader has given the removed node up", [&] {
     const JsonObject status =
         json_of(http_.ask(http_.leader(), get_request("/v1/status")));

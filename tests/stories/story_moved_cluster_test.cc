@@ -121,7 +121,8 @@ struct Fixture : Test {
   std::map<int, Program> programs_;
 };
 
-// Members can change afterwards, too.
+// After the move, the nodes restart without --moved-from, and the members can
+// still change.
 TEST(moved_cluster_keeps_its_data_and_its_new_addresses) {
   stop_all();
 
@@ -135,7 +136,8 @@ TEST(moved_cluster_keeps_its_data_and_its_new_addresses) {
   CPPUNIT_ASSERT_EQUAL(printed(""), client(new_, {"remove-member", "3"}));
 }
 
-// It lacks entries, and has other members in its log.
+// Node 3 misses the move, so it lacks entries, and its log has the old
+// addresses.
 TEST(node_that_was_away_follows_without_the_option) {
   stop(3);
   put(old_, "k", "w");
@@ -161,7 +163,8 @@ TEST(crash_before_there_is_a_leader_costs_another_start) {
   put(new_, "k", "w");
 }
 
-// Otherwise the data could serve two clusters.
+// If the node started, the same data could serve two clusters: one at the old
+// addresses, and one at the new.
 TEST(node_does_not_start_while_another_runs_at_its_old_address) {
   stop(1);
 
@@ -176,12 +179,12 @@ TEST(node_does_not_start_while_another_runs_at_its_old_address) {
   expect_members(1, old_.nodes);
 }
 
-// The others are a majority, and take the new address into the log.
+// Nodes 1 and 2 are a majority, so they can commit node 3's new address.
 TEST(single_node_moves_by_set_members) {
   expect_members(3, move_node_3(old_, new_));
 }
 
-// While the others still run with the option.
+// Node 3 moves back while the others still run with --moved-from.
 TEST(node_moves_back_by_set_members) {
   stop_all();
   start_all(new_, moved_);
@@ -191,7 +194,8 @@ TEST(node_moves_back_by_set_members) {
   for (int id = 1; id <= kNodes; ++id) expect_members(id, nodes);
 }
 
-// It can't win an election, and follows whoever does.
+// Node 3 has swapped the others' addresses, so it can't win an election. It
+// learns the right ones from the winner.
 TEST(node_with_wrong_addresses_learns_the_right_ones) {
   stop_all();
   std::vector<NodeAddress> wrong = new_.nodes;

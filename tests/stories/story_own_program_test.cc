@@ -15,15 +15,16 @@
 
 namespace raft::story_own_program_test {
 
-// Adds `step` for each "add", and ends at "crash".
+// Returns a shell program that adds `step` for each "add", and exits at
+// "crash".
 std::string counter(const std::string& step) {
   return "n=0; while read -r word rest; do case $word in add) n=$((n + " +
          step + "));; set) n=$rest;; crash) exit 3;; esac; echo set $n; done";
 }
 
-// The explicit protocol. Counts its commands. "wait" waits until the file
-// `gate` exists, "large" has a response of 5000 bytes, and "binary" one of no
-// UTF-8.
+// Returns a shell program that speaks the explicit JSON protocol, and counts
+// its commands. "wait" waits until the file `gate` exists, "large" has a
+// response of 5000 bytes, and "binary" has one that is not valid UTF-8.
 std::string json_counter(const std::string& gate = "") {
   return R"(echo '{"protocol": "raft-state-machine/1"}'; n=0
     while IFS='"' read -r _ _ id _ _ kind _ _ _ text _; do
@@ -78,9 +79,9 @@ struct Fixture : Test {
     return connection->receive(patience())->body;
   }
 
-  // A directory that an earlier release has left, as that of node 1 in
-  // `parent`. It had "add", "crash", "add", a put, a snapshot, "crash", "add"
-  // and a stop.
+  // Copies a stored directory of an earlier release to node-1 in `parent`. Its
+  // history is "add", "crash", "add", a put, a snapshot, "crash", "add" and a
+  // stop.
   static void lay_out(const std::string& name,
                       const TemporaryDirectory& parent) {
     const std::string stored = "tests/parts/stored/" + name;
@@ -101,8 +102,8 @@ struct Fixture : Test {
   std::optional<Program> server;
 };
 
-// Leaders are killed, and a new version comes that would count otherwise: what
-// is done stays as it is.
+// Each of three leaders executes an "add", and is killed. Then a new version of
+// the program adds 10 instead of 1, but only for new commands.
 TEST(each_command_is_executed_once_and_by_the_version_of_its_time) {
   const TemporaryDirectory directory;
   const std::string file = directory.write("counter", counter("1"));
@@ -130,7 +131,8 @@ TEST(each_command_is_executed_once_and_by_the_version_of_its_time) {
                        cluster.run_client(2, {"ask", "state"}));
 }
 
-// After a crash there is no dump, and the new version would count otherwise.
+// A crash leaves no dump, so the new version of the program replays the "add",
+// and gets another result.
 TEST(a_version_that_changes_the_past_shows_at_once_and_answers_nobody) {
   start("1", {"--dump-query=state"});
   client({"run", "add"});
@@ -154,7 +156,8 @@ TEST(a_version_that_changes_the_past_shows_at_once_and_answers_nobody) {
   expect_count("1");
 }
 
-// The leader finds that out when the second command is in its log already.
+// The leader learns that its program is broken only when the second command is
+// already in its log.
 TEST(an_unhealthy_leader_hands_over_and_its_open_command_is_applied_once) {
   const TemporaryDirectory directory;
   TestClusterOptions options = {
@@ -195,7 +198,7 @@ TEST(an_unhealthy_leader_hands_over_and_its_open_command_is_applied_once) {
               http.ask(leader, get_request("/v1/status")).body);
 }
 
-// Only this node's program hangs.
+// Only the first leader's program hangs at the command "wait".
 TEST(a_stuck_leader_hands_over_and_still_takes_a_backup) {
   const TemporaryDirectory directory;
   TestClusterOptions options = {
@@ -225,8 +228,8 @@ TEST(a_stuck_leader_hands_over_and_still_takes_a_backup) {
   directory.write(std::to_string(stuck), "");
 }
 
-// A query has changed the state, and a crash has ended the only process with
-// it.
+// A query wrongly changes the program's state. That change is lost when the
+// program crashes, so a replay gives other responses.
 TEST(a_restore_that_accepts_responses_lists_the_differences_and_is_healthy) {
   const TemporaryDirectory other;
   start("1", {"--dump-query=state"});
@@ -277,7 +280,8 @@ TEST(a_retry_gets_the_response_that_came_too_late) {
   const HttpCluster http(cluster);
   http.start();
   const HttpRequest request = in_session(run_request("wait"), "c", 1);
-  // On a busy machine, the log may be late before the program is.
+  // Retry, because on a busy machine a request may time out before it even
+  // reaches the program.
   const auto response_with = [&](const char* part, const HttpRequest& sent) {
     HttpResponse response;
     wait_until(part, [&] {
@@ -375,7 +379,8 @@ TEST(a_restored_directory_has_the_snapshot_and_the_commands_after_it) {
   expect_count("2");
 }
 
-// Its keys could be rescued, but half a state is none.
+// The directory's keys could be salvaged, but a program can't use a part of its
+// state.
 TEST(a_damaged_directory_is_not_restored_for_a_program) {
   const TemporaryDirectory old;
   lay_out("stage8_program", old);
@@ -391,7 +396,7 @@ TEST(a_damaged_directory_is_not_restored_for_a_program) {
                               "--restore=" + old.file("node-1")}));
 }
 
-// This one would go on after the end of its input.
+// This program would keep running after the end of its input.
 TEST(a_program_ends_with_its_node) {
   TestCluster cluster(
       RAFT_STAGE,
@@ -414,7 +419,8 @@ TEST(a_directory_of_release_15384488_without_a_dump_opens_whole) {
   CPPUNIT_ASSERT_EQUAL(printed("v\n"), client({"get", "k"}));
 }
 
-// The program has changed, too: only the hidden file has the old one's count.
+// The program now adds 10 instead of 1, so the count 3 can only come from the
+// hidden file, .program.
 TEST(the_hidden_file_of_release_15384488_becomes_a_snapshot) {
   lay_out("stage8_program_dump", data);
   for (int starts = 0; starts < 2; ++starts) {
@@ -433,7 +439,7 @@ TEST(a_restore_from_a_directory_of_release_15384488_reads_its_hidden_file) {
   expect_count("3");
 }
 
-// `rm node-1/*` has left it.
+// `rm node-1/*` deletes the log, but leaves the hidden file, .program.
 TEST(a_hidden_file_without_its_log_counts_for_nothing) {
   std::filesystem::create_directories(data.file("node-1"));
   data.write("node-1/.program",
@@ -469,8 +475,8 @@ TEST(a_hidden_file_counts_only_if_the_log_has_its_commands) {
   }
 }
 
-// The node of that release still took the command for undecided when it
-// stopped.
+// The hidden file .program, which an earlier release wrote, lists entry 4 as
+// undecided. But the log says that this command was rejected.
 TEST(a_command_in_the_hidden_file_keeps_the_outcome_that_the_log_has) {
   start("1", {});
   expect_part("\"index\":2", client({"--json", "run", "add"}).output);
@@ -499,7 +505,8 @@ TEST(the_hidden_file_stays_if_the_snapshot_before_it_is_damaged) {
   CPPUNIT_ASSERT(std::filesystem::exists(data.file("node-1/.program")));
 }
 
-// Each had "add", "crash", "add", a put, a snapshot, "crash", "add" and a kill.
+// Each directory's history is "add", "crash", "add", a put, a snapshot,
+// "crash", "add" and a kill.
 TEST(the_directories_and_backups_of_release_d6116505_open_whole) {
   const std::pair<std::string, std::vector<std::string>> rows[] = {
       {"stage8_outcomes", {}},
@@ -511,7 +518,7 @@ TEST(the_directories_and_backups_of_release_d6116505_open_whole) {
     std::filesystem::remove_all(data.file("node-1"));
     lay_out(name, data);
     start("1", options);
-    // The explicit program does not know "crash", and counts it.
+    // json_counter() does not know "crash", and counts it.
     CPPUNIT_ASSERT_EQUAL(printed(prefix + (program.empty() ? "3\n" : "5\n")),
                          client({"ask", "state"}));
     CPPUNIT_ASSERT_EQUAL(printed("v\n"), client({"get", "k"}));

@@ -1,5 +1,5 @@
-// An operator gives a cluster TLS, and nobody has to wait for it. From then on
-// the nodes take nothing from who has no node's certificate.
+// An operator turns on TLS in a running cluster, without downtime. From then
+// on, the nodes accept Raft's calls only from holders of a node's certificate.
 #include <ctime>
 #include <string>
 #include <vector>
@@ -28,7 +28,8 @@ struct Fixture : Test {
     directory_.write("options", options);
   }
 
-  // This process is a client, too.
+  // Makes the test's own connections use TLS, with this certificate ("" for
+  // none).
   void use(const std::string& certificate) const {
     TlsOptions options{.authority_file = directory_.file("ca")};
     if (!certificate.empty()) {
@@ -53,7 +54,8 @@ struct Fixture : Test {
     }
   }
 
-  // By the client program, with these options.
+  // Runs a put and a get with the client program and these options. Returns the
+  // get's result, or the put's if that fails.
   ClientResult write_and_read_with(std::vector<std::string> options) const {
     options.insert(options.end(), {"--timeout-ms", "5000"});
     std::vector<std::string> put = options;
@@ -78,7 +80,7 @@ struct Fixture : Test {
   const std::string kTls =
       "tls-ca = " + directory_.write("ca", authority_.pem()) +
       "\ntls-cert = " + directory_.write("node", node_) + "\n";
-  // Election timeouts of seconds.
+  // with_lasting_leader() sets election timeouts of several seconds.
   TestCluster cluster_{
       RAFT_STAGE,
       {.nodes = kNodes,
@@ -88,8 +90,8 @@ struct Fixture : Test {
   const HttpCluster http_{cluster_};
 };
 
-// First all nodes learn it, then all clients, and then nothing else is left.
-// No write fails.
+// First the nodes accept TLS as an option, then the clients use it, and at last
+// the nodes require it. No write fails.
 TEST(cluster_gets_tls_node_by_node) {
   configure("");
   http_.start();
@@ -109,12 +111,14 @@ TEST(cluster_gets_tls_node_by_node) {
   expect_part("with TLS only, see --tls-ca", refused.error);
 }
 
-// Each learns why, and so does the operator, in one line.
+// The node logs one line with the reason for each kind of stranger, however
+// often it connects.
 TEST(nodes_take_nothing_from_strangers) {
   start_with_tls(kTls);
   const TestAuthority foreign("another one");
   const std::string& address = cluster_.peer_address(1);
-  // One that is heard, and refused for what it says.
+  // With a node's certificate, a call gets through, and is refused only for its
+  // empty message.
   const HttpRequest call{.method = "POST",
                          .target = "/raft.v1.RaftService/RequestVote",
                          .headers = {{"Content-Type", "application/json"}},
@@ -161,7 +165,7 @@ TEST(metrics_say_when_the_first_certificate_expires) {
   CPPUNIT_ASSERT_DOUBLES_EQUAL(3600, left_s, 300);
 }
 
-// It knows the members' hosts by its cluster file.
+// The new node knows the members' hosts from its cluster file.
 TEST(newcomer_joins_with_a_certificate) {
   start_with_tls(kTls + "tls-client-auth\n");
   cluster_.node(kNodes + 1).start();
@@ -185,7 +189,7 @@ TEST(newcomer_joins_with_a_certificate) {
               refused.error);
 }
 
-// Prometheus can't delete a key, and a shop can't remove a node.
+// Prometheus can't read a key, and a shop can't remove a node.
 TEST(client_may_do_what_its_name_allows) {
   start_with_tls(kTls +
                  "tls-client-names = admin.test\n"
@@ -214,7 +218,8 @@ TEST(client_may_do_what_its_name_allows) {
                        run_as("admin.test", {"remove-member", "3"}));
 }
 
-// Here a client in no list is an operator, so the server warns.
+// With these options, a client whose name is in no list has all rights, so the
+// server warns.
 TEST(reader_with_an_email_name_may_not_write) {
   start_with_tls(kTls + "tls-client-auth\ntls-reader-names = ann@corp.test\n");
   const std::string ann = authority_.certify("email:ann@corp.test");

@@ -25,7 +25,7 @@ class CapturedStderr {
 
   std::string text() const { return text_.str(); }
 
-  // The lines without the time, which is checked.
+  // Returns the lines without their timestamps, whose format it checks.
   std::vector<std::string> lines() const {
     const std::string form = "dddd-dd-dd dd:dd:dd.ddd ";  // d: a digit
     std::vector<std::string> result;

@@ -18,7 +18,8 @@ void print_message_if_asked(const auto& envelope) {
   if (setting == nullptr || setting != std::string("1")) return;
   const JsonWriter fields =
       trace_fields_of(envelope.message).add("from", envelope.from);
-  // The line of the test's name is still open, and its result follows.
+  // Begin with a newline, because the test runner has printed the test's name
+  // without one.
   std::printf("\n  %s ", sentence_of(envelope.to, "receive", fields).c_str());
   std::fflush(stdout);
 }

@@ -19,7 +19,7 @@ void add_extension(X509* certificate, int type, const std::string& value) {
   X509_EXTENSION_free(extension);
 }
 
-// Without names, and not signed yet.
+// Returns a certificate that is not signed yet, and has no alternative names.
 X509* new_certificate(EVP_PKEY* key, const std::string& subject, long valid_s) {
   static long serial = 0;
   X509* const certificate = X509_new();

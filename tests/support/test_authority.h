@@ -22,13 +22,13 @@ class TestAuthority {
   TestAuthority(const TestAuthority&) = delete;
   TestAuthority& operator=(const TestAuthority&) = delete;
 
-  // Its own certificate.
+  // Returns the authority's own certificate.
   std::string pem() const;
 
-  // A new key and its certificate for `names`, as OpenSSL writes them:
-  // "DNS:a.test,IP:::1"; empty for its common name only. It ends
-  // after `valid_s` seconds, which may be over. `use` is its extendedKeyUsage,
-  // and `digest` what is signed.
+  // Returns a new certificate and its key, as PEM. `names` are its alternative
+  // names in OpenSSL's notation, such as "DNS:a.test,IP:::1", or empty for
+  // none. It expires in `valid_s` seconds, which may be negative. `use` is its
+  // extendedKeyUsage, and `digest` the signature's hash function.
   std::string certify(const std::string& names,
                       long valid_s = 3600,
                       const std::string& use = "",
