@@ -26,7 +26,7 @@ from http.client import HTTPConnection
 
 MIB = 1 << 20
 BOUND_BYTES = 768 * MIB  # for 1,000 connections
-IDLE_BYTES = 160 * MIB  # the memory that a node may keep after the clients have left
+IDLE_BYTES = 160 * MIB  # the additional memory that a node may keep after the clients have left
 PURE_MIXES = 7  # With the seeds up to this one, all greedy clients are alike.
 LARGE = "x" * 1_000_000
 # A conflict response with this value just fits into the memory that each connection has for

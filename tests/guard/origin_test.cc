@@ -352,8 +352,9 @@ TEST(older_program_has_no_number_and_takes_part) {
   }
 }
 
-// While older and newer versions lead in turn, two leaders could pick different
-// numbers for the same cluster.
+// A cluster whose log an older version began gets no cluster number. Otherwise,
+// while older and newer versions lead in turn, two leaders could pick different
+// numbers for it.
 TEST(cluster_of_an_older_program_gets_no_number) {
   Compactions cluster({.term = 2, .logs = {{1, 1}, {1, 1}, {1, 1}}});
 

@@ -32,7 +32,9 @@ struct Socket {
   int ready() const;  // the events of poll(2)
 
   State state = kConnected;
-  bool is_callers = true;  // false if the function under test must close it
+  // False if the function under test has opened the socket, and has not handed
+  // it over to its caller.
+  bool is_callers = true;
   bool is_blocking = false;
   bool closes_on_exec = true;
   int error = 0;  // pending, as SO_ERROR has it

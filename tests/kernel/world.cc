@@ -7,8 +7,9 @@
 namespace raft::simulated {
 namespace {
 
-// A peer that trickles moves a few bytes kDrops times. That outlasts most
-// deadlines, but never triggers a timeout that wrongly restarts at each step.
+// A peer that trickles moves a few bytes up to kDrops times. That can outlast a
+// deadline, and so exposes a timeout that wrongly restarts at each step, if the
+// timeout is longer than kDropPause.
 constexpr std::size_t kDrops = 150;
 constexpr Time kDropPause = 30 * kMs;
 

@@ -66,8 +66,8 @@ bool has_all_data(const Row& row) {
          row.snapshot == kWhole;
 }
 
-// The log has lost its end, and the file "lock", which notes where the log
-// ends, is empty, as in an earlier release.
+// The log has lost its end, but not in the middle of a record. The file "lock",
+// which notes where the log ends, is empty, as in an earlier release.
 bool looks_like_a_crash(const Row& row) {
   return row.lock == kEmpty && row.first_log == kWhole &&
          row.snapshot == kWhole && row.last_log != kWhole &&
@@ -264,8 +264,9 @@ TEST(a_salvage_has_all_data_or_names_the_cause_D_02) {
   }
 }
 
-// Unlike a `restore` line in the config file, --restore on the command line
-// asks for a restore at this very start.
+// This node starts as with --restore on the command line. Unlike a `restore`
+// line in the config file, that demands a restore even if the directory has had
+// data, so the refusal comes from the restore.
 TEST(a_restore_refuses_a_directory_that_has_lost_its_log) {
   lay_out({.first_log = kEmpty, .last_log = kEmpty});
 

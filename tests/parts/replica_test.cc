@@ -82,7 +82,8 @@ TEST(put_that_comes_too_late_is_not_executed) {
   CPPUNIT_ASSERT_EQUAL(last, leader.node().log().last_index());
 }
 
-// Between two pieces, the server handles new events, but does not sleep.
+// A replica applies a long log in several runs. Between two runs, the server
+// handles new events, but does not sleep.
 TEST(long_log_is_applied_in_pieces) {
   RaftLog log;
   const std::string command =

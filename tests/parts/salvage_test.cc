@@ -173,8 +173,8 @@ TEST(new_log_file_makes_up_for_a_bad_sector_of_the_old_one) {
   expect_all_keys();
 }
 
-// A later snapshot may hold entries that were never committed, and were
-// replaced.
+// A salvage prefers the snapshot after which the log begins. A later snapshot
+// may hold entries that were never committed, and were replaced.
 TEST(of_several_snapshots_the_one_before_the_log_counts) {
   write(600);
   take_snapshot(300);

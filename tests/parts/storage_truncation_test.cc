@@ -50,7 +50,8 @@ void expect_refusal_at_any_length(const SimDisk& disk,
 
 using Fixture = StorageFixture;
 
-// The lengths include 0, and the boundaries between records.
+// A node refuses a truncated newest log file, even if the file is empty or ends
+// between two records.
 TEST(the_newest_file_is_refused_at_any_shorter_length_D_02) {
   for (const std::string& name : {kFirstFile, kSecondFile}) {
     expect_refusal_at_any_length(disk_that_ends_in(name), name);

@@ -218,8 +218,8 @@ TEST(client_may_do_what_its_name_allows) {
                        run_as("admin.test", {"remove-member", "3"}));
 }
 
-// With these options, a client whose name is in no list has all rights, so the
-// server warns.
+// With --tls-reader-names but no --tls-client-names, a client whose name is in
+// no list has all rights, so the server warns.
 TEST(reader_with_an_email_name_may_not_write) {
   start_with_tls(kTls + "tls-client-auth\ntls-reader-names = ann@corp.test\n");
   const std::string ann = authority_.certify("email:ann@corp.test");
