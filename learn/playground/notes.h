@@ -22,7 +22,8 @@ class LostEntries {
   void note_sent(const Letter& letter, const RaftNode& sender);
 
   // Returns a note for each leader whose match_index for a follower still
-  // covers entries that the follower has lost.
+  // covers entries that the follower has lost. A follower in a later term than
+  // the leader does not count.
   Sentences notes_on(const ClusterView& view) const;
 
  private:

@@ -257,8 +257,8 @@ TEST(late_message_of_a_failed_first_leader_does_no_harm) {
   CPPUNIT_ASSERT(messages_of(output).front().message == none);
 }
 
-// A message with so high a term counts as damaged. So the node neither adopts
-// the term, nor objects that the message comes from another cluster.
+// A message whose term is far ahead counts as damaged. So the node neither
+// adopts the term, nor objects that the message comes from another cluster.
 TEST(message_whose_term_is_far_ahead_changes_nothing) {
   for (Message& message : one_of_each_kind()) {
     RaftNode node = node_with(kOwnForEver);
@@ -278,8 +278,8 @@ TEST(message_whose_term_is_far_ahead_changes_nothing) {
   }
 }
 
-// The request comes from a candidate with another cluster number, so the wrong
-// data may well be the candidate's.
+// A node that refuses a candidate with another cluster number does not advise
+// replacing its own data, because the wrong data may well be the candidate's.
 TEST(healthy_node_does_not_advise_to_delete_its_data) {
   RaftNode node = node_with(kOwnForEver);
 
@@ -290,8 +290,9 @@ TEST(healthy_node_does_not_advise_to_delete_its_data) {
   CPPUNIT_ASSERT(reason.find("Start this node") == std::string::npos);
 }
 
-// If the others stayed in an earlier term, the failed first leader would reject
-// each of their leaders.
+// A node adopts the later term of a first leader that failed before it
+// committed anything. Otherwise that former leader would reject each leader of
+// the other nodes.
 TEST(later_term_of_a_failed_first_leader_is_adopted_5_1) {
   RaftNode node = node_with(kOwnForEver);
   const Term later = node.current_term() + 1;
@@ -305,7 +306,8 @@ TEST(later_term_of_a_failed_first_leader_is_adopted_5_1) {
 }
 
 // A failed first leader (kOther) gets no vote, but this node may need its vote.
-// It would refuse a request of an earlier term, so this node adopts its term.
+// It would refuse a request of an earlier term, so this node adopts its term,
+// as long as this node knows no leader.
 TEST(term_of_a_candidate_counts_if_it_may_vote_for_this_node_5_1) {
   for (const Origin& other : {kOther, kOtherForEver, kRestored}) {
     RaftNode node = node_with(kOwnForEver);
@@ -327,8 +329,8 @@ TEST(candidate_of_another_origin_deposes_no_leader) {
   CPPUNIT_ASSERT_EQUAL(kLeader, node.leader());
 }
 
-// The node drops even a vote that it has just granted, because with the wrong
-// data it might elect a candidate that lacks committed entries.
+// A node that must stop drops even a vote that it has just granted, because
+// with the wrong data it might elect a candidate that lacks committed entries.
 TEST(node_that_must_stop_says_nothing_else) {
   RaftNode node = node_with(kOwnForEver);
 

@@ -11,7 +11,8 @@ namespace raft::accept_trial_test {
 using namespace simulated;
 
 constexpr int kTakenMax = 1024;
-// accept_all() may leave connections in the queue only after this many tries.
+// Unless it reports an error, accept_all() may leave connections in the queue
+// only after this many tries.
 constexpr std::size_t kTriesMin = 8;
 
 void take(int descriptor) {

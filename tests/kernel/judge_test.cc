@@ -56,7 +56,8 @@ TEST(a_sleep_past_the_deadline_takes_no_real_time) {
           "The deadline has passed, but your function keeps sleeping.\n"));
 }
 
-// A correct function may sleep that long, because it rounds its timeout up.
+// A function that is called after its deadline may still sleep for a
+// millisecond, because a correct one may round its timeout up.
 TEST(a_late_caller_may_sleep_for_a_millisecond) {
   const Verdict verdict = judge([] {
     boot();

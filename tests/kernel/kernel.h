@@ -123,7 +123,7 @@ void note(const std::string& text);
 std::string name_of(int error);
 
 // Advances the clock by the time of one system call. Fails the trial after too
-// many calls without progress.
+// many calls without progress, and ends it as passed after too many in total.
 void spend_a_call();
 
 // Before and after each system call, the second thread has a chance to run.

@@ -22,8 +22,8 @@ enum class End { kReturned, kCrashed, kLeftTheModel };
 End run_in_sandbox(const std::function<void()>& job, std::string& missing);
 
 // Whether the sandbox can catch the system calls that are not simulated. It
-// can't without seccomp, or with a sanitizer, which makes system calls of its
-// own.
+// can't without seccomp, or with the address or thread sanitizer, which make
+// system calls of their own.
 bool can_confine();
 
 // Ends the job with kLeftTheModel. REQUIRES: the job runs in a sandbox.

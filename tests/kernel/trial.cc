@@ -18,7 +18,8 @@ namespace {
 constexpr unsigned kTrials = 1000;
 constexpr int kShrinksMax = 300;
 constexpr std::size_t kTraceLinesMax = 14;
-constexpr std::size_t kFirstLines = 4;  // a shortened trace keeps these lines
+// A shortened trace keeps this many of its first lines.
+constexpr std::size_t kFirstLines = 4;
 
 // The text of each Rule, in the enum's order.
 constexpr std::array kRules = {

@@ -166,8 +166,8 @@ TEST(a_call_on_a_kept_connection_that_breaks_is_sent_again) {
   CPPUNIT_ASSERT_EQUAL("it returns [pong]"s, call.end());
 }
 
-// A new connection breaks only if the server is in trouble, so an immediate
-// retry would not help.
+// If a new connection breaks, the server or the network is in trouble, so the
+// client does not retry the call at once.
 TEST(a_call_on_a_new_connection_that_breaks_fails) {
   Calls calls(listening);
   WatchedCall call = calls.call();
@@ -193,8 +193,9 @@ TEST(a_call_is_sent_again_only_once) {
   CPPUNIT_ASSERT_MESSAGE(does, does.starts_with("it fails"));
 }
 
-// The server's host name may now have another address, and a different server
-// may be responding at the old one.
+// After an error response, the client connects again. The server's host name
+// may now have another address, and a different server may be responding at the
+// old one.
 TEST(after_an_error_response_the_next_call_connects_again) {
   Calls calls(listening);
   WatchedCall call = calls.call();

@@ -183,8 +183,9 @@ TEST(only_a_connection_with_output_waits_for_room) {
   CPPUNIT_ASSERT_EQUAL("[IN]"s, served.waits_for());
 }
 
-// Backpressure: the client's requests stay in the kernel's buffers, and when
-// those are full, it can send no more.
+// The server stops reading from a client that leaves too much output unread.
+// The client's requests stay in the kernel's buffers, and when those are full,
+// it can send no more. This is called backpressure.
 TEST(a_client_that_does_not_read_is_not_read_from) {
   Served served;
 
@@ -257,8 +258,8 @@ TEST(chunks_are_joined_into_one_body) {
   CPPUNIT_ASSERT_EQUAL("[ab0123456789]"s, served.after("\n"));
 }
 
-// A proxy may read a malformed size differently, and then disagree with the
-// server about where the body ends.
+// The server refuses a malformed chunk size. A proxy may read it differently,
+// and then disagree with the server about where the body ends.
 TEST(a_chunk_size_that_is_not_a_number_is_refused) {
   for (const std::string size : {"", "g", "-1", " 1", "1 2"}) {
     CPPUNIT_ASSERT_EQUAL_MESSAGE(

@@ -1,6 +1,7 @@
-// A slow disk is no dead node. While a follower stores entries, it answers
-// heartbeats at once, and its results claim only what is durable (Fig. 2).
-// leader_write_test.cc tests the results of requests with entries.
+// A slow disk is no dead node. While a follower stores entries, it answers a
+// heartbeat at once if its term, its vote and the entry that the heartbeat
+// names are durable (Fig. 2). leader_write_test.cc tests the results of
+// requests with entries.
 #include "tests/paper/elections.h"
 #include "tests/support/test.h"
 
@@ -84,7 +85,8 @@ TEST(result_of_heartbeat_waits_for_its_term_fig_2) {
   CPPUNIT_ASSERT_EQUAL(std::size_t{1}, node.take_output().messages.size());
 }
 
-// The node's term is already durable, so only its vote is being written.
+// A node answers no heartbeat while it stores its vote, even if its term is
+// already durable.
 TEST(result_of_heartbeat_waits_for_a_vote_fig_2) {
   RaftNode node = node_of({.id = 2, .term = 4});
   node.receive(vote_request(1, 2, 4));

@@ -41,8 +41,8 @@ void check_request(const RaftNode& follower,
       result.term == kTerm && result.read_round == args.read_round);
   const Index match = fits ? result.match_index : 0;
   if (fits) {
-    // If a request begins before the base, the follower may confirm only the
-    // base, because the leader then sends the later entries again.
+    // If a request begins before the base, it is enough that the follower
+    // confirms the base, because the leader then sends the later entries again.
     const Index least = prev < base ? base : leader.size();
     const Index most = std::max<Index>(leader.size(), committed);
     CPPUNIT_ASSERT_MESSAGE(

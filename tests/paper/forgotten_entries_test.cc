@@ -104,8 +104,8 @@ TEST(older_snapshot_does_not_replace_a_newer_one) {
   CPPUNIT_ASSERT_EQUAL(Index{1}, node.log().first_index());
 }
 
-// The follower may become the leader, and find that another node lacks one of
-// these entries.
+// A follower keeps the last entries that its snapshot covers. It may become the
+// leader, and find that another node lacks one of them.
 TEST(follower_keeps_its_last_entries_for_others) {
   RaftNode node = follower_of({1, 2, 2, 3});
   step(node, append(4, 3, {}, 4));

@@ -133,7 +133,8 @@ inline std::vector<LeaderCase> leader_cases(const std::vector<Phase>& phases) {
   return cases;
 }
 
-// Changes among the nodes 1 to 5, each in all phases.
+// Returns the cases of membership changes among the nodes 1 to 5, with each
+// change in all of its phases.
 inline std::vector<LeaderCase> leader_cases() {
   return leader_cases({Phase::kAsked,
                        Phase::kJoint,

@@ -101,7 +101,8 @@ bool meet(int moment,
   return thread.joinable();
 }
 
-// Both calls expect the value that is there, so one of them must fail.
+// Two concurrent compare-and-swap commands both expect the key's current value,
+// so exactly one of them must fail.
 TEST(of_two_cas_at_the_same_moment_one_succeeds) {
   bool has_met = true;
   for (int moment = 1; has_met; ++moment) {

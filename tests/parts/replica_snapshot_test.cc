@@ -108,8 +108,8 @@ TEST(operator_is_answered_only_when_a_damaged_snapshot_is_replaced) {
   CPPUNIT_ASSERT_EQUAL(std::string("up to 2"), leader_.told());
 }
 
-// The existing snapshot has the same index, but its file may have been damaged
-// since.
+// A request for a stale snapshot gets a new file, even if the existing snapshot
+// has the same index, because the old file may have been damaged since.
 TEST(stale_request_waits_for_its_own_file_also_without_a_new_entry) {
   put(std::string(kSnapshotLogBytes, 'v'));
   const Index index = take_new_snapshot().value().last.index;

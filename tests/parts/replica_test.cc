@@ -52,8 +52,8 @@ TEST(follower_applies_what_its_leader_has_committed_5_3) {
   CPPUNIT_ASSERT(follower.replica().store().get("k") == "v");
 }
 
-// If the leader accepted writes, its log would grow, and its clients would wait
-// in vain.
+// If a leader without a majority accepted writes, its log would grow, and its
+// clients would wait in vain.
 TEST(leader_without_a_majority_refuses_a_put) {
   DrivenReplica leader;
   leader.lead();
@@ -106,7 +106,8 @@ TEST(long_log_is_applied_in_pieces) {
 }
 
 #if RAFT_HAS_SESSIONS
-// A follower's "not leader" stands for all refusals here, because the same code
+// The retry of an applied write gets its result instead of a refusal. A
+// follower's "not leader" stands for all refusals here, because the same code
 // handles them.
 TEST(retry_of_an_applied_write_gets_its_result_in_place_of_a_refusal_8) {
   DrivenReplica follower(2);

@@ -154,8 +154,9 @@ TEST(entries_that_were_replaced_are_not_restored) {
   }
 }
 
-// The new file repeats only entries 601 to 700. Unlike an entry of another
-// term, a repeated entry deletes nothing after it.
+// After a crash during a compaction, the new log file repeats only entries 601
+// to 700. Unlike an entry of another term, a repeated entry deletes nothing
+// after it.
 TEST(new_log_file_that_was_cut_short_costs_no_entry_of_the_old_one) {
   write(0);
 

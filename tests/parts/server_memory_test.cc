@@ -159,8 +159,8 @@ TEST(a_page_ends_by_its_size_as_json_and_has_one_entry_at_least) {
   CPPUNIT_ASSERT(written == listed);
 }
 
-// The waiting list request blocks its thread. So the get can begin to wait for
-// the budget only if it runs on another thread.
+// A list request that waits for the server's memory budget blocks its thread.
+// So a get can begin to wait for that budget only if it runs on another thread.
 TEST(a_large_get_does_not_wait_for_the_thread_of_lists) {
   start(kHourMs);
   use_up_the_budget();

@@ -94,8 +94,8 @@ TEST(followers_of_such_a_leader_are_not_ready) {
   }
 }
 
-// If the leader stayed, the entries that it can't store would pile up in its
-// memory.
+// A leader whose disk hangs hands over to the other nodes, if they are a live
+// majority. Otherwise the entries that it can't store would pile up in memory.
 TEST(leader_whose_disk_stands_still_hands_over) {
   const std::optional<int> steps = steps_until_hand_over({2, 3});
 

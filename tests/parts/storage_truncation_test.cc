@@ -127,8 +127,8 @@ TEST(without_a_note_a_torn_write_is_still_cut_off_D_01) {
   }
 }
 
-// Both kinds of rubbish begin like the length of a record that does not fit
-// into the file.
+// Rubbish after the log's last record counts as a torn write here, although it
+// begins like the length of a record that does not fit into the file.
 TEST(without_a_note_rubbish_after_the_last_record_is_a_torn_write_D_01) {
   must_start_on(disk_, kFileBytes).append(batch(1, 1, 1));
   const std::size_t end = end_of_records(disk_, kFirstFile);

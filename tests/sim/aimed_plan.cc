@@ -10,8 +10,8 @@ namespace {
 
 using AimedAction = AimedFault::Action;
 
-// A sequence of faults. The first waits until a certain event of the run occurs
-// (moments.h), and the others follow it at once.
+// A Pattern is a sequence of faults. The first waits for a certain event of the
+// run (moments.h), or until it times out. The others follow it at once.
 using Pattern = std::vector<AimedFault>;
 
 // The event number of the first aimed fault. It is above the numbers of the

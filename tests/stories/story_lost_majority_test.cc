@@ -18,7 +18,7 @@ std::string key(int number) {
 struct Fixture : Test {
   void put(int first) {
     for (int i = first; i < first + kWrites; ++i) nodes_.put(key(i), "v");
-    // After this read, node 1 is certain to have stored all of the puts.
+    // After this read, node 1 is certain to have applied all of the puts.
     nodes_.expect_at(1, key(first + kWrites - 1), "v");
   }
 

@@ -163,8 +163,9 @@ TEST(crash_before_there_is_a_leader_costs_another_start) {
   put(new_, "k", "w");
 }
 
-// If the node started, the same data could serve two clusters: one at the old
-// addresses, and one at the new.
+// A moved node refuses to start while another member runs at its old address.
+// Otherwise the same data could serve two clusters: one at the old addresses,
+// and one at the new.
 TEST(node_does_not_start_while_another_runs_at_its_old_address) {
   stop(1);
 

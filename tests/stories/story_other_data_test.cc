@@ -27,8 +27,9 @@ TEST(restore_that_reaches_one_node_of_three_costs_no_write) {
   nodes_.stop_all();
 }
 
-// Up to stage 7, the node stops because its data directory names other members.
-// In stage 8, the members may change, so the guard must stop it.
+// A node with the data of a one-node cluster must not join a cluster of three.
+// Up to stage 7, it stops because its data directory names other members. In
+// stage 8, the members may change, so the guard must stop it.
 TEST(node_that_ran_alone_does_not_join_three) {
   nodes_.name("first", 1);
   nodes_.start(1, "data");

@@ -379,8 +379,8 @@ TEST(a_restored_directory_has_the_snapshot_and_the_commands_after_it) {
   expect_count("2");
 }
 
-// The directory's keys could be salvaged, but a program can't use a part of its
-// state.
+// A server with a user's program refuses to restore a damaged directory. The
+// keys could be salvaged, but the program can't use a part of its state.
 TEST(a_damaged_directory_is_not_restored_for_a_program) {
   const TemporaryDirectory old;
   lay_out("stage8_program", old);
@@ -396,7 +396,8 @@ TEST(a_damaged_directory_is_not_restored_for_a_program) {
                               "--restore=" + old.file("node-1")}));
 }
 
-// This program would keep running after the end of its input.
+// The user's program must end when its node is killed, even if it would keep
+// running after the end of its input.
 TEST(a_program_ends_with_its_node) {
   TestCluster cluster(
       RAFT_STAGE,

@@ -80,7 +80,7 @@ struct Fixture : Test {
   const std::string kTls =
       "tls-ca = " + directory_.write("ca", authority_.pem()) +
       "\ntls-cert = " + directory_.write("node", node_) + "\n";
-  // with_lasting_leader() sets election timeouts of several seconds.
+  // with_lasting_leader() sets election timeouts of just over two seconds.
   TestCluster cluster_{
       RAFT_STAGE,
       {.nodes = kNodes,
@@ -111,8 +111,8 @@ TEST(cluster_gets_tls_node_by_node) {
   expect_part("with TLS only, see --tls-ca", refused.error);
 }
 
-// The node logs one line with the reason for each kind of stranger, however
-// often it connects.
+// The node logs why it refuses each kind of stranger, but repeats a line at
+// most once a minute, however often the stranger connects.
 TEST(nodes_take_nothing_from_strangers) {
   start_with_tls(kTls);
   const TestAuthority foreign("another one");
@@ -189,7 +189,8 @@ TEST(newcomer_joins_with_a_certificate) {
               refused.error);
 }
 
-// Prometheus can't read a key, and a shop can't remove a node.
+// The name in a client's certificate decides its rights: a viewer can't read a
+// key, and a user can't remove a node.
 TEST(client_may_do_what_its_name_allows) {
   start_with_tls(kTls +
                  "tls-client-names = admin.test\n"

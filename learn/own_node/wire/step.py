@@ -131,8 +131,9 @@ class Step:
         self.program.settle()
         first = last = self.program.footprint()
         self.cycles = 0
-        # The check passes when 100 cycles add less than 5 to the sum of threads, descriptors and
-        # MiB. It fails once that sum has grown by 200, and `growth_cycles` cycles are over.
+        # From CYCLES cycles on, the check passes when 100 cycles add less than 5 to the sum of
+        # threads, descriptors and MiB. It also passes if the program sleeps too long. It fails once
+        # that sum has grown by 200, and `growth_cycles` cycles are over.
         while self.cycles < self.growth_cycles or sum(last) < sum(first) + 200:
             try:
                 if not self.repeat(cycle, 100 if self.cycles else CYCLES - 100):

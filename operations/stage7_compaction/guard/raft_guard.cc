@@ -74,7 +74,7 @@ Letter Guard::mark(Envelope envelope) const {
 }
 
 // Only the leader that wrote the log's first entry picks the cluster's random
-// number. A log that an older version began and compacted never gets one.
+// number. After a compaction, it does so only if the log began with a backup.
 bool Guard::note_commit(const RaftNode& leader) {
   const RaftLog& log = leader.log();
   const Term term = leader.current_term();
