@@ -15,9 +15,18 @@ filegroup(
 filegroup(
     name = "bzl_tables",
     srcs = [
+        ":bzl_tables_without_mutants",
+        "//tests/sim:mutants.bzl",
+    ],
+    visibility = ["//:__subpackages__"],
+)
+
+# For the build of a program, which should not depend on the simulator's package.
+filegroup(
+    name = "bzl_tables_without_mutants",
+    srcs = [
         "__init__.py",
         "bzl_tables.py",
-        "//tests/sim:mutants.bzl",
         "//tools:stages.bzl",
         "//tools:tree.bzl",
     ],

@@ -19,7 +19,10 @@ filegroup(
 )
 
 # The folders from which amalgamate.py generates the library.
-_SOURCES = code_in(["common", "library", "operations", "stage8_membership"]) + ["//:LICENSE"]
+_SOURCES = code_in(["common", "library", "operations", "stage8_membership"]) + [
+    "//:LICENSE",
+    "//learn:bzl_tables",
+]
 
 [
     python_test(

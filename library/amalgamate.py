@@ -13,6 +13,11 @@ import sys
 if sys.version_info < (3, 9):
     sys.exit("This needs Python 3.9 or later.")
 
+# The tools leave no __pycache__ in the tree.
+sys.dont_write_bytecode = True
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
+from learn.bzl_tables import course_glob  # noqa: E402
+
 HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parent
 STAGE = ROOT / "stage8_membership"
@@ -83,7 +88,7 @@ def without_operator_text(text: str) -> str:
 def amalgamate(directory: pathlib.Path) -> None:
     """Writes the four files into `directory`."""
     done = {STAGE / "raft/library.cc"}  # files that are already copied, or left out
-    sources = sorted(one for one in STAGE.glob("raft/[!.]*.cc") if not one.match("*_test.cc"))
+    sources = [one for one in course_glob(STAGE, "raft/*.cc") if not one.match("*_test.cc")]
     unused = set(EDITS)  # edits that have not matched yet
 
     def edited(file: pathlib.Path, text: str) -> str:

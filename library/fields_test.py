@@ -64,7 +64,9 @@ class FieldsTest(unittest.TestCase):
         self.root = pathlib.Path(directory.name)
         for folder in "common", "library", STAGE.name, f"operations/{STAGE.name}":
             shutil.copytree(ROOT / folder, self.root / folder)
-        shutil.copy(ROOT / "LICENSE", self.root)
+        for file in "LICENSE", "learn/bzl_tables.py", "tools/stages.bzl", "tools/tree.bzl":
+            (self.root / file).parent.mkdir(exist_ok=True)
+            shutil.copy(ROOT / file, self.root / file)
         (self.root / "unusual.h").write_text(UNUSUAL_H)
 
     def edit(self, files, pattern, replacement):

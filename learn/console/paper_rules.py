@@ -17,6 +17,11 @@ import re
 import sys
 from typing import Any
 
+# The tools leave no __pycache__ in the tree.
+sys.dont_write_bytecode = True
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2]))
+from learn.bzl_tables import course_glob  # noqa: E402
+
 # A link to a line of code. Its groups are the label, the file, and the text of the line.
 LINK = re.compile(r'\[([^]]+)\]\(\.\./([\w./-]+)#L\d+ "([^"]+)"\)')
 
@@ -33,7 +38,7 @@ def code_around(text: str, file: pathlib.Path, stage: pathlib.Path) -> Any:
     root = stage.parent
     if file.parts[0] == "operations":
         stage = root / "operations" / stage.name
-    files = sorted(stage.glob(f"**/{file.name}")) or sorted(stage.glob("**/[!.]*.cc"))
+    files = course_glob(stage, f"**/{file.name}") or course_glob(stage, "**/*.cc")
     found = [(path, lines, number) for path in files
              for lines in [path.read_text(encoding="utf-8").split("\n")]
              for number, line in enumerate(lines) if text in line]

@@ -17,7 +17,8 @@ from concurrent.futures import Future, ThreadPoolExecutor
 from typing import NamedTuple
 
 from learn.bzl_tables import (
-    LOG_STAGES, ROOT, course_glob, defines_of, folders_of, include_path, mutant_named)
+    LOG_STAGES, ROOT, course_glob, defines_of, folders_of, include_path, is_course_file,
+    mutant_named)
 
 # The sources of the simulator's server, as a pattern for files().
 SERVER = "tests/sim/sim_{content,core,core_log,disk,keys,members,server,snapshots,store}.cc"
@@ -48,8 +49,9 @@ def run(*command: object, text: str = "") -> str:
 
 
 def files(*patterns: str) -> list[str]:
-    """Returns the files that match, sorted. A pattern may have bash's * and {a,b}."""
-    return sorted(run("bash", "-c", "ls -d " + " ".join(patterns)).split())
+    """Returns the course's files that match, sorted. A pattern may have bash's * and {a,b}."""
+    found = run("bash", "-c", "ls -d " + " ".join(patterns)).splitlines()
+    return sorted(filter(is_course_file, found))
 
 
 def core_of(stage: str) -> list[str]:
