@@ -33,6 +33,9 @@ class PagerTest(unittest.TestCase):
         self.assertRegex(shown, "^paged From nothing to stage0_kv")
         self.assertIn("paged \x1b[32m+", shown)
 
+    def test_less_is_told_that_the_diff_is_utf_8(self):
+        self.assertEqual("utf-8\r\n", on_a_terminal("printenv LESSCHARSET"))
+
     def test_without_its_pager_a_terminal_gets_the_whole_diff(self):
         self.assertEqual(on_a_terminal(MARKING_PAGER).replace("paged ", ""),
                          on_a_terminal("no-such-pager"))
