@@ -43,10 +43,14 @@ def course_glob(folder: pathlib.Path, *patterns: str) -> list[pathlib.Path]:
                   if is_course_file(path.relative_to(folder).as_posix()))
 
 
+def listed_stages(root: pathlib.Path) -> list[str]:
+    """Returns the stages that the course at `root` lists, even those whose folder is missing."""
+    return list(definitions(root / "tools/stages.bzl")["STAGES"])
+
+
 def stages_in(root: pathlib.Path) -> list[str]:
     """Returns the stages that the course at `root` lists and has, in their order."""
-    listed = definitions(root / "tools/stages.bzl")["STAGES"]
-    return [stage for stage in listed if (root / stage).is_dir()]
+    return [stage for stage in listed_stages(root) if (root / stage).is_dir()]
 
 
 def copies_of_stages(root: pathlib.Path) -> list[str]:

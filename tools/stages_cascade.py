@@ -56,6 +56,14 @@ class Cascade:
             if later and conflicts:
                 raise Failure(f"resolve the conflict in {' and '.join(conflicts)}, "
                               f"{self._advice(later)}")
+        if stages[1:] and not self._has_change(first):
+            print(f"Nothing was carried from {first}, because its code is that of {self._since}.\n"
+                  "If you have committed the change, name the commit before it with --since.")
+
+    def _has_change(self, stage: str) -> bool:
+        changed = self._git.listed("diff-index", "--cached", "--name-only", self._since, "--",
+                                   *self._paths_of(stage))
+        return any(not path.endswith((*PAGES, EXTRAS)) for path in changed)
 
     def _advice(self, stage: str) -> str:
         option = "" if self._since == "HEAD" else f" --since {shlex.quote(self._since)}"
@@ -100,6 +108,9 @@ class Cascade:
 
     def _hand_on(self, stage: str, later: str) -> list[str]:
         """Merges the stage's change into the next stage. Returns the files with a conflict."""
+        if not (self._git.root / later).is_dir():
+            raise Failure(f"nothing was carried into {later}, or beyond: restore its folder, or "
+                          "remove it from tools/stages.bzl")
         self._require_resolved(
             self._git.listed("diff-files", "--name-only", "--diff-filter=U", "--",
                              *self._paths_of(later)))

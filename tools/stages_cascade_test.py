@@ -101,6 +101,30 @@ class ObstaclesTest(UntidyRepository, unittest.TestCase):
         self.assertIn(f"There is no {B}/old.h", said)
         self.assertIn(f"{A}/notes.txt is not carried", said)
 
+    def test_a_listed_stage_without_its_folder_is_not_passed_over(self):
+        self.put(f"{A}/x.cc", FIXED)
+        moved = (self.root / B).rename(self.root / "stage1_mine")
+
+        said = self.run_main("cascade", A, status=1)
+        moved.rename(self.root / B)
+        self.run_main(*named_command(said))
+
+        self.assertIn(f"nothing was carried into {B}", said)
+        self.assertIn("fixed", self.get(f"{C}/x.cc"))
+
+    def test_after_a_conflict_is_resolved_and_committed_the_cascade_asks_for_since(self):
+        self.edit(f"{B}/x.cc", "line_3", "other")
+        self.edit(f"{C}/x.cc", "line_3", "other")
+        self.commit()
+        self.put(f"{A}/x.cc", FIXED)
+        command = named_command(self.run_main("cascade", A, status=1))
+        self.put(f"{B}/x.cc", FIXED + "int b();\n")
+        self.commit()
+
+        self.assertRegex(self.run_main(*command), f"Nothing was carried from {B}.*\n.*--since")
+        self.assertNotIn("Nothing was carried", self.run_main(*command, "--since", "HEAD~1"))
+        self.assertIn("fixed", self.get(f"{C}/x.cc"))
+
     def test_whichever_git_command_fails_the_cascade_fails_and_can_go_on(self):
         run = subprocess.run
         for broken in ("ls-tree", "ls-files", "diff", "diff-index", "diff-files", "update-index",
