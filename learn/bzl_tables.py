@@ -7,6 +7,7 @@ import dataclasses
 import functools
 import pathlib
 import runpy
+import sys
 from collections.abc import Callable
 from typing import Any
 
@@ -16,7 +17,7 @@ ROOT = pathlib.Path(__file__).resolve().parents[1]
 def definitions(file: pathlib.Path, **loaded: Any) -> dict[str, Any]:
     """Runs a .bzl file, and returns what it defines. Its load() statements do nothing, so
     `loaded` has the names that it needs from them."""
-    return runpy.run_path(str(file), {"load": lambda *_: None, **loaded})
+    return runpy.run_path(str(file), {"load": lambda *_: None, "fail": sys.exit, **loaded})
 
 
 _STAGES_BZL = definitions(ROOT / "tools/stages.bzl")

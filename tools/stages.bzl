@@ -43,6 +43,8 @@ def what_has(stage):
     """What there is, and whether the stage has it: {"log": True, "tls": False}."""
     number = int(stage[len("stage")])
     added = ADDED_TO.get(number, [])
+    if any([what not in FIRST_WITH for what in added]):
+        fail("tools/stages.bzl: ADDED_TO takes lists of names from FIRST_WITH, not %s" % str(added))
     return {what: first <= number or what in added for what, first in FIRST_WITH.items()}
 
 def defines_of(stage):
