@@ -10,7 +10,14 @@ import re
 import sys
 import zipfile
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
+if sys.version_info < (3, 9):
+    sys.exit("This needs Python 3.9 or later.")
+
+# The tools leave no __pycache__ in the tree.
+sys.dont_write_bytecode = True
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2]))
+from learn.bzl_tables import ROOT, course_glob  # noqa: E402
+
 SOURCES = ["__init__.py", "junit.py", "processes.py", "own_node/__init__.py",
            "own_node/exam.py", "own_node/program.py", "own_node/verdict.py",
            "own_node/raft/*.py", "own_node/wire/*.py", "own_node/starters/vote.*"]  # in learn/
@@ -37,7 +44,7 @@ def pack(file: str, site: str = "") -> None:
         packed.writestr("docs/own_network.md", network)
         packed.write(ROOT / "docs/own_node.md", "docs/own_node.md")
         for pattern in SOURCES:
-            for source in sorted(ROOT.glob(f"learn/{pattern}")):
+            for source in course_glob(ROOT / "learn", pattern):
                 packed.write(source, source.relative_to(ROOT).as_posix())
 
 
