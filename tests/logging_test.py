@@ -292,7 +292,6 @@ class LoggingTest(unittest.TestCase):
             cluster.set_faults(follower)
 
             cluster.wait_for(f"{outage}this node follows node {leader} again")
-            cluster.wait_for(f"{outage}node {leader} (is heard|responds) again")
 
     def test_a_call_that_times_out_names_a_pause_of_the_caller_as_a_possible_cause(self):
         with Cluster("stage5_rpc") as cluster:

@@ -1,7 +1,7 @@
 // Logs the outages of another node. An *outage* lasts from a failed call until
-// that node is heard again. It gets one line at its start, and one at its end.
-// No line says that a message was lost, because a call may fail after its
-// request has arrived.
+// the next result. It gets one line at its start, and one at its end. No line
+// says that a message was lost, because a call may fail after its request has
+// arrived.
 //
 // A *flaky* link has several short outages a second. So after a few of these,
 // only long outages are logged, until no call has failed for a minute.
@@ -26,7 +26,11 @@ class Outage {
   // A call to `node` has failed at `now`, for the reason `why`.
   void note_failure(NodeId node, const std::string& why, TimePoint now) {
     const std::lock_guard lock(mutex_);
-    if (now >= last_failure_ + kCalmTime) short_outages_ = 0;
+    if (now >= last_failure_ + kCalmTime) {
+      short_outages_ = 0;
+      // A follower makes few calls, so it may have missed an outage's end.
+      logged_reasons_.clear();
+    }
     last_failure_ = now;
     if (!began_) began_ = now;
     if (!is_news(why, now)) return;
@@ -39,32 +43,12 @@ class Outage {
   // A call to `node` has returned a result at `now`.
   void note_result(NodeId node, TimePoint now) {
     const std::lock_guard lock(mutex_);
-    if (began_) end(node, "responds again", now - *began_);
-  }
-
-  // `node` has called this node at `now`. A follower makes few calls, so it may
-  // get no other sign that its leader is back. But a link may work in only one
-  // direction, so this means nothing while calls still fail.
-  void note_request(NodeId node, TimePoint now) {
-    const std::lock_guard lock(mutex_);
-    if (!began_ || now < last_failure_ + kBetweenFailuresMax) return;
-    end(node, "is heard again", last_failure_ - *began_);
-  }
-
- private:
-  static constexpr int kShortOutagesMax = 3;
-  static constexpr std::chrono::seconds kLongOutage{2};
-  static constexpr std::chrono::minutes kCalmTime{1};
-  static constexpr std::chrono::minutes kBetweenReasons{1};
-  // Twice the timeout of a call.
-  static constexpr std::chrono::seconds kBetweenFailuresMax{1};
-
-  void end(NodeId node, const std::string& news, Clock::duration length) {
-    const bool was_short = length < kLongOutage;
+    if (!began_) return;
+    const bool was_short = now < *began_ + kLongOutage;
     began_.reset();
     if (logged_reasons_.empty()) return;
     logged_reasons_.clear();
-    log_information("node " + std::to_string(node) + " " + news);
+    log_information("node " + std::to_string(node) + " responds again");
     if (was_short && ++short_outages_ == kShortOutagesMax) {
       log_warning("calls to node " + std::to_string(node) +
                   " fail now and then; while that lasts, only outages of " +
@@ -72,6 +56,12 @@ class Outage {
                   " s or more are logged");
     }
   }
+
+ private:
+  static constexpr int kShortOutagesMax = 3;
+  static constexpr std::chrono::seconds kLongOutage{2};
+  static constexpr std::chrono::minutes kCalmTime{1};
+  static constexpr std::chrono::minutes kBetweenReasons{1};
 
   // Whether this failure gets a line. Within an outage, a new reason does: the
   // node may have been down, and now run with a bad certificate. But that line

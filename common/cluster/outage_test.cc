@@ -110,23 +110,20 @@ TEST(long_outages_make_no_link_flaky) {
 }
 
 // A follower makes no further call once it hears its leader again.
-TEST(a_request_ends_an_outage_so_that_the_next_one_is_logged) {
-  fail_for(50ms, "refused");
+TEST(an_outage_whose_end_was_missed_hides_no_failure_a_minute_later) {
+  fail_for(1s, "refused");
 
-  now_ += 1s;
-  outage_.note_request(2, now_);
-  outage_.note_request(2, now_);
-  fail_for(50ms, "refused");
+  now_ += 1min;
+  fail_for(1s, "refused");
 
-  expect_lines({kFails + "refused",
-                "Information node 2 is heard again",
-                kFails + "refused"});
+  expect_lines({kFails + "refused", kFails + "refused"});
 }
 
-TEST(requests_end_no_outage_while_calls_still_fail) {
-  for (int i = 0; i < 100; ++i) {
+// A candidate calls only once in each election.
+TEST(failures_that_are_seconds_apart_are_one_outage) {
+  for (int election = 0; election < 100; ++election) {
     fail_for(50ms, "refused");
-    outage_.note_request(2, now_);
+    now_ += 3s;
   }
 
   expect_lines({kFails + "refused"});

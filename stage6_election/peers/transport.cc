@@ -61,7 +61,6 @@ Transport::Transport(NodeId id,
                            method<RequestVote>(),
                            method<ReadIndex>()},
                .body_bytes_max = kBodyBytesMax}) {
-  const std::lock_guard lock(mutex_);  // a request may arrive already
   for (const NodeAddress& node : members.nodes()) {
     if (node.id == id) continue;
     const SenderOptions options{.cluster_id = cluster_id,
@@ -183,7 +182,6 @@ void Transport::dispatch(Envelope request, const ConnectResponder& responder) {
   {
     const std::lock_guard lock(mutex_);
     if (is_stopping_) return responder.fail(stopping());
-    senders_.at({request.from, Channel::kOther}).note_request();
     pending_responses_[{request.from, method_of(request.message)}].emplace_back(
         channel_of(request.message), responder);
   }

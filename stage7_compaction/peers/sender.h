@@ -58,9 +58,6 @@ class Sender {
   // From any thread; never waits.
   void send(Letter request);
 
-  // The other node has called this one, which may end its Outage.
-  void note_request();
-
   // ask_to_stop() ends the call in flight, and returns at once. stop() does the
   // same and waits for the sender's thread: after it, no result comes.
   void ask_to_stop();
