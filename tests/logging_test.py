@@ -108,6 +108,21 @@ class Cluster(contextlib.ExitStack):
         return self.wait_for(rf"^To restart it.*\n  (.* --id {node})$")[1]
 
 
+def start_again_beside_an_old_node_4(cluster, *options):
+    """Adds node 4, and stops all nodes. Then starts a new cluster with `options`, and node 4."""
+    join = [*cluster.server, "--id", "4", "--join"]
+    node_4 = cluster.start(join)
+    add_member = cluster.wait_for(":client -- .*(add-member.*)")[1].split()
+    wait_until(cluster.log, lambda: cluster.client(1, *add_member).returncode == 0)
+    cluster.put("color", "blue")
+    cluster.wait_for_value(4, "color", "blue")
+    for process in (cluster.launcher, node_4):
+        process.terminate()
+        process.wait()
+    cluster.start([*cluster.server, *options])
+    cluster.start(join)
+
+
 def for_each_stage_with(feature):
     """Runs the decorated test for each stage with `feature` (None: all), three at a time."""
     def decorate(test):
@@ -197,24 +212,21 @@ class LoggingTest(unittest.TestCase):
 
     def test_a_node_that_has_outlived_its_local_cluster_is_named_with_its_directory(self):
         with Cluster("stage8_membership") as cluster:
-            join = [*cluster.server, "--id", "4", "--join"]
-            node_4 = cluster.start(join)
-            add_member = cluster.wait_for(":client -- .*(add-member.*)")[1].split()
-            wait_until(cluster.log, lambda: cluster.client(1, *add_member).returncode == 0)
-            cluster.put("color", "blue")
-            cluster.wait_for_value(4, "color", "blue")
-            for process in (cluster.launcher, node_4):
-                process.terminate()
-                process.wait()
-
-            cluster.start(cluster.server)
-            cluster.start(join)
+            start_again_beside_an_old_node_4(cluster)
 
             directory = "raft-data/stage8_membership/node-4"
             cluster.wait_for(f"node 4 is already a member.*delete .*{directory}$")
             cluster.wait_for(":client -- .* members$")
-            cluster.wait_for(f"node 4 is no member here.*an earlier cluster, from .*{directory}")
+            cluster.wait_for(f"node 4 is no member here.*an earlier cluster.*{directory}")
             self.assertNotIn("Lose a majority", cluster.log())
+
+    def test_a_cluster_with_a_data_dir_gets_no_advice_to_start_over(self):
+        with Cluster("stage8_membership") as cluster:
+            start_again_beside_an_old_node_4(cluster, "--data-dir", "data")
+
+            warning = cluster.wait_for("ignoring node 4: .*another cluster.*\n")[0]
+
+            self.assertNotIn("start over", warning)
 
     @for_each_stage_with("elections")
     def test_a_failover_tells_the_candidacy_the_vote_and_the_win(self, stage):

@@ -13,6 +13,9 @@ namespace raft {
 // of its launcher.
 inline constexpr char kLauncherVariable[] = "RAFT_LAUNCHER_PID";
 
+// This one is "1" if the launcher has made a temporary data directory.
+inline constexpr char kTemporaryDataVariable[] = "RAFT_TEMPORARY_DATA";
+
 // Blocks these signals in this thread and in all later ones, so that only
 // wait_for_stop_signal() gets them. Ignores SIGPIPE and SIGXFSZ: a write to a
 // broken connection fails instead, and so does one beyond `ulimit -f`. The node

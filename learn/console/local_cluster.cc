@@ -298,7 +298,9 @@ class Launcher {
   LocalCluster local_;
   bool has_crash_ = false;
   bool has_offered_restart_ = false;
-  LocalNodes nodes_{{{kLauncherVariable, std::to_string(getpid())}}};
+  LocalNodes nodes_{{{kLauncherVariable, std::to_string(getpid())},
+                     {kTemporaryDataVariable,
+                      local_.temporary_data_dir.empty() ? "0" : "1"}}};
   std::optional<Console> console_;  // after what it uses
 };
 

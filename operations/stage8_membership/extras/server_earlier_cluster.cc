@@ -1,13 +1,26 @@
 #include "server_earlier_cluster.h"
 
 #include <cstdlib>
-#include <filesystem>
-#include <system_error>
+#include <string_view>
 
 #include "common/server/stop_signal.h"
 #include "disk/data_directory.h"
 
 namespace raft {
+namespace {
+
+bool has_temporary_data() {
+  const char* const value = std::getenv(kTemporaryDataVariable);
+  return value != nullptr && std::string_view(value) == "1";
+}
+
+// These are the words of Guard::is_foreign().
+bool is_about_another_cluster(const Objection& objection) {
+  return objection.reason.find("has the data of another cluster") !=
+         std::string::npos;
+}
+
+}  // namespace
 
 std::string rejoin_notice_for(const ServerOptions& options,
                               const Configuration& stored) {
@@ -26,20 +39,21 @@ std::string explain(const Objection& objection,
                     const ServerOptions& options,
                     const Configuration& latest) {
   const std::string& reason = objection.reason;
-  const bool is_local_cluster = std::getenv(kLauncherVariable) != nullptr;
-  if (!is_local_cluster || latest.contains(objection.from)) return reason;
-  const std::string path =
-      path_of({.data_dir = default_data_dir(options.stage)}, objection.from);
-  std::error_code error;  // on an error, the directory counts as missing
-  if (!std::filesystem::exists(path, error)) return reason;
+  if (!has_temporary_data() || !is_about_another_cluster(objection) ||
+      latest.contains(objection.from)) {
+    return reason;
+  }
   // The later sentences are the guard's advice, which is about lost disks.
   const std::string finding = reason.substr(0, reason.find(". "));
-  return finding + ". But node " + std::to_string(objection.from) +
-         " is no member here, so it probably continues an earlier cluster, "
-         "from " +
-         path +
-         ". To start over, stop all nodes, and delete that directory, and "
-         "those of the other nodes that had joined";
+  return finding +
+         ". This cluster is new, in a temporary directory, and node " +
+         std::to_string(objection.from) +
+         " is no member here. If that node had joined an earlier cluster, it "
+         "still has that data, by default in " +
+         path_of({.data_dir = default_data_dir(options.stage)},
+                 objection.from) +
+         ". To start over, stop all nodes, and give each node that joins a new "
+         "--data-dir";
 }
 
 }  // namespace raft

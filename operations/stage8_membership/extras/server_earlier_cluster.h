@@ -15,9 +15,9 @@ namespace raft {
 std::string rejoin_notice_for(const ServerOptions& options,
                               const Configuration& stored);
 
-// Returns the objection's reason. If this node is part of a local cluster, and
-// the sender has outlived an earlier one, the advice says so. `latest` is this
-// node's configuration.
+// Returns the objection's reason. If this node has a launcher's temporary
+// directory, and the sender belongs to another cluster, the advice is how to
+// start over. `latest` is this node's configuration.
 std::string explain(const Objection& objection,
                     const ServerOptions& options,
                     const Configuration& latest);
