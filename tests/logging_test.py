@@ -120,6 +120,7 @@ def start_again_beside_an_old_node_4(cluster, *options):
         process.terminate()
         process.wait()
     cluster.start([*cluster.server, *options])
+    cluster.put("color", "green")  # Nodes that have committed nothing would follow node 4.
     cluster.start(join)
 
 
@@ -224,9 +225,9 @@ class LoggingTest(unittest.TestCase):
         with Cluster("stage8_membership") as cluster:
             start_again_beside_an_old_node_4(cluster, "--data-dir", "data")
 
-            warning = cluster.wait_for("ignoring node 4: .*another cluster.*\n")[0]
+            objection = cluster.wait_for("another cluster than node 4.*\n")[0]
 
-            self.assertNotIn("start over", warning)
+            self.assertNotIn("start over", objection)
 
     @for_each_stage_with("elections")
     def test_a_failover_tells_the_candidacy_the_vote_and_the_win(self, stage):
