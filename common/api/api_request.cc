@@ -239,8 +239,10 @@ Result<SnapshotPart> snapshot_part_in(const HttpRequest& request) {
   const auto offset = query_number(request, "offset");
   if (!offset) return tl::make_unexpected(offset.error());
   const bool has_offset = query_value(request, "offset")->has_value();
-  return SnapshotPart{
-      .index = *index, .offset = *offset, .has_rest = !has_offset};
+  return SnapshotPart{.index = *index,
+                      .offset = *offset,
+                      .has_rest = !has_offset,
+                      .is_head = request.was_head};
 }
 
 }  // namespace raft

@@ -80,6 +80,7 @@ struct SnapshotPart {
   std::uint64_t index = 0;  // the snapshot's last entry; 0: the newest snapshot
   std::uint64_t offset = 0;  // in the snapshot's file
   bool has_rest = false;  // all that follows is wanted
+  bool is_head = false;  // the client gets only the headers
 };
 
 // Which part of a snapshot is to be read: all of it, unless there is an offset.

@@ -44,7 +44,8 @@ HttpServerOptions api_server(
         if (is_encoded) return respond(unsupported_encoding(*encoding));
         const RequestMeter meter(request);
         // HEAD is handled as GET; the HTTP server omits the response's body.
-        if (request.method == "HEAD") request.method = "GET";
+        request.was_head = request.method == "HEAD";
+        if (request.was_head) request.method = "GET";
         // Don't count health checks as client requests: 503 is normal for them.
         if (!request.path().starts_with("/v1/"))
           return handle(request, respond);

@@ -4,6 +4,7 @@
 #include <chrono>
 #include <fstream>
 #include <mutex>
+#include <utility>
 #include <vector>
 
 #include "common/api/api_response.h"
@@ -23,7 +24,7 @@ constexpr std::chrono::seconds kIdleMax(10);
 constexpr std::int64_t kCheckIntervalMs = 100;
 
 // Replaced files whose downloads have all finished may have this many parts
-// together. The one that was used last may have more.
+// together. The one that was used last stays open even if it exceeds that.
 constexpr std::uint64_t kFinishedPartsMax = 4;
 
 // Two workers share the open files.
@@ -48,8 +49,9 @@ std::string part_at(std::ifstream& file, std::uint64_t offset) {
 }  // namespace
 
 void Downloads::Download::note_part(std::uint64_t first, std::uint64_t end) {
-  const auto client = next_offsets.find(first);
-  if (client != next_offsets.end()) next_offsets.erase(client);
+  // A client that resumes has received less than it was sent.
+  const auto client = next_offsets.lower_bound(first);
+  if (first > 0 && client != next_offsets.end()) next_offsets.erase(client);
   if (end < bytes) next_offsets.insert(end);
   last_use = Clock::now();
 }
@@ -103,9 +105,11 @@ HttpResponse Downloads::snapshot_part(SnapshotPart part) {
                   {"Raft-Snapshot-Index", std::to_string(part.index)},
                   {"Raft-Snapshot-Bytes", std::to_string(size)}},
       .body = part_at(*file, part.offset)};
+  if (part.has_rest) response.rest_bytes = size - response.body.size();
+  if (part.is_head) return response;  // which is no use of the file
   download.note_part(part.offset, part.offset + response.body.size());
   if (part.has_rest) {  // the whole file, streamed part by part in one response
-    response.rest_bytes = size - response.body.size();
+    download.was_streamed = true;
     response.read_rest = [this, file, size, index = part.index](
                              std::uint64_t bytes_left,
                              const HttpResponse::Take& take) {
@@ -146,20 +150,25 @@ std::shared_ptr<std::ifstream> Downloads::open_snapshot(
   return downloads_.at(index).file;
 }
 
-// Bounds the disk space that finished backups hold. The files that were used
-// last stay open, because a part that was sent may not have arrived. The file
-// of the `current` snapshot does not count, because it is on the disk anyway.
-// A whole-file response has its own pointer, which keeps its file open.
+// Bounds the disk space that finished backups hold. Some files stay open,
+// because what was sent may not have arrived. Streamed files have priority: the
+// sockets' buffers take megabytes, whether or not the client reads them.
+//
+// The file of the `current` snapshot does not count, because it is on the disk
+// anyway. A whole-file response has its own pointer, which keeps its file open.
 void Downloads::close_finished_files(std::optional<Index> current) {
-  std::multimap<TimePoint, Index, std::greater<>> latest_first;
+  std::multimap<std::pair<bool, TimePoint>, Index, std::greater<>> by_priority;
+  TimePoint latest_use = {};
   for (const auto& [index, download] : downloads_) {
-    if (index == current) continue;
-    if (download.is_finished()) latest_first.emplace(download.last_use, index);
+    if (index == current || !download.is_finished()) continue;
+    by_priority.insert({{download.was_streamed, download.last_use}, index});
+    latest_use = std::max(latest_use, download.last_use);
   }
   std::uint64_t parts = 0;
-  for (const auto& [last_use, index] : latest_first) {
-    const bool is_latest = index == latest_first.begin()->second;
-    parts += (downloads_.at(index).bytes + kPartBytes - 1) / kPartBytes;
+  for (const auto& [priority, index] : by_priority) {
+    const Download& download = downloads_.at(index);
+    const bool is_latest = download.last_use == latest_use;
+    parts += (download.bytes + kPartBytes - 1) / kPartBytes;
     if (!is_latest && parts > kFinishedPartsMax) downloads_.erase(index);
   }
 }

@@ -44,7 +44,8 @@ class Downloads {
     std::shared_ptr<std::ifstream> file = {};
     std::uint64_t bytes = 0;
     TimePoint last_use = {};
-    // For each client that lacks a part, the offset that it will request next.
+    bool was_streamed = false;  // a client has asked for the whole file
+    // For each client that lacks a part, the first offset that it was not sent.
     std::multiset<std::uint64_t> next_offsets = {};
   };
 

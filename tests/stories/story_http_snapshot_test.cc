@@ -84,6 +84,30 @@ struct Fixture : Test {
     return take();
   }
 
+  // Waits for the response to begin, and closes the connection.
+  void break_off(const HttpRequest& request) {
+    const HttpConnection unread = http_->send(1, request);
+    wait_until("the response has begun", [&] { return !unread.is_quiet(); });
+  }
+
+  // Returns the index of a snapshot of eleven parts. That is more than the
+  // sockets' buffers take, so its end is never sent.
+  std::uint64_t start_with_a_broken_download() {
+    start(1);
+    for (char key = 'a'; key < 'm'; ++key) {
+      put({key}, std::string(900'000, 'a'));
+    }
+    const std::uint64_t index = take();
+    break_off(get_request("/v1/snapshot"));
+    // Smaller snapshots keep the other backups short.
+    for (char key = 'b'; key < 'm'; ++key) put({key}, "");
+    return index;
+  }
+
+  bool can_resume(std::uint64_t index) {
+    return read("?offset=1&index=" + std::to_string(index)).status == 200;
+  }
+
   SlowDisk disk_;
   std::optional<TestCluster> cluster_;
   std::optional<HttpCluster> http_;
@@ -237,21 +261,47 @@ TEST(a_lost_last_part_can_be_read_again_after_another_backup) {
   CPPUNIT_ASSERT(whole.ends_with(read_part(index, 2)));
 }
 
-// The file is larger than the sockets' buffers, so its end is never sent.
 TEST(finished_backups_do_not_end_a_whole_file_download_that_broke_off) {
-  start(1);
-  for (char key = 'a'; key < 'm'; ++key) put({key}, std::string(900'000, 'a'));
-  const std::uint64_t index = take();
-  {
-    const HttpConnection unread = http_->send(1, get_request("/v1/snapshot"));
-    wait_until("the download has begun", [&] { return !unread.is_quiet(); });
-  }
-  // Smaller snapshots keep the other backups short.
-  for (char key = 'b'; key < 'm'; ++key) put({key}, "");
+  const std::uint64_t index = start_with_a_broken_download();
 
   for (int i = 0; i < 2; ++i) read_part(take_newer(), 0);
 
   CPPUNIT_ASSERT_EQUAL(std::size_t{1024 * 1024}, read_part(index, 1).size());
+}
+
+// The client resumes at a byte that the server has long sent.
+TEST(a_download_that_was_resumed_to_its_end_is_finished) {
+  const std::uint64_t index = start_with_a_broken_download();
+
+  for (int part = 0; part < 11; ++part) {
+    const std::string offset = std::to_string(1000 + part * 1024 * 1024);
+    CPPUNIT_ASSERT_EQUAL(200, read("?offset=" + offset).status);
+  }
+  for (int i = 0; i < 2; ++i) read_part(take_newer(), 0);
+
+  CPPUNIT_ASSERT(!can_resume(index));
+}
+
+// All of a small file may have been in the sockets' buffers, and been lost.
+TEST(backups_in_parts_do_not_end_a_small_whole_file_download) {
+  start_with_three_parts();
+  const std::uint64_t index = take();
+  CPPUNIT_ASSERT_EQUAL(200, read("").status);
+
+  for (int i = 0; i < 2; ++i) read_three_parts(take_newer());
+
+  CPPUNIT_ASSERT(can_resume(index));
+}
+
+TEST(a_head_request_keeps_no_old_snapshot) {
+  start_with_three_parts();
+  const std::uint64_t index = take();
+
+  break_off({.method = "HEAD", .target = "/v1/snapshot"});
+  break_off({.method = "HEAD", .target = "/v1/snapshot?offset=0"});
+  take_newer();
+
+  CPPUNIT_ASSERT(!can_resume(index));
 }
 
 // Its file would take room on the disk until the node restarts.

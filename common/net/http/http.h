@@ -27,6 +27,7 @@ struct HttpRequest {
   std::string target = "/";  // path and query as they travel, percent-encoded
   HttpHeaders headers = {};
   std::string body = {};
+  bool was_head = false;  // a HEAD, whose `method` was changed to GET
 
   // The target up to the first '?', and what follows it ("" if there is none).
   std::string_view path() const;
