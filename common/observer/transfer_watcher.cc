@@ -20,6 +20,12 @@ bool is_getting_snapshot(const Progress& follower, const ObservedNode& leader) {
 
 void TransferWatcher::after(const ObservedNode& node, Decisions& decisions) {
   if (node.role() != Role::kLeader) return reported_.clear();
+  // A node that was removed may return empty, and get the same snapshot again.
+  std::erase_if(reported_, [&](const auto& report) {
+    const NodeId follower = report.first;
+    return !node.progress().contains(follower) ||
+           node.next_index(follower) >= node.log().first_index();
+  });
   for (const auto& [follower, progress] : node.progress()) {
     if (!is_getting_snapshot(progress, node)) continue;
     const Index index = progress.transfer.last.index;

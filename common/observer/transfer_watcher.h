@@ -14,7 +14,7 @@ class TransferWatcher {
   void after(const ObservedNode& node, Decisions& decisions);
 
  private:
-  // For each follower, the last entry of the snapshot that was reported last.
+  // For each follower whose transfer is under way, the snapshot's last entry.
   std::map<NodeId, Index> reported_;
 };
 

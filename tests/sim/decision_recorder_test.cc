@@ -181,6 +181,17 @@ class CompactedLeader : public RecordedReplica {
     run(one(SnapshotTaken{.index = 2, .bytes = 0}));
   }
 
+  std::uint64_t last_round() {
+    std::uint64_t round = 0;
+    for (const ReplicaOutput& output : outputs()) {
+      for (const Letter& letter : output.messages) {
+        const auto* args = std::get_if<AppendEntries>(&letter.message);
+        if (args != nullptr) round = args->read_round;
+      }
+    }
+    return round;
+  }
+
   void hear_node_3(const AppendEntriesResult& result, int ticks) {
     for (int tick = 0; tick < ticks; ++tick) {
       run(one(Letter{.from = 3, .to = 1, .message = result}));
@@ -199,6 +210,31 @@ TEST(a_leader_reports_a_transfer_once_when_the_follower_returns) {
       "node 1 sends node 3 its snapshot up to entry 2: it would send entry 2 next, but has discarded it\n"s,
       compacted.said());
 }
+
+#if RAFT_HAS_MEMBERS
+TEST(a_node_that_is_added_again_has_its_second_transfer_reported) {
+  CompactedLeader compacted;
+  const auto change_to = [&](const std::vector<NodeAddress>& members) {
+    compacted.run(compacted.one(MembersRequest{
+        .members = members,
+        .config_index = compacted.node().log().configuration().index,
+        .done = [](ChangeResult) {}}));
+  };
+  compacted.hear_node_3({.term = 1, .match_index = 1, .match_term = 1}, 10);
+  change_to({{.id = 1}, {.id = 2}});
+  for (int tick = 0; tick < 1000; ++tick) {
+    compacted.acknowledge();
+    compacted.run_after(1);
+  }
+  expect_part("sends node 3 its snapshot up to entry 2", compacted.said());
+
+  change_to({{.id = 1}, {.id = 2}, {.id = 3}});
+  // The leader ignores a newcomer's results of earlier rounds.
+  compacted.hear_node_3({.term = 1, .read_round = compacted.last_round()}, 10);
+
+  expect_part("sends node 3 its snapshot up to entry 2", compacted.said());
+}
+#endif
 
 TEST(a_loss_that_a_snapshot_repairs_is_reported_without_a_remedy) {
   CompactedLeader compacted;
