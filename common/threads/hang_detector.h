@@ -12,6 +12,9 @@ namespace raft {
 
 class HangDetector {
  public:
+  HangDetector() = default;
+  explicit HangDetector(int grace_ms) : grace_ms_(grace_ms) {}
+
   // For the thread that makes the call.
   void begin_call(TimePoint now) {
     caller_ = std::this_thread::get_id();
@@ -20,7 +23,7 @@ class HangDetector {
   void end_call() { began_ = kNoCall; }
 
   // Whether the present call has outlasted kHangTime, and still does not end.
-  // From any thread. Finding that out takes half a second, once for each call
+  // From any thread. Finding that out takes `grace_ms_`, once for each call
   // that hangs.
   bool hangs() const {
     const TimePoint began = began_;
@@ -28,7 +31,7 @@ class HangDetector {
     if (caller_ == std::this_thread::get_id()) return false;  // so it runs
     // The clock also runs while the whole process is paused. Then the call only
     // seems late, and ends in a moment.
-    for (int ms = 0; ms < kGraceMs && hanging_.load() != began; ++ms) {
+    for (int ms = 0; ms < grace_ms_ && hanging_.load() != began; ++ms) {
       std::this_thread::sleep_for(std::chrono::milliseconds(1));
       if (began_.load() != began) return false;
     }
@@ -39,9 +42,9 @@ class HangDetector {
  private:
   // Far more than a call needs, also on a busy machine.
   static constexpr std::chrono::seconds kHangTime{2};
-  static constexpr int kGraceMs = 500;
   static constexpr TimePoint kNoCall = TimePoint::max();
 
+  const int grace_ms_ = 500;  // in which a late call may still end
   std::atomic<std::thread::id> caller_;
   std::atomic<TimePoint> began_ = kNoCall;
   // The start of the last call that was found to hang.
