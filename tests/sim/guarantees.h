@@ -9,7 +9,8 @@
 namespace raft::guarantees {
 
 struct Guarantee {
-  std::string_view name = {};  // with its place in the paper
+  // It follows the word "violates", and ends with its place in the paper.
+  std::string_view name = {};
   std::string_view meaning = {};
 };
 
@@ -29,21 +30,21 @@ inline constexpr Guarantee kStateMachineSafety = {
     "State Machine Safety (Fig. 3, §5.4.3)",
     "No two nodes commit or apply different entries at the same index."};
 inline constexpr Guarantee kAppliedInOrder = {
-    "applied in log order, each once (§5.3)",
+    "the promise that entries are applied in log order, each once (§5.3)",
     "A node applies the entries one after the other, and skips none."};
 inline constexpr Guarantee kSnapshotEqualsEntries = {
-    "a snapshot holds what its entries have made (§7, Fig. 12)",
+    "the promise that a snapshot can replace its entries (§7, Fig. 12)",
     "A node that loads a snapshot has the same store as one that applies the "
     "entries."};
 
 inline constexpr Guarantee kAcknowledgedIsCommitted = {
-    "an acknowledged write is committed (§5.3)",
+    "the promise that an acknowledged write is committed (§5.3)",
     "A client hears \"done\" only when its own write is committed."};
 inline constexpr Guarantee kAcknowledgedIsKept = {
-    "an acknowledged write is never lost (§8)",
+    "the promise that an acknowledged write is never lost (§8)",
     "In the end, every member's store has each client's last write."};
 inline constexpr Guarantee kExactlyOnce = {
-    "a write is carried out exactly once (§8)",
+    "the promise that a write is carried out exactly once (§8)",
     "An acknowledged write takes effect once, and in its turn."};
 inline constexpr Guarantee kLinearizability = {
     "linearizability (§8)",
@@ -51,10 +52,10 @@ inline constexpr Guarantee kLinearizability = {
     "response. A write that was refused as \"not executed\" never does."};
 
 inline constexpr Guarantee kRestarts = {
-    "a crash is no corruption (Fig. 2, \"stable storage\")",
+    "the promise that a crash is no corruption (Fig. 2, \"stable storage\")",
     "After a crash, a node can start from its disk."};
 inline constexpr Guarantee kGoesOn = {
-    "a server with its own disk goes on",
+    "the promise that a server with its own disk goes on",
     "A node that has lost no data does not stop for good."};
 inline constexpr Guarantee kLiveness = {
     "liveness (§5.2, §5.3, §6)",

@@ -3,6 +3,8 @@
 #include <cctype>
 
 #include "common/trace/message_fields.h"
+#include "tests/sim/sim_core.h"
+#include "tests/sim/sim_words.h"
 
 namespace raft {
 namespace {
@@ -11,21 +13,27 @@ std::string field(const std::string& name, std::uint64_t value) {
   return ", " + name + " " + std::to_string(value);
 }
 
+// Unlike entry_id(), this shows a term of 0, because a message really says so.
+std::string sent_id(Index index, Term term) {
+  if (index == 0 && term == 0) return "0";
+  return std::to_string(index) + "@" + std::to_string(term);
+}
+
 // Each of these returns the fields after the term, with a comma before each.
 std::string further_fields(const AppendEntries& args) {
   std::string entries = "no entries";
   if (!args.entries.empty()) {
     const Entry& last = args.entries.back();
     entries = (args.entries.size() == 1 ? "entry " : "entries up to ") +
-              entry_id(last.index, last.term);
+              sent_id(last.index, last.term);
   }
-  return ", prev " + entry_id(args.prev_log_index, args.prev_log_term) + ", " +
+  return ", prev " + sent_id(args.prev_log_index, args.prev_log_term) + ", " +
          entries + field("commit", args.leader_commit);
 }
 
 std::string further_fields(const AppendEntriesResult& result) {
   std::string text = result.success ? ", success" : ", rejected";
-  text += ", match " + entry_id(result.match_index, result.match_term);
+  text += ", match " + sent_id(result.match_index, result.match_term);
 #if RAFT_HAS_ELECTIONS
   if (result.is_storing) text += ", is storing";
 #endif
@@ -38,7 +46,7 @@ std::string further_fields(const RequestVote& args) {
 #if RAFT_HAS_MEMBERS
   if (args.leadership_transfer) text += ", leadership transfer";
 #endif
-  return text + ", last " + entry_id(args.last_log_index, args.last_log_term);
+  return text + ", last " + sent_id(args.last_log_index, args.last_log_term);
 }
 
 std::string further_fields(const RequestVoteResult& result) {
@@ -59,7 +67,7 @@ std::string further_fields(const ReadIndexResult& result) {
 #if RAFT_HAS_SNAPSHOTS
 std::string further_fields(const InstallSnapshot& args) {
   return ", up to " +
-         entry_id(args.last_included_index, args.last_included_term) +
+         sent_id(args.last_included_index, args.last_included_term) +
          field("offset", args.offset) + field("bytes", args.data.size()) +
          (args.done ? ", done" : "");
 }

@@ -1,9 +1,10 @@
-// How a story writes entries, messages and clients' requests.
+// How the simulator writes entries, messages and clients' requests.
 #pragma once
 
 #include <string>
 
-#include "tests/sim/run_record.h"
+#include "tests/sim/sim_members.h"
+#include "tests/sim/sim_request.h"
 
 namespace raft {
 

@@ -81,14 +81,17 @@ void Sim::read_final_stores() {
 void Sim::check_end() const {
   invariants_.check_agreement();
   if (is_copy_running()) {
-    throw Violation{.property = "a copy of a server is noticed",
-                    .detail = "all is well, but two run as one"};
+    throw Violation{
+        .property = "a copy of a server is noticed",
+        .detail =
+            "the faults have ended, but two servers still run with one id"};
   }
   if (const SimServer* server = waits_at()) {
-    throw Violation{
-        .property = "who waits is answered (§8)",
-        .detail = "all is well, but server " + std::to_string(server->id()) +
-                  " has not answered who waits for " + server->waiting()};
+    throw Violation{.property = "who waits is answered (§8)",
+                    .detail = "the faults have ended, but server " +
+                              std::to_string(server->id()) +
+                              " has still not responded to " +
+                              server->waiting()};
   }
 }
 
@@ -121,8 +124,9 @@ void Sim::check_quiet() {
     schedule_.run_until(schedule_.now() + kSimTick);
   }
   if (invariants_.leaders() == leaders && invariants_.may_agree()) return;
-  throw Violation{.property = "who is not in the cluster is quiet (§6)",
-                  .detail = "all is well, but there is another election"};
+  throw Violation{
+      .property = "who is not in the cluster is quiet (§6)",
+      .detail = "the cluster had recovered, but there is another election"};
 }
 
 // Returns the time that the cluster gets to recover. A follower is probed at

@@ -130,7 +130,7 @@ class StuckLinks {
       const std::string sentence = sentence_of(request.node, *vote);
       const std::size_t colon = sentence.find(':');
       text += colon == std::string::npos
-                  ? ", for a reason that the course's code does not have"
+                  ? ", although the voter's term, vote and log allow the vote"
                   : ". The voter's reason" + sentence.substr(colon);
     }
     const NodeState& sender = states_.at(request.sender());
