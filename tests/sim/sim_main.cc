@@ -74,8 +74,17 @@ int end_with_receipt(const Arguments& arguments, raft::Failure failure) {
   return 1;
 }
 
+void tell_unavailability(const Arguments& arguments, raft::Failure failure) {
+  if (arguments.shrinks) {
+    failure =
+        raft::shrink(failure, deadline_in_seconds(arguments.shrink_seconds));
+  }
+  std::printf("\n%s", raft::counterexample(failure).c_str());
+}
+
 int end_with_story(const Arguments& arguments,
                    const raft::SimSearch& search,
+                   const raft::SearchReport& report,
                    raft::Failure failure) {
   if (arguments.shrinks) {
     std::puts("A run has failed. Looking for a short counterexample.\n");
@@ -86,15 +95,14 @@ int end_with_story(const Arguments& arguments,
                   : raft::simplest_failure(search, failure, deadline);
   }
   std::fputs(raft::counterexample(failure).c_str(), stderr);
-  return 1;
-}
-
-void tell_unavailability(const Arguments& arguments, raft::Failure failure) {
-  if (arguments.shrinks) {
-    failure =
-        raft::shrink(failure, deadline_in_seconds(arguments.shrink_seconds));
+  const bool may_be_unreal =
+      failure.violation.lacks_progress() && raft::has_invented_logs(failure);
+  if (may_be_unreal && report.less_available) {
+    std::puts(
+        "\nThat run began with invented logs, so here is another finding.");
+    tell_unavailability(arguments, *report.less_available);
   }
-  std::printf("\n%s", raft::counterexample(failure).c_str());
+  return 1;
 }
 
 int end_without_failure(const raft::SimReport& sum) {
@@ -132,7 +140,8 @@ int run_search(const Arguments& arguments) {
                 std::to_string(arguments.seconds).c_str());
   }
   const raft::SearchReport report = raft::run_search(search);
-  if (report.failure) return end_with_story(arguments, search, *report.failure);
+  if (report.failure)
+    return end_with_story(arguments, search, report, *report.failure);
 
   // One seed is a replay, and no search.
   search.seeds_max = report.done / (search.tries_both_kinds ? 2 : 1);
@@ -141,7 +150,7 @@ int run_search(const Arguments& arguments) {
   // These runs end differently, so they may still find harm.
   if (doubt && !doubt->violation.departs_from_rule() &&
       !doubt->violation.lacks_progress()) {
-    return end_with_story(arguments, search, *doubt);
+    return end_with_story(arguments, search, report, *doubt);
   }
 
   std::fputs(raft::summary_of(report).c_str(), stdout);

@@ -29,7 +29,6 @@ Shows what_it_shows(const Violation& violation) {
 // Orders failures by how well they explain a bug. A lower rank is better.
 struct Rank {
   Shows shows = Shows::kWrongResult;
-  // Perhaps no real run leads to the first logs that the simulator invents.
   bool has_invented_logs = false;
   std::ptrdiff_t lines = 0;  // of the counterexample
   auto operator<=>(const Rank&) const = default;
@@ -37,12 +36,15 @@ struct Rank {
 
 Rank rank_of(const Failure& failure) {
   return {.shows = what_it_shows(failure.violation),
-          .has_invented_logs = RAFT_HAS_ELECTIONS &&
-                               draw_fault_plan(failure.options).old_terms > 0,
+          .has_invented_logs = has_invented_logs(failure),
           .lines = std::ranges::count(counterexample(failure), '\n')};
 }
 
 }  // namespace
+
+bool has_invented_logs(const Failure& failure) {
+  return RAFT_HAS_ELECTIONS && draw_fault_plan(failure.options).old_terms > 0;
+}
 
 Failure simplest_failure(SimSearch search,
                          const Failure& first,

@@ -6,6 +6,10 @@
 
 namespace raft {
 
+// True if the run begins with logs that the simulator has invented, and to
+// which perhaps no real elections lead. Always false under a fixed leader.
+bool has_invented_logs(const Failure& failure);
+
 // The simplest of `first`, the failure that `search` has found, and those of
 // later seeds, each shrunk. A wrong result beats a lack of progress, that beats
 // a failed assertion, and then a run from empty logs wins, or else the shorter
