@@ -14,6 +14,9 @@ namespace {
 // is none have the same numbers for the others.
 constexpr std::uint64_t kFirstOfOperator = 50'001;
 
+// The number of the event that brings the first guest.
+constexpr std::uint64_t kFirstGuest = 10'001;
+
 // How long the faults last.
 constexpr Microseconds kFaultsMin = 1'000'000;
 constexpr Microseconds kFaultsMax = 4'000'000;
@@ -182,6 +185,21 @@ void draw_minority(Draw& draw,
       draw.below(3) == 0 && !options.without.contains(Fault::kMinorityDown);
 }
 
+// Every third run has guests, and half of those have a small session table.
+void draw_guests(Draw& draw, const SimOptions& options, FaultPlan& fault_plan) {
+  const bool has_guests = draw.below(3) == 0 && !fault_plan.is_reconfiguring;
+  const Microseconds interval = 100'000 + draw.below(300'000);
+  const bool evicts = draw.below(2) == 0 && options.clients.value_or(0) == 0;
+  const std::size_t sessions_max = 1 + draw.below(3);
+  if (!has_guests || options.without.contains(Fault::kGuests)) return;
+  fault_plan.guest_interval = interval;
+  if (!evicts || options.without.contains(Fault::kEvictions)) return;
+  fault_plan.sessions_max = sessions_max;
+  // The clients of sim_clients.h count on their sessions. And the backups that
+  // they ask for are computed with a table of the default size.
+  fault_plan.clients = 0;
+}
+
 void speed_up(const SimOptions& options, FaultPlan& fault_plan) {
   constexpr std::uint64_t kSpeedup = 50;
   fault_plan.speedup = kSpeedup;
@@ -196,6 +214,7 @@ void speed_up(const SimOptions& options, FaultPlan& fault_plan) {
   if (options.chaos_ms == 0) fault_plan.faults_end /= kShortening;
   for (Microseconds* interval : {&fault_plan.think_time_max,
                                  &fault_plan.probe_interval,
+                                 &fault_plan.guest_interval,
                                  &fault_plan.change_interval,
                                  &fault_plan.hand_over_interval}) {
     *interval /= kShortening;
@@ -268,8 +287,9 @@ FaultPlan draw_fault_plan(const SimOptions& options) {
   if (options.is_aimed) {
     const bool is_fast = draw.below(2) == 0;
     draw_reconfiguring(draw, options, fault_plan);
-    if (is_fast || fault_plan.is_reconfiguring) speed_up(options, fault_plan);
     draw_minority(draw, options, fault_plan);
+    draw_guests(draw, options, fault_plan);
+    if (is_fast || fault_plan.is_reconfiguring) speed_up(options, fault_plan);
     return fault_plan;
   }
   draw_new_disk(draw, options, fault_plan);
@@ -289,6 +309,9 @@ std::vector<FaultEvent> draw_plan(const SimOptions& options,
   draw(Fault::kHandOvers, fault_plan.hand_over_interval);
   std::vector<FaultEvent> of_operator =
       numbered(std::exchange(plan, {}), kFirstOfOperator);
+  draw(Fault::kGuests, fault_plan.guest_interval);
+  const std::vector<FaultEvent> guests =
+      numbered(std::exchange(plan, {}), kFirstGuest);
   draw(Fault::kCuts, fault_plan.cut_interval);
   draw(Fault::kCrashes, fault_plan.crash_interval);
   draw(Fault::kFailedSyncs, fault_plan.sync_failure_interval);
@@ -306,6 +329,7 @@ std::vector<FaultEvent> draw_plan(const SimOptions& options,
     plan.push_back(event);
   }
   plan = numbered(std::move(plan), 1);
+  plan.insert(plan.end(), guests.begin(), guests.end());
   plan.insert(plan.end(), of_operator.begin(), of_operator.end());
   std::erase_if(plan, [&](const FaultEvent& event) {
     return options.without.contains(event.kind) ||

@@ -45,7 +45,12 @@ inline constexpr Guarantee kAcknowledgedIsKept = {
     "In the end, every member's store has each client's last write."};
 inline constexpr Guarantee kExactlyOnce = {
     "the promise that a write is carried out exactly once (§8)",
-    "An acknowledged write takes effect once, and in its turn."};
+    "An acknowledged write takes effect once, and in its turn. Only a copy of "
+    "write 1 that reopens an evicted session lets writes take effect again."};
+inline constexpr Guarantee kStoreFollowsLog = {
+    "the promise that the log decides each result (§2, §8)",
+    "Each node's values and responses are those of one map that executes the "
+    "committed writes in order. A retry gets the first result."};
 inline constexpr Guarantee kLinearizability = {
     "linearizability (§8)",
     "Each request takes effect at one instant between its start and its "
@@ -72,6 +77,7 @@ inline constexpr std::array kAll = {kElectionSafety,
                                     kAcknowledgedIsCommitted,
                                     kAcknowledgedIsKept,
                                     kExactlyOnce,
+                                    kStoreFollowsLog,
                                     kLinearizability,
                                     kRestarts,
                                     kGoesOn,

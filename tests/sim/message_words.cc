@@ -153,12 +153,30 @@ std::string request_name(const ClientRequest& request) {
   return request.key.empty() ? "a get" : "a get of " + request.key;
 }
 
+std::string value_name(const std::optional<std::string>& value) {
+  return value ? "\"" + *value + "\"" : "no value";
+}
+
+std::string result_name(ApplyStatus status,
+                        const std::optional<std::string>& value) {
+  if (status == ApplyStatus::kNotFound) return "not found";
+  if (status == ApplyStatus::kConflict)
+    return "conflict with " + value_name(value);
+#if RAFT_HAS_SESSIONS
+  if (status == ApplyStatus::kStaleSerial) return "stale serial";
+  if (status == ApplyStatus::kSessionExpired) return "session expired";
+#endif
+  return "done";
+}
+
 std::string outcome_name(const ClientAnswer& answer) {
   if (answer.is_not_executed) return "not executed";
   if (answer.status == AnswerStatus::kUnknown) return "outcome unknown";
   if (answer.status == AnswerStatus::kRefused) return "unavailable";
-  return answer.request.is_read ? "done"
-                                : "done, as " + entry_name(answer.index);
+  if (answer.request.is_read) return "done";
+  const std::string result = result_name(answer.result, answer.value);
+  return answer.index == 0 ? result
+                           : result + ", as " + entry_name(answer.index);
 }
 
 }  // namespace raft

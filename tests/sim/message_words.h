@@ -29,6 +29,13 @@ std::string write_name(const std::string& command);
 // The same for a write, and for a read "a get" or "a get of k1".
 std::string request_name(const ClientRequest& request);
 
+// `"x"`, or `no value`
+std::string value_name(const std::optional<std::string>& value);
+
+// `done`, or `conflict with "x"`
+std::string result_name(ApplyStatus status,
+                        const std::optional<std::string>& value);
+
 // "done, as entry 5", or "not executed"
 std::string outcome_name(const ClientAnswer& answer);
 

@@ -51,9 +51,13 @@ enum class Fault {
   kOpenings,  // are used; see openings.h
   // With --guarantees-only.
   kMinorityDown,  // after the other faults; see sim_minority.cc
+  // In an aimed run, too. A fault's number seeds its draws, so new ones go
+  // last.
+  kGuests,  // clients that use the whole store; see sim_guests.h
+  kEvictions,  // the session table is too small for the guests
 };
 
-inline constexpr std::array<std::string_view, 32> kFaultNames = {
+inline constexpr std::array<std::string_view, 34> kFaultNames = {
     "loss",
     "duplication",
     "delay",
@@ -85,7 +89,9 @@ inline constexpr std::array<std::string_view, 32> kFaultNames = {
     "probes",
     "repeats",
     "openings",
-    "minority-down"};
+    "minority-down",
+    "guests",
+    "evictions"};
 
 std::set<Fault> all_but(const std::set<Fault>& faults);
 

@@ -37,6 +37,12 @@ std::string command_of(ClientId client, Serial serial, std::size_t bytes_max) {
   return encode(command);
 }
 
+KvStore empty_store(std::optional<std::size_t> sessions_max) {
+  KvStoreLimits limits;
+  if (sessions_max) limits.sessions_max = *sessions_max;
+  return KvStore(limits);
+}
+
 Event proposal_of(const std::string& command,
                   Deadline deadline,
                   std::promise<WriteResult> result) {
@@ -77,6 +83,10 @@ Serial serial_of(const KvStore& store, ClientId client) {
 }
 
 #else
+
+KvStore empty_store(std::optional<std::size_t>) {
+  return KvStore();
+}
 
 std::string command_of(ClientId client, Serial serial, std::size_t bytes_max) {
   std::string value = std::to_string(serial) + ":";

@@ -30,6 +30,7 @@ struct ViolationSubject {
   std::string command = {};  // the command of a write whose response is wrong
   NodeId other_node = kNoNode;  // whose log contradicts that of `node`
   bool is_about_applying = false;  // `node` has applied the entry `index`
+  std::string key = {};  // whose value is wrong in the store of `node`
 };
 
 // Thrown when a check fails.

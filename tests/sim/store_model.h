@@ -1,0 +1,54 @@
+// What the store promises for writes with a session, as a model that shares no
+// code with it. A check that fails throws a Violation.
+//
+// A write is executed at most once, and never after a later one of its client.
+// The promise has one hole: after an eviction, a copy of write 1 opens the
+// session anew. Which session a full table evicts is the store's own choice.
+//
+// Only for a stage with sessions. Not thread-safe.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "tests/sim/sim_request.h"
+#include "tests/sim/violation.h"
+
+namespace raft {
+
+class StoreModel {
+ public:
+  // Without `sessions_max`, the table has room for all clients.
+  explicit StoreModel(std::optional<std::size_t> sessions_max)
+      : sessions_max_(sessions_max) {}
+
+  // Judges the result of the log's next write, which `node` has applied first.
+  // REQUIRES: all writes of its key have a session.
+  void apply(NodeId node, const Entry& entry, const ApplyResult& result);
+
+  // Judges the values of a store that has applied the log up to `index`.
+  void check_values(NodeId node, const KvStore& store, Index index) const;
+
+  // Judges a response that has the result of a write.
+  void check_response(const ClientAnswer& answer) const;
+
+ private:
+  using Value = std::optional<std::string>;
+  // The results of the writes since the session was last opened.
+  using Session = std::map<Serial, ApplyResult>;
+
+  void check_turn(const Command& command, const ViolationSubject& subject);
+  ApplyResult execute(const Command& command, const Entry& entry);
+  bool may_skip(const Command& command, const ApplyResult& result) const;
+  bool may_have_evicted() const;
+  Value value_after(const std::string& key, Index index) const;
+
+  const std::optional<std::size_t> sessions_max_;
+  std::map<std::string, Session> sessions_;  // by client, evicted or not
+  std::map<std::string, std::map<Index, Value>> changes_;  // by key
+  std::map<std::string, std::vector<ApplyResult>> executions_;  // by command
+};
+
+}  // namespace raft
