@@ -14,8 +14,8 @@ namespace {
 // is none have the same numbers for the others.
 constexpr std::uint64_t kFirstOfOperator = 50'001;
 
-// The number of the event that brings the first guest.
-constexpr std::uint64_t kFirstGuest = 10'001;
+// The number of the event that brings the first guest or echo.
+constexpr std::uint64_t kFirstGuestOrEcho = 10'001;
 
 // How long the faults last.
 constexpr Microseconds kFaultsMin = 1'000'000;
@@ -200,6 +200,12 @@ void draw_guests(Draw& draw, const SimOptions& options, FaultPlan& fault_plan) {
   fault_plan.clients = 0;
 }
 
+void draw_echoes(Draw& draw, FaultPlan& fault_plan) {
+  const Microseconds interval = 20'000 + draw.below(100'000);
+  if (draw.below(3) == 0 && !fault_plan.is_reconfiguring)
+    fault_plan.echo_interval = interval;
+}
+
 void speed_up(const SimOptions& options, FaultPlan& fault_plan) {
   constexpr std::uint64_t kSpeedup = 50;
   fault_plan.speedup = kSpeedup;
@@ -215,6 +221,7 @@ void speed_up(const SimOptions& options, FaultPlan& fault_plan) {
   for (Microseconds* interval : {&fault_plan.think_time_max,
                                  &fault_plan.probe_interval,
                                  &fault_plan.guest_interval,
+                                 &fault_plan.echo_interval,
                                  &fault_plan.change_interval,
                                  &fault_plan.hand_over_interval}) {
     *interval /= kShortening;
@@ -289,6 +296,7 @@ FaultPlan draw_fault_plan(const SimOptions& options) {
     draw_reconfiguring(draw, options, fault_plan);
     draw_minority(draw, options, fault_plan);
     draw_guests(draw, options, fault_plan);
+    draw_echoes(draw, fault_plan);
     if (is_fast || fault_plan.is_reconfiguring) speed_up(options, fault_plan);
     return fault_plan;
   }
@@ -310,8 +318,9 @@ std::vector<FaultEvent> draw_plan(const SimOptions& options,
   std::vector<FaultEvent> of_operator =
       numbered(std::exchange(plan, {}), kFirstOfOperator);
   draw(Fault::kGuests, fault_plan.guest_interval);
-  const std::vector<FaultEvent> guests =
-      numbered(std::exchange(plan, {}), kFirstGuest);
+  draw(Fault::kEchoes, fault_plan.echo_interval);
+  const std::vector<FaultEvent> guests_and_echoes =
+      numbered(std::exchange(plan, {}), kFirstGuestOrEcho);
   draw(Fault::kCuts, fault_plan.cut_interval);
   draw(Fault::kCrashes, fault_plan.crash_interval);
   draw(Fault::kFailedSyncs, fault_plan.sync_failure_interval);
@@ -329,7 +338,7 @@ std::vector<FaultEvent> draw_plan(const SimOptions& options,
     plan.push_back(event);
   }
   plan = numbered(std::move(plan), 1);
-  plan.insert(plan.end(), guests.begin(), guests.end());
+  plan.insert(plan.end(), guests_and_echoes.begin(), guests_and_echoes.end());
   plan.insert(plan.end(), of_operator.begin(), of_operator.end());
   std::erase_if(plan, [&](const FaultEvent& event) {
     return options.without.contains(event.kind) ||

@@ -60,6 +60,7 @@ struct FaultPlan {
   Microseconds new_disk_at = 0;
   std::uint64_t first_leaders = 0;  // that fail at once
   bool keeps_minority_down = false;  // after the other faults
+  Microseconds echo_interval = 0;
   Microseconds guest_interval = 0;
   std::optional<std::size_t> sessions_max = {};  // nothing: the store's default
 };

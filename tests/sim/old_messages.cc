@@ -9,6 +9,7 @@ namespace raft {
 namespace {
 
 constexpr std::size_t kCopiesMax = 16;  // messages per sender in one draw()
+constexpr std::size_t kEchoLengthMax = 32;
 
 Term term_of(const Letter& letter) {
   return claims_in(letter.message, letter.to).term;
@@ -62,6 +63,24 @@ std::vector<Transit> OldMessages::draw(NodeId receiver,
       copies.back().detour = Transit::Detour::kRepeated;
     }
   }
+  return copies;
+}
+
+void OldMessages::note_delivery(const Transit& transit) {
+  if (transit.detour == Transit::Detour::kRepeated) return;
+  std::deque<Transit>& last = last_delivered_[transit.letter->to];
+  last.push_back(transit);
+  if (last.size() > kEchoLengthMax) last.pop_front();
+}
+
+std::vector<Transit> OldMessages::draw_echo(NodeId receiver,
+                                            std::uint64_t seed) const {
+  const auto found = last_delivered_.find(receiver);
+  if (found == last_delivered_.end()) return {};
+  const std::deque<Transit>& last = found->second;
+  const auto first = static_cast<std::ptrdiff_t>(seed % last.size());
+  std::vector<Transit> copies(last.begin() + first, last.end());
+  for (Transit& copy : copies) copy.detour = Transit::Detour::kRepeated;
   return copies;
 }
 

@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <deque>
 #include <map>
 #include <vector>
 
@@ -24,6 +25,14 @@ class OldMessages {
                             bool are_responses,
                             std::uint64_t seed) const;
 
+  // A message reaches its receiver.
+  void note_delivery(const Transit& transit);
+
+  // Returns an *echo*: copies of the last messages that `receiver` has got, in
+  // their order. Unlike draw(), this repeats requests together with the
+  // responses that followed them.
+  std::vector<Transit> draw_echo(NodeId receiver, std::uint64_t seed) const;
+
  private:
   using BySender = std::map<NodeId, std::vector<Transit>>;
   using ByTerm = std::map<Term, BySender>;
@@ -31,6 +40,7 @@ class OldMessages {
 
   std::map<NodeId, ByKind> by_receiver_;
   std::map<NodeId, std::size_t> awaited_kinds_;
+  std::map<NodeId, std::deque<Transit>> last_delivered_;  // by receiver
 };
 
 }  // namespace raft

@@ -90,7 +90,10 @@ void Sim::strike(const AimedFault& fault, SimServer& server) {
     case kRelease:
       return release_messages();
     case kRepeat:
-      return repeat_messages(server, fault.repeats_responses, random.next());
+      return repeat_messages(
+          server,
+          old_messages_.draw(
+              server.id(), fault.repeats_responses, random.next()));
     case kElect:
       return force_election(server);
     case kCrash:
@@ -157,13 +160,17 @@ void Sim::release_messages() {
 }
 
 void Sim::repeat_messages(const SimServer& receiver,
-                          bool are_responses,
-                          std::uint64_t seed) {
-  const std::vector<Transit> copies =
-      old_messages_.draw(receiver.id(), are_responses, seed);
+                          const std::vector<Transit>& copies) {
   if (copies.empty() || !receiver.is_running()) return;
   notice(SimMoment::kLateMessage, receiver);
   for (const Transit& copy : copies) deliver(copy);
+}
+
+// Old messages are most likely to mislead a node that has missed a new term.
+void Sim::echo(const FaultEvent& event) {
+  if (schedule_.now() < opening_ends_) return;
+  const NodeId id = outdated_node().value_or(victim(event.dice[0]).id());
+  repeat_messages(servers_[id - 1], old_messages_.draw_echo(id, event.dice[1]));
 }
 
 // A voter may ignore candidates for a while after it has heard a leader (§6),

@@ -55,9 +55,10 @@ enum class Fault {
   // last.
   kGuests,  // clients that use the whole store; see sim_guests.h
   kEvictions,  // the session table is too small for the guests
+  kEchoes,  // a node gets its latest messages again; see old_messages.h
 };
 
-inline constexpr std::array<std::string_view, 34> kFaultNames = {
+inline constexpr std::array<std::string_view, 35> kFaultNames = {
     "loss",
     "duplication",
     "delay",
@@ -91,7 +92,8 @@ inline constexpr std::array<std::string_view, 34> kFaultNames = {
     "openings",
     "minority-down",
     "guests",
-    "evictions"};
+    "evictions",
+    "echoes"};
 
 std::set<Fault> all_but(const std::set<Fault>& faults);
 
