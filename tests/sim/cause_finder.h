@@ -9,6 +9,18 @@
 
 namespace raft {
 
+// An entry that a snapshot replaces is not lost.
+inline bool changes_entry(const RunEvent& event, Index index) {
+  return index >= event.after->first_index &&
+         index >= event.before->first_index &&
+         event.before->term_at(index) != event.after->term_at(index);
+}
+
+inline bool loses_entries(const RunEvent& event) {
+  const Index last = event.before->last_index;
+  return last > 0 && changes_entry(event, last);
+}
+
 class CauseFinder {
  public:
   explicit CauseFinder(const RunRecord& record) : record_(record) {}
@@ -28,7 +40,10 @@ class CauseFinder {
   // Does nothing for null. A response brings its request along.
   void tell(const RunEvent* event, Importance importance);
   void tell_response(const RunEvent* arrival, Importance importance);
-  void tell_restarts();
+  // Tells the event, with a sentence after its own.
+  void remark_on(const RunEvent& event,
+                 Importance importance,
+                 const std::string& sentence);
 
   // causes.cc: elections, entries, and a lack of progress.
   const RunEvent* win_before(const RunEvent& leaders_event) const;
@@ -48,7 +63,28 @@ class CauseFinder {
   void explain_applying(const std::string& command, NodeId node);
   void explain_read(const RunEvent& response);
   void explain_confirmation(const RunEvent& request, const RunEvent& done);
+  void explain_rounds(const RunEvent& request,
+                      const std::vector<const RunEvent*>& in_office);
   void explain_lease(const RunEvent& heard, const RunEvent& done);
+
+  // causes_state.cc: how a node has come to the state that a step shows.
+  void explain_states();
+  void explain_state(const RunEvent& step,
+                     const RunEvent* earlier,
+                     Importance importance);
+  void explain_own_configuration(const RunEvent& step, Importance importance);
+  const RunEvent* origin_of_snapshot(const RunEvent& load) const;
+
+  // causes_store.cc: wrong values and sessions.
+  const StoreText* right_store(Index index) const;
+  bool has_wrong_store(const RunEvent& event) const;
+  bool explain_store(NodeId node, std::size_t end);
+  void explain_loaded_item(const RunEvent& load, const std::string& item);
+  void explain_item(const std::string& item, Index index, NodeId node);
+  void explain_key(const ViolationSubject& subject);
+  void explain_session(const RunEvent& apply);
+  bool explain_disagreement();
+  const RunEvent* apply_of(Index index, NodeId node) const;
 
   const RunRecord& record_;
   Story story_;

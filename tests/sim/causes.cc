@@ -16,18 +16,6 @@ bool commits(const RunEvent& event, Index index) {
          index <= event.after->commit_index;
 }
 
-// An entry that a snapshot replaces is not lost.
-bool changes_entry(const RunEvent& event, Index index) {
-  return index >= event.after->first_index &&
-         index >= event.before->first_index &&
-         event.before->term_at(index) != event.after->term_at(index);
-}
-
-bool loses_entries(const RunEvent& event) {
-  const Index last = event.before->last_index;
-  return last > 0 && changes_entry(event, last);
-}
-
 // The first entry of the node's log that the received message contradicts, or
 // 0.
 Index contradicted_entry(const RunEvent& event) {
@@ -53,6 +41,10 @@ Story CauseFinder::find(const Violation& violation) {
     explain_standstill();
   } else if (!subject.operations.empty()) {
     explain_history(subject.operations);
+  } else if (violation.property == guarantees::kSnapshotEqualsEntries.name) {
+    explain_store(subject.node, story_.end);
+  } else if (!subject.key.empty()) {
+    explain_key(subject);
   } else if (!subject.command.empty()) {
     const auto responses = all([&](const RunEvent& event) {
       return event.kind == RunEvent::kResponse &&
@@ -60,7 +52,8 @@ Story CauseFinder::find(const Violation& violation) {
              !event.answer.request.is_read &&
              event.answer.request.command == subject.command;
     });
-    if (!responses.empty()) explain_write(*responses.back());
+    if (!responses.empty() && !subject.is_about_applying)
+      explain_write(*responses.back());
     explain_applying(subject.command, subject.node);
   } else if (subject.term != 0) {
     explain_term(subject.term);
@@ -84,7 +77,10 @@ Story CauseFinder::find(const Violation& violation) {
   }
   if (subject.other_node != kNoNode)
     explain_entry(subject.index, subject.other_node);
-  tell_restarts();
+  explain_states();
+  story_.has_member_changes = !all([](const RunEvent& event) {
+                                 return event.after->configuration.index > 0;
+                               }).empty();
   return story_;
 }
 
@@ -133,20 +129,12 @@ void CauseFinder::tell_response(const RunEvent* arrival,
   if (is_late) tell(arrival, importance);
 }
 
-// A restart matters if it lies between two steps of its node.
-void CauseFinder::tell_restarts() {
-  std::map<NodeId, Story::Step> earlier;
-  for (const auto& [number, step] : std::map(story_.steps)) {
-    const NodeId node = step.event->node;
-    const RunEvent* start = last(node, number, [](const RunEvent& event) {
-      return event.kind == RunEvent::kStart;
-    });
-    if (start && earlier.contains(node) &&
-        earlier[node].event->number < start->number) {
-      tell(start, std::min(step.importance, earlier[node].importance));
-    }
-    earlier[node] = step;
-  }
+void CauseFinder::remark_on(const RunEvent& event,
+                            Importance importance,
+                            const std::string& sentence) {
+  tell(&event, importance);
+  std::string& remark = story_.steps[event.number].remark;
+  if (remark.find(sentence) == std::string::npos) remark += " " + sentence;
 }
 
 const RunEvent* CauseFinder::win_before(const RunEvent& leaders_event) const {
@@ -175,7 +163,16 @@ void CauseFinder::explain_last_step(NodeId node) {
         return it.kind == RunEvent::kStart && it.before->last_index > 0;
       },
       Story::kCause);
+  const RunEvent* latest =
+      last(node, story_.end, [](const RunEvent&) { return true; });
+  if (latest && latest->kind == RunEvent::kCrash) tell(latest, Story::kCause);
 #if RAFT_HAS_SNAPSHOTS
+  tell_last(
+      [](const RunEvent& it) {
+        return it.kind == RunEvent::kInput &&
+               it.before->snapshot_index != it.after->snapshot_index;
+      },
+      Story::kCause);
   tell_last(
       [](const RunEvent& it) {
         return it.message<InstallSnapshot>() != nullptr;
@@ -233,7 +230,7 @@ void CauseFinder::explain_win(const RunEvent* win, Importance importance) {
 void CauseFinder::explain_configuration(const RunEvent& event,
                                         Importance importance) {
   const auto origin_of = [this](const RunEvent& user) -> const RunEvent* {
-    const Index index = user.before->configuration_index;
+    const Index index = user.before->configuration.index;
     const Term term = user.before->term_at(index);
     const auto found = all([&](const RunEvent& it) {
       return it.number < user.number && it.created &&
@@ -247,7 +244,7 @@ void CauseFinder::explain_configuration(const RunEvent& event,
   const RunEvent* origin = origin_of(event);
   if (origin == nullptr) return;
   tell(origin, importance);
-  tell(origin_of(*origin), importance);
+  tell(origin_of(*origin), Story::kBackground);
 }
 
 // Tells who has created, committed and lost the entries at this index.
@@ -312,6 +309,7 @@ void CauseFinder::explain_standstill() {
     const RunEvent& latest =
         *last(id, story_.end, [](const RunEvent&) { return true; });
     explain_configuration(latest, Story::kCause);
+    explain_own_configuration(latest, Story::kCause);
     if (!state.leads()) continue;
     if (story_.focus == 0) story_.focus = state.commit_index + 1;
     for (const auto& [peer_id, progress] : state.peers) {

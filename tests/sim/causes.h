@@ -1,6 +1,6 @@
 // Chooses the events of a story. It begins at the breach, and asks of each step
 // what it rested on: a win on the votes that were counted, a commit on the
-// responses that raised matchIndex, a response on its request. It judges none
+// responses that raised matchIndex, a response on its request. It accuses none
 // of these steps, so it works for any change of the core.
 #pragma once
 
@@ -25,6 +25,7 @@ struct Story {
   std::size_t end = 0;  // the number of the first event after the breach
   Index focus = 0;  // the entry that the story is about, if there is one
   bool is_about_read = false;
+  bool has_member_changes = false;
   std::string epilogue = {};  // a sentence after the last step
 };
 

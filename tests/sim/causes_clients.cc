@@ -140,10 +140,14 @@ void CauseFinder::explain_applying(const std::string& command, NodeId node) {
       });
   tell(commit, Story::kCause);
   if (first.after->leads()) tell(win_before(first), Story::kCause);
+  const RunEvent* latest = nullptr;
   for (const RunEvent* apply : applies) {
     if (apply->node != node) continue;
-    tell(apply, Story::kCause);
+    latest = apply_of(apply->decided<decision::Applies>()->index, node);
+    tell(latest, Story::kCause);
   }
+  if (latest) explain_session(*latest);
+  explain_store(node, story_.end);
   tell(last(node,
             story_.end,
             [&](const RunEvent& event) {
@@ -209,10 +213,40 @@ void CauseFinder::explain_confirmation(const RunEvent& request,
     const bool matters = arrival == newest || arrival->number > request.number;
     tell(arrival, matters ? Story::kCause : Story::kBackground);
   }
+  explain_rounds(request, in_office);
   if (newest == nullptr || newest->number < request.number) {
     story_.steps[request.number].remark =
         "It serves this before it hears from a follower again.";
     explain_lease(newest ? *newest : request, done);
+  }
+}
+
+// Tells the responses that the leader has counted for another round than their
+// own, after the `request` of a read, and how both rounds have begun.
+void CauseFinder::explain_rounds(
+    const RunEvent& request, const std::vector<const RunEvent*>& in_office) {
+  std::set<NodeId> followers;
+  for (const RunEvent* arrival : in_office) {
+    if (arrival->number < request.number ||
+        !arrival->message<AppendEntriesResult>())
+      continue;
+    const NodeId follower = arrival->sender();
+    const std::uint64_t counted = arrival->after->acked_read_round(follower);
+    const bool is_plain =
+        counted == arrival->before->acked_read_round(follower) ||
+        counted == read_round_in(*arrival);
+    if (is_plain || !followers.insert(follower).second) continue;
+    remark_on(*arrival,
+              Story::kBreach,
+              "It counts that for read round " + std::to_string(counted) + ".");
+    for (const RunEvent* event : in_office) {
+      const std::uint64_t round = event->after->read_round;
+      if (round == event->before->read_round) continue;
+      if (round != counted && round != read_round_in(*arrival)) continue;
+      remark_on(*event,
+                Story::kCause,
+                "Its read round is now " + std::to_string(round) + ".");
+    }
   }
 }
 

@@ -10,6 +10,7 @@
 #include "tests/sim/log_table.h"
 #include "tests/sim/narrator.h"
 #include "tests/sim/paragraph.h"
+#include "tests/sim/stuck_change.h"
 #include "tests/sim/stuck_links.h"
 #include "tests/support/death.h"
 
@@ -40,6 +41,10 @@ std::string setting_of(const Sim& sim, const Story& story) {
             term_name(plan.old_terms) +
             ", and perhaps no real run leads to them.";
   }
+  if (plan.sessions_max) {
+    text += " The session table has room for " +
+            std::to_string(*plan.sessions_max) + ".";
+  }
   if (story.is_about_read && plan.drift > 0) {
     text += " The clocks run at different speeds.";
   }
@@ -58,8 +63,10 @@ std::string text_of_story(const Sim& sim,
   const Story story = find_causes(record, violation);
   const std::string beginning = paragraph(setting_of(sim, story)) + "\n";
   std::string end = "\n";
-  if (violation.lacks_progress()) end += stuck_links(record) + "\n";
-  end += log_table(record.states_at(story.end), story.focus);
+  const auto states = record.states_at(story.end);
+  if (violation.lacks_progress())
+    end += stuck_links(record) + stuck_change(states) + "\n";
+  end += log_table(states, story.focus);
   const auto lines = kStoryLines - std::ranges::count(beginning + end, '\n');
   return beginning + narrate(story, lines) + end;
 }

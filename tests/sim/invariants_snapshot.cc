@@ -39,12 +39,14 @@ void Invariants::check_restored(SimServer& server, Seen& seen) const {
   if (server.restored() == seen.restored) return;
   seen.restored = server.restored();
   const Index applied = server.applied().size();
-  if (server.state() == states_[applied - 1]) return;
+  const StoreText found = server.state();
+  const StoreText& wanted = states_[applied - 1];
+  if (found == wanted) return;
+  const std::string item = first_difference(found, wanted);
   violate(guarantees::kSnapshotEqualsEntries,
-          node_name(server.id()) +
-              " has loaded a snapshot, and its store is not that of the log up "
-              "to " +
-              entry_name(applied),
+          node_name(server.id()) + " has loaded a snapshot. After " +
+              entry_name(applied) + " it has " + item_text(found, item) +
+              ", but the log leads to " + item_text(wanted, item),
           {.node = server.id(), .index = applied});
 }
 

@@ -4,11 +4,13 @@
 #include <iomanip>
 #include <sstream>
 
+#include "tests/sim/paragraph.h"
+#include "tests/sim/state_words.h"
+
 namespace raft {
 namespace {
 
 constexpr Index kEntriesShownMax = 10;
-constexpr Index kEntriesAfterFocus = 3;
 
 std::string role_of(const NodeState& node) {
   if (!node.is_running) return "down";
@@ -19,9 +21,11 @@ std::string role_of(const NodeState& node) {
   return node.role == Role::kFollower ? "follower" : "candidate";
 }
 
-// The entry's term, "s" if a snapshot has replaced it, or nothing.
+// The entry's term, or nothing. An "s" marks what a snapshot has replaced.
 std::string cell_of(const NodeState& node, Index index) {
   if (index > node.last_index) return "";
+  if (index + 1 == node.first_index)
+    return "s" + std::to_string(node.term_at(index));
   return index < node.first_index ? "s" : std::to_string(node.term_at(index));
 }
 
@@ -37,27 +41,56 @@ std::string row_of(const std::vector<std::string>& head,
   return text + "\n";
 }
 
+std::set<Index> indexes_to_show(const std::map<NodeId, NodeState>& nodes,
+                                Index focus) {
+  Index last = 0;
+  for (const auto& [id, node] : nodes) last = std::max(last, node.last_index);
+  std::set<Index> shown;
+  const auto show = [&](Index index) {
+    if (1 <= index && index <= last && shown.size() < kEntriesShownMax)
+      shown.insert(index);
+  };
+  // The most important ones come first.
+  show(focus);
+  for (const auto& [id, node] : nodes) show(node.last_index);
+  for (const auto& [id, node] : nodes) show(node.commit_index);
+  for (const auto& [id, node] : nodes) show(node.configuration.index);
+  for (const auto& [id, node] : nodes) show(node.first_index - 1);
+  const Index center = focus == 0 ? last : std::min(focus, last);
+  for (Index distance = 1; distance < kEntriesShownMax; ++distance) {
+    if (distance < center) show(center - distance);
+    show(center + distance);
+  }
+  return shown;
+}
+
+// Running nodes with the same configuration share a line.
+std::string configurations_of(const std::map<NodeId, NodeState>& nodes) {
+  std::map<std::string, std::set<NodeId>> users;
+  for (const auto& [id, node] : nodes) {
+    if (node.is_running) users[configuration_of(node)].insert(id);
+  }
+  std::string lines;
+  for (const auto& [configuration, ids] : users) {
+    lines +=
+        paragraph("On " + node_names(ids) + ": " + configuration + ".", "  ");
+  }
+  return lines;
+}
+
 }  // namespace
 
 std::string log_table(const std::map<NodeId, NodeState>& nodes, Index focus) {
-  Index last = 0;
-  for (const auto& [id, node] : nodes) last = std::max(last, node.last_index);
-  if (focus > 0) {
-    last =
-        std::min(last, std::max(focus + kEntriesAfterFocus, kEntriesShownMax));
-  }
-  const Index first = last - std::min(last, kEntriesShownMax) + 1;
+  const std::set<Index> indexes = indexes_to_show(nodes, focus);
   std::vector<std::string> cells;
-  for (Index index = first; index <= last; ++index)
-    cells.push_back(std::to_string(index));
+  for (const Index index : indexes) cells.push_back(std::to_string(index));
   std::string table =
       row_of({"node", "role", "term", "commit", "index"}, cells);
   bool shows_snapshot = false;
   for (const auto& [id, node] : nodes) {
-    for (Index index = first; index <= last; ++index) {
-      cells[index - first] = cell_of(node, index);
-    }
-    if (!cells.empty() && cells.front() == "s") shows_snapshot = true;
+    cells.clear();
+    for (const Index index : indexes) cells.push_back(cell_of(node, index));
+    if (!cells.empty() && cells.front().starts_with("s")) shows_snapshot = true;
     const std::string commit =
         node.is_running ? std::to_string(node.commit_index) : "";
     table += row_of({std::to_string(id),
@@ -69,7 +102,7 @@ std::string log_table(const std::map<NodeId, NodeState>& nodes, Index focus) {
   }
   table += "  Under each index is the term of that entry.";
   if (shows_snapshot) table += " An s stands for the snapshot.";
-  return table + "\n";
+  return table + "\n" + (RAFT_HAS_MEMBERS ? configurations_of(nodes) : "");
 }
 
 }  // namespace raft

@@ -8,8 +8,9 @@
 
 namespace raft {
 
-// Returns a table with a row for each node. Of long logs, it shows the entries
-// around index `focus`, or the last ones if that is 0. It fits 80 columns.
+// Returns a table with a row for each node, and their configurations. Of long
+// logs, it shows the entry `focus` unless that is 0, and the entries at which
+// the nodes differ. It fits 80 columns.
 std::string log_table(const std::map<NodeId, NodeState>& nodes, Index focus);
 
 }  // namespace raft

@@ -127,14 +127,22 @@ std::string fields_text(const Message& message, bool shows_read_round) {
          ")";
 }
 
+std::string members_text(const MemberSets& sets) {
+  const auto braced = [](const std::set<NodeId>& ids) {
+    std::string text;
+    for (const NodeId id : ids)
+      text += (text.empty() ? "" : " ") + std::to_string(id);
+    return "{" + text + "}";
+  };
+  if (!sets.is_joint()) return braced(sets.members);
+  return "old " + braced(sets.members) + " new " + braced(sets.new_members);
+}
+
 std::string content_of(const Entry& entry) {
   const auto sets = members_in(entry);
   if (!sets)
     return entry.command.empty() ? "a no-op" : write_name(entry.command);
-  if (!sets->is_joint())
-    return "the configuration of " + node_names(sets->members);
-  return "the joint configuration of " + node_names(sets->members) +
-         ", and of " + node_names(sets->new_members);
+  return "the configuration " + members_text(*sets);
 }
 
 std::string write_name(const std::string& command) {
@@ -154,7 +162,7 @@ std::string request_name(const ClientRequest& request) {
 }
 
 std::string value_name(const std::optional<std::string>& value) {
-  return value ? "\"" + *value + "\"" : "no value";
+  return value ? "\"" + without_padding(*value) + "\"" : "no value";
 }
 
 std::string result_name(ApplyStatus status,

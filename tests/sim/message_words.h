@@ -20,7 +20,10 @@ std::string kind_name(const Message& message);
 // "(term 2, prev 4@1, entry 5@2, commit 3)"
 std::string fields_text(const Message& message, bool shows_read_round);
 
-// "a no-op", "the configuration of nodes 1 and 2", or what write_name() says
+// "{1 2 3}", or "old {1 2 3} new {2 3 4}"
+std::string members_text(const MemberSets& sets);
+
+// "a no-op", "the configuration {1 2}", or what write_name() says
 std::string content_of(const Entry& entry);
 
 // "the put of k1", or "write 3 of client1"

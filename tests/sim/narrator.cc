@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <vector>
 
-#include "common/decisions/decision_text.h"
 #include "common/trace/message_fields.h"
 #include "tests/sim/message_words.h"
 #include "tests/sim/paragraph.h"
+#include "tests/sim/state_words.h"
 
 namespace raft {
 namespace {
@@ -16,35 +16,6 @@ constexpr std::ptrdiff_t kExtraLinesMax = 14;
 
 // What a node does in one step, as in {"gets ...", "responds ..."}.
 using Actions = std::vector<std::string>;
-
-std::string entry_of(const NodeState& node, Index index) {
-  return entry_id(index, node.term_at(index));
-}
-
-std::string log_of(const NodeState& node) {
-  if (node.last_index == 0) return "an empty log";
-  return "a log up to " + entry_of(node, node.last_index);
-}
-
-std::string disk_of(const NodeState& node) {
-  const std::string log = log_of(node);
-  if (!RAFT_HAS_ELECTIONS) return log;
-  const NodeId vote = node.ballot.voted_for;
-  return term_name(node.term()) + ", " +
-         (vote == kNoNode ? "no vote" : "a vote for " + node_name(vote)) +
-         ", and " + log;
-}
-
-// The server's own sentence, without its subject.
-std::string logged_action(NodeId node, const Decision& decision) {
-  const std::string action =
-      sentence_of(node, decision).substr(node_name(node).size() + 1);
-  // The message and the state beside it show these reasons already.
-  const auto* vote = std::get_if<decision::Votes>(&decision);
-  const bool is_plain = (vote && vote->obstacle == decision::Votes::kNone) ||
-                        std::holds_alternative<decision::Campaigns>(decision);
-  return is_plain ? action.substr(0, action.find(':')) : action;
-}
 
 bool is_about_own_election(const RunEvent& event) {
   return event.decided<decision::Wins>() ||
@@ -123,6 +94,12 @@ class Narrator {
     }
 #endif
     const bool changes_members = event.created && members_in(*event.created);
+    const bool counts_majority =
+        node.leads() && (is_read || commits_focus(event));
+    if (changes_members || (story_.has_member_changes && counts_majority))
+      text += ", members " + members_text(node.configuration.sets);
+    if (event.loads_snapshot())
+      text += ", commit " + entry_of(node, node.commit_index);
     // A leader commits first, and appends the next configuration in the same
     // input.
     if (changes_members && !commits_focus(event))
@@ -140,13 +117,20 @@ class Narrator {
       case RunEvent::kStart:
         return {
             (event.before->term() == 0 ? "starts with " : "restarts with ") +
-            disk_of(*event.after)};
+            disk_of(*event.after) +
+            (story_.has_member_changes
+                 ? ". It uses " + configuration_of(*event.after)
+                 : "")};
       case RunEvent::kCrash:
-        return {event.fault + ". It has stored " + disk_of(*event.after)};
+        return {crash_action(event)};
       case RunEvent::kTimeFault:
         return {event.fault};
       case RunEvent::kApply:
-        return {logged_action(event.node, event.decisions.front())};
+        return {apply_action(event)};
+      case RunEvent::kSnapshot:
+        return {snapshot_action(event)};
+      case RunEvent::kStore:
+        return {"has its store at " + entry_name(event.after->last_applied)};
       case RunEvent::kRequest:
         return {"is asked for " + request_name(answer.request)};
       case RunEvent::kResponse:
@@ -168,16 +152,15 @@ class Narrator {
     Actions actions;
     if (tells_message(event)) actions.push_back("gets " + message_of(event));
     for (const Decision& one : event.decisions) {
-      const bool is_told_below =
-          std::holds_alternative<Appends>(one) ||
-          std::holds_alternative<Commits>(one) ||
-          (std::holds_alternative<UsesConfiguration>(one) && event.created);
+      const bool is_told_below = std::holds_alternative<Appends>(one) ||
+                                 std::holds_alternative<Commits>(one) ||
+                                 std::holds_alternative<UsesConfiguration>(one);
       const bool is_advice = std::holds_alternative<WaitsForEntry>(one) ||
                              std::holds_alternative<FindsLoss>(one);
       if (is_told_below || is_advice ||
           std::holds_alternative<LearnsOfTerm>(one))
         continue;
-      actions.push_back(logged_action(event.node, one));
+      actions.push_back(logged_action(event, one));
     }
     add_changes(event, actions);
     if (event.reply) actions.push_back(reply_of(event));
@@ -201,11 +184,14 @@ class Narrator {
     const NodeState& after = *event.after;
     if (after.term() < before.term())
       actions.push_back("returns to " + term_name(after.term()));
-    if (after.term() == before.term() && before.ballot.voted_for != kNoNode &&
+    if (after.term() <= before.term() && before.ballot.voted_for != kNoNode &&
         after.ballot.voted_for == kNoNode) {
       actions.push_back("forgets its vote for " +
                         node_name(before.ballot.voted_for));
     }
+    if (after.commit_index < before.commit_index)
+      actions.push_back("lowers its commitIndex to " +
+                        std::to_string(after.commit_index));
     const bool counts_vote = after.votes.contains(event.sender()) &&
                              !before.votes.contains(event.sender());
     if (counts_vote && !is_about_own_election(event))
@@ -214,6 +200,12 @@ class Narrator {
       actions.push_back("had " + log_of(before) + ", and now has " +
                         log_of(after));
     }
+    if (shows_configuration(event)) {
+      actions.push_back((after.configuration == before.configuration
+                             ? "uses "
+                             : "now uses ") +
+                        configuration_of(after));
+    }
     for (const auto& [peer, progress] : after.peers) {
       if (!after.leads() || progress.match_index == before.match_index(peer))
         continue;
@@ -221,7 +213,7 @@ class Narrator {
       actions.push_back("sets the matchIndex of " + node_name(peer) + " to " +
                         std::to_string(progress.match_index));
     }
-    if (commits_focus(event)) {
+    if (commits_focus(event) && !event.loads_snapshot()) {
       actions.push_back(commit_of(event));
     }
     if (event.created) {
@@ -229,6 +221,17 @@ class Narrator {
                         entry_id(event.created->index, event.created->term) +
                         ", " + content_of(*event.created));
     }
+  }
+
+  // True if the step changes the node's configuration, might have changed it,
+  // or counts votes by it. A leader's own change is told as its entry.
+  bool shows_configuration(const RunEvent& event) const {
+    if (!story_.has_member_changes) return false;
+    if (event.created && members_in(*event.created)) return false;
+    return event.before->configuration != event.after->configuration ||
+           event.before->logged_configuration !=
+               event.after->logged_configuration ||
+           event.loads_snapshot() || event.decided<decision::Wins>();
   }
 
   bool commits_focus(const RunEvent& event) const {

@@ -10,15 +10,10 @@ namespace raft {
 inline std::string paragraph(const std::string& text,
                              const std::string& label = "") {
   constexpr std::size_t kColumns = 80;
-  constexpr std::size_t kEndsShown = 8;
   std::istringstream words(text);
   std::string lines;
   std::string line;
   for (std::string word; words >> word;) {
-    // Only a client's padded value is too long for a line.
-    if (label.size() + word.size() > kColumns)
-      word = word.substr(0, kEndsShown) + "..." +
-             word.substr(word.size() - kEndsShown);
     if (!line.empty() && label.size() + line.size() + word.size() >= kColumns) {
       lines += line + "\n" + std::string(label.size(), ' ');
       line.clear();

@@ -6,41 +6,12 @@
 #include "common/observer/decision_recorder.h"
 #include "common/trace/message_fields.h"
 
+#if RAFT_HAS_SNAPSHOTS
+#include "disk/snapshot_file.h"
+#endif
+
 namespace raft {
 namespace {
-
-std::shared_ptr<const NodeState> running_state(const RaftNode& node) {
-  NodeState state{.is_running = true,
-                  .role = node.role(),
-                  .ballot = ballot_of(node),
-                  .first_index = node.log().first_index(),
-                  .last_index = node.log().last_index(),
-                  .commit_index = node.commit_index(),
-                  .last_applied = node.last_applied()};
-  for (const auto& run : node.log().runs_) state.terms[run.first] = run.term;
-  for (const auto& [id, progress] : node.progress_) {
-    state.peers[id] = {progress.next_index, progress.match_index};
-  }
-#if RAFT_HAS_ELECTIONS
-  state.votes = {node.votes_.begin(), node.votes_.end()};
-  state.read_index_id = node.pending_read_index_;
-#endif
-#if RAFT_HAS_MEMBERS
-  state.configuration_index = node.log().configuration().index;
-#endif
-  return std::make_shared<NodeState>(std::move(state));
-}
-
-std::shared_ptr<const NodeState> stored_state(const Durable& disk) {
-  NodeState state{.ballot = disk.ballot,
-                  .first_index = disk.base.index + 1,
-                  .last_index = disk.entries.size()};
-  for (const Entry& entry : disk.entries) {
-    if (entry.term != state.term_at(entry.index))
-      state.terms[entry.index] = entry.term;
-  }
-  return std::make_shared<NodeState>(std::move(state));
-}
 
 // The last index up to which the disk holds the leader's log.
 Index durable_part(const NodeState& leader, const Durable& disk) {
@@ -76,27 +47,41 @@ bool answers(const Letter& response, const RunEvent& request) {
   return false;
 }
 
+// What the file of the server's latest snapshot holds. Empty if it is damaged.
+StoreText snapshot_file_of([[maybe_unused]] const SimServer& server) {
+#if RAFT_HAS_SNAPSHOTS
+  Storage& storage = *server.storage_;
+  const auto snapshot = read_snapshot(
+      storage.directory(), storage.owner(), server.node().snapshot_);
+  if (snapshot) return state_of(*snapshot);
+#endif
+  return "";
+}
+
+// The serial of each client that has a session.
+std::map<std::string, Serial> sessions_in(
+    [[maybe_unused]] const KvStore& store) {
+  std::map<std::string, Serial> serials;
+#if RAFT_HAS_SESSIONS
+  for (const auto& [client, session] : store.sessions_)
+    serials[client] = session.serial;
+#endif
+  return serials;
+}
+
 }  // namespace
-
-Term NodeState::term_at(Index index) const {
-  const auto next = terms.upper_bound(index);
-  if (index > last_index || next == terms.begin()) return 0;
-  return std::prev(next)->second;
-}
-
-Index NodeState::match_index(NodeId peer) const {
-  return leads() && peers.contains(peer) ? peers.at(peer).match_index : 0;
-}
 
 // Observes one server from a start to the next one.
 class RunRecord::Process final : public NodeObserver {
  public:
-  Process(RunRecord& record, NodeId id) : record_(record), id_(id) {}
+  Process(RunRecord& record, const SimServer& server)
+      : record_(record), server_(server) {}
 
   void on_start(const ObservedNode& node) override {
     recorder_.on_start(node);
     recorder_.take_decisions();
-    record_.add(RunEvent::kStart, id_).after = running_state(node);
+    note_state(node, record_.add(RunEvent::kStart, id_));
+    note_store();
   }
 
   void before_input(const ObservedNode& node, const NodeInput& input) override {
@@ -109,12 +94,15 @@ class RunRecord::Process final : public NodeObserver {
   void after_input(const ObservedNode& node) override {
     recorder_.after_input(node);
     Decisions decisions = recorder_.take_decisions();
-    const bool has_applied = node.last_applied() !=
-                             record_.last_events_.at(id_)->after->last_applied;
-    if (arrival_ == nullptr && decisions.empty() && !has_applied) return;
+    const NodeState& before = *record_.last_events_.at(id_)->after;
+    const bool has_applied = node.last_applied() != before.last_applied;
+    if (has_applied) sessions_ = sessions_in(server_.kv_store());
+    const bool has_changed = has_applied || ballot_of(node) != before.ballot ||
+                             node.log().last_index() != before.last_index;
+    if (arrival_ == nullptr && decisions.empty() && !has_changed) return;
     RunEvent& event = arrival_ ? *arrival_ : record_.add(RunEvent::kInput, id_);
-    event.after = running_state(node);
     event.decisions = std::move(decisions);
+    note_state(node, event);
     if (event.received && is_request(event.received->letter->message)) {
       event.reply = reply_to(event.received->letter->message, node);
       unanswered_.push_back(&event);
@@ -125,7 +113,22 @@ class RunRecord::Process final : public NodeObserver {
 
   void on_apply(const Entry& entry, const ApplyResult& result) override {
     recorder_.on_apply(entry, result);
-    record_.add(RunEvent::kApply, id_).decisions = recorder_.take_decisions();
+    RunEvent& event = record_.add(RunEvent::kApply, id_);
+    event.decisions = recorder_.take_decisions();
+    const std::string writer = client_of(entry.command);
+    for (const auto& [client, serial] :
+         std::exchange(sessions_, sessions_in(server_.kv_store()))) {
+      if (client == writer) event.session_before = serial;
+      if (!sessions_.contains(client)) event.evicted.insert(client);
+    }
+  }
+
+  void note_store() {
+    StoreText store = server_.state();
+    if (store == store_ && !has_loaded_) return;
+    has_loaded_ = false;
+    store_ = std::move(store);
+    record_.add(RunEvent::kStore, id_).store = store_;
   }
 
   void on_deliver(const Transit& transit) { delivered_.push_back(transit); }
@@ -143,6 +146,14 @@ class RunRecord::Process final : public NodeObserver {
   }
 
  private:
+  void note_state(const RaftNode& node, RunEvent& event) {
+    event.after = std::make_shared<NodeState>(
+        running_state(node, record_.sim_.committed(), *event.before));
+    if (!event.loads_snapshot()) return;
+    event.store = snapshot_file_of(server_);
+    has_loaded_ = true;
+  }
+
   // The replica may keep a message from the node, but it reorders none.
   RunEvent& add_arrival(const Letter& letter) {
     RunEvent& event = record_.add(RunEvent::kInput, id_);
@@ -186,7 +197,11 @@ class RunRecord::Process final : public NodeObserver {
   }
 
   RunRecord& record_;
-  const NodeId id_;
+  const SimServer& server_;
+  const NodeId id_ = server_.id();
+  StoreText store_;  // as of the last kStore event
+  std::map<std::string, Serial> sessions_;  // before the next entry is applied
+  bool has_loaded_ = false;  // a snapshot, since the last kStore event
   DecisionRecorder recorder_{/*records_writes=*/true};
   std::deque<Transit> delivered_;  // that the node has not got yet
   RunEvent* arrival_ = nullptr;  // of the message that it is getting
@@ -201,14 +216,28 @@ RunRecord::~RunRecord() = default;
 
 void RunRecord::on_start(const SimServer& server, Replica& replica) {
   auto& process = processes_[server.id()];
-  process = std::make_unique<Process>(*this, server.id());
+  process = std::make_unique<Process>(*this, server);
   replica.set_observer(*process);
+}
+
+void RunRecord::on_output(const SimServer& server,
+                          [[maybe_unused]] const ReplicaOutput& output) {
+  processes_.at(server.id())->note_store();
+#if RAFT_HAS_SNAPSHOTS
+  if (!output.new_snapshot) return;
+  RunEvent& event = add(RunEvent::kSnapshot, server.id());
+  event.snapshot = output.new_snapshot->last;
+  event.store = state_of(*output.new_snapshot->store);
+#endif
+#if RAFT_HAS_MEMBERS
+  event.snapshots_members = sets_of(output.new_snapshot->configuration);
+#endif
 }
 
 void RunRecord::on_crash(const SimServer& server) {
   RunEvent& event = add(RunEvent::kCrash, server.id());
   event.fault = server.end().empty() ? "crashes" : "stops for good";
-  event.after = stored_state(server.durable());
+  event.after = std::make_shared<NodeState>(stored_state(server.durable()));
 }
 
 void RunRecord::on_time_fault(const SimServer& server,

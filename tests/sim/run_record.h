@@ -14,37 +14,10 @@
 #include <string>
 
 #include "common/decisions/decision.h"
+#include "tests/sim/node_state.h"
 #include "tests/sim/sim.h"
 
 namespace raft {
-
-// A node at one moment. While it is down, this is what its disk holds.
-struct NodeState {
-  struct Peer {
-    Index next_index = 0;
-    Index match_index = 0;
-  };
-
-  bool is_running = false;
-  Role role = Role::kFollower;
-  Ballot ballot = {};
-  Index first_index = 1;
-  Index last_index = 0;
-  std::map<Index, Term> terms = {};  // of its log, each by its first index
-  Index commit_index = 0;
-  Index last_applied = 0;
-  std::set<NodeId> votes = {};  // that it has counted
-  std::map<NodeId, Peer> peers = {};  // of a leader
-  Index configuration_index = 0;
-  std::uint64_t read_index_id = 0;  // of its ReadIndex that is under way
-
-  bool leads() const { return role == Role::kLeader; }
-  Term term() const { return ballot.current_term; }
-  // 0 if the log has no such entry, or has forgotten its term.
-  Term term_at(Index index) const;
-  // 0 unless it leads that peer.
-  Index match_index(NodeId peer) const;
-};
 
 struct RunEvent;
 
@@ -55,7 +28,18 @@ struct SentMessage {
 };
 
 struct RunEvent {
-  enum Kind { kStart, kCrash, kTimeFault, kInput, kApply, kRequest, kResponse };
+  enum Kind {
+    kStart,
+    kCrash,
+    kTimeFault,
+    kInput,
+    kApply,
+    kRequest,
+    kResponse,
+    // In a stage with snapshots.
+    kSnapshot,  // the node copies its store for a snapshot
+    kStore,  // a run of the replica has ended, and its store has changed
+  };
 
   std::size_t number = 0;  // its place in the run
   Kind kind = kInput;
@@ -76,6 +60,17 @@ struct RunEvent {
   std::optional<Entry> created = {};  // the entry that it has appended
   std::map<NodeId, Index> durable = {};  // at a commit: its log on each disk
 
+  // For kApply, if the command has a session.
+  std::optional<Serial> session_before = {};  // its serial, if the table had it
+  std::set<std::string> evicted = {};  // clients
+
+  // For kSnapshot.
+  EntryId snapshot = {};
+  MemberSets snapshots_members = {};
+
+  // For kStore and kSnapshot. If loads_snapshot(), what the file holds.
+  StoreText store = {};
+
   ClientAnswer answer = {};  // for kResponse; kRequest has only its request
   std::string fault = {};  // for kTimeFault and kCrash
 
@@ -92,6 +87,10 @@ struct RunEvent {
     }
     return nullptr;
   }
+  bool loads_snapshot() const {
+    return kind == kStart ? after->snapshot_index > 0
+                          : decided<decision::InstallsSnapshot>() != nullptr;
+  }
   NodeId sender() const { return received ? received->letter->from : kNoNode; }
 };
 
@@ -103,6 +102,7 @@ class RunRecord final : public SimWitness {
   ~RunRecord() override;
 
   void on_start(const SimServer& server, Replica& replica) override;
+  void on_output(const SimServer& server, const ReplicaOutput& output) override;
   void on_crash(const SimServer& server) override;
   void on_time_fault(const SimServer& server, const std::string& what) override;
   void on_send(const SimServer& server, const Transit& transit) override;
@@ -112,7 +112,7 @@ class RunRecord final : public SimWitness {
   void on_response(const ClientAnswer& answer) override;
 
   const Sim& sim() const { return sim_; }
-  // An input that is no message, and decides nothing, is left out.
+  // An input that is no message, and changes nothing, is left out.
   const std::deque<RunEvent>& events() const { return events_; }
   // The node that has had the last input.
   NodeId last_active() const { return last_active_; }

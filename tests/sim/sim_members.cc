@@ -20,11 +20,6 @@ std::set<NodeId> set_of(const std::vector<NodeAddress>& members) {
   return ids;
 }
 
-MemberSets sets_of(const Configuration& configuration) {
-  return {.members = set_of(configuration.members),
-          .new_members = set_of(configuration.new_members)};
-}
-
 Event change(const std::set<NodeId>& ids, const RaftNode& node, Told done) {
   std::vector<NodeAddress> members;
   for (NodeId id : ids) members.push_back({.id = id});
@@ -52,6 +47,11 @@ Event transfer(NodeId successor, const RaftNode& node, Told done) {
 }
 
 }  // namespace
+
+MemberSets sets_of(const Configuration& configuration) {
+  return {.members = set_of(configuration.members),
+          .new_members = set_of(configuration.new_members)};
+}
 
 std::optional<MemberSets> members_in(const Entry& entry) {
   if (entry.type != EntryType::kConfiguration) return std::nullopt;

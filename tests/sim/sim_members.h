@@ -25,6 +25,10 @@ struct MemberSets {
   }
 };
 
+#if RAFT_HAS_MEMBERS
+MemberSets sets_of(const Configuration& configuration);
+#endif
+
 // The configuration in an entry; nothing if it is another entry.
 std::optional<MemberSets> members_in(const Entry& entry);
 

@@ -37,6 +37,10 @@ std::string command_of(ClientId client, Serial serial, std::size_t bytes_max) {
   return encode(command);
 }
 
+std::string client_of(const std::string& command) {
+  return decode(command).value_or(Command()).client_id;
+}
+
 KvStore empty_store(std::optional<std::size_t> sessions_max) {
   KvStoreLimits limits;
   if (sessions_max) limits.sessions_max = *sessions_max;
@@ -83,6 +87,10 @@ Serial serial_of(const KvStore& store, ClientId client) {
 }
 
 #else
+
+std::string client_of(const std::string&) {
+  return "";
+}
 
 KvStore empty_store(std::optional<std::size_t>) {
   return KvStore();

@@ -1,6 +1,7 @@
 // How the simulator's sentences name things.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <set>
 #include <string>
@@ -33,6 +34,18 @@ inline std::string entry_name(std::uint64_t index) {
 // "term 3"
 inline std::string term_name(std::uint64_t term) {
   return "term " + std::to_string(term);
+}
+
+// Shortens the padding of clients' values: "3:xxxxxxxxx" becomes "3:x*9".
+inline std::string without_padding(std::string text) {
+  const std::string padding(8, 'x');
+  for (auto at = text.find(padding); at != std::string::npos;
+       at = text.find(padding)) {
+    const auto length =
+        std::min(text.find_first_not_of('x', at), text.size()) - at;
+    text.replace(at, length, "x*" + std::to_string(length));
+  }
+  return text;
 }
 
 // "1.250 s"

@@ -35,8 +35,10 @@ void StoreModel::apply(NodeId node,
                        const Entry& entry,
                        const ApplyResult& result) {
   const Command command = decode(entry.command).value();
-  ViolationSubject subject{
-      .node = node, .index = entry.index, .command = entry.command};
+  ViolationSubject subject{.node = node,
+                           .index = entry.index,
+                           .command = entry.command,
+                           .is_about_applying = true};
   const auto fail = [&](const std::string& but) {
     violate(guarantees::kStoreFollowsLog,
             write_name(entry.command) + " in " + entry_name(entry.index) +

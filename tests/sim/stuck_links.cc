@@ -19,6 +19,17 @@ constexpr Microseconds kRecentTime = 2'000'000;
 // heartbeat may succeed where entries fail, so the two count apart.
 using Exchange = std::tuple<NodeId, NodeId, std::size_t, bool>;
 
+std::string reason_to_refuse(NodeId voter, const decision::Votes& vote) {
+  // The table shows each voter's last entry, so their links can share a line.
+  if (vote.obstacle == decision::Votes::kOlderLog)
+    return ": the voter's log is more up-to-date";
+  const std::string sentence = sentence_of(voter, vote);
+  const std::size_t colon = sentence.find(':');
+  if (colon == std::string::npos)
+    return ", although the voter's term, vote and log allow the vote";
+  return ". The voter's reason" + sentence.substr(colon);
+}
+
 class StuckLinks {
  public:
   explicit StuckLinks(const RunRecord& record)
@@ -47,7 +58,7 @@ class StuckLinks {
                     : "No link is stuck. These are all that have traffic:";
     }
     return paragraph("The network has worked since " + time + ". " + heading) +
-           links + client_text();
+           links + election_text() + client_text();
   }
 
  private:
@@ -127,20 +138,33 @@ class StuckLinks {
         " gets " + (result ? fields_text(*result, shows_round) : "no response");
     if (const auto* vote = request.decided<decision::Votes>();
         vote && !vote->is_granted) {
-      const std::string sentence = sentence_of(request.node, *vote);
-      const std::size_t colon = sentence.find(':');
-      text += colon == std::string::npos
-                  ? ", although the voter's term, vote and log allow the vote"
-                  : ". The voter's reason" + sentence.substr(colon);
+      text += reason_to_refuse(request.node, *vote);
     }
     const NodeState& sender = states_.at(request.sender());
     if (is_recent(request) && request.message<AppendEntries>() &&
         sender.peers.contains(request.node)) {
-      const auto [next_index, match_index] = sender.peers.at(request.node);
-      text += ". The leader has nextIndex " + std::to_string(next_index) +
-              " and matchIndex " + std::to_string(match_index);
+      const NodeState::Peer& peer = sender.peers.at(request.node);
+      text += ". The leader has nextIndex " + std::to_string(peer.next_index) +
+              " and matchIndex " + std::to_string(peer.match_index);
     }
     return text + ".";
+  }
+
+  // If no node leads, says which running nodes do not even try.
+  std::string election_text() const {
+    std::set<NodeId> idle;
+    for (const auto& [id, node] : states_) {
+      if (node.leads()) return "";
+      if (node.is_running) idle.insert(id);
+    }
+    for (const RunEvent& event : record_.events()) {
+      if (is_recent(event) && event.decided<decision::Campaigns>())
+        idle.erase(event.node);
+    }
+    if (idle.empty() || !RAFT_HAS_ELECTIONS) return "";
+    return paragraph("No node leads, and " + node_names(idle) +
+                     (idle.size() == 1 ? " does" : " do") +
+                     " not ask for votes.");
   }
 
   // A client's last request, preferably at a leader. Null if none is recent.
