@@ -21,6 +21,10 @@ inline bool loses_entries(const RunEvent& event) {
   return last > 0 && changes_entry(event, last);
 }
 
+inline bool is_rewrite(const RunEvent& event) {
+  return event.kind == RunEvent::kRewrite;
+}
+
 class CauseFinder {
  public:
   explicit CauseFinder(const RunRecord& record) : record_(record) {}
@@ -48,6 +52,7 @@ class CauseFinder {
   // causes.cc: elections, entries, and a lack of progress.
   const RunEvent* win_before(const RunEvent& leaders_event) const;
   void explain_last_step(NodeId node);
+  void explain_failed_start(NodeId node);
   void explain_term(Term term);
   void explain_win(const RunEvent* win, Importance importance);
   void explain_configuration(const RunEvent& event, Importance importance);
@@ -63,7 +68,7 @@ class CauseFinder {
   void explain_applying(const std::string& command, NodeId node);
   void explain_read(const RunEvent& response);
   void explain_confirmation(const RunEvent& request, const RunEvent& done);
-  void explain_rounds(const RunEvent& request,
+  bool explain_rounds(const RunEvent& request,
                       const std::vector<const RunEvent*>& in_office);
   void explain_lease(const RunEvent& heard, const RunEvent& done);
 

@@ -62,6 +62,9 @@ Story CauseFinder::find(const Violation& violation) {
     explain_entry(subject.index, subject.node);
   } else if (violation.property == guarantees::kStateMachineSafety.name) {
     explain_entry(subject.index, subject.node);
+  } else if (violation.property == guarantees::kRestarts.name ||
+             (violation.property == kCheckFailed && record_.is_starting())) {
+    explain_failed_start(record_.last_active());
   } else {
     explain_last_step(subject.node == kNoNode ? record_.last_active()
                                               : subject.node);
@@ -163,9 +166,6 @@ void CauseFinder::explain_last_step(NodeId node) {
         return it.kind == RunEvent::kStart && it.before->last_index > 0;
       },
       Story::kCause);
-  const RunEvent* latest =
-      last(node, story_.end, [](const RunEvent&) { return true; });
-  if (latest && latest->kind == RunEvent::kCrash) tell(latest, Story::kCause);
 #if RAFT_HAS_SNAPSHOTS
   tell_last(
       [](const RunEvent& it) {
@@ -186,6 +186,30 @@ void CauseFinder::explain_last_step(NodeId node) {
   if (story_.focus != 0) return explain_entry(story_.focus, node);
   // The table of the logs shows the entries around the focus.
   if (message) story_.focus = message->after->last_index;
+}
+
+// Tells what the node has left on its disk.
+void CauseFinder::explain_failed_start(NodeId node) {
+  const auto tell_last = [&](const Condition& is_it) {
+    tell(last(node, story_.end, is_it), Story::kBreach);
+  };
+  tell_last([](const RunEvent& it) {
+    return it.kind == RunEvent::kInput &&
+           it.before->last_index != it.after->last_index;
+  });
+  tell_last([](const RunEvent& it) {
+    return it.kind == RunEvent::kInput &&
+           it.before->snapshot_index != it.after->snapshot_index;
+  });
+  tell_last([](const RunEvent& it) {
+    return it.kind == RunEvent::kCrash && it.before->is_running;
+  });
+  if (const RunEvent* rewrite = last(node, story_.end, is_rewrite)) {
+    tell(rewrite, Story::kBreach);
+    explain_configuration(*rewrite, Story::kCause);
+  }
+  story_.epilogue =
+      "Then " + node_name(node) + " fails to start from its disk.";
 }
 
 // The term has two leaders, so each change of a vote in it may matter.

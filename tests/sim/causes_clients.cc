@@ -209,11 +209,11 @@ void CauseFinder::explain_confirmation(const RunEvent& request,
     const RunEvent*& known = latest[event->sender()];
     if (!known || read_round_in(*known) <= read_round_in(*event)) known = event;
   }
+  if (explain_rounds(request, in_office)) return;
   for (const auto& [follower, arrival] : latest) {
     const bool matters = arrival == newest || arrival->number > request.number;
     tell(arrival, matters ? Story::kCause : Story::kBackground);
   }
-  explain_rounds(request, in_office);
   if (newest == nullptr || newest->number < request.number) {
     story_.steps[request.number].remark =
         "It serves this before it hears from a follower again.";
@@ -222,8 +222,9 @@ void CauseFinder::explain_confirmation(const RunEvent& request,
 }
 
 // Tells the responses that the leader has counted for another round than their
-// own, after the `request` of a read, and how both rounds have begun.
-void CauseFinder::explain_rounds(
+// own, after the `request` of a read, and how both rounds have begun. Returns
+// false if there are none.
+bool CauseFinder::explain_rounds(
     const RunEvent& request, const std::vector<const RunEvent*>& in_office) {
   std::set<NodeId> followers;
   for (const RunEvent* arrival : in_office) {
@@ -248,6 +249,7 @@ void CauseFinder::explain_rounds(
                 "Its read round is now " + std::to_string(round) + ".");
     }
   }
+  return !followers.empty();
 }
 
 // The leader has relied on the time since it has last `heard` of a follower. So

@@ -62,16 +62,9 @@ void CauseFinder::explain_state(const RunEvent& step,
     tell(last_change(is_install), importance);
     tell(last_change(loses_entries_without_conflict), importance);
   }
-  // To store a snapshot, a node rewrites the log on its disk.
   const bool is_of_disk = is_start(step) || step.kind == RunEvent::kCrash;
-  if (is_of_disk && loses_entries(step)) {
-    tell(last(step.node,
-              step.number,
-              [](const RunEvent& it) {
-                return is_install(it) || it.decided<decision::Compacts>();
-              }),
-         importance);
-  }
+  if (is_of_disk && loses_entries(step))
+    tell(last(step.node, step.number, is_rewrite), importance);
   // Only a node that counts a majority depends on its configuration.
   const bool is_follower = step.after->role == Role::kFollower;
   explain_own_configuration(step,
@@ -102,6 +95,8 @@ void CauseFinder::explain_own_configuration(const RunEvent& step,
                                     " is " + members_text(logged.sets) +
                                     ", in " + entry_name(logged.index) + ".");
   if (!change.loads_snapshot()) return;
+  if (is_start(change))
+    tell(last(change.node, change.number, is_rewrite), importance);
   const RunEvent* origin = origin_of_snapshot(change);
   tell(origin, importance);
   if (origin) explain_own_configuration(*origin, importance);
@@ -125,7 +120,7 @@ const RunEvent* CauseFinder::origin_of_snapshot(const RunEvent& load) const {
 #endif
   const RunEvent* source =
       last(holder->node, holder->number + 1, [&](const RunEvent& it) {
-        return it.snapshot.index == index ||
+        return (it.kind == RunEvent::kSnapshot && it.snapshot.index == index) ||
                (is_install(it) && it.after->snapshot_index == index);
       });
   return source && is_install(*source) ? origin_of_snapshot(*source) : source;

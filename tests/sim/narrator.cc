@@ -129,6 +129,8 @@ class Narrator {
         return {apply_action(event)};
       case RunEvent::kSnapshot:
         return {snapshot_action(event)};
+      case RunEvent::kRewrite:
+        return {rewrite_action(event)};
       case RunEvent::kStore:
         return {"has its store at " + entry_name(event.after->last_applied)};
       case RunEvent::kRequest:

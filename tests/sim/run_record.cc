@@ -214,15 +214,24 @@ RunRecord::RunRecord(const Sim& sim,
 
 RunRecord::~RunRecord() = default;
 
+void RunRecord::before_start(const SimServer& server) {
+  last_active_ = server.id();
+  is_starting_ = true;
+  checkpoint_(*this);
+}
+
 void RunRecord::on_start(const SimServer& server, Replica& replica) {
   auto& process = processes_[server.id()];
   process = std::make_unique<Process>(*this, server);
   replica.set_observer(*process);
+  is_starting_ = false;
+  checkpoint_(*this);
 }
 
 void RunRecord::on_output(const SimServer& server,
-                          [[maybe_unused]] const ReplicaOutput& output) {
+                          const ReplicaOutput& output) {
   processes_.at(server.id())->note_store();
+  if (output.write) note_rewrite(server.id(), *output.write);
 #if RAFT_HAS_SNAPSHOTS
   if (!output.new_snapshot) return;
   RunEvent& event = add(RunEvent::kSnapshot, server.id());
@@ -235,6 +244,7 @@ void RunRecord::on_output(const SimServer& server,
 }
 
 void RunRecord::on_crash(const SimServer& server) {
+  is_starting_ = false;
   RunEvent& event = add(RunEvent::kCrash, server.id());
   event.fault = server.end().empty() ? "crashes" : "stops for good";
   event.after = std::make_shared<NodeState>(stored_state(server.durable()));
@@ -276,6 +286,18 @@ std::map<NodeId, NodeState> RunRecord::states_at(std::size_t end) const {
     states.try_emplace(events_[i - 1].node, *events_[i - 1].after);
   }
   return states;
+}
+
+void RunRecord::note_rewrite(NodeId node, const DiskWrite& write) {
+  if (base_in(write).index == 0) return;
+  RunEvent& event = add(RunEvent::kRewrite, node);
+  event.snapshot = base_in(write);
+  if (!write.entries.empty())
+    event.rewritten.emplace(write.entries.front().index,
+                            write.entries.back().index);
+#if RAFT_HAS_MEMBERS
+  event.snapshots_members = sets_of(write.compaction->configuration);
+#endif
 }
 
 RunEvent& RunRecord::add(RunEvent::Kind kind, NodeId node) {

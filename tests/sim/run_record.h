@@ -38,6 +38,7 @@ struct RunEvent {
     kResponse,
     // In a stage with snapshots.
     kSnapshot,  // the node copies its store for a snapshot
+    kRewrite,  // it hands its disk a new log that begins after its snapshot
     kStore,  // a run of the replica has ended, and its store has changed
   };
 
@@ -64,9 +65,10 @@ struct RunEvent {
   std::optional<Serial> session_before = {};  // its serial, if the table had it
   std::set<std::string> evicted = {};  // clients
 
-  // For kSnapshot.
+  // For kSnapshot and kRewrite.
   EntryId snapshot = {};
   MemberSets snapshots_members = {};
+  std::optional<std::pair<Index, Index>> rewritten = {};  // [first, last]
 
   // For kStore and kSnapshot. If loads_snapshot(), what the file holds.
   StoreText store = {};
@@ -101,6 +103,7 @@ class RunRecord final : public SimWitness {
   RunRecord(const Sim& sim, std::function<void(const RunRecord&)> checkpoint);
   ~RunRecord() override;
 
+  void before_start(const SimServer& server) override;
   void on_start(const SimServer& server, Replica& replica) override;
   void on_output(const SimServer& server, const ReplicaOutput& output) override;
   void on_crash(const SimServer& server) override;
@@ -114,14 +117,17 @@ class RunRecord final : public SimWitness {
   const Sim& sim() const { return sim_; }
   // An input that is no message, and changes nothing, is left out.
   const std::deque<RunEvent>& events() const { return events_; }
-  // The node that has had the last input.
+  // The node that has had the last input, or has begun to start since.
   NodeId last_active() const { return last_active_; }
+  // True if that node has not finished its start.
+  bool is_starting() const { return is_starting_; }
   // Each node's state after the events before number `end`.
   std::map<NodeId, NodeState> states_at(std::size_t end) const;
 
  private:
   class Process;
 
+  void note_rewrite(NodeId node, const DiskWrite& write);
   // Adds an event that leaves the node's state as it is.
   RunEvent& add(RunEvent::Kind kind, NodeId node);
 
@@ -132,6 +138,7 @@ class RunRecord final : public SimWitness {
   std::map<NodeId, const RunEvent*> last_events_;
   std::map<NodeId, std::unique_ptr<Process>> processes_;
   NodeId last_active_ = kNoNode;
+  bool is_starting_ = false;
 };
 
 }  // namespace raft

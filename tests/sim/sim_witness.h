@@ -11,6 +11,8 @@ namespace raft {
 
 class SimWitness : public ReplicaWitness {
  public:
+  // The server is about to recover from its disk, which may fail.
+  virtual void before_start(const SimServer&) {}
   virtual void on_crash(const SimServer&) {}
 
   // A pause, or a fault of the server's clock, as in "is paused until 1.250 s".

@@ -53,7 +53,7 @@ std::string crash_action(const RunEvent& event) {
   std::string text = event.fault;
   if (event.before->snapshot_index > event.after->snapshot_index) {
     text +=
-        ", before it has finished rewriting its stored log for the new "
+        ", before it has finished replacing its stored log for the new "
         "snapshot";
   }
   return text + ". It has stored " + disk_of(*event.after);
@@ -82,6 +82,20 @@ std::string snapshot_action(const RunEvent& event) {
   if (event.after->configuration.index > 0)
     text += ", with the configuration " + members_text(event.snapshots_members);
   return text;
+}
+
+std::string rewrite_action(const RunEvent& event) {
+  std::string text = "has " + log_of(*event.after) +
+                     ", and begins to replace its stored log. The new one "
+                     "starts from the snapshot up to " +
+                     entry_id(event.snapshot.index, event.snapshot.term);
+  if (event.after->configuration.index > 0)
+    text += " with the configuration " + members_text(event.snapshots_members);
+  if (!event.rewritten) return text + ", and has no entries";
+  const auto [first, last] = *event.rewritten;
+  if (first == last) return text + ", and has " + entry_name(first);
+  return text + ", and has entries " + std::to_string(first) + " to " +
+         std::to_string(last);
 }
 
 }  // namespace raft

@@ -22,9 +22,10 @@ std::string configuration_of(const NodeState& node);
 // The server's own sentence, without its subject.
 std::string logged_action(const RunEvent& event, const Decision& decision);
 
-// What the node does in an event of the kind kCrash, kApply or kSnapshot.
+// What the node does in an event of each of these kinds.
 std::string crash_action(const RunEvent& event);
 std::string apply_action(const RunEvent& event);
 std::string snapshot_action(const RunEvent& event);
+std::string rewrite_action(const RunEvent& event);
 
 }  // namespace raft
