@@ -131,7 +131,7 @@ def _kit(builder: Builder, stage: str, work: pathlib.Path) -> dict[str, Object]:
         add("sim", ["tests/sim/sim_trace_file.cc"] + files(SERVER) + files(
             "book/write/trial.cc tests/sim/{*_plan,invariants*,moment_finder,partition,sim}.cc",
             "tests/sim/sim_{aimed,clients,clients_history,copy,end,faults,first_leaders}.cc",
-            "tests/sim/{old_messages,openings}.cc",
+            "tests/sim/{message_words,old_messages,openings,sim_guests,store_model}.cc",
             "tests/sim/sim_{minority,network,opening,options,probes,steps}.cc"),
             *places, "-fno-access-control")
     # The exercises of the last stages change functions that older suites are about.
