@@ -10,7 +10,7 @@ from learn.path import site, table
 from learn.path.predictions import QUESTION_OPENING
 from learn.path.steps import Step
 
-_TERMINAL_HEADING = "\n## On your machine\n"
+_AFTER_TERMINAL_BOX = "\n## Run a stage\n"
 _RAW_HTML = "\n```{raw} html\n%s\n```\n"
 # A chapter's opening table, and its first commands, up to the next heading, question or step.
 _OPENING_TABLE = re.compile(r"^\| \| \|\n(?:\|.*\n)+", re.MULTILINE)
@@ -62,7 +62,7 @@ def with_steps(name: str, page: str) -> str:
         page = _folded(page)
     if name == "README":
         box = _RAW_HTML % cards.terminal_box_html("./")
-        page = page.replace(_TERMINAL_HEADING, _TERMINAL_HEADING + box)
+        page = page.replace(_AFTER_TERMINAL_BOX, box + _AFTER_TERMINAL_BOX)
     return page
 
 

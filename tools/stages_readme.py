@@ -1,8 +1,8 @@
 """The README.md of a stage's git tag. That of `main` names stages which the tag lacks."""
 import re
 
-# The chapters link to these sections of the course's README, and they are true at each tag.
-KEPT_SECTIONS = ("What each stage survives", "A stage's folders")
+# The chapters link to this section of the course's README, and it is true at each tag.
+KEPT_SECTION = "What each stage survives"
 
 OPENING = "# Raft, up to stage "
 
@@ -32,6 +32,8 @@ bazel run //{stage}:client -- put greeting hello
 python3 tools/stages.py diff {number}   # what this stage adds
 ```
 
+<a id="a-stages-folders"></a>
+
 ## More to read
 
 [docs/stages.md](docs/stages.md) says how to read, test and debug a stage, and
@@ -50,8 +52,7 @@ def readme_of_tag(titles: dict[str, str], readme: str) -> str:
     rows = [f"| `{stage}` | [{title}]({stage}/README.md) |"
             for stage, title in titles.items()]
     text = TEXT.format(number=len(titles) - 1, stage=list(titles)[-1], rows="\n".join(rows))
-    for title in KEPT_SECTIONS:
-        for section in re.findall(rf"^## {title}\n.*?(?=^## |^<a id)", readme, re.M | re.S):
-            # A link of that section may lead into a later stage, so only its text stays.
-            text += "\n" + re.sub(r"\[([^]]+)\]\([^)]+\)", r"\1", section).rstrip() + "\n"
+    if section := re.search(rf"^## {KEPT_SECTION}\n.*?(?=^## |^<a id)", readme, re.M | re.S):
+        # A link of that section may lead into a later stage, so only its text stays.
+        text += "\n" + re.sub(r"\[([^]]+)\]\([^)]+\)", r"\1", section[0]).rstrip() + "\n"
     return text
