@@ -11,7 +11,7 @@
                                records a running stage, or your own server,
                                for your checker of hunt 9
 
-Your files are in mine/hunts/. Delete one to start over. See docs/testing.md.
+Your files are in mine/hunts/. Delete one to start over. See docs/hunts.md.
 """
 import concurrent.futures
 import dataclasses

@@ -1,6 +1,6 @@
 """Loads the sequence of hunts from hunts.bzl, and manages the learner's file for each hunt.
 
-docs/testing.md describes the hunts."""
+docs/hunts.md describes the hunts."""
 from __future__ import annotations
 
 import dataclasses

@@ -63,9 +63,9 @@ class LadderTest(unittest.TestCase):
             self.assertNotRegex(hunt.start + hunt.solution, r"// (solution|end)\n")
 
     def test_the_page_leads_through_each_hunt(self):
-        page = (ROOT / "docs/testing.md").read_text(encoding="utf-8").lower()
+        page = (ROOT / "docs/hunts.md").read_text(encoding="utf-8").lower()
         for hunt in ladder.HUNTS:
-            self.assertIn(f"### hunt {hunt.label.lower()}: {hunt.title.lower()}\n", page)
+            self.assertIn(f"## hunt {hunt.label.lower()}: {hunt.title.lower()}\n", page)
 
     def test_a_file_that_is_there_is_not_changed(self):
         self.work.begin(FIRST).write_text("mine")
