@@ -170,6 +170,12 @@ class ReadTest(SiteTest):
                 self.assertIn(anchor, address, words)
         self.assertEqual({""}, set(self.first_results(["§5.42", "5.4.9", "Figure 80"]).values()))
 
+    def test_a_search_finds_other_words_with_numbers_as_text(self):
+        first = self.first_results(["S1", "127.0.0", "--ttl-s 5", "§5"])
+
+        self.assertNotIn("", first.values())
+        self.assertNotEqual(first["§5"], first["--ttl-s 5"])
+
     def test_a_search_takes_any_text_as_text(self):
         for words in "((a*[\\", headless.MARKUP, "x" * 5000, "\u65e5\u672c":
             self.open(f"search.html?q={urllib.parse.quote(words)}")

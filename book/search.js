@@ -9,11 +9,11 @@ const EXCERPT = {before: 60, length: 200};  // in characters
 const wordsOf = (text) => text.toLowerCase().match(/\d+(?:\.\d+)+|[\p{L}\p{N}]+/gu) ?? [];
 
 // Returns a pattern for text that begins like `letters`, however it is divided: "prevote" also
-// finds "Pre-vote", and "readindex" finds "read_index". A number must match as a whole.
+// finds "Pre-vote", and "readindex" finds "read_index". "22" finds "22.04", but not "220".
 function patternOf(letters) {
   const parts = letters.match(/[\d.]+|./gu).map((part) => part.replaceAll(".", "\\."));
   const before = /^\d/.test(letters) ? "(?<!\\d\\.)" : "";
-  const after = /\d$/.test(letters) ? "(?!\\.?\\d)" : "";
+  const after = /\d$/.test(letters) ? "(?!\\d)" : "";
   return new RegExp(`(?<![\\p{L}\\p{N}])${before}${parts.join("[-_.\\s]?")}${after}`, "giu");
 }
 
@@ -88,7 +88,7 @@ function resultsOfWords(typed) {
 
 // A *place* is a section or a figure of the paper or the dissertation. People type "§5.4.2",
 // "sec. 5", "fig8" or "Figure 8(c)". A number with dots needs no such word.
-const TYPED_PLACE = new RegExp(String.raw`(?<kind>§|\b(?:fig(?:ure)?s?|sec(?:t|tions?)?|s)\.?)?` +
+const TYPED_PLACE = new RegExp(String.raw`(?<kind>§|\b(?:fig(?:ure)?s?|sec(?:t|tions?)?)\.?)?` +
   String.raw`[\s_-]*(?<number>\d+(?:\.\d+)*)(?: ?\(?[a-e]\b)?`, "i");
 const DISSERTATION = /\b(diss(ertation)?|thesis)\b/i;
 const FILLERS = /\b(of|in|from|the|extended|raft|paper|ongaro)(['’]s)?\b/gi;
