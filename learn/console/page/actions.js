@@ -177,7 +177,7 @@ export const acts = {
     run(() => isCutOff(recording.last, id) ? heal([id]) : cutOff(id));
   },
   put: () => client(unsentLine() || `put n ${++puts}`),
-  get: () => client(unsentLine() || `get ${lastKey}`),
+  get: () => client(/^get\s/.test(unsentLine()) ? unsentLine() : `get ${lastKey}`),
   load: () => client("bench 5"),
   join,
   leave: () => client(`remove-member ${picked()}`),
