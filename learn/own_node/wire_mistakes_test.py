@@ -92,6 +92,8 @@ MISTAKES = {
          "lines.readline(LINE_BYTES_MAX + 1), timer.cancel()][2])", "only for a whole line"),
         ("idle", RESPOND, f"connection.settimeout(2); {RESPOND}; connection.settimeout(None)",
          "to read its responses"),
+        ("idle", NO_DELAY, "connection.setsockopt(socket.SOL_SOCKET, socket.SO_SNDTIMEO, "
+         "__import__('struct').pack('ll', 1, 0))", "to read its responses"),
         ("busy_waiting", *SPINS),
         ("idle", READ_LOOP, f"connection.settimeout(2)\n        {READ_LOOP}"),
         ("nagle", *NAGLE, "even with one write for each response", "two messages in a row"),

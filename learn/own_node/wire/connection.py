@@ -19,6 +19,7 @@ from learn.own_node.verdict import Fields, Mistake, plain
 from learn.own_node.wire.process import MIB, POLL_S, Program, Skip
 
 IDLE_TIMEOUT_S = 5  # the shortest idle timeout that docs/own_network.md allows
+SAFE_SILENCE_S = IDLE_TIMEOUT_S - 0.5  # Even an imprecise idle timer does not expire within it.
 OK: Fields = {"ok": True}
 NOT_FOUND: Fields = {"ok": False, "error": "not_found"}
 BAD_REQUEST: Fields = {"ok": False, "error": "bad_request"}
@@ -123,6 +124,7 @@ class Connection:
         self.is_broken = False  # Nothing more can be sent. After a FIN, it still can.
         # The longest idle time so far tells whether the program's idle timeout may have expired.
         self.sent_at, self.longest_silence_s = time.monotonic(), 0.0
+        self.opened_at = time.monotonic()
         sock.settimeout(POLL_S)
         with contextlib.suppress(OSError):  # macOS refuses options after a reset.
             sock.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
@@ -213,9 +215,22 @@ class Connection:
         """Reports that the connection has ended before `expected` has arrived."""
         self.note_silence()
         self.program.settle()
-        if self.longest_silence_s > IDLE_TIMEOUT_S - 0.5 and not self.program.has_ended():
+        if self.longest_silence_s > SAFE_SILENCE_S and not self.program.has_ended():
             raise Skip("the machine is so busy that the program's idle timeout may have expired")
         raise Mistake(f"expected {expected}, but the connection has ended")
+
+    def check_not_closed_early(self) -> None:
+        """Raises Mistake if the program has closed a connection that is too young for an idle
+        timeout. It reads nothing, but sends two spaces: a closed socket responds to the first with
+        a reset, so the second fails."""
+        def is_young() -> bool:
+            return time.monotonic() < self.opened_at + SAFE_SILENCE_S
+        if not is_young():
+            return
+        self.try_send(b" ")
+        self.try_send(b" ")
+        if self.is_broken and is_young():
+            raise Mistake(f"expected that {self.name} stays open, but the connection has ended")
 
     def wait_for_end(self) -> None:
         while not self.is_over:

@@ -330,6 +330,11 @@ class ServerStep(ListenerStep):
                 reader.note_traffic()
         used = self.start("does not respond to a put", "v")
         ask(used, put("large", LARGE), OK)
+        # SO_SNDTIMEO starts again after each partial write, so it may outlast the wait of `late`.
+        # This client never reads, so it can watch for a close during the whole idle timeout.
+        stalled = ask(self.connect(), get("large") * UNREAD_MIB)
+        stalled.record("", "does not read its responses")
+        self.program.settle()
         late = ask(self.connect(), get("large") * UNREAD_MIB)
         late.half_close()
         silent, unfinished = self.connect(), ask(self.connect(), get("k")[:9])
@@ -344,11 +349,14 @@ class ServerStep(ListenerStep):
         for client, request in (used, get("k")), (silent, get("k")), (unfinished, get("k")[9:]):
             client.record("", f"has been silent for {IDLE_S} s")
             ask(client, request, found("v"))
-        self.hint = ("gives a client less than 5 s to read its responses, perhaps only after a "
-                     "half-close. A client that has sent its FIN still reads")
+        impatient = "gives a client less than 5 s to read its responses"
+        self.hint = (f"{impatient}, perhaps only after a half-close. A client that has sent its "
+                     "FIN still reads")
         late.record("", f"half-closed {IDLE_S} s ago, and reads its responses only now")
-        ask(late, b"", *[found(LARGE)] * UNREAD_MIB)
-        self.keep_busy(uses)
+        for _ in range(UNREAD_MIB):
+            stalled.check_not_closed_early()
+            ask(late, b"", found(LARGE))
+        self.keep_busy({**uses, impatient: stalled.check_not_closed_early})
         self.hint = NOT_RENEWED
         ask(used, get("k"), found("v"))
         self.hint = only_lines
