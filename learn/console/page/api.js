@@ -8,8 +8,8 @@ export const ADVICE = "Is ./play still running?";
 /** Whether the nodes run a learner's function. @type {boolean} */
 export const isLearners = false;
 /**
- * The election timeout that a scene calls "lenient". Even on a busy machine, it lets a client's
- * process start and reach a leader that is cut off, before the other nodes elect a new one.
+ * The election timeout that a scene calls "lenient". It usually lets a client's process start
+ * and reach a leader that is cut off, before the other nodes elect a new one.
  * @type {string}
  */
 export const LENIENT_TIMEOUT = "1200:2400";

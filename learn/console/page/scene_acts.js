@@ -84,6 +84,7 @@ async function actOnNode(what, [node, timeout], scene) {
 // hold for the state before the action.
 const ACTS = {
   cluster: renew,
+  appoint: appointNode1,
   wait: (words, scene) => waitFor(words.join(" "), scene),
   // Waits for a fixed time.
   moment([ms], scene) {
@@ -114,6 +115,19 @@ const ACTS = {
       : call("PUT", `links/${ids.join("-")}`, {cut: true});
   },
 };
+
+// Makes node 1 a leader that accepts writes long after it is cut off. The cluster must be new, and
+// have the election timeout "never".
+async function appointNode1(_, scene) {
+  // A leader without a quorum refuses writes after its longest election timeout. Node 1 can keep
+  // "never" only in a stage in which another node can hand over to it.
+  const lines = cluster.info.has.members
+    ? ["kill 2", "restart 2 lenient", "wait a leader", "client transfer-leader 1", "wait an answer"]
+    : ["kill 1", "restart 1 1200:12000", "wait a leader"];
+  for (const line of [...lines, "wait one leader", "wait logs equal"]) {
+    if (!scene.isOver) await act(line, scene);
+  }
+}
 
 // Performs `count` small writes, one after the other.
 async function fillLog(count) {

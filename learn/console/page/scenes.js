@@ -1,6 +1,6 @@
 // Plays scenes: scripted demonstrations in which the learner predicts what will happen,
 // and the cluster then shows it. ../README.md describes their format.
-import {call} from "./api.js";
+import {KIND, call} from "./api.js";
 import {end, followLive, jumpTo, record, realAt, view} from "./clock.js";
 import {$, button, tag} from "./dom.js";
 import {showCommand} from "./launcher.js";
@@ -169,7 +169,8 @@ async function perform(number, mine) {
   const said = JSON.parse(fill(text, recording.last, mine));
   // "play" only resumes the picture: its events are already recorded.
   mine.began = step.do?.[0] === "play" ? realAt() : now() + 0.001;
-  for (const line of step.do || []) {
+  const isRealRetry = mine.tries > 0 && KIND === "processes";
+  for (const line of isRealRetry && step.on_retry || step.do || []) {
     showCommand(await act(line, mine));
     if (mine.isOver) return;
     if (line !== "play" || view.isSaved) mine.reached = now();
