@@ -82,6 +82,8 @@ TEST(votes_from_before_a_step_down_do_not_count_5_2) {
     RaftNode node = candidate(5);
     grant(node, 2);
     if (has_won) grant(node, 3);
+    next_output(node);  // A winner sends its no-op, and begins to store it.
+    next_output(node);  // That write ends.
     receive(node, 5, RequestVoteResult{.term = kTerm + 1});
 
     tick_to_candidacy(node);

@@ -121,4 +121,23 @@ TEST(followers_that_fall_silent_still_count_as_members_5_3) {
   CPPUNIT_ASSERT_EQUAL(Index{1}, leader.commit_index());
 }
 
+// Of five nodes, node 2 stores entry 2 and falls silent. Nodes 3 and 4 keep
+// responding, and much later node 3 has the entry too.
+TEST(the_copy_of_a_follower_that_has_fallen_silent_still_counts_5_3) {
+  RaftNode leader = started_leader_of({}, 5);
+  leader.propose("x");
+  next_output(leader);
+  success(leader, 2, 2);
+  for (int ticks = 0; ticks < 3 * kElectionTicksMax; ++ticks) {
+    leader.tick();
+    for (const NodeId peer : {3u, 4u}) success(leader, peer, 1);
+    next_output(leader);
+  }
+
+  success(leader, 3, 2);
+  next_output(leader);
+
+  CPPUNIT_ASSERT_EQUAL(Index{2}, leader.commit_index());
+}
+
 }  // namespace raft::commit_cases_test

@@ -95,6 +95,38 @@ TEST(a_follower_whose_log_is_behind_counts_for_a_round_8) {
   CPPUNIT_ASSERT_EQUAL(std::string("[7]"), in_brackets(leader.served));
 }
 
+// Of five nodes, 4 and 5 have been silent for several election timeouts. With
+// node 3, they could have elected another leader.
+TEST(silent_followers_still_count_as_members_for_a_round_8) {
+  ReadingNode leader = leader_in_round(0, 5);
+  for (int ticks = 0; ticks < 3 * kElectionTicksMax; ++ticks) {
+    leader.node.tick();
+    for (const NodeId peer : {2u, 3u}) respond(leader, peer, {});
+    leader.run();
+  }
+
+  leader.read(7);
+  respond(leader, 2, {.round = leader.round});
+  leader.run();
+
+  CPPUNIT_ASSERT_MESSAGE("Two of five nodes have confirmed a read.",
+                         leader.served.empty());
+}
+
+// A read appends nothing, so it need not wait for room in the log.
+TEST(a_leader_that_refuses_writes_still_starts_a_round_8) {
+  ReadingNode leader{
+      started_leader_in({.term = kTerm, .uncommitted_bytes_max = 1})};
+  respond(leader, 2, {});
+  leader.run();
+  leader.node.propose("x");
+  CPPUNIT_ASSERT(leader.node.is_overloaded());
+
+  leader.read(7);
+
+  CPPUNIT_ASSERT_EQUAL(std::uint64_t{1}, leader.round);
+}
+
 // What else goes on at a new leader while its first read waits.
 enum class Load { kNone, kClientsWrite, kSlowDisk };
 
@@ -176,7 +208,7 @@ void check_read_indexes(bool is_disk_held) {
     leader.run();
 
     CPPUNIT_ASSERT_EQUAL_MESSAGE(
-        what + " The follower gets a wrong read index.",
+        what + " The follower does not get that as its read index.",
         in_brackets({committed}),
         in_brackets(leader.read_indexes));
   }

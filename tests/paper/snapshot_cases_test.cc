@@ -246,4 +246,34 @@ TEST(each_small_log_installs_or_refuses_a_snapshot_fig_13) {
   }
 }
 
+// The node has the whole snapshot and is loading it, when the leader repeats
+// the last chunk.
+TEST(a_chunk_that_comes_during_the_loading_shows_a_living_leader_fig_13) {
+  RaftNode node = follower_of({});
+  step(node, chunk(0, "all", true));
+  run_down_timer(node);
+
+  step(node, chunk(0, "all", true));
+
+  CPPUNIT_ASSERT_MESSAGE("The chunk does not restart the election timer.",
+                         has_just_followed(node, kLeader));
+}
+
+// While the snapshot up to entry 3 loads, one up to entry 5 begins to arrive.
+TEST(installing_a_snapshot_keeps_the_transfer_of_a_newer_one_fig_13) {
+  const EntryId newer{.index = 5, .term = 3};
+  RaftNode node = follower_of({});
+  step(node, chunk(0, "all", true));
+  finish_work(node);
+  step(node, chunk(0, "abcd", false, newer));
+
+  install(node, kSnapshotLast, founded_by(3));
+  finish_work(node);
+
+  CPPUNIT_ASSERT_EQUAL_MESSAGE(
+      "The offset after the newer snapshot's second chunk:",
+      std::uint64_t{8},
+      step(node, chunk(4, "efgh", false, newer)).result.offset);
+}
+
 }  // namespace raft::snapshot_cases_test
