@@ -97,7 +97,7 @@ std::vector<NodeCase> node_cases() {
     grant_to(node, 3);
     cases.push_back({its.text + ", and has node 3's pre-vote. ", node});
 
-    for (const NodeId voter : {1, 4, 5}) {
+    for (const NodeId voter : {1u, 4u, 5u}) {
       if (node.role() == Role::kPreCandidate) grant_to(node, voter);
     }
     next_output(node);
@@ -116,7 +116,7 @@ struct VoteCase {
 // Requests of node 3 and of a stranger, for a node in `term`.
 std::vector<VoteCase> vote_cases(Term term) {
   std::vector<VoteCase> cases;
-  for (const NodeId candidate : {3, 9}) {
+  for (const NodeId candidate : {3u, 9u}) {
     const std::string asks = "Node " + std::to_string(candidate) + " asks for ";
     const RequestVote plain{.term = term + 1,
                             .candidate_id = candidate,
@@ -249,7 +249,7 @@ void check_timeout(NodeCase& its) {
                          sent_to<ReadIndex>(kNoNode, messages).empty());
   std::set<NodeId> voters;
   std::set<NodeId> asked;
-  for (const NodeId peer : {1, 3, 4, 5}) {
+  for (const NodeId peer : {1u, 3u, 4u, 5u}) {
     const bool is_member = node.log().configuration().contains(peer);
     if (is_member && !node.is_outside()) voters.insert(peer);
     if (!sent_to<RequestVote>(peer, messages).empty()) asked.insert(peer);
@@ -265,7 +265,7 @@ TEST(each_timeout_begins_a_pre_vote_from_scratch_9_6) {
     check_timeout(its);
     RaftNode& node = its.node;
     std::set<NodeId> granted = {2};
-    for (const NodeId voter : {1, 5, 4}) {
+    for (const NodeId voter : {1u, 5u, 4u}) {
       grant_to(node, voter);
       granted.insert(voter);
       const bool is_enough =
@@ -364,7 +364,7 @@ void check_obedience(NodeCase its, NodeId sender, Term term) {
 TEST(node_obeys_only_a_valid_timeout_now_and_responds_to_each_3_10) {
   for (const NodeCase& its : node_cases()) {
     const Term term = its.node.current_term();
-    for (const NodeId sender : {1, 3}) {
+    for (const NodeId sender : {1u, 3u}) {
       for (const Term sent_in : {term, term - 1, term + 1}) {
         check_obedience(its, sender, sent_in);
       }

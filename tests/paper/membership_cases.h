@@ -189,7 +189,7 @@ inline RaftNode leader_in(const LeaderCase& its) {
   leader.take_output();
   for (const Phase next : {Phase::kJoint, Phase::kNew, Phase::kDone}) {
     if (next > its.phase) break;
-    for (const NodeId peer : {2, 3, 4, 5}) {
+    for (const NodeId peer : {2u, 3u, 4u, 5u}) {
       respond(leader, peer, stored_up_to(leader.log().last_index(), its));
     }
     next_output(leader);

@@ -186,7 +186,7 @@ std::string outcome_of(const Round& round, RaftNode& leader) {
     leader.tick();
   }
   if (round.is_node_2_alive) respond(leader, 2, {.read_round = round.number});
-  for (const NodeId id : {4, 5}) {
+  for (const NodeId id : {4u, 5u}) {
     respond(leader,
             id,
             {.match_index = id == round.behind ? round_end - 1 : round_end,
@@ -289,7 +289,7 @@ TEST(removed_server_is_kept_exactly_while_it_is_alive_and_uninformed) {
   const Index c_new = leader.log().configuration().index;
   leader.propose("x");
   leader.propose("y");
-  for (const NodeId id : {2, 3})
+  for (const NodeId id : {2u, 3u})
     respond(leader, id, {.match_index = c_new + 2});
   next_output(leader);
 

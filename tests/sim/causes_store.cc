@@ -1,6 +1,5 @@
 // The causes of a wrong value or session in a node's store.
 #include <algorithm>
-#include <ranges>
 
 #include "tests/sim/cause_finder.h"
 
@@ -74,9 +73,9 @@ bool CauseFinder::explain_store(NodeId node, std::size_t end) {
     return is_write && it.node == node && it.number < wrong->number &&
            (!since || since->number < it.number);
   });
-  for (const RunEvent* use :
-       uses | std::views::reverse | std::views::take(kWritesTold))
-    tell(use, Story::kCause);
+  const auto told = std::min<std::size_t>(uses.size(), kWritesTold);
+  for (std::size_t i = 1; i <= told; ++i)
+    tell(uses[uses.size() - i], Story::kCause);
   return true;
 }
 
