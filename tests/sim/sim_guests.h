@@ -56,9 +56,9 @@ class SimGuests {
   // This store applies each entry once, and shows the model its results.
   KvStore store_ = empty_store(fault_plan_.sessions_max);
   Index last_applied_ = 0;
-  StoreModel model_{fault_plan_.sessions_max};
-  std::map<NodeId, Index>
-      checked_;  // each node's lastApplied at its last check
+  StoreModel model_{/*may_evict=*/fault_plan_.sessions_max.has_value()};
+  // Each node's lastApplied at its last check.
+  std::map<NodeId, Index> checked_;
 };
 
 }  // namespace raft

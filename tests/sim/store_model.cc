@@ -98,7 +98,7 @@ void StoreModel::check_response(const ClientAnswer& answer) const {
 void StoreModel::check_turn(const Command& command,
                             const ViolationSubject& subject) {
   Session& session = sessions_[command.client_id];
-  if (command.serial == 1 && may_have_evicted()) session.clear();
+  if (command.serial == 1 && may_evict_) session.clear();
   const auto earlier = session.lower_bound(command.serial);
   if (earlier == session.end()) return;
   const auto& [serial, result] = *earlier;
@@ -134,21 +134,14 @@ ApplyResult StoreModel::execute(const Command& command, const Entry& entry) {
 // Whether the store may give this result without executing the command.
 bool StoreModel::may_skip(const Command& command,
                           const ApplyResult& result) const {
+  if (result.status == ApplyStatus::kSessionExpired) return may_evict_;
   const auto found = sessions_.find(command.client_id);
-  if (result.status == ApplyStatus::kSessionExpired) {
-    // A full table may also turn a new client away.
-    return sessions_max_ && sessions_.size() >= *sessions_max_;
-  }
   if (found == sessions_.end()) return false;
   const Session& session = found->second;
   if (result.status == ApplyStatus::kStaleSerial)
     return session.upper_bound(command.serial) != session.end();
   return session.contains(command.serial) &&
          says_the_same(session.at(command.serial), result);
-}
-
-bool StoreModel::may_have_evicted() const {
-  return sessions_max_ && sessions_.size() > *sessions_max_;
 }
 
 StoreModel::Value StoreModel::value_after(const std::string& key,

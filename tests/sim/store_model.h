@@ -3,7 +3,8 @@
 //
 // A write is executed at most once, and never after a later one of its client.
 // The promise has one hole: after an eviction, a copy of write 1 opens the
-// session anew. Which session a full table evicts is the store's own choice.
+// session anew. When a small table evicts, and which session, is the store's
+// own choice.
 //
 // Only for a stage with sessions. Not thread-safe.
 #pragma once
@@ -20,9 +21,8 @@ namespace raft {
 
 class StoreModel {
  public:
-  // Without `sessions_max`, the table has room for all clients.
-  explicit StoreModel(std::optional<std::size_t> sessions_max)
-      : sessions_max_(sessions_max) {}
+  // Without `may_evict`, the table has ample room, and must keep all sessions.
+  explicit StoreModel(bool may_evict) : may_evict_(may_evict) {}
 
   // Judges the result of the log's next write, which `node` has applied first.
   // REQUIRES: all writes of its key have a session.
@@ -42,10 +42,9 @@ class StoreModel {
   void check_turn(const Command& command, const ViolationSubject& subject);
   ApplyResult execute(const Command& command, const Entry& entry);
   bool may_skip(const Command& command, const ApplyResult& result) const;
-  bool may_have_evicted() const;
   Value value_after(const std::string& key, Index index) const;
 
-  const std::optional<std::size_t> sessions_max_;
+  const bool may_evict_;
   std::map<std::string, Session> sessions_;  // by client, evicted or not
   std::map<std::string, std::map<Index, Value>> changes_;  // by key
   std::map<std::string, std::vector<ApplyResult>> executions_;  // by command

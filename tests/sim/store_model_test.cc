@@ -14,9 +14,12 @@ struct Write {
   Operation operation = Operation::kPut;
 };
 
-// Judges a log of writes to one key, with a table for two sessions.
-std::string verdict_on(const std::vector<Write>& log) {
-  StoreModel model(2);
+enum class Table { kAmple, kSmall };
+
+// Judges a log of writes to one key.
+std::string verdict_on(const std::vector<Write>& log,
+                       Table table = Table::kAmple) {
+  StoreModel model(/*may_evict=*/table == Table::kSmall);
   Entry entry{.term = 1};
   try {
     for (const Write& write : log) {
@@ -39,13 +42,23 @@ std::string verdict_on(const std::vector<Write>& log) {
 TEST(a_reopened_session_may_repeat_its_writes) {
   expect_part(
       "accepted",
-      verdict_on({{"a", 1}, {"a", 2}, {"b", 1}, {"c", 1}, {"a", 1}, {"a", 2}}));
+      verdict_on({{"a", 1}, {"a", 2}, {"b", 1}, {"c", 1}, {"a", 1}, {"a", 2}},
+                 Table::kSmall));
 }
 
 // An eviction alone does not excuse a second execution (§8).
 TEST(only_write_1_reopens_a_session_8) {
   expect_part("already executed as entry 2",
-              verdict_on({{"a", 1}, {"a", 2}, {"b", 1}, {"c", 1}, {"a", 2}}));
+              verdict_on({{"a", 1}, {"a", 2}, {"b", 1}, {"c", 1}, {"a", 2}},
+                         Table::kSmall));
+}
+
+// A store that evicts before its small table is full is safe, too.
+TEST(a_small_table_may_evict_at_any_time) {
+  const ApplyResult expired{.status = ApplyStatus::kSessionExpired};
+
+  expect_part("accepted",
+              verdict_on({{"a", 1}, {"a", 2, expired}}, Table::kSmall));
 }
 
 // While the table has room for all clients, it forgets none of them (§8).
