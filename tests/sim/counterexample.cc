@@ -41,6 +41,7 @@ std::string setting_of(const Sim& sim, const Story& story) {
             term_name(plan.old_terms) +
             ", and perhaps no real run leads to them.";
   }
+  if (plan.guest_interval > 0) text += " Guests are clients that come and go.";
   if (plan.sessions_max) {
     text += " The session table has room for " +
             std::to_string(*plan.sessions_max) + ".";

@@ -29,13 +29,18 @@ std::string cell_of(const NodeState& node, Index index) {
   return index < node.first_index ? "s" : std::to_string(node.term_at(index));
 }
 
+// A bar stands between two cells whose indexes are not adjacent.
 std::string row_of(const std::vector<std::string>& head,
-                   const std::vector<std::string>& cells) {
+                   const std::map<Index, std::string>& cells) {
   std::ostringstream row;
   row << std::left << "  " << std::setw(6) << head[0] << std::setw(11)
       << head[1] << std::setw(6) << head[2] << std::setw(8) << head[3]
       << std::setw(5) << head[4] << std::right;
-  for (const std::string& cell : cells) row << std::setw(4) << cell;
+  for (const auto& [index, cell] : cells) {
+    const bool follows_gap =
+        index != cells.begin()->first && !cells.contains(index - 1);
+    row << (follows_gap ? "|" : " ") << std::setw(3) << cell;
+  }
   std::string text = row.str();
   text.erase(text.find_last_not_of(' ') + 1);
   return text + "\n";
@@ -82,15 +87,15 @@ std::string configurations_of(const std::map<NodeId, NodeState>& nodes) {
 
 std::string log_table(const std::map<NodeId, NodeState>& nodes, Index focus) {
   const std::set<Index> indexes = indexes_to_show(nodes, focus);
-  std::vector<std::string> cells;
-  for (const Index index : indexes) cells.push_back(std::to_string(index));
+  std::map<Index, std::string> cells;
+  for (const Index index : indexes) cells[index] = std::to_string(index);
   std::string table =
       row_of({"node", "role", "term", "commit", "index"}, cells);
   bool shows_snapshot = false;
   for (const auto& [id, node] : nodes) {
-    cells.clear();
-    for (const Index index : indexes) cells.push_back(cell_of(node, index));
-    if (!cells.empty() && cells.front().starts_with("s")) shows_snapshot = true;
+    for (const Index index : indexes) cells[index] = cell_of(node, index);
+    if (!cells.empty() && cells.begin()->second.starts_with("s"))
+      shows_snapshot = true;
     const std::string commit =
         node.is_running ? std::to_string(node.commit_index) : "";
     table += row_of({std::to_string(id),
@@ -100,9 +105,12 @@ std::string log_table(const std::map<NodeId, NodeState>& nodes, Index focus) {
                      ""},
                     cells);
   }
-  table += "  Under each index is the term of that entry.";
-  if (shows_snapshot) table += " An s stands for the snapshot.";
-  return table + "\n" + (RAFT_HAS_MEMBERS ? configurations_of(nodes) : "");
+  std::string legend = "Under each index is the term of that entry.";
+  if (shows_snapshot) legend += " An s stands for the snapshot.";
+  if (table.find('|') != std::string::npos)
+    legend += " At a bar, indexes are left out.";
+  return table + paragraph(legend, "  ") +
+         (RAFT_HAS_MEMBERS ? configurations_of(nodes) : "");
 }
 
 }  // namespace raft

@@ -70,7 +70,7 @@ std::string apply_action(const RunEvent& event) {
                                  : ", who had no session";
   }
   for (const std::string& client : event.evicted)
-    text += ". It evicts the session of " + client;
+    text += ". The store then evicts the session of " + client;
   return text;
 }
 

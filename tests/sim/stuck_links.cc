@@ -55,7 +55,7 @@ class StuckLinks {
       links = links_text(/*is_stuck=*/false);
       heading = links.empty()
                     ? "No running node gets a request from another."
-                    : "No link is stuck. These are all that have traffic:";
+                    : "No link is stuck. Only these links have traffic:";
     }
     return paragraph("The network has worked since " + time + ". " + heading) +
            links + election_text() + client_text();
@@ -158,8 +158,11 @@ class StuckLinks {
       if (node.is_running) idle.insert(id);
     }
     for (const RunEvent& event : record_.events()) {
-      if (is_recent(event) && event.decided<decision::Campaigns>())
-        idle.erase(event.node);
+      if (!is_recent(event)) continue;
+      if (event.decided<decision::Campaigns>()) idle.erase(event.node);
+      // A variant of Raft may ask for votes with a request of its own.
+      if (event.received && is_request(event.received->letter->message))
+        idle.erase(event.sender());
     }
     if (idle.empty() || !RAFT_HAS_ELECTIONS) return "";
     return paragraph("No node leads, and " + node_names(idle) +
