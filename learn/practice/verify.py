@@ -102,6 +102,8 @@ def _verdict(course: Course, mine: Mine, exercise: Exercise, bazel: Bazel,
 def _reason(exercise: Exercise, verdict: Verdict) -> str:
     """Returns a one-line explanation of the verdict for the table, or ""."""
     if verdict.state == "failed" and verdict.failed:
+        if verdict.failed.test == "sim":
+            return "the simulator finds a bug"
         # Only a test of socket code has such a report. Its last line explains the failure.
         report = claims.broken_rule(verdict.failed.message)
         claim = exercise.claim(verdict.failed.test)
