@@ -1,5 +1,5 @@
 // Provides TEST and CPPUNIT_ASSERT to the tests that a learner writes in a hunt
-// (./practice hunt, see docs/testing.md).
+// (./practice hunt, see docs/hunts.md).
 #pragma once
 
 #include <cppunit/TestAssert.h>

@@ -1,4 +1,5 @@
-// The names by which an operator lists a client: see docs/operating.md.
+// The names by which an operator lists a client: see "Which names match" in
+// docs/operating_reference.md.
 //
 // Inside common/ only. Any thread may call.
 #pragma once

@@ -1,5 +1,5 @@
 // The rights that the lists of names give to a certificate, as in "Which names
-// match" in docs/operating.md.
+// match" in docs/operating_reference.md.
 #include <map>
 #include <openssl/x509v3.h>
 #include <optional>
