@@ -243,6 +243,8 @@ void check_transfer(RaftNode leader, std::uint64_t confirmed, Index base) {
   const bool must_switch = confirmed == 0 && kOlder.index < base;
   const std::string lost =
       name_of_chunk(must_switch ? kNewer : kOlder, confirmed);
+  // The first chunk of the newer snapshot need not wait for a heartbeat.
+  if (must_switch) next_output(leader);
 
   for (const bool is_alive : {true, true, false, false, true}) {
     if (is_alive) refusal(leader, 2, 0, 0);

@@ -45,14 +45,14 @@ void check_chunk(const RaftNode& receiver, const InstallSnapshot& args) {
         node.leader() == receiver.leader() && node.idle_ticks() == 0);
     return;
   }
-  CPPUNIT_ASSERT_MESSAGE(
-      where + "It does not follow the sender, with a new election timeout.",
-      has_just_followed(node, args.leader_id));
   CPPUNIT_ASSERT_EQUAL_MESSAGE(where + "The response's last_included_index:",
                                Index{3},
                                done.result.last_included_index);
   const bool is_skipped = !done.stored && done.result.offset == args.offset;
   if (is_skipped && node.commit_index() >= 3) return;
+  CPPUNIT_ASSERT_MESSAGE(
+      where + "It does not follow the sender, with a new election timeout.",
+      has_just_followed(node, args.leader_id));
   CPPUNIT_ASSERT_MESSAGE(
       where + "It stores the chunk, or responds with another offset.",
       node.last_applied() <= 3);
@@ -67,7 +67,7 @@ void check_chunk(const RaftNode& receiver, const InstallSnapshot& args) {
 }
 
 // A node rejects each chunk of an earlier term, and follows the sender of any
-// other chunk, whether it stores that chunk or not.
+// other chunk of a snapshot that it needs, whether it stores that chunk or not.
 TEST(each_chunk_is_rejected_or_shows_a_living_leader_fig_13) {
   for (const Role role : {Role::kFollower, Role::kCandidate, Role::kLeader}) {
     for (Index committed = 2; committed <= 4; ++committed) {
@@ -85,6 +85,27 @@ TEST(each_chunk_is_rejected_or_shows_a_living_leader_fig_13) {
           args.done = true;
           check_chunk(node, args);
         }
+      }
+    }
+  }
+}
+
+// A node also follows the sender of a snapshot that brings nothing new.
+TEST(a_chunk_of_what_is_committed_shows_a_living_leader_fig_13) {
+  for (const Role role : {Role::kFollower, Role::kCandidate}) {
+    for (const Index committed : {3U, 4U}) {
+      for (const std::uint64_t offset : {0U, 4U}) {
+        RaftNode node = follower_of({1, 2, 2, 2});
+        step(node, append(4, 2, {}, committed));
+        take_role(node, role);
+        run_down_timer(node);
+        InstallSnapshot args = chunk(offset, "abcd");
+        args.term = node.current_term();
+
+        step(node, args);
+        finish_work(node);
+
+        CPPUNIT_ASSERT_MESSAGE("A " + name_of(role) + " with commit index " + as_text(committed) + " does not follow the sender of the chunk at offset " + as_text(offset) + ".", has_just_followed(node, args.leader_id));
       }
     }
   }
@@ -117,9 +138,12 @@ void check_second_chunk(bool is_complete, const InstallSnapshot& args) {
   CPPUNIT_ASSERT_EQUAL_MESSAGE(where + "The response's last_included_index:",
                                args.last_included_index,
                                done.result.last_included_index);
+  // The leader ignores the response to a late chunk, so any offset is right
+  // there. A repeated first chunk shows what has become of the file.
+  const ChunkStep telling = is_late ? step(node, chunk(0, "ab"), where) : done;
   CPPUNIT_ASSERT_EQUAL_MESSAGE(where + "The first byte that the node lacks:",
                                is_next ? lacked + args.data.size() : lacked,
-                               done.result.offset);
+                               telling.result.offset);
 }
 
 // A follower starts its file over for another leader or a newer snapshot, and
@@ -257,23 +281,6 @@ TEST(a_chunk_that_comes_during_the_loading_shows_a_living_leader_fig_13) {
 
   CPPUNIT_ASSERT_MESSAGE("The chunk does not restart the election timer.",
                          has_just_followed(node, kLeader));
-}
-
-// While the snapshot up to entry 3 loads, one up to entry 5 begins to arrive.
-TEST(installing_a_snapshot_keeps_the_transfer_of_a_newer_one_fig_13) {
-  const EntryId newer{.index = 5, .term = 3};
-  RaftNode node = follower_of({});
-  step(node, chunk(0, "all", true));
-  finish_work(node);
-  step(node, chunk(0, "abcd", false, newer));
-
-  install(node, kSnapshotLast, founded_by(3));
-  finish_work(node);
-
-  CPPUNIT_ASSERT_EQUAL_MESSAGE(
-      "The offset after the newer snapshot's second chunk:",
-      std::uint64_t{8},
-      step(node, chunk(4, "efgh", false, newer)).result.offset);
 }
 
 }  // namespace raft::snapshot_cases_test

@@ -183,7 +183,12 @@ void check_unknown_and_sent_once(const std::string& value,
       if (is_reused && connection.receive()) connection.send("{\"ok\":true}\n");
       hang_up(connection);
     };
-    const ScriptedServer server({first_script, answering({R"({"ok":true})"})});
+    std::atomic<bool> is_sent_again = false;
+    const auto later_script = [&](Connection& connection) {
+      if (connection.receive()) is_sent_again = true;
+      connection.send("{\"ok\":true}\n");
+    };
+    const ScriptedServer server({first_script, later_script});
     Client client(server.address());
     if (is_reused) client.put("earlier", "v");
 
@@ -192,8 +197,8 @@ void check_unknown_and_sent_once(const std::string& value,
     const std::string where =
         is_reused ? "On a reused connection" : "On a new connection";
     CPPUNIT_ASSERT_MESSAGE(
-        where + ", the put fails, and the client connects again.",
-        server.connections() <= 1);
+        where + ", the put fails, and the client sends it again.",
+        !is_sent_again);
     CPPUNIT_ASSERT_EQUAL_MESSAGE(where + ", the outcome is wrong.",
                                  equal::shown(Outcome::kUnknown),
                                  equal::shown(reply.outcome));
