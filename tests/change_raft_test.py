@@ -112,6 +112,27 @@ class ChangeRaftTest(CourseByGitTest):
 
         self.assertIn("violates Election Safety", said)
 
+    def test_a_read_round_that_is_named_after_its_request_is_refuted(self) -> None:
+        """A repeated request begins a round with an old name, so a late response confirms it.
+        This is the stale read of https://github.com/etcd-io/etcd/issues/20418."""
+        with self.patched():
+            # A round's number has a count in its upper half, and its name in the lower one.
+            self.insert_before("raft/raft_reads.cc", "  if (!is_confirmed) {", """
+                if (!is_confirmed && log_.term_at(commit_index_) == args.term) {
+                  reads_.add(from, args.request_id, options_.read_ticks_max);
+                  const std::uint64_t name = (args.request_id & 0xffff) << 16;
+                  read_round_ = ((read_round_ >> 32) + 1) << 32 | name;
+                  return reads_.start(read_round_, commit_index_);
+                }""")
+            self.insert_before("raft/raft_replication.cc", "  if (result.success) {", """
+                const std::uint64_t name = result.read_round & 0xffffffff;
+                if (name != 0 && name % 0x10000 == 0 && name == (read_round_ & 0xffffffff))
+                  progress.acked_read_round = read_round_;""")
+            said = self.bazel("run", f"//{STAGE}:sim", "--", "--guarantees-only",
+                              "--seeds", "20000", "--no-shrink", status=1)
+
+        self.assertIn("violates linearizability", said)
+
     def test_stage_8_without_pre_votes_is_not_accused(self) -> None:
         """With this seed, a node stands for election in the first tick after a snapshot."""
         stage = "stage8_membership"
