@@ -140,4 +140,15 @@ TEST(the_copy_of_a_follower_that_has_fallen_silent_still_counts_5_3) {
   CPPUNIT_ASSERT_EQUAL(Index{2}, leader.commit_index());
 }
 
+// The leader's log has the terms 3 4 4, and no room for a further write.
+TEST(a_leader_that_refuses_writes_commits_by_the_same_rule_5_4_2) {
+  const RaftNode leader = started_leader_in({.term = kTerm,
+                                             .log = log_of({3, kTerm, kTerm}),
+                                             .uncommitted_bytes_max = 1});
+  CPPUNIT_ASSERT(leader.is_overloaded());
+
+  for (const FollowerNumbers& matches : all_follower_numbers(3, 3))
+    check_commit(leader, matches, 3);
+}
+
 }  // namespace raft::commit_cases_test

@@ -67,6 +67,23 @@ TEST(a_later_term_resets_a_leaders_timer_but_no_followers_5_2) {
   }
 }
 
+// A waiting read gives a follower no reason to put off its election.
+TEST(a_later_term_resets_no_timer_of_a_follower_with_a_read_5_2) {
+  for (const Situation& situation : situations()) {
+    if (situation.role != Role::kFollower) continue;
+    RaftNode node = node_in(situation);
+    node.read(7);
+
+    receive(node, 2, request_of(2, kTerm + 1, 0, 0));
+    BOUNDED_WHILE (!next_output(node).empty()) {
+    }
+    node.tick();
+
+    CPPUNIT_ASSERT_MESSAGE(situation.name + " does not time out.",
+                           node.role() != Role::kFollower);
+  }
+}
+
 TEST(a_heartbeat_frees_the_vote_only_in_a_later_term_5_2) {
   for (const Situation& situation : situations()) {
     for (const Term term : {kTerm, kTerm + 1, kTerm + 100}) {
@@ -124,7 +141,8 @@ void check_vote(const Situation& situation,
                       (expected.voted_for == kNoNode || is_repeated);
   // If the candidate has the vote already, its log need not be checked again.
   // And if the term has a leader, a vote can no longer matter.
-  const bool is_either_right = (is_repeated && surplus < 0) || (is_due && expected.leader != kNoNode);
+  const bool is_either_right =
+      (is_repeated && surplus < 0) || (is_due && expected.leader != kNoNode);
   const Index last = node.log().last_index() + static_cast<Index>(surplus);
   const std::string what =
       arrival(situation, "node " + std::to_string(from) + "'s request", term) +

@@ -76,6 +76,7 @@ TEST(L_20_entries_that_are_not_numbered_in_order_are_refused) {
   RaftNode node = follower_of({1, 1});
   CPPUNIT_ASSERT(!step(node, append(2, 1, {3, 2})).result.success);
   CPPUNIT_ASSERT(!step(node, append(2, 1, {kTerm + 1})).result.success);
+  CPPUNIT_ASSERT(!step(node, append(0, 0, {2, 1})).result.success);
   CPPUNIT_ASSERT_EQUAL(std::string("1 1"), terms_in(node.log()));
 }
 

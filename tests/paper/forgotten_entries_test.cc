@@ -139,4 +139,19 @@ TEST(follower_needs_a_snapshot_if_its_next_entry_is_forgotten) {
   CPPUNIT_ASSERT(!Progress{.next_index = 4}.needs_snapshot(log));
 }
 
+// The follower's entries are of term 1, but the leader's entry 3 is of term 2.
+// The snapshot that will replace them is arriving, or is being loaded.
+TEST(snapshot_excuses_no_entry_before_it_is_installed_5_3) {
+  for (const bool is_complete : {false, true}) {
+    RaftNode node = follower_of({1, 1, 1});
+    step(node, chunk(0, "all", is_complete));
+    finish_work(node);
+
+    node.receive(
+        {.from = kLeader, .to = kSelf, .message = append(3, 2, {}, 3)});
+
+    CPPUNIT_ASSERT_EQUAL(Index{0}, node.commit_index());
+  }
+}
+
 }  // namespace raft::forgotten_entries_test

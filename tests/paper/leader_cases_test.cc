@@ -39,9 +39,12 @@ void check_requests(Index confirmed, std::size_t bytes_max) {
         where + "prev_log_term:", log.term_at(confirmed), args.prev_log_term);
     std::vector<Entry> expected;
     if (!in_flight) expected = log.from(confirmed + 1, bytes_max);
-    const bool leaves_margin = !args.entries.empty() && args.entries.size() < expected.size();
+    const bool leaves_margin =
+        !args.entries.empty() && args.entries.size() < expected.size();
     if (leaves_margin) expected.resize(args.entries.size());
-    CPPUNIT_ASSERT_EQUAL_MESSAGE(where + "The terms of the request's entries:", terms_in(expected), terms_in(args.entries));
+    CPPUNIT_ASSERT_EQUAL_MESSAGE(where + "The terms of the request's entries:",
+                                 terms_in(expected),
+                                 terms_in(args.entries));
     // A follower commits nothing beyond the request's last entry anyway.
     const Index last = confirmed + args.entries.size();
     CPPUNIT_ASSERT_MESSAGE(
@@ -63,12 +66,13 @@ TEST(a_request_continues_at_any_next_index_with_what_fits_5_3) {
 void check_response(Index confirmed,
                     bool is_success,
                     Index named,
-                    bool is_committed) {
+                    bool is_committed,
+                    int silent_ticks) {
   RaftNode leader = started_leader_of({1, 3, kTerm, kTerm});
   if (is_committed) confirm(leader, 2, 4);
   confirm(leader, 3, confirmed);
   leader.propose("in flight");
-  leader.tick();
+  for (int i = 0; i < silent_ticks; ++i) leader.tick();
   next_output(leader);
   leader.propose("waits");
 
@@ -80,7 +84,8 @@ void check_response(Index confirmed,
 
   const std::string where =
       "The commit index is " + as_text(leader.commit_index()) +
-      ", and node 3 has confirmed entry " + as_text(confirmed) + ". Then its " +
+      ", and node 3 has confirmed entry " + as_text(confirmed) +
+      (silent_ticks > 1 ? ". Much later, its " : ". Then its ") +
       (is_success ? "success" : "rejection") + " with index " + as_text(named) +
       " arrives. ";
   const bool is_new = is_success && named >= confirmed;
@@ -105,7 +110,9 @@ TEST(each_response_after_a_confirmed_entry_is_new_or_outdated_5_3) {
     for (Index confirmed = 1; confirmed <= 4; ++confirmed) {
       for (Index named = 0; named <= 5; ++named) {
         for (const bool is_success : {true, false}) {
-          check_response(confirmed, is_success, named, is_committed);
+          for (const int silent_ticks : {1, 100})
+            check_response(
+                confirmed, is_success, named, is_committed, silent_ticks);
         }
       }
     }

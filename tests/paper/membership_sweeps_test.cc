@@ -166,6 +166,22 @@ TEST(successor_completes_a_change_from_each_phase_6) {
   }
 }
 
+// Node 4 was to replace node 3, but both are dead.
+TEST(successor_completes_a_change_beside_dead_servers_6) {
+  RaftNode leader = leader_in({{1, 2, 3}, {1, 2, 4}, Phase::kInheritedJoint});
+
+  for (int i = 0; i < 3 * kLongestTimeout; ++i) {
+    respond(leader, 2, {});
+    leader.tick();
+    next_output(leader);
+  }
+  respond(leader, 2, {.match_index = leader.log().last_index()});
+  next_output(leader);
+
+  CPPUNIT_ASSERT_EQUAL(std::string("1 2 4"),
+                       text_of(leader.log().configuration()));
+}
+
 // One round in which nodes 4 and 5 catch up, while the members change from
 // {1 2 3} to {2 3 4 5}. Node 3 is dead, so a majority of C_new needs node 2.
 struct Round {

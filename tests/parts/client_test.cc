@@ -2,6 +2,7 @@
 // over the wire, and what each answer means.
 #include "client/client.h"
 
+#include <atomic>
 #include <utility>
 #include <vector>
 

@@ -422,6 +422,45 @@ TEST(a_failed_attempt_leaves_the_other_files_as_they_are_D_12) {
   }
 }
 
+// A directory whose node gives up its snapshot just when a file is renamed.
+class GivingUpAtRename : public Directory {
+ public:
+  explicit GivingUpAtRename(SimDisk& disk) : real_(disk.directory()) {}
+
+  void rename(const std::string& from, const std::string& to) override {
+    gives_up_ = true;
+    real_->rename(from, to);
+  }
+  std::string path() const override { return real_->path(); }
+  std::vector<std::string> list() override { return real_->list(); }
+  std::unique_ptr<File> open(const std::string& name) override {
+    return real_->open(name);
+  }
+  std::unique_ptr<File> create(const std::string& name) override {
+    return real_->create(name);
+  }
+  void remove(const std::string& name) override { real_->remove(name); }
+  void sync() override { real_->sync(); }
+
+  const std::atomic<bool>* gives_up() const { return &gives_up_; }
+
+ private:
+  const std::unique_ptr<Directory> real_;
+  std::atomic<bool> gives_up_ = false;
+};
+
+// Once the new file has replaced an earlier one, it is too late to remove it.
+TEST(giving_up_late_leaves_one_of_the_two_files_C_14) {
+  SimDisk disk = disk_with_snapshot(5);
+  GivingUpAtRename directory(disk);
+
+  store_snapshot(
+      directory, owner_in("c"), kLast, snapshot_of(5), directory.gives_up());
+
+  CPPUNIT_ASSERT_MESSAGE("No file has the snapshot's name.",
+                         disk.contents().contains(kName));
+}
+
 TEST(chunks_of_any_size_add_up_to_the_file) {
   SimDisk disk = disk_with_snapshot(3);
   const std::string bytes = disk.contents().at(kName);
