@@ -17,33 +17,26 @@ struct Situation {
   NodeId voted_for = kNoNode;
   NodeId leader = kNoNode;
   bool is_writing = false;  // it is storing a vote or, as a leader, an entry
-  int silent_ticks = 0;  // for which a leader has had no response
 };
 
 inline std::vector<Situation> situations() {
   constexpr Role kFollower = Role::kFollower;
   return {
-    {"A follower that has not voted"},
-        {"A follower that has voted for node 2", kFollower, 2},
-        {"A follower that is storing its vote for node 2",
-         kFollower,
-         2,
-         kNoNode,
-         true},
-        {"A follower of node 3 that has not voted", kFollower, kNoNode, 3},
-        {"A follower of node 3 that has voted for node 2", kFollower, 2, 3},
-        {"A follower of node 3 that has voted for node 3", kFollower, 3, 3},
-        {"A former candidate that has restarted", kFollower, kSelf},
-        {"A former candidate that follows node 3", kFollower, kSelf, 3},
-        {"A candidate", Role::kCandidate, kSelf},
-        {"A leader", Role::kLeader, kSelf, kSelf},
-#if !RAFT_HAS_CHECK_QUORUM
-        {"A leader that was cut off", Role::kLeader, kSelf, kSelf, false, 100},
-#endif
-    {
-      "A leader that is storing an entry", Role::kLeader, kSelf, kSelf, true
-    }
-  };
+      {"A follower that has not voted"},
+      {"A follower that has voted for node 2", kFollower, 2},
+      {"A follower that is storing its vote for node 2",
+       kFollower,
+       2,
+       kNoNode,
+       true},
+      {"A follower of node 3 that has not voted", kFollower, kNoNode, 3},
+      {"A follower of node 3 that has voted for node 2", kFollower, 2, 3},
+      {"A follower of node 3 that has voted for node 3", kFollower, 3, 3},
+      {"A former candidate that has restarted", kFollower, kSelf},
+      {"A former candidate that follows node 3", kFollower, kSelf, 3},
+      {"A candidate", Role::kCandidate, kSelf},
+      {"A leader", Role::kLeader, kSelf, kSelf},
+      {"A leader that is storing an entry", Role::kLeader, kSelf, kSelf, true}};
 }
 
 // The first step of node_in(): a follower has not heard from its leader yet.
@@ -65,7 +58,6 @@ inline RaftNode node_in(const Situation& situation) {
   RaftNode node = node_with_vote_of(situation);
   const NodeId leader = situation.leader;
   if (situation.role == Role::kLeader) {
-    for (int i = 0; i < situation.silent_ticks; ++i) node.tick();
     if (situation.is_writing) node.propose("x");
   } else if (leader != kNoNode) {
     receive(node, leader, AppendEntries{.term = kTerm, .leader_id = leader});

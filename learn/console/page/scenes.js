@@ -16,7 +16,7 @@ import {cluster} from "./state.js";
  * is the time of its last update.
  * @typedef {{data: any, step: number, phase: string, old?: number,
  *   other?: number, guess?: number, began: number, reached: number,
- *   waitedMs: number, looked: number, tries: number, isOver: boolean}} Scene
+ *   waitedMs: number, looked: number, tries: number, isRetried: boolean, isOver: boolean}} Scene
  */
 
 let scene = /** @type {Scene | null} */ (null);
@@ -36,7 +36,7 @@ const fill = (text, state = view.state, {old, other} = scene) =>
 function begin(data, phase = "") {
   if (scene) scene.isOver = true;
   scene = {data, step: -1, phase, began: 0, reached: 0, waitedMs: 0, looked: 0,
-    tries: 0, isOver: false};
+    tries: 0, isRetried: false, isOver: false};
 }
 
 // localStorage remembers the scenes that were played to their end, unless it is blocked.
@@ -169,7 +169,7 @@ async function perform(number, mine) {
   const said = JSON.parse(fill(text, recording.last, mine));
   // "play" only resumes the picture: its events are already recorded.
   mine.began = step.do?.[0] === "play" ? realAt() : now() + 0.001;
-  const isRealRetry = mine.tries > 0 && KIND === "processes";
+  const isRealRetry = mine.isRetried && KIND === "processes";
   for (const line of isRealRetry && step.on_retry || step.do || []) {
     showCommand(await act(line, mine));
     if (mine.isOver) return;
@@ -232,6 +232,8 @@ async function playAgain(mine, error, isWanted = false) {
   show(isWanted ? "Watch the picture." : "Something unplanned happened, as it can with real " +
     "processes, so the scene starts over. Watch the picture.");
   followLive();
+  // The later steps must fit the cluster that `on_retry` starts, so this stays set.
+  mine.isRetried = true;
   try {
     for (; first < mine.step; first++) {
       await perform(first, mine);
