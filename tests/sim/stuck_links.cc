@@ -160,6 +160,9 @@ class StuckLinks {
     for (const RunEvent& event : record_.events()) {
       if (!is_recent(event)) continue;
       if (event.decided<decision::Campaigns>()) idle.erase(event.node);
+#if RAFT_HAS_ELECTIONS
+      if (event.message<ReadIndex>()) continue;
+#endif
       // A variant of Raft may ask for votes with a request of its own.
       if (event.received && is_request(event.received->letter->message))
         idle.erase(event.sender());
