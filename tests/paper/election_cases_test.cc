@@ -137,12 +137,11 @@ void check_vote(const Situation& situation,
   ElectionState expected =
       term > kTerm ? ElectionState{.term = term} : election_state(node);
   const bool is_repeated = term == kTerm && expected.voted_for == from;
+  // If the candidate has the vote already, its log need not be checked again.
+  const bool is_either_right = is_repeated && surplus < 0;
   const bool is_due = term >= kTerm && surplus >= 0 &&
                       (expected.voted_for == kNoNode || is_repeated);
-  // If the candidate has the vote already, its log need not be checked again.
-  // And if the term has a leader, a vote can no longer matter.
-  const bool is_either_right =
-      (is_repeated && surplus < 0) || (is_due && expected.leader != kNoNode);
+  if (is_due) expected.voted_for = from;
   const Index last = node.log().last_index() + static_cast<Index>(surplus);
   const std::string what =
       arrival(situation, "node " + std::to_string(from) + "'s request", term) +
@@ -159,11 +158,10 @@ void check_vote(const Situation& situation,
       response.vote_granted == is_due || is_either_right);
   CPPUNIT_ASSERT_EQUAL_MESSAGE(
       what + " The response has the wrong term.", expected.term, response.term);
-  if (response.vote_granted) expected.voted_for = from;
   CPPUNIT_ASSERT_EQUAL_MESSAGE(
       what, expected.text(), election_state(node).text());
   const int ticks = ticks_on_timer(node);
-  if (response.vote_granted && !is_repeated) {
+  if (is_due && !is_repeated) {
     CPPUNIT_ASSERT_MESSAGE(what + " The vote does not reset the timer.",
                            ticks >= kElectionTicksMin);
   }

@@ -17,11 +17,12 @@ struct Situation {
   NodeId voted_for = kNoNode;
   NodeId leader = kNoNode;
   bool is_writing = false;  // it is storing a vote or, as a leader, an entry
+  int silent_ticks = 0;  // for which a leader has had no response
 };
 
 inline std::vector<Situation> situations() {
   constexpr Role kFollower = Role::kFollower;
-  return {
+  std::vector<Situation> all = {
       {"A follower that has not voted"},
       {"A follower that has voted for node 2", kFollower, 2},
       {"A follower that is storing its vote for node 2",
@@ -37,6 +38,12 @@ inline std::vector<Situation> situations() {
       {"A candidate", Role::kCandidate, kSelf},
       {"A leader", Role::kLeader, kSelf, kSelf},
       {"A leader that is storing an entry", Role::kLeader, kSelf, kSelf, true}};
+  // With CheckQuorum, such a leader has stepped down.
+  if (!RAFT_HAS_CHECK_QUORUM) {
+    all.push_back({"A leader that was cut off", Role::kLeader, kSelf, kSelf});
+    all.back().silent_ticks = 3 * kElectionTicksMax;
+  }
+  return all;
 }
 
 // The first step of node_in(): a follower has not heard from its leader yet.
@@ -58,6 +65,7 @@ inline RaftNode node_in(const Situation& situation) {
   RaftNode node = node_with_vote_of(situation);
   const NodeId leader = situation.leader;
   if (situation.role == Role::kLeader) {
+    for (int i = 0; i < situation.silent_ticks; ++i) node.tick();
     if (situation.is_writing) node.propose("x");
   } else if (leader != kNoNode) {
     receive(node, leader, AppendEntries{.term = kTerm, .leader_id = leader});

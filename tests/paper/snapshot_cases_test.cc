@@ -105,7 +105,11 @@ TEST(a_chunk_of_what_is_committed_shows_a_living_leader_fig_13) {
         step(node, args);
         finish_work(node);
 
-        CPPUNIT_ASSERT_MESSAGE("A " + name_of(role) + " with commit index " + as_text(committed) + " does not follow the sender of the chunk at offset " + as_text(offset) + ".", has_just_followed(node, args.leader_id));
+        const std::string who =
+            "A " + name_of(role) + " with commit index " + as_text(committed);
+        CPPUNIT_ASSERT_MESSAGE(
+            who + " does not follow the sender at offset " + as_text(offset),
+            has_just_followed(node, args.leader_id));
       }
     }
   }
