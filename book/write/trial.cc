@@ -72,6 +72,11 @@ void* __cxa_begin_catch(void* thrown) noexcept {
   return thrown;
 }
 void __cxa_end_catch() {}
+// Only the standard library's streams and containers throw again, and no
+// simulated crash passes through them.
+[[noreturn]] void __cxa_rethrow() {
+  raft::fail("It throws an exception.");
+}
 [[noreturn]] void __cxa_throw(void* thrown,
                               std::type_info* type,
                               void (*)(void*)) {
