@@ -75,6 +75,8 @@ write_all_test() {
 
 # Checks that each known right or wrong answer to an exercise gets its verdict.
 answers_test() {
+  # Newer versions of Bazel fail a sharded test unless it touches this file.
+  if [[ ${TEST_SHARD_STATUS_FILE-} ]]; then touch "$TEST_SHARD_STATUS_FILE"; fi
   programs
   node "$book/write/prove.mjs" "$site/write"
 }
