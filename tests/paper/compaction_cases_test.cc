@@ -244,7 +244,11 @@ void check_transfer(RaftNode leader, std::uint64_t confirmed, Index base) {
   const std::string lost =
       name_of_chunk(must_switch ? kNewer : kOlder, confirmed);
   // The first chunk of the newer snapshot need not wait for a heartbeat.
-  if (must_switch) next_output(leader);
+  if (must_switch) {
+    const std::string early = next_chunks(leader);
+    CPPUNIT_ASSERT_MESSAGE(where + "before the next heartbeat: " + early,
+                           early.empty() || early == lost);
+  }
 
   for (const bool is_alive : {true, true, false, false, true}) {
     if (is_alive) refusal(leader, 2, 0, 0);

@@ -16,7 +16,9 @@ void confirm(RaftNode& leader, NodeId follower, Index last) {
   success(leader, follower, last);
 }
 
-void check_requests(Index confirmed, std::size_t bytes_max) {
+void check_requests(Index confirmed,
+                    std::size_t bytes_max,
+                    bool allows_margin) {
   const RaftLog log = log_of({1, 3, kTerm, kTerm});
   RaftNode leader = started_leader_in(
       {.term = kTerm, .log = log, .message_bytes_max = bytes_max});
@@ -41,7 +43,7 @@ void check_requests(Index confirmed, std::size_t bytes_max) {
     if (!in_flight) expected = log.from(confirmed + 1, bytes_max);
     const bool leaves_margin =
         !args.entries.empty() && args.entries.size() < expected.size();
-    if (leaves_margin) expected.resize(args.entries.size());
+    if (allows_margin && leaves_margin) expected.resize(args.entries.size());
     CPPUNIT_ASSERT_EQUAL_MESSAGE(where + "The terms of the request's entries:",
                                  terms_in(expected),
                                  terms_in(args.entries));
@@ -58,7 +60,17 @@ void check_requests(Index confirmed, std::size_t bytes_max) {
 TEST(a_request_continues_at_any_next_index_with_what_fits_5_3) {
   for (Index confirmed = 0; confirmed <= 4; ++confirmed) {
     for (const std::size_t bytes_max : {1U, 7U, 8U, 12U, 99U}) {
-      check_requests(confirmed, bytes_max);
+      check_requests(confirmed, bytes_max, /*allows_margin=*/true);
+    }
+  }
+}
+
+// The course's leader leaves no margin below the limit, so it needs the fewest
+// requests.
+TEST(a_request_has_all_entries_that_fit) {
+  for (Index confirmed = 0; confirmed <= 4; ++confirmed) {
+    for (const std::size_t bytes_max : {1U, 7U, 8U, 12U, 99U}) {
+      check_requests(confirmed, bytes_max, /*allows_margin=*/false);
     }
   }
 }
@@ -222,6 +234,19 @@ TEST(heartbeats_keep_any_interval_5_2) {
                                      leader.ticks_since_response(id));
       }
     }
+  }
+}
+
+// Further ticks before the next output do not cancel a heartbeat.
+TEST(a_heartbeat_stays_due_until_it_is_sent_5_2) {
+  for (int ticks = kHeartbeatTicks; ticks < 2 * kHeartbeatTicks; ++ticks) {
+    RaftNode leader = started_leader_of({});
+
+    for (int i = 0; i < ticks; ++i) leader.tick();
+
+    CPPUNIT_ASSERT_MESSAGE(
+        "No heartbeat is due after " + std::to_string(ticks) + " ticks.",
+        !sent(next_output(leader), 2).empty());
   }
 }
 

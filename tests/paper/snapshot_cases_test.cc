@@ -20,15 +20,19 @@ void take_role(RaftNode& node, Role role) {
   finish_work(node);
 }
 
+std::string arrival_of(const InstallSnapshot& args, const RaftNode& node) {
+  return "A " + name_of(node.role()) + " in term " +
+         as_text(node.current_term()) + " has commit index " +
+         as_text(node.commit_index()) + ". It gets " +
+         (args.done ? "the last" : "a") + " chunk of term " +
+         as_text(args.term) + " at offset " + as_text(args.offset) + ". ";
+}
+
 // `receiver` has the first 4 bytes of node 1's snapshot up to entry 3.
 void check_chunk(const RaftNode& receiver, const InstallSnapshot& args) {
   RaftNode node = receiver;
   run_down_timer(node);
-  const std::string where =
-      "A " + name_of(node.role()) + " in term " + as_text(node.current_term()) +
-      " has commit index " + as_text(node.commit_index()) + ". It gets " +
-      (args.done ? "the last" : "a") + " chunk of term " + as_text(args.term) +
-      " at offset " + as_text(args.offset) + ". ";
+  const std::string where = arrival_of(args, node);
 
   const ChunkStep done = step(node, args, where);
 
@@ -66,9 +70,8 @@ void check_chunk(const RaftNode& receiver, const InstallSnapshot& args) {
                                done.result.offset);
 }
 
-// A node rejects each chunk of an earlier term, and follows the sender of any
-// other chunk of a snapshot that it needs, whether it stores that chunk or not.
-TEST(each_chunk_is_rejected_or_shows_a_living_leader_fig_13) {
+// Calls `check` with each small case of a receiver and a chunk.
+void for_each_chunk(void (*check)(const RaftNode&, const InstallSnapshot&)) {
   for (const Role role : {Role::kFollower, Role::kCandidate, Role::kLeader}) {
     for (Index committed = 2; committed <= 4; ++committed) {
       RaftNode node = follower_of({1, 2, 2, 2});
@@ -81,38 +84,36 @@ TEST(each_chunk_is_rejected_or_shows_a_living_leader_fig_13) {
         for (const std::uint64_t offset : {0U, 4U, 8U}) {
           InstallSnapshot args = chunk(offset, "abcd");
           args.term = term;
-          check_chunk(node, args);
+          check(node, args);
           args.done = true;
-          check_chunk(node, args);
+          check(node, args);
         }
       }
     }
   }
 }
 
+// A node rejects each chunk of an earlier term, and follows the sender of any
+// other chunk of a snapshot that it needs, whether it stores that chunk or not.
+TEST(each_chunk_is_rejected_or_shows_a_living_leader_fig_13) {
+  for_each_chunk(check_chunk);
+}
+
 // A node also follows the sender of a snapshot that brings nothing new.
 TEST(a_chunk_of_what_is_committed_shows_a_living_leader_fig_13) {
-  for (const Role role : {Role::kFollower, Role::kCandidate}) {
-    for (const Index committed : {3U, 4U}) {
-      for (const std::uint64_t offset : {0U, 4U}) {
-        RaftNode node = follower_of({1, 2, 2, 2});
-        step(node, append(4, 2, {}, committed));
-        take_role(node, role);
-        run_down_timer(node);
-        InstallSnapshot args = chunk(offset, "abcd");
-        args.term = node.current_term();
+  for_each_chunk([](const RaftNode& receiver, const InstallSnapshot& args) {
+    if (args.term < receiver.current_term()) return;
+    if (receiver.commit_index() < args.last_included_index) return;
+    RaftNode node = receiver;
+    run_down_timer(node);
+    const std::string where = arrival_of(args, node);
 
-        step(node, args);
-        finish_work(node);
+    step(node, args, where);
+    finish_work(node);
 
-        const std::string who =
-            "A " + name_of(role) + " with commit index " + as_text(committed);
-        CPPUNIT_ASSERT_MESSAGE(
-            who + " does not follow the sender at offset " + as_text(offset),
-            has_just_followed(node, args.leader_id));
-      }
-    }
-  }
+    CPPUNIT_ASSERT_MESSAGE(where + "It does not follow the sender.",
+                           has_just_followed(node, args.leader_id));
+  });
 }
 
 void check_second_chunk(bool is_complete, const InstallSnapshot& args) {
@@ -285,6 +286,23 @@ TEST(a_chunk_that_comes_during_the_loading_shows_a_living_leader_fig_13) {
 
   CPPUNIT_ASSERT_MESSAGE("The chunk does not restart the election timer.",
                          has_just_followed(node, kLeader));
+}
+
+// While the snapshot up to entry 3 loads, one up to entry 5 begins to arrive.
+TEST(installing_a_snapshot_keeps_the_transfer_of_a_newer_one_fig_13) {
+  const EntryId newer{.index = 5, .term = 3};
+  RaftNode node = follower_of({});
+  step(node, chunk(0, "all", true));
+  finish_work(node);
+  step(node, chunk(0, "abcd", false, newer));
+
+  install(node, kSnapshotLast, founded_by(3));
+  finish_work(node);
+
+  CPPUNIT_ASSERT_EQUAL_MESSAGE(
+      "The offset after the newer snapshot's second chunk:",
+      std::uint64_t{8},
+      step(node, chunk(4, "efgh", false, newer)).result.offset);
 }
 
 }  // namespace raft::snapshot_cases_test
