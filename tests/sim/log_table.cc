@@ -29,9 +29,21 @@ std::string cell_of(const NodeState& node, Index index) {
   return index < node.first_index ? "s" : std::to_string(node.term_at(index));
 }
 
+int cell_width_for(const std::map<NodeId, NodeState>& nodes,
+                   const std::set<Index>& indexes) {
+  std::size_t width = 3;
+  for (const Index index : indexes) {
+    width = std::max(width, std::to_string(index).size());
+    for (const auto& [id, node] : nodes)
+      width = std::max(width, cell_of(node, index).size());
+  }
+  return static_cast<int>(width);
+}
+
 // A bar stands between two cells whose indexes are not adjacent.
 std::string row_of(const std::vector<std::string>& head,
-                   const std::map<Index, std::string>& cells) {
+                   const std::map<Index, std::string>& cells,
+                   int cell_width) {
   std::ostringstream row;
   row << std::left << "  " << std::setw(6) << head[0] << std::setw(11)
       << head[1] << std::setw(6) << head[2] << std::setw(8) << head[3]
@@ -39,7 +51,7 @@ std::string row_of(const std::vector<std::string>& head,
   for (const auto& [index, cell] : cells) {
     const bool follows_gap =
         index != cells.begin()->first && !cells.contains(index - 1);
-    row << (follows_gap ? "|" : " ") << std::setw(3) << cell;
+    row << (follows_gap ? "|" : " ") << std::setw(cell_width) << cell;
   }
   std::string text = row.str();
   text.erase(text.find_last_not_of(' ') + 1);
@@ -87,10 +99,11 @@ std::string configurations_of(const std::map<NodeId, NodeState>& nodes) {
 
 std::string log_table(const std::map<NodeId, NodeState>& nodes, Index focus) {
   const std::set<Index> indexes = indexes_to_show(nodes, focus);
+  const int width = cell_width_for(nodes, indexes);
   std::map<Index, std::string> cells;
   for (const Index index : indexes) cells[index] = std::to_string(index);
   std::string table =
-      row_of({"node", "role", "term", "commit", "index"}, cells);
+      row_of({"node", "role", "term", "commit", "index"}, cells, width);
   bool shows_snapshot = false;
   for (const auto& [id, node] : nodes) {
     for (const Index index : indexes) cells[index] = cell_of(node, index);
@@ -103,7 +116,8 @@ std::string log_table(const std::map<NodeId, NodeState>& nodes, Index focus) {
                      std::to_string(node.term()),
                      commit,
                      ""},
-                    cells);
+                    cells,
+                    width);
   }
   std::string legend = "Under each index is the term of that entry.";
   if (shows_snapshot) legend += " An s stands for the snapshot.";
