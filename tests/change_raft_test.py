@@ -10,7 +10,8 @@ from collections.abc import Iterator
 
 from product.course_by_git import TREE, CourseByGitTest
 
-PAGE = (TREE / "docs/change_raft.md").read_text("utf-8")
+# The page as one line, because a verdict may be wrapped anywhere.
+PAGE = " ".join((TREE / "docs/change_raft.md").read_text("utf-8").split())
 STAGE = "stage6_election"
 # A number of seeds, unlike a time, gives the same verdict on each machine.
 OPTIONS = ("--", "--guarantees-only", "--seeds", "2000")
