@@ -88,6 +88,8 @@ class OldPythonsTest(unittest.TestCase):
         self.assertIn("Nothing stale", self.succeed(python, "tools/stages.py", "cascade", "3"))
 
     def test_an_older_python_gets_a_sentence(self):
+        # These Pythons can't pack the examiner, but a learner may download it.
+        self.succeed(sys.executable, "learn/own_node/pack.py", "../raft-exam.pyz")
         for version in "3.6", "3.8":
             python = self.install_python(version)
             for command in COMMANDS:
