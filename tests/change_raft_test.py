@@ -21,7 +21,7 @@ SHRINK_FULLY = ("--shrink-seconds", "3600")
 
 # The patches that the page's answers call safe, and those that they call unsafe.
 SAFE = re.findall(r"\*\*Safe:\*\* \[(\w+\.patch)\]", PAGE)
-UNSAFE = re.findall(r"\*\*Unsafe\*\*, it violates ([\w ]+): \[(\w+\.patch)\]", PAGE)
+UNSAFE = re.findall(r"\*\*Unsafe\*\*, it violates ([\w ,]+): \[(\w+\.patch)\]", PAGE)
 WALKTHROUGH = "check_quorum.patch"
 
 
@@ -83,7 +83,7 @@ class ChangeRaftTest(CourseByGitTest):
                 said = self.bazel(
                     "run", f"//{stage_of(patch)}:sim", *OPTIONS, *SHRINK_FULLY, status=1)
 
-                self.assertRegex(said, f"violates ({guarantees.replace(' or ', '|')})")
+                self.assertRegex(said, f"violates ({re.sub(', | or ', '|', guarantees)})")
 
     def test_the_walkthrough_passes_its_test_and_only_departs_from_a_rule(self) -> None:
         with self.patched(WALKTHROUGH):
