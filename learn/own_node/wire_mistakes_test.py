@@ -135,6 +135,9 @@ MISTAKES = {
         ("stale_connection", "select.select([connection], [], [], 0)[0]", "False"),
         ("backoff", "0.01", "0"),
         ("backoff", "time.sleep(", "may_have_been_sent and time.sleep("),
+        # Short pauses leave many connections in TIME_WAIT, which must not hide that mistake.
+        ("backoff", "time.sleep(random.uniform(pause_s / 2, pause_s))",
+         "may_have_been_sent and time.sleep(0.06)", "after a refused connect"),
         ("backoff", "    deadline, pause_s = time.monotonic() + int(sys.argv[2]) / 1000, 0.01",
          "    global pause_s\n    deadline = time.monotonic() + int(sys.argv[2]) / 1000\n"
          "    pause_s = globals().get('pause_s', 0.01)"),

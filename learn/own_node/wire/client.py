@@ -160,8 +160,14 @@ class ClientStep(ScriptedServer):
             raise TimingMistake(f"its first pause was {usual_s * 1000:.0f} ms before the outage, "
                                 "and is much longer in each of five calls after it")
         needs_linux("see the pause after a refused connect")
+        # The outage has left many connections in TIME_WAIT. A connect that meets one of them sleeps
+        # briefly, which would pass for a pause. So the server moves to a new port.
+        self.program.kill()
         self.die()
-        self.hint = "does not pause after a refused connect"
+        self.own_port = 0
+        self.trace.record("the client starts again")
+        self.start("does not pause after a refused connect")
+        self.die()
         self.after(0.05, self.program.check_sleeps, self.listen)
         self.call().expect(RESPONSE)
 
