@@ -17,6 +17,15 @@
 namespace raft {
 namespace {
 
+// A factor for the limit on a run's CPU time. The same run takes far longer
+// without optimization, as for gdb and coverage, or with a sanitizer.
+#if !defined(__OPTIMIZE__) || defined(__SANITIZE_ADDRESS__) || \
+    defined(__SANITIZE_THREAD__)
+constexpr std::uint64_t kSlowdown = 10;
+#else
+constexpr std::uint64_t kSlowdown = 1;
+#endif
+
 std::vector<std::uint64_t SimReport::*> fields() {
   return {&SimReport::trace_hash,
           &SimReport::committed,
@@ -105,8 +114,10 @@ void add(SimReport& sum, const SimReport& report) {
 }
 
 void limit_time_of_run(const SimOptions& options) {
-  // A usual run takes some milliseconds.
-  const auto seconds = static_cast<time_t>(10 + options.chaos_ms / 100);
+  // A usual run takes some milliseconds. A stuck cluster's takes seconds,
+  // because it goes on until the deadline for liveness.
+  const auto seconds =
+      static_cast<time_t>(kSlowdown * (10 + options.chaos_ms / 100));
   const itimerval timer{.it_interval = {},
                         .it_value = {.tv_sec = seconds, .tv_usec = 0}};
   CHECK(::setitimer(ITIMER_PROF, &timer, nullptr) == 0);
