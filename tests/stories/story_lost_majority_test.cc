@@ -22,6 +22,14 @@ struct Fixture : Test {
     nodes_.expect_at(1, key(first + kWrites - 1), "v");
   }
 
+  // A node may apply a put before its own disk has it. But once node 3 is dead,
+  // a further put needs node 1's disk, which then has all earlier ones too.
+  void kill_all_after_node_1_has_stored_the_puts() {
+    nodes_.kill(3);
+    nodes_.put("last", "v");
+    for (int id = 1; id <= 2; ++id) nodes_.kill(id);
+  }
+
   OperatedNodes nodes_{RAFT_STAGE};
 };
 
@@ -32,7 +40,7 @@ TEST(all_writes_on_the_last_disk_are_in_the_new_cluster) {
   put(0);
   nodes_.save(1, "last-night");
   put(kWrites);
-  for (int id = 1; id <= 3; ++id) nodes_.kill(id);
+  kill_all_after_node_1_has_stored_the_puts();
   nodes_.start(1, "data");
 
   const std::string backup = nodes_.save(1, "backup", {"--stale"});
@@ -97,7 +105,7 @@ TEST(backup_that_is_only_tried_stops_nobody) {
 TEST(backup_without_the_last_copy_is_no_success) {
   for (int id = 1; id <= 3; ++id) nodes_.start(id, "data");
   put(0);
-  for (int id = 1; id <= 3; ++id) nodes_.kill(id);
+  kill_all_after_node_1_has_stored_the_puts();
   for (int round = 0; round < 2; ++round) {
     for (int id = 2; id <= 3; ++id) nodes_.start(id, "empty");
     nodes_.put("login", "v");
@@ -123,7 +131,7 @@ TEST(backup_without_the_last_copy_is_no_success) {
 TEST(all_writes_but_those_in_a_bad_sector_are_in_the_new_cluster) {
   for (int id = 1; id <= 3; ++id) nodes_.start(id, "data");
   put(0);
-  for (int id = 1; id <= 3; ++id) nodes_.kill(id);
+  kill_all_after_node_1_has_stored_the_puts();
   const std::string disk = nodes_.node_directory("data", 1);
   const std::string log = disk + "/00000001.log";
   std::string bytes = text_of_file(log);
