@@ -14,6 +14,7 @@ import sys
 import tempfile
 import time
 import unittest
+import urllib.parse
 import urllib.request
 
 import headless
@@ -56,6 +57,9 @@ class LevelsPageTest(headless.PageTest):
     def visit(self, link):
         self.browser.driver.get("about:blank")
         self.browser.driver.get(self.address + link)
+        self.wait_for_board()
+
+    def wait_for_board(self):
         self.browser.wait_for("document.querySelector('#board .node') !== null")
 
     def says(self, words, element="status"):
@@ -342,6 +346,16 @@ class LevelsPageTest(headless.PageTest):
         self.addCleanup(os.killpg, server.pid, 15)  # SIGTERM
         return server.stdout.readline().split()[4]  # "The levels are at ADDRESS ..."
 
+    def visit_while_compiling(self, link):
+        """Opens the first level on the page of ./play levels, and waits until it is compiled.
+
+        That can take minutes on a busy machine, which is longer than the browser's wait_for()
+        allows. So this asks for the level's core too: the server responds when it is built.
+        """
+        self.browser.driver.get(self.address + link)
+        urllib.request.urlopen(urllib.parse.urljoin(self.address, "stage2.wasm")).close()
+        self.wait_for_board()
+
     def test_the_command_of_practice_opens_only_its_levels(self):
         self.assertRegex(self.play_levels("7", "9"), r"/\?only=7,9#amnesia$")
 
@@ -349,7 +363,7 @@ class LevelsPageTest(headless.PageTest):
         won = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()), "won")
         self.address = self.play_levels("1", LEVELS_WON=str(won)).partition("#")[0]
         reports = "performance.getEntriesByType('resource').filter(({name}) => name.includes('/won/')).length"
-        self.visit(LINKS["lost-message"])
+        self.visit_while_compiling(LINKS["lost-message"])
         self.browser.wait_for(f"{reports} === 2")  # at the start, and for somebody else's win
         self.assertEqual("", won.read_text())
         self.browser.click("#again")
@@ -359,7 +373,7 @@ class LevelsPageTest(headless.PageTest):
 
     def test_one_command_builds_and_serves_the_levels(self):
         self.address = self.play_levels()
-        self.visit("")
+        self.visit_while_compiling("")
         self.play(*SOLUTIONS["lost-message"])
         self.says("Solved")
         with urllib.request.urlopen(self.address + "leads.json") as leads:
