@@ -31,13 +31,19 @@ namespace std {
 // With one thread, nobody could release a mutex that is held. So a second
 // lock() would wait forever, and fails a CHECK instead.
 struct mutex {
+  // How often any mutex has been unlocked. book/write/race.h watches this.
+  static inline unsigned unlocks = 0;
+
   bool is_held = false;
   void lock() {
     const bool waits_for_itself = is_held;
     CHECK(!waits_for_itself);
     is_held = true;
   }
-  void unlock() { is_held = false; }
+  void unlock() {
+    is_held = false;
+    ++unlocks;
+  }
 };
 
 // Replaces std::defer_lock_t.
