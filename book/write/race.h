@@ -4,8 +4,10 @@
 #pragma once
 
 #include <atomic>
+#include <cstdlib>
 #include <functional>
 #include <mutex>
+#include <new>
 #include <string>
 
 #include "book/write/suite.h"
@@ -13,6 +15,13 @@
 #include "tests/support/equal.h"
 
 namespace raft::kv_store_race_test {
+
+inline unsigned allocations = 0;
+
+// Counts the points at which the test in a terminal pauses a thread.
+inline unsigned allocations_and_unlocks() {
+  return allocations + std::mutex::unlocks;
+}
 
 // Does a compare-and-swap. Returns whether the key still had the old value.
 inline bool write(KvStore& store, char letter) {
@@ -27,9 +36,9 @@ inline bool write(KvStore& store, char letter) {
 // If `second` would wait for a lock there, it runs after `first` instead.
 // Returns false, without calling `second`, if `first` has fewer branches.
 //
-// Finding out that `second` waits takes a copy of all memory, and it would only
-// wait again at each branch up to the next unlock. So those branches get no
-// number. For that, `moment` must count up from 1, from call to call.
+// Finding out that `second` waits takes a copy of all memory. So it is tried
+// again only after the next allocation or unlock, and the branches until then
+// get no number. For that, `moment` must count up from 1, from call to call.
 inline bool meet(int moment,
                  const std::function<void()>& first,
                  const std::function<void()>& second) {
@@ -38,24 +47,24 @@ inline bool meet(int moment,
 
   bool has_met = false;
   bool waits = false;
-  unsigned unlocks_at_meeting = 0;
+  unsigned count_at_meeting = 0;
   const auto try_second = [&] {
     has_met = true;
-    unlocks_at_meeting = std::mutex::unlocks;
     // Locking a mutex that is held fails a CHECK: see learn/web/one_thread.h.
     waits = !death_message(second).empty();
     if (!waits) second();
+    count_at_meeting = allocations_and_unlocks();
   };
-  const auto still_waits = [&] {
-    return waits && std::mutex::unlocks == unlocks_at_meeting;
+  const auto is_skipping = [&] {
+    return waits && allocations_and_unlocks() == count_at_meeting;
   };
   interruption = [&] {
     if (!has_met) {
       try_second();
-    } else if (still_waits()) {
+    } else if (is_skipping()) {
       ++skipped_branches;
     }
-    if (still_waits()) branches_until_interruption = 1;
+    if (is_skipping()) branches_until_interruption = 1;
   };
   branches_until_interruption = moment + skipped_branches;
   first();
@@ -65,3 +74,10 @@ inline bool meet(int moment,
 }
 
 }  // namespace raft::kv_store_race_test
+
+void* operator new(std::size_t size) {
+  ++raft::kv_store_race_test::allocations;
+  void* memory = std::malloc(size);
+  if (memory == nullptr) std::get_new_handler()();  // suite.h fails the test.
+  return memory;
+}
