@@ -64,7 +64,7 @@ def exit_on_signals() -> None:
             signal.signal(stop, lambda number, _: sys.exit(128 + number))
 
 
-def guard(*pipes: int) -> None:
+def guard(*pipes: int, becomes_program: bool = False) -> None:
     """Forks a watchdog that kills the learner's processes when their host ends, even by kill -9.
 
     The host is a conformance test (exam.py), or a node of a real cluster (own_raft_node.cc). This
@@ -72,16 +72,26 @@ def guard(*pipes: int) -> None:
     The watchdog kills every process that has it.
 
     The host has ended when the other end of one of `pipes` is closed. Without `pipes`, the host is
-    the calling process."""
+    the calling process.
+
+    The watchdog can't see the variable in a process that is still starting, and a node may end just
+    then. So a caller that `becomes_program`, by exec, gets a new session, and the watchdog also
+    kills every process in that session."""
+    if becomes_program:
+        os.setsid()
     ours = () if pipes else os.pipe()  # Only the host keeps this pipe's write end open.
     os.environ[MARK] = os.urandom(8).hex()
     mark = f"{MARK}={os.environ[MARK]}".encode()
     if os.fork() > 0:
         os.wait()
         return
+    # Leave the caller's process group: Ctrl-C, and many time limits, kill a whole group.
+    if becomes_program:
+        os.setpgid(0, 0)
+    else:
+        os.setsid()
     if os.fork() > 0:
         os._exit(0)  # The watchdog must not be a child that the learner's program could wait for.
-    os.setsid()  # Ctrl-C, and many time limits, kill a whole process group.
     # Close stdout, whose end tells the host that the program has exited, and the pipe's write end.
     for descriptor in (1, *ours[1:]):
         os.close(descriptor)
@@ -89,22 +99,33 @@ def guard(*pipes: int) -> None:
     for pipe in pipes or ours[:1]:
         hang_up.register(pipe, select.POLLHUP)
     hang_up.poll()
+    _kill_guarded(mark)
+    os._exit(0)
+
+
+def _kill_guarded(mark: bytes) -> None:
+    """Kills every other process that is in the watchdog's session, or has the variable `mark`."""
+    def is_guarded(process: int) -> bool:
+        return (os.getsid(process) == os.getsid(0) or
+                mark in pathlib.Path(f"/proc/{process}/environ").read_bytes().split(b"\0"))
+
+    # Skip the watchdog itself, and killed processes, which stay until their parents wait for them.
+    skipped = {os.getpid()}
     has_killed = True
     while has_killed:  # A process may fork during a pass.
         has_killed = False
         for process in _all_processes():
             with contextlib.suppress(OSError):  # The process has exited, or is another user's.
-                if mark in pathlib.Path(f"/proc/{process}/environ").read_bytes().split(b"\0"):
+                if process not in skipped and is_guarded(process):
                     os.kill(process, signal.SIGKILL)
+                    skipped.add(process)
                     has_killed = True
-    os._exit(0)
 
 
 if __name__ == "__main__":
     # own_node/bridge runs this, with stdin from the node. stderr leads to the cluster's launcher,
     # which may end first. So the descriptors 0 and 2 are both pipes to watch.
-    guard(0, 2)
-    os.setsid()
+    guard(0, 2, becomes_program=True)
     signal.signal(signal.SIGPIPE, signal.SIG_DFL)
     signal.pthread_sigmask(signal.SIG_SETMASK, [])  # The server has blocked its stop signals.
     os.execl("/bin/sh", "sh", "-c", os.environ["RAFT_OWN_PROGRAM"])

@@ -13,12 +13,21 @@ TREE = pathlib.Path(__file__).resolve().parents[3]
 sys.path.insert(0, str(TREE / "tests/console"))
 import console_process  # noqa: E402 (The path comes first.)
 
+DEADLINE_S = 60
+
 # A node that acts as the leader without any votes.
 USURPER = """
 import sys
 for line in sys.stdin:
     print('{"term": 99, "send": [{"type": "append_entries", "to": 2, "term": 99, '
           '"prev_log_index": 0, "prev_log_term": 0, "leader_commit": 0}]}', flush=True)
+"""
+
+# A program that drops the variable by which learn/processes.py recognizes a learner's processes.
+# `timeout` also leaves the program's process group.
+UNMARKED = """
+import os
+os.execve("/bin/sh", ["sh", "-c", "timeout 99 sh -c 'echo I have no mark >&2; sleep 99'"], {})
 """
 
 PRINTS_ITS_START = '#!/bin/sh\necho "$RAFT_OWN_NODE, $RAFT_OWN_PROGRAM, $*"\n'
@@ -55,6 +64,12 @@ class OwnServerTest(unittest.TestCase):
         self.addCleanup(server.terminate)
         return server
 
+    def wait_for_log(self, text: str) -> None:
+        deadline = time.monotonic() + DEADLINE_S
+        while text not in self.log.read_text():
+            self.assertLess(time.monotonic(), deadline, self.log.read_text())
+            time.sleep(0.1)
+
     def ask(self, *words: str, timeout_ms: int = 60_000) -> str:
         """Runs the stage's client, and returns its output."""
         return subprocess.run(
@@ -72,15 +87,14 @@ class OwnServerTest(unittest.TestCase):
         server = self.start("relay", TREE / "learn/own_node/solutions/relay.py")
         self.ask("put", "greeting", "hello")
         server.terminate()
-        self.assertEqual(0, server.wait())
+        self.assertEqual(0, server.wait(DEADLINE_S))
 
         program = self.directory / "no_relay.py"
         program.write_text("import sys; print('ports', *sys.argv[1:])", encoding="utf-8")
         self.start("relay", program)
         # Node 1's relay gets two ports: the node's peer port, and the one behind it.
         base = self.ports.base
-        while f"1 | ports {base + 101} {base + 201}" not in self.log.read_text():
-            time.sleep(0.1)
+        self.wait_for_log(f"1 | ports {base + 101} {base + 201}")
         with self.assertRaises(subprocess.CalledProcessError):
             self.ask("put", "greeting", "hello", timeout_ms=2000)
 
@@ -88,8 +102,7 @@ class OwnServerTest(unittest.TestCase):
         program = self.directory / "usurper.py"
         program.write_text(USURPER, encoding="utf-8")
         self.start("1", program)
-        while "your program" not in self.log.read_text():
-            time.sleep(0.1)
+        self.wait_for_log("your program")
         # "Candidates 2" is the second rule for candidates in Figure 2.
         self.assertIn("without the votes of a majority (Candidates 2)", self.log.read_text())
         # The events that the program has got, saved for the learner.
@@ -101,10 +114,20 @@ class OwnServerTest(unittest.TestCase):
         program = self.directory / "hangs.py"
         program.write_text("import sys, time; print('I hang', file=sys.stderr); time.sleep(99)")
         server = self.start("1", program)
-        while "I hang" not in self.log.read_text():
-            time.sleep(0.1)
+        self.wait_for_log("I hang")
         server.terminate()
         self.assertEqual(0, server.wait(9))  # After 10 s, the launcher would kill the node.
+
+    def test_a_program_without_the_mark_ends_with_its_node(self) -> None:
+        # Every program lacks the mark for a moment while it starts. The launcher waits for a
+        # program that survives, because it copies the program's output.
+        program = self.directory / "unmarked.py"
+        program.write_text(UNMARKED, encoding="utf-8")
+        for node in "1", "relay":
+            server = self.start(node, program)
+            self.wait_for_log("1 | I have no mark")
+            server.terminate()
+            self.assertEqual(0, server.wait(DEADLINE_S))
 
 
 class PlayTest(unittest.TestCase):
