@@ -1,4 +1,4 @@
-"""Free ports for a local cluster, which needs several at fixed distances."""
+"""Reserves ports for servers that are about to start: one port, or those of a local cluster."""
 import random
 import socket
 
@@ -9,9 +9,17 @@ PEER_OFFSETS = range(101, 110)
 BEHIND_RELAY_OFFSETS = range(201, 204)  # the peer ports of three nodes behind relays
 
 
+def reserve_port() -> socket.socket:
+    """Returns a socket that holds a port of the kernel's choice. A server may listen on that port,
+    but the kernel gives it to nobody else. tests/support/reserved_port.h explains the method."""
+    reserved = socket.socket()
+    reserved.bind(("127.0.0.1", 0))
+    reserved.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+    return reserved
+
+
 class Ports:
-    """Reserves the ports of a local cluster at a random `base`, as tests/support/reserved_port.h
-    reserves one port: a server may listen on them, but the kernel gives them to nobody else."""
+    """Reserves the ports of a local cluster, which lie at fixed distances from a random `base`."""
 
     def __init__(self) -> None:
         self.sockets: list[socket.socket] = []

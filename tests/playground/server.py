@@ -12,6 +12,7 @@ from collections.abc import Callable
 from typing import Any
 
 from learn import processes
+from learn.ports import reserve_port
 
 Json = dict[str, Any]
 
@@ -31,23 +32,12 @@ def wait_until(condition: Callable[[], object]) -> bool:
     return True
 
 
-def _reserve_port() -> socket.socket:
-    """Reserves a port on which only a server with SO_REUSEADDR can listen.
-
-    tests/support/reserved_port.h explains the method.
-    """
-    reserved = socket.socket()
-    reserved.bind(("127.0.0.1", 0))
-    reserved.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-    return reserved
-
-
 class Server:
     """A server process, which runs after start(). A request returns {} if its connection fails."""
 
     def __init__(self, stage: int, node: int, directory: pathlib.Path) -> None:
         self._stage = stage
-        self._ports = [_reserve_port(), _reserve_port()]
+        self._ports = [reserve_port(), reserve_port()]
         self._client_port, peer_port = (port.getsockname()[1] for port in self._ports)
         self.member: Json = {"id": node, "client": f"127.0.0.1:{self._client_port}",
                              "peer": f"127.0.0.1:{peer_port}"}

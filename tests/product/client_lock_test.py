@@ -14,12 +14,15 @@ import pty
 import select
 import shutil
 import signal
-import socket
 import subprocess
+import sys
 import tempfile
 import termios
 import time
 import unittest
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2]))
+from learn.ports import reserve_port  # noqa: E402 (The path comes first.)
 
 CLIENT = pathlib.Path("stage8_membership/client").absolute()
 SERVER = pathlib.Path("stage8_membership/server").absolute()
@@ -52,10 +55,7 @@ class LockTest(unittest.TestCase):
         directory = tempfile.TemporaryDirectory()
         self.addCleanup(directory.cleanup)
         self.directory = pathlib.Path(directory.name)
-        sockets = [socket.create_server(("127.0.0.1", 0)) for _ in range(2)]
-        addresses = ["127.0.0.1:%d" % listener.getsockname()[1] for listener in sockets]
-        for listener in sockets:
-            listener.close()
+        addresses = ["%s:%d" % self.enterContext(reserve_port()).getsockname() for _ in range(2)]
         (self.directory / "cluster").write_text(json.dumps({
             "cluster_id": "lock",
             "nodes": [{"id": 1, "client": addresses[0], "peer": addresses[1]}]}))

@@ -14,10 +14,14 @@ import shutil
 import signal
 import socket
 import subprocess
+import sys
 import tempfile
 import time
 import unittest
 import urllib.request
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2]))
+from learn.ports import reserve_port  # noqa: E402 (The path comes first.)
 
 SERVER = pathlib.Path("stage8_membership/server").absolute()
 CLIENT = pathlib.Path("stage8_membership/client").absolute()
@@ -28,27 +32,23 @@ STATUS_NO_RESTART = 78  # the exit status for a problem that only an operator ca
 START_S = 20
 
 
-def free_port():
-    with socket.socket() as listener:
-        listener.bind(("127.0.0.1", 0))
-        return listener.getsockname()[1]
-
-
 class ServiceTest(unittest.TestCase):
     def setUp(self):
         directory = tempfile.TemporaryDirectory()
         self.addCleanup(directory.cleanup)
         self.directory = pathlib.Path(directory.name)
         self.journal = self.directory / "journal"
-        self.address = f"127.0.0.1:{free_port()}"
+        self.address = self.reserve_address()
         self.name_cluster("first")
         self.configure()
+
+    def reserve_address(self):
+        return "%s:%d" % self.enterContext(reserve_port()).getsockname()
 
     def name_cluster(self, name):
         (self.directory / "cluster.json").write_text(json.dumps({
             "cluster_id": name,
-            "nodes": [{"id": 1, "client": self.address,
-                       "peer": f"127.0.0.1:{free_port()}"}]}))
+            "nodes": [{"id": 1, "client": self.address, "peer": self.reserve_address()}]}))
 
     def configure(self, data="data", *lines):
         (self.directory / "server.conf").write_text("\n".join([
