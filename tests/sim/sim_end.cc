@@ -10,6 +10,17 @@ namespace {
 // may be slower than the course's code.
 constexpr Microseconds kSlowdownMax = 4;
 
+// True if the fixed leader has no entry of its own term. It appends no no-op,
+// so a run without clients can end in this state. The logs need not agree then:
+// only such an entry commits the older ones (§5.4.2), and replaces a follower's
+// extra entries.
+bool lacks_first_write(const std::vector<SimServer>& servers) {
+  if (RAFT_HAS_ELECTIONS) return false;
+  const SimServer& leader = servers[kFixedLeader - 1];
+  return leader.is_running() &&
+         leader.node().log().last_term() < leader.node().current_term();
+}
+
 }  // namespace
 
 void Sim::run_to_end() {
@@ -79,7 +90,7 @@ void Sim::read_final_stores() {
 
 // The rules for the end of a run.
 void Sim::check_end() const {
-  invariants_.check_agreement();
+  if (!lacks_first_write(servers_)) invariants_.check_agreement();
   if (is_copy_running()) {
     throw Violation{
         .property = "a copy of a server is noticed",
