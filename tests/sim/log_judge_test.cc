@@ -55,6 +55,18 @@ TEST(the_log_is_true_under_timed_and_aimed_faults) {
   if (RAFT_HAS_MEMBERS) expect_part("the joint configuration", forms);
 }
 
+#if RAFT_HAS_MEMBERS
+// In this run, a majority comes back with old disks. Then a guard refuses the
+// leader's requests until its node campaigns.
+TEST(a_campaign_needs_no_reason_if_the_guard_has_refused_the_leader) {
+  const LogVerdict verdict = judge_logs({.seed = 20822495}, 1);
+
+  if (!verdict.faults.empty()) CPPUNIT_FAIL(verdict.faults.front());
+  CPPUNIT_ASSERT(
+      verdict.true_forms.contains("node # asks for pre-votes for term #"));
+}
+#endif
+
 TEST(the_judge_refuses_a_false_sentence_about_the_log) {
   expect_refused("the leader's entry ", "the leader's entry 1");
   expect_refused("appends", "has lost");

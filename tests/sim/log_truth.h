@@ -116,6 +116,8 @@ class LogTruth {
   std::set<Index> unapplied_commands_;  // that are committed
 #if RAFT_HAS_OPERATIONS
   std::size_t guards_answers_ = 0;
+  // When a current leader's request has last reached the guard, in ticks.
+  std::int64_t guard_heard_leader_at_ = 0;
 #endif
 #if RAFT_HAS_MEMBERS
   Configuration configuration_;

@@ -29,8 +29,8 @@ bool is_sent_by_leaders(const Message& message) {
   return std::holds_alternative<AppendEntries>(message);
 }
 
-Term term_in(const Envelope& envelope) {
-  return std::visit([](const auto& one) { return one.term; }, envelope.message);
+Term term_in(const Message& message) {
+  return std::visit([](const auto& one) { return one.term; }, message);
 }
 
 std::string end_of_log(Index index, Term term) {
@@ -77,7 +77,7 @@ void LogTruth::find_elections(const NodeCall& call) {
   const std::vector<Message> sent = sent_messages();
   const bool asks_for_pre_votes = std::ranges::any_of(sent, is_pre_vote);
   find_step_down(call, asks_for_pre_votes);
-  if (call.received != nullptr && term_in(*call.received) >= term_) {
+  if (call.received != nullptr && term_in(call.received->message) >= term_) {
     const Message& message = call.received->message;
     if (is_sent_by_leaders(message)) leader_heard_at_ = ticks_;
     const auto* result = std::get_if<RequestVoteResult>(&message);
@@ -126,7 +126,7 @@ void LogTruth::find_step_down(const NodeCall& call, bool asks_for_pre_votes) {
   Reasons reasons = call.is_tick ? reasons_to_campaign(call) : Reasons();
   if (call.received != nullptr) {
     const std::string sender = node_name(call.received->from);
-    const Term term = term_in(*call.received);
+    const Term term = term_in(call.received->message);
     if (term > term_) {
       reasons.insert("a message of " + sender + " has the later " +
                      term_name(term));
@@ -173,6 +173,11 @@ LogTruth::Reasons LogTruth::reasons_to_campaign(const NodeCall& call) const {
             ? "it has heard from no current leader for an election timeout"
             : "it has not heard from the leader, " + node_name(before_.leader) +
                   ", for an election timeout");
+#if RAFT_HAS_OPERATIONS
+    // The leader was not silent, but the guard has kept its requests from Raft.
+    // That is no reason of Raft's, so the sentence may give none.
+    if (ticks_ - guard_heard_leader_at_ < timeout) reasons.insert("");
+#endif
   }
   if (ticks_ - campaigned_at_ < timeout) return reasons;
   const Term term = before_.ballot.current_term;
@@ -250,6 +255,9 @@ void LogTruth::before_guard(const GuardedNode& node) {
 }
 
 void LogTruth::after_guard(const GuardedNode& node, const Letter& letter) {
+  if (is_sent_by_leaders(letter.message) && term_in(letter.message) >= term_) {
+    guard_heard_leader_at_ = ticks_;
+  }
   const auto* args = std::get_if<RequestVote>(&letter.message);
   const std::size_t answers = node.answers_.size() - guards_answers_;
   if (args == nullptr || answers == 0) return;
