@@ -175,8 +175,8 @@ LogTruth::Reasons LogTruth::reasons_to_campaign(const NodeCall& call) const {
                   ", for an election timeout");
 #if RAFT_HAS_OPERATIONS
     // The leader was not silent, but the guard has kept its requests from Raft.
-    // That is no reason of Raft's, so the sentence may give none.
-    if (ticks_ - guard_heard_leader_at_ < timeout) reasons.insert("");
+    // That is no reason of Raft's, so the sentence gives none.
+    if (ticks_ - guard_heard_leader_at_ < timeout) reasons = {""};
 #endif
   }
   if (ticks_ - campaigned_at_ < timeout) return reasons;

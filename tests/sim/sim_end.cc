@@ -90,7 +90,9 @@ void Sim::read_final_stores() {
 
 // The rules for the end of a run.
 void Sim::check_end() const {
-  if (!lacks_first_write(servers_)) invariants_.check_agreement();
+  const bool must_agree =
+      fault_plan_.clients > 0 || !lacks_first_write(servers_);
+  if (must_agree) invariants_.check_agreement();
   if (is_copy_running()) {
     throw Violation{
         .property = "a copy of a server is noticed",
