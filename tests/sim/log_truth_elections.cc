@@ -124,6 +124,7 @@ void LogTruth::find_elections(const NodeCall& call) {
 void LogTruth::find_step_down(const NodeCall& call, bool asks_for_pre_votes) {
   if (node_.role_ != Role::kFollower || before_.role == Role::kFollower) return;
   Reasons reasons = call.is_tick ? reasons_to_campaign(call) : Reasons();
+  reasons.erase("");  // Only a campaign may lack a reason.
   if (call.received != nullptr) {
     const std::string sender = node_name(call.received->from);
     const Term term = term_in(call.received->message);
@@ -174,7 +175,7 @@ LogTruth::Reasons LogTruth::reasons_to_campaign(const NodeCall& call) const {
             : "it has not heard from the leader, " + node_name(before_.leader) +
                   ", for an election timeout");
 #if RAFT_HAS_OPERATIONS
-    // The leader was not silent, but the guard has kept its requests from Raft.
+    // A leader has sent requests, but the guard has kept them from Raft.
     // That is no reason of Raft's, so the sentence gives none.
     if (ticks_ - guard_heard_leader_at_ < timeout) reasons = {""};
 #endif
