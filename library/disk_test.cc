@@ -295,7 +295,7 @@ void test_node_of_another_cluster_is_refused() {
 int main(int, char** argv) {
   log_warning = [](const std::string& line) { warnings += line; };
   test_checksum();
-  for (const char* release : {"15384488", "d6116505", "6b38d5ff"}) {
+  for (const char* release : {"15384488", "d6116505", "6b38d5ff", "fadf0825"}) {
     test_directory_of_an_earlier_release(fs::path(argv[1]) / release);
   }
   test_damaged_last_write_is_refused();
