@@ -28,21 +28,25 @@ bool is_client_id(std::string_view text) {
   });
 }
 
-// Puts the session that the headers name into `write`; both or none.
+// Puts the session that the headers name, if any, into `write`.
 Result<void> take_session(const HttpRequest& request, WriteRequest& write) {
   const auto client_id = header_in(request.headers, "Raft-Client-Id");
   const auto serial = header_in(request.headers, "Raft-Serial");
-  if (!client_id && !serial) return {};
+  const auto since = header_in(request.headers, "Raft-Since");
+  if (!client_id && !serial && !since) return {};
   if (!client_id || !serial) {
-    return failure("Raft-Client-Id and Raft-Serial must be sent together");
+    return failure(
+        "Raft-Client-Id and Raft-Serial must be sent together, and Raft-Since "
+        "needs both");
   }
   // With two serials, a new write would be taken for a repeat.
   const auto is_of_session = [](const auto& header) {
     return is_same_word(header.first, "Raft-Client-Id") ||
-           is_same_word(header.first, "Raft-Serial");
+           is_same_word(header.first, "Raft-Serial") ||
+           is_same_word(header.first, "Raft-Since");
   };
-  if (std::ranges::count_if(request.headers, is_of_session) > 2) {
-    return failure("Raft-Client-Id or Raft-Serial is given twice");
+  if (std::ranges::count_if(request.headers, is_of_session) > (since ? 3 : 2)) {
+    return failure("Raft-Client-Id, Raft-Serial or Raft-Since is given twice");
   }
   if (!is_client_id(*client_id)) {
     return failure(
@@ -50,8 +54,13 @@ Result<void> take_session(const HttpRequest& request, WriteRequest& write) {
   }
   const auto number = number_in(*serial, 1);
   if (!number) return failure("Raft-Serial must be a positive integer");
+  const auto stamp = number_in(since.value_or("0"));
+  if (!stamp) {
+    return failure("Raft-Since must be a number: microseconds since 1970");
+  }
   write.client_id = *client_id;
   write.serial = *number;
+  write.stamp = std::max(*stamp, kLowestStamp);
   return {};
 }
 

@@ -14,6 +14,7 @@
 #include "common/api/consistency.h"
 #include "common/net/http/http.h"
 #include "common/result.h"
+#include "common/stamp.h"
 
 namespace raft {
 
@@ -37,6 +38,7 @@ struct WriteRequest {
   std::uint32_t ttl_s = 0;  // the key's time to live; 0: unlimited
   std::string client_id = {};  // names the session; empty: no session
   std::uint64_t serial = 0;
+  Stamp stamp = kNoStamp;  // in a session, at least kLowestStamp
   bool operator==(const WriteRequest&) const = default;
 };
 

@@ -203,6 +203,16 @@ TEST(values_are_limited_to_the_byte) {
       complaint_of(written(put(body("", value + "v")))));
 }
 
+TEST(a_third_header_has_the_stamp_which_is_at_least_the_lowest_one) {
+  const auto stamp_of = [](const std::string& text) {
+    const HttpHeaders headers = {
+        {"Raft-Client-Id", "c"}, {"Raft-Serial", "1"}, {"raft-since", text}};
+    return written({.method = "DELETE", .headers = headers})->stamp;
+  };
+  CPPUNIT_ASSERT_EQUAL(Stamp{1799000000000000}, stamp_of("1799000000000000"));
+  CPPUNIT_ASSERT_EQUAL(kLowestStamp, stamp_of("0"));
+}
+
 TEST(a_session_is_two_headers) {
   const std::string id = "abcXYZ-0189";
   for (const auto& [text, serial] :
@@ -210,12 +220,16 @@ TEST(a_session_is_two_headers) {
         {"007"s, std::uint64_t{7}},
         {"18446744073709551615"s, std::uint64_t{UINT64_MAX}}}) {
     const HttpHeaders headers = {{"raft-serial", text}, {"RAFT-CLIENT-ID", id}};
-    CPPUNIT_ASSERT(
-        written(put(R"({"value":"v"})", headers)) ==
-        (WriteRequest{.value = "v", .client_id = id, .serial = serial}));
-    CPPUNIT_ASSERT(
-        written({.method = "DELETE", .headers = headers}) ==
-        (WriteRequest{.is_delete = true, .client_id = id, .serial = serial}));
+    CPPUNIT_ASSERT(written(put(R"({"value":"v"})", headers)) ==
+                   (WriteRequest{.value = "v",
+                                 .client_id = id,
+                                 .serial = serial,
+                                 .stamp = kLowestStamp}));
+    CPPUNIT_ASSERT(written({.method = "DELETE", .headers = headers}) ==
+                   (WriteRequest{.is_delete = true,
+                                 .client_id = id,
+                                 .serial = serial,
+                                 .stamp = kLowestStamp}));
   }
 }
 
@@ -226,15 +240,26 @@ TEST(invalid_session_headers_are_refused) {
   CPPUNIT_ASSERT_EQUAL("none"s,
                        complaint({{"Raft-Client-Id", std::string(64, 'c')},
                                   {"Raft-Serial", "1"}}));
-  for (const char* name : {"Raft-Client-Id", "Raft-Serial"}) {
+  for (const char* name : {"Raft-Client-Id", "Raft-Serial", "Raft-Since"}) {
     CPPUNIT_ASSERT_EQUAL(
-        "Raft-Client-Id and Raft-Serial must be sent together"s,
+        "Raft-Client-Id and Raft-Serial must be sent together, and Raft-Since needs both"s,
         complaint({{name, "1"}}));
   }
-  CPPUNIT_ASSERT_EQUAL("Raft-Client-Id or Raft-Serial is given twice"s,
-                       complaint({{"Raft-Serial", "1"},
-                                  {"Raft-Client-Id", "c"},
-                                  {"raft-serial", "2"}}));
+  for (const char* name : {"raft-serial", "raft-since"}) {
+    CPPUNIT_ASSERT_EQUAL(
+        "Raft-Client-Id, Raft-Serial or Raft-Since is given twice"s,
+        complaint({{"Raft-Serial", "1"},
+                   {"Raft-Client-Id", "c"},
+                   {"Raft-Since", "1"},
+                   {name, "2"}}));
+  }
+  for (const char* stamp : {"", "-1", "1.5", "18446744073709551616"}) {
+    CPPUNIT_ASSERT_EQUAL(
+        "Raft-Since must be a number: microseconds since 1970"s,
+        complaint({{"Raft-Client-Id", "c"},
+                   {"Raft-Serial", "1"},
+                   {"Raft-Since", stamp}}));
+  }
   for (const std::string& id :
        {""s, "a_b"s, "a~"s, "c\0"s, std::string(65, 'c')}) {
     CPPUNIT_ASSERT_EQUAL(

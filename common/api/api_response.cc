@@ -14,6 +14,23 @@ void add_retry_after(HttpResponse& response) {
   response.headers.emplace_back("Retry-After", std::to_string(kRetryAfterS));
 }
 
+HttpResponse session_refusal(int status,
+                             const std::string& code,
+                             const std::string& reason,
+                             Stamp fresh) {
+  const std::string message =
+      reason +
+      ", so this attempt changed nothing. If an earlier attempt may have been "
+      "applied, read the key. Continue with a new Raft-Client-Id, and the "
+      "header Raft-Since: " +
+      std::to_string(fresh);
+  return json(status,
+              error(code, message)
+                  .add("outcome", "unknown")
+                  .add("attempt", "refused")
+                  .add("since", fresh));
+}
+
 }  // namespace
 
 HttpResponse json(int status, const JsonWriter& body) {
@@ -122,15 +139,20 @@ HttpResponse stale_serial() {
                   .add("outcome", "unknown"));
 }
 
-HttpResponse session_expired() {
-  return json(
+HttpResponse session_expired(Stamp fresh) {
+  return session_refusal(
       409,
-      error("session_expired",
-            "the session of this Raft-Client-Id has expired, so this attempt "
-            "changed nothing. An earlier attempt may have been applied: read "
-            "the key, and continue with a new id")
-          .add("outcome", "unknown")
-          .add("attempt", "refused"));
+      "session_expired",
+      "the cluster has no session for this client, and may have evicted it",
+      fresh);
+}
+
+HttpResponse stamp_too_high(Stamp fresh) {
+  return session_refusal(
+      409,
+      "stamp_too_high",
+      "Raft-Since is over a minute ahead of this server's clock",
+      fresh);
 }
 
 HttpResponse overloaded() {
@@ -169,8 +191,8 @@ HttpResponse leadership_lost() {
               error("leadership_lost",
                     "this node is no longer the leader; the next leader "
                     "decides whether the write is applied. With Raft-Client-Id "
-                    "and Raft-Serial a retry is applied exactly once, unless "
-                    "10,000 other clients have written since")
+                    "and Raft-Serial a retry is safe: the write is never "
+                    "applied twice")
                   .add("outcome", "unknown"));
 }
 
@@ -181,8 +203,8 @@ HttpResponse timeout(const std::optional<std::string>& why_not_ready) {
       504,
       error("timeout",
             "no majority confirmed the write in time; it may still be applied. "
-            "With Raft-Client-Id and Raft-Serial a retry is applied exactly "
-            "once, unless 10,000 other clients have written since" +
+            "With Raft-Client-Id and Raft-Serial a retry is safe: the write is "
+            "never applied twice" +
                 cause)
           .add("outcome", "unknown"));
 }

@@ -10,6 +10,7 @@
 #include "common/api/api_json.h"
 #include "common/json.h"
 #include "common/net/http/http.h"
+#include "common/stamp.h"
 
 namespace raft {
 
@@ -53,7 +54,11 @@ HttpResponse key_not_found();
 HttpResponse conflict(const std::optional<std::string>& value,
                       std::uint64_t index = 0);
 HttpResponse stale_serial();
-HttpResponse session_expired();
+// `fresh` is a stamp with which the client can begin a new session.
+HttpResponse session_expired(Stamp fresh);
+
+// Refuses a write whose stamp is far ahead of the server's clock.
+HttpResponse stamp_too_high(Stamp fresh);
 
 // Refuses a write without trying it, because too many are under way.
 HttpResponse overloaded();

@@ -39,6 +39,7 @@ Reply reply_of(const std::string& json,
   if (outcome != Outcome::kDone) {
     reply.error = answer.string("error").value_or("");
     reply.message = answer.string("message").value_or(json);
+    reply.fresh_stamp = answer.number("since").value_or(kNoStamp);
   }
   return reply;
 }

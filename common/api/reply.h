@@ -11,6 +11,7 @@
 
 #include "../net/http/http.h"
 #include "../result.h"
+#include "../stamp.h"
 
 namespace raft {
 
@@ -44,6 +45,7 @@ struct Reply {
   std::string json = {};  // the server's answer; empty if there is none
   std::uint64_t index = 0;  // of the write's entry, or of the store's last one
   bool is_repeat = false;  // an earlier try may have been executed
+  Stamp fresh_stamp = kNoStamp;  // for a new session, if this one was refused
 };
 
 // Parses a server's response, a JSON line or HTTP. If the response is

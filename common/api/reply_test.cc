@@ -65,10 +65,11 @@ TEST(a_page_adds_its_entries_unless_it_is_cut_off) {
 // Only the client knows whether it has tried before.
 TEST(
     an_expired_session_leaves_the_write_unknown_and_this_attempt_not_executed) {
-  const HttpResponse response = session_expired();
+  const HttpResponse response = session_expired(7);
   CPPUNIT_ASSERT(JsonObject::parse(response.body)->string("outcome") ==
                  "unknown");
   CPPUNIT_ASSERT(reply_to(response).outcome == Outcome::kNotExecuted);
+  CPPUNIT_ASSERT_EQUAL(Stamp{7}, reply_to(response).fresh_stamp);
 }
 
 TEST(an_early_refusal_means_that_this_attempt_was_not_executed) {
@@ -96,7 +97,8 @@ TEST(each_refusal_of_a_retry_has_a_claim_that_a_client_can_remove) {
   for (const HttpResponse& refusal :
        {early_refusal(403, "forbidden", "its name is in no list", nullptr),
         stale_serial(),
-        session_expired(),
+        session_expired(7),
+        stamp_too_high(7),
         overloaded(),
         data_full(1),
         old_member(),

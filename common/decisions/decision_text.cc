@@ -249,7 +249,7 @@ std::string words(NodeId self, const Applies& apply) {
     case Applies::kStaleSerial:
       return skips(" has an older serial than its client's latest command");
     case Applies::kSessionExpired:
-      return skips(" continues a session that the store does not have");
+      return skips(" belongs to a session that the store may have evicted");
   }
   return applies(command);
 }

@@ -92,12 +92,14 @@ std::string operation_text(const std::string& operation,
 
 }  // namespace
 
-// A command's words are: [as CLIENT SERIAL] [for SECONDS] OPERATION ARGUMENT...
+// A command's words are:
+//   [as CLIENT SERIAL [since STAMP]] [for SECONDS] OPERATION ARGUMENT...
 std::string command_text(const std::string& command) {
   const auto words = split_netstrings(command);
   if (!words || words->empty()) return quoted_for_log(command);
   std::span<const std::string> rest = *words;
   if (rest.size() > 3 && rest[0] == "as") rest = rest.subspan(3);
+  if (rest.size() > 2 && rest[0] == "since") rest = rest.subspan(2);
   std::string ttl;
   if (rest.size() > 2 && rest[0] == "for" && number_in(rest[1], 1)) {
     ttl = " --ttl-s " + rest[1];

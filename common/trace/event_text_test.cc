@@ -60,6 +60,9 @@ TEST(a_session_is_left_out_and_a_time_to_live_is_shown) {
   CPPUNIT_ASSERT_EQUAL(
       R"(put "k" "v" --ttl-s 30)"s,
       text_of({"as", "alice", "9", "for", "30", "put", "k", "v"}));
+  CPPUNIT_ASSERT_EQUAL(
+      R"(put "k" "v")"s,
+      text_of({"as", "alice", "9", "since", "1700", "put", "k", "v"}));
 }
 
 TEST(a_session_without_an_operation_is_shown_whole) {

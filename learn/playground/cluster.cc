@@ -113,12 +113,14 @@ void Cluster::use_store(const Action& action,
                         const std::string& command,
                         NodeId id) {
   keys_.insert(action.key);
-  if (!action.client.empty()) session_story_.note_client(action.client);
+  const Stamp stamp = action.client.empty()
+                          ? kNoStamp
+                          : session_story_.note_client(action.client);
   const bool is_asked = ask(id, [&](SimServer& server) {
     if (action.verb == Verb::kGet) {
       return clients_.read(command, server, action.key);
     }
-    clients_.write(command, server, command_of(action));
+    clients_.write(command, server, command_of(action, stamp));
   });
   if (!is_asked) return fail(command, is_down(id));
   if (action.verb == Verb::kGet) reads_.insert(traffic_.turn());

@@ -78,7 +78,7 @@ void SessionStory::note_applied(NodeId id,
 
 std::vector<SessionView> SessionStory::sessions_in(const KvStore& store) const {
   std::vector<SessionView> sessions;
-  for (const std::string& client : clients_) {
+  for (const auto& [client, stamp] : stamps_) {
     if (auto session = session_of(client, store)) sessions.push_back(*session);
   }
   return sessions;

@@ -4,10 +4,10 @@
 #pragma once
 
 #include <map>
-#include <set>
 #include <string>
 #include <vector>
 
+#include "common/stamp.h"
 #include "learn/playground/english.h"
 #include "learn/playground/report.h"
 #include "tests/sim/sim_server.h"
@@ -17,8 +17,11 @@ namespace raft::playground {
 class SessionStory {
  public:
   // Call this before a client writes in its session, because a store can't list
-  // its sessions.
-  void note_client(const std::string& name) { clients_.insert(name); }
+  // its sessions. Returns the session's stamp: 1 for the first name, 2 for the
+  // second, and so on.
+  Stamp note_client(const std::string& name) {
+    return stamps_.try_emplace(name, stamps_.size() + 1).first->second;
+  }
 
   // Call these when a node has started, and when it has applied entries.
   void note_start(NodeId id, const KvStore& store);
@@ -33,7 +36,7 @@ class SessionStory {
   Sentences take();
 
  private:
-  std::set<std::string> clients_;
+  std::map<std::string, Stamp> stamps_;  // by client
   // Each node's sessions, after the last entries that it has applied.
   std::map<NodeId, std::vector<SessionView>> sessions_;
   // All nodes apply an entry, and again after each restart. The story tells

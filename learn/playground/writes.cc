@@ -4,7 +4,7 @@
 
 namespace raft::playground {
 
-Command command_of(const Action& action) {
+Command command_of(const Action& action, [[maybe_unused]] Stamp stamp) {
   Command command{.key = action.key, .value = action.value};
   if (action.verb == Verb::kDelete) command.operation = Operation::kDelete;
   if (action.verb == Verb::kCas) command.operation = Operation::kCas;
@@ -12,6 +12,7 @@ Command command_of(const Action& action) {
 #if RAFT_HAS_SESSIONS
   command.client_id = action.client;
   command.serial = action.serial;
+  command.stamp = stamp;
 #endif
   return command;
 }

@@ -4,6 +4,7 @@
 
 #include <string>
 
+#include "common/stamp.h"
 #include "learn/playground/english.h"
 #include "learn/playground/report.h"
 #include "store/kv_store.h"
@@ -17,8 +18,9 @@ struct Ending {
   std::string text = {};
 };
 
-// REQUIRES: the action is a "put", a "delete" or a "cas".
-Command command_of(const Action& action);
+// REQUIRES: the action is a "put", a "delete" or a "cas". `stamp` is that of
+// the action's client, if it names one.
+Command command_of(const Action& action, Stamp stamp = kNoStamp);
 
 // Returns the result of a write that the store has applied with this status.
 Ending ending_of(ApplyStatus status);

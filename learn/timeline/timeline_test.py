@@ -139,6 +139,7 @@ class TimelineTest(unittest.TestCase):
         for command, words in {
                 "3:put,1:k,2:\u00e9,": "put k \u00e9", "": "no-op",
                 PUT: "put k v (serial 7 of c-1)", "3:put,1:k": "3:put,1:k",
+                "2:as,3:c-1,1:7,5:since,2:99,3:put,1:k,1:v,": "put k v (serial 7 of c-1)",
                 "9999999999:x,": "9999999999:x,"}.items():
             self.assertEqual(words, timeline_words.readable(command))
 

@@ -59,7 +59,8 @@ def readable(command, with_session=True):
     if words[:1] == ["as"] and len(words) > 3:
         # With a session: the client, its serial number, and what it wants.
         session = f" (serial {words[2]} of {words[1]})" if with_session else ""
-        return " ".join(words[3:]) + session
+        has_stamp = words[3] == "since"
+        return " ".join(words[5 if has_stamp else 3:]) + session
     return " ".join(words) if words else "no-op"
 
 

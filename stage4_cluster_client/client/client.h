@@ -56,6 +56,7 @@ class Client {
   Reply attempt(const std::string& server,
                 const HttpRequest& request,
                 Deadline deadline);
+  HttpRequest with_stamp(HttpRequest request);
   void begin_session();
   const std::string& next_server();
 
@@ -68,6 +69,7 @@ class Client {
   std::string leader_;  // last heard of; empty if nobody has named one
   std::string client_id_;  // as random as to be unique
   std::uint64_t serial_ = 0;  // of the latest write
+  Stamp stamp_ = kNoStamp;  // of the session, from its first write on
 };
 
 }  // namespace raft

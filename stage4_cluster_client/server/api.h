@@ -6,10 +6,12 @@
 // Everything about a request is checked before anything is changed.
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include "common/api/api_server.h"
 #include "common/result.h"
+#include "common/stamp.h"
 #include "common/threads/worker.h"
 #include "store/kv_store.h"
 
@@ -49,6 +51,7 @@ class Api {
   void read(const HttpRequest& request,
             const Respond& respond,
             std::function<void()> on_ready);
+  std::optional<HttpResponse> refusal_of(Stamp stamp) const;
   HttpResponse not_leader(const std::string& target) const;
 
   Server& server_;

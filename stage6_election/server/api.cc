@@ -8,6 +8,7 @@
 #include "common/api/api_response.h"
 #include "common/api/api_server.h"
 #include "common/api/list_page.h"
+#include "common/api/stamp_clock.h"
 #include "common/check.h"
 #include "common/logging.h"
 #include "server.h"
@@ -27,13 +28,14 @@ Command command_of(const std::string& key, WriteRequest write) {
                   .value = std::move(write.value),
                   .expected = std::move(write.expected),
                   .client_id = std::move(write.client_id),
-                  .serial = write.serial};
+                  .serial = write.serial,
+                  .stamp = write.stamp};
   if (write.is_conditional) command.operation = Operation::kCas;
   if (write.is_delete) command.operation = Operation::kDelete;
   return command;
 }
 
-HttpResponse answer_to(const ApplyResult& applied) {
+HttpResponse answer_to(const ApplyResult& applied, const KvStore& store) {
   switch (applied.status) {
     case ApplyStatus::kDone:
       return executed(applied.index, applied.term);
@@ -44,7 +46,7 @@ HttpResponse answer_to(const ApplyResult& applied) {
     case ApplyStatus::kStaleSerial:
       return stale_serial();
     case ApplyStatus::kSessionExpired:
-      return session_expired();
+      return session_expired(store.fresh_stamp());
   }
   CHECK(false);
 }
@@ -100,24 +102,36 @@ void Api::handle_write(const HttpRequest& request, const Respond& respond) {
   }
   auto write = write_in(request, is_delete ? "expected" : "value expected");
   if (!write) return respond(bad_request(write.error().message));
+  if (const auto refusal = refusal_of(write->stamp)) return respond(*refusal);
   const std::string target = request.target;
-  server_.write(command_of(*key, std::move(*write)),
-                [this, respond, target](const WriteResult& result) {
-                  switch (result.status) {
-                    case WriteStatus::kApplied:
-                      return respond(answer_to(result.applied));
-                    case WriteStatus::kNotLeader:
-                      return respond(not_leader(target));
-                    case WriteStatus::kUnavailable:
-                      return respond(write_refused());
-                    case WriteStatus::kLeadershipLost:
-                      return respond(leadership_lost());
-                    case WriteStatus::kTimeout:
-                      return respond(timeout(server_.why_not_ready()));
-                    case WriteStatus::kOverloaded:
-                      return respond(overloaded());
-                  }
-                });
+  server_.write(
+      command_of(*key, std::move(*write)),
+      [this, respond, target](const WriteResult& result) {
+        switch (result.status) {
+          case WriteStatus::kApplied:
+            return respond(answer_to(result.applied, server_.store()));
+          case WriteStatus::kNotLeader:
+            return respond(not_leader(target));
+          case WriteStatus::kUnavailable:
+            return respond(write_refused());
+          case WriteStatus::kLeadershipLost:
+            return respond(leadership_lost());
+          case WriteStatus::kTimeout:
+            return respond(timeout(server_.why_not_ready()));
+          case WriteStatus::kOverloaded:
+            return respond(overloaded());
+        }
+      });
+}
+
+// A stamp of next year would one day raise the floor above every right clock.
+// The store can't check that, because it must not read a clock. Stamps up to
+// the fresh one always pass, so a server whose own clock is slow still serves.
+std::optional<HttpResponse> Api::refusal_of(Stamp stamp) const {
+  if (!is_far_ahead(stamp)) return std::nullopt;
+  const Stamp fresh = server_.store().fresh_stamp();
+  if (stamp <= fresh) return std::nullopt;
+  return stamp_too_high(fresh);
 }
 
 void Api::handle_get(const HttpRequest& request, const Respond& respond) {

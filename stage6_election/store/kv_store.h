@@ -18,6 +18,7 @@
 #include <utility>
 #include <vector>
 
+#include "common/stamp.h"
 #include "common/store/key_value.h"
 #include "raft/raft_message.h"
 
@@ -33,6 +34,7 @@ struct Command {
   std::optional<std::string> expected = {};
   std::string client_id = {};  // whose session; empty: of none
   std::uint64_t serial = 0;  // in that session: 1, 2, 3, ...
+  Stamp stamp = kNoStamp;  // when that session has begun
   bool operator==(const Command&) const = default;
 };
 
@@ -71,6 +73,14 @@ struct KvStoreLimits {
   std::size_t remembered_bytes_max = 4 * 1024;
 };
 
+// Tells a new client from one whose session was evicted.
+struct Stamps {
+  std::unordered_map<std::string, Stamp> of_client = {};  // in the table
+  Stamp floor = kNoStamp;  // the highest stamp of an evicted session
+  Stamp highest = kNoStamp;  // of any session, evicted or not
+  bool operator==(const Stamps&) const = default;
+};
+
 class KvStore {
  public:
   explicit KvStore(KvStoreLimits limits = {}) : limits_(limits) {}
@@ -84,6 +94,9 @@ class KvStore {
   // What apply() would return for a command whose session has had its serial,
   // or a later one. Nothing for any other command. Changes nothing.
   std::optional<ApplyResult> known_result(const Command& command) const;
+
+  // A stamp above those of all sessions so far, and so above the floor.
+  Stamp fresh_stamp() const;
 
   // The value of `key`; nothing if it is absent.
   std::optional<std::string> get(const std::string& key) const;
@@ -117,12 +130,15 @@ class KvStore {
   };
 
   ApplyResult execute(const Command& command);
+  ApplyResult execute_stamped(const Command& command, Index index, Term term);
   ApplyResult execute_once(const Command& command, Index index, Term term);
   ApplyResult repeat(const Session& session, const std::string& key) const;
   ApplyResult result_for(const Command& command, ApplyResult result) const;
   void remember(Session& session, std::uint64_t serial, ApplyResult result);
   void mark_used(Session& session, const std::string& client_id);
   void evict_sessions();
+  void note_stamp(const Command& command);
+  void raise_floor(const std::string& evicted_id);
   std::optional<std::string> value_of(const std::string& key) const;
 
   const KvStoreLimits limits_;
@@ -132,6 +148,7 @@ class KvStore {
 
   std::unordered_map<std::string, Session> sessions_;
   std::list<std::string> lru_;  // client ids, the longest unused one first
+  Stamps stamps_;
 };
 
 }  // namespace raft

@@ -14,6 +14,18 @@ constexpr std::size_t kListingBytesMax = 4 * 1024 * 1024;
 // How many words of a command say whose it is: "as", the client, the serial.
 constexpr std::size_t kSessionWords = 3;
 
+// Takes the words that say when the session has begun off the front: "since",
+// and the stamp.
+bool take_stamp(std::vector<std::string>& words, Command& command) {
+  if (words.front() != "since") return true;
+  if (words.size() < 3) return false;
+  const auto stamp = number_in(words[1], kLowestStamp);
+  if (!stamp) return false;
+  command.stamp = *stamp;
+  words.erase(words.begin(), words.begin() + 2);
+  return true;
+}
+
 // Takes the words that say whose command it is off the front.
 bool take_session(std::vector<std::string>& words, Command& command) {
   if (words.front() != "as") return true;
@@ -23,7 +35,7 @@ bool take_session(std::vector<std::string>& words, Command& command) {
   command.client_id = words[1];
   command.serial = *serial;
   words.erase(words.begin(), words.begin() + kSessionWords);
-  return true;
+  return take_stamp(words, command);
 }
 
 }  // namespace
@@ -32,6 +44,8 @@ std::string encode(const Command& command) {
   std::vector<std::string_view> words;
   const std::string serial = std::to_string(command.serial);
   if (!command.client_id.empty()) words = {"as", command.client_id, serial};
+  const std::string stamp = std::to_string(command.stamp);
+  if (command.stamp != kNoStamp) words.insert(words.end(), {"since", stamp});
   switch (command.operation) {
     case Operation::kPut:
       words.insert(words.end(), {"put", command.key, command.value});
@@ -76,7 +90,7 @@ ApplyResult KvStore::apply(const Command& command, Index index, Term term) {
   const std::lock_guard lock(mutex_);
   last_applied_ = std::max(last_applied_, index);
   if (!command.client_id.empty()) {
-    return result_for(command, execute_once(command, index, term));
+    return result_for(command, execute_stamped(command, index, term));
   }
   ApplyResult result = execute(command);
   result.index = index;
@@ -87,6 +101,30 @@ ApplyResult KvStore::apply(const Command& command, Index index, Term term) {
 void KvStore::skip(Index index) {
   const std::lock_guard lock(mutex_);
   last_applied_ = std::max(last_applied_, index);
+}
+
+// Unlike the dissertation (diss. §6.3), clients don't register, so a first
+// write opens a session. But a late copy of that write must not open the
+// session again after its eviction. Its stamp is then at or below the floor.
+ApplyResult KvStore::execute_stamped(const Command& command,
+                                     Index index,
+                                     Term term) {
+  // A snapshot that was stored without stamps has no floor, although its table
+  // may have evicted sessions. All nodes must assume so, or they would differ.
+  const bool is_full = sessions_.size() >= limits_.sessions_max;
+  if (is_full && stamps_.highest == kNoStamp) stamps_.floor = kLowestStamp;
+  const bool may_be_evicted =
+      !sessions_.contains(command.client_id) && command.stamp <= stamps_.floor;
+  // An entry that was stored without a stamp must replay as it always did.
+  if (may_be_evicted && command.stamp != kNoStamp) {
+    return {.status = ApplyStatus::kSessionExpired};
+  }
+  const std::string next_to_go = lru_.empty() ? "" : lru_.front();
+  ApplyResult result = execute_once(command, index, term);
+  if (result.status != ApplyStatus::kSessionExpired) note_stamp(command);
+  const bool has_evicted = next_to_go != "" && !sessions_.contains(next_to_go);
+  if (has_evicted) raise_floor(next_to_go);
+  return result;
 }
 
 // A client numbers its commands; the state machine remembers, for each client,
@@ -178,6 +216,25 @@ void KvStore::evict_sessions() {
   lru_.pop_front();
 }
 
+void KvStore::note_stamp(const Command& command) {
+  if (command.stamp == kNoStamp) return;
+  // A client should never change its stamp. If it does, the highest one counts.
+  Stamp& stamp = stamps_.of_client[command.client_id];
+  stamp = std::max(stamp, command.stamp);
+  stamps_.highest = std::max(stamps_.highest, stamp);
+}
+
+void KvStore::raise_floor(const std::string& evicted_id) {
+  const auto evicted = stamps_.of_client.extract(evicted_id);
+  const Stamp stamp = evicted ? evicted.mapped() : kLowestStamp;
+  stamps_.floor = std::max(stamps_.floor, stamp);
+}
+
+Stamp KvStore::fresh_stamp() const {
+  const std::lock_guard lock(mutex_);
+  return std::max(stamps_.highest, kLowestStamp) + 1;
+}
+
 ApplyResult KvStore::execute(const Command& command) {
   const bool is_delete = command.operation == Operation::kDelete;
   if (command.operation == Operation::kCas || (is_delete && command.expected)) {
@@ -240,6 +297,7 @@ KvSnapshot KvStore::snapshot() {
                                  .result = session.result,
                                  .value_omitted = session.value_omitted});
   }
+  snapshot.stamps = stamps_;
   snapshot.former_clusters = former_clusters_;
   return snapshot;
 }
@@ -250,6 +308,7 @@ KvSnapshot KvStore::restore(KvSnapshot snapshot) {
   last_applied_ = snapshot.last_applied;
   values_ = std::move(snapshot.values);
   former_clusters_ = std::move(snapshot.former_clusters);
+  stamps_ = std::move(snapshot.stamps);
   sessions_.clear();
   lru_.clear();
   for (SessionState& state : snapshot.sessions) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/api/stamp_clock.h"
 #include "common/backoff.h"
 #include "common/check.h"
 #include "common/json.h"
@@ -106,6 +107,7 @@ HttpRequest ChaosClient::request_for(const Operation& operation) const {
     request.headers.emplace_back(
         "Raft-Client-Id", options_.session + "-" + std::to_string(sessions_));
     request.headers.emplace_back("Raft-Serial", std::to_string(serial_));
+    request.headers.emplace_back("Raft-Since", std::to_string(stamp_));
   }
   return request;
 }
@@ -185,6 +187,7 @@ ChaosClient::Answer ChaosClient::nonsense(const HttpResponse& answer) {
 void ChaosClient::begin_session() {
   ++sessions_;
   serial_ = 0;
+  stamp_ = stamp_of_now();
 }
 
 const std::string& ChaosClient::any_server() {

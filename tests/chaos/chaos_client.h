@@ -81,6 +81,7 @@ class ChaosClient {
   std::string leader_;  // the last server that did a write; may be empty
   std::uint64_t sessions_ = 0;
   std::uint64_t serial_ = 0;
+  std::uint64_t stamp_ = 0;
   Counts counts_;
 };
 

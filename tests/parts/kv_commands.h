@@ -37,4 +37,11 @@ AnyCommand as(const std::string& client,
   return command;
 }
 
+// Returns `command` with the stamp of its session.
+template <typename AnyCommand = Command>
+AnyCommand since(std::uint64_t stamp, AnyCommand command) {
+  command.stamp = stamp;
+  return command;
+}
+
 }  // namespace raft

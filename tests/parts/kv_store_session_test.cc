@@ -261,38 +261,6 @@ TEST(a_session_that_was_evicted_is_expired_and_may_begin_again_k_09) {
   CPPUNIT_ASSERT_EQUAL(std::size_t{1}, replica.store.sessions());
 }
 
-// A known limit: serial 1 begins a session, whoever comes with it. So a copy
-// of an evicted client's first write that was long under way is done once
-// more, and then so is a retry of its second one.
-TEST(a_late_repeat_revives_an_evicted_session_k_09) {
-  Replica replica({.sessions_max = 2});
-  const Command first = as("a", 1, put("k", "a1"));
-  const Command second = as("a", 2, put("k", "a2"));
-  CPPUNIT_ASSERT(replica.apply(first) == done(1, 1));
-  CPPUNIT_ASSERT(replica.apply(second) == done(2, 1));
-  for (const char* client : {"b", "c"}) {
-    replica.apply(as(client, 1, put("k", client)));
-  }
-
-  CPPUNIT_ASSERT(replica.apply(first) == done(5, 1));
-  CPPUNIT_ASSERT(replica.store.get("k") == "a1");
-  CPPUNIT_ASSERT(replica.apply(second) == done(6, 1));
-  CPPUNIT_ASSERT(replica.store.get("k") == "a2");
-}
-
-// So it need not fear that its first real write is executed twice.
-TEST(a_client_that_begins_without_effect_hears_that_it_is_forgotten) {
-  Replica replica({.sessions_max = 1});
-  const Command write = as("a", 2, put("k", "a"));
-  replica.apply(as("a", 1, cas("k", "x", "x")));
-  CPPUNIT_ASSERT(replica.store.get("k") == std::nullopt);
-  CPPUNIT_ASSERT(replica.status_of(write) == ApplyStatus::kDone);
-  replica.apply(as("b", 1, put("k", "b")));
-
-  CPPUNIT_ASSERT(replica.status_of(write) == ApplyStatus::kSessionExpired);
-  CPPUNIT_ASSERT(replica.store.get("k") == "b");
-}
-
 // The repeat is not executed, though it could be now. It says what there is.
 TEST(a_large_value_is_not_remembered_but_its_conflict_is) {
   Replica replica({.remembered_bytes_max = 10});

@@ -25,6 +25,8 @@ std::vector<Command> commands() {
         result.push_back(command);
         command.expected.reset();
         result.push_back(command);
+        command.stamp = serial;
+        result.push_back(command);
       }
     }
   }
@@ -74,6 +76,10 @@ TEST(a_session_of_another_form_is_no_command) {
                                     "2:as,1:c,1:x,",
                                     "2:as,1:c,20:18446744073709551616,",
                                     "2:AS,1:c,1:1,",
+                                    "2:as,1:c,1:1,5:since,",
+                                    "2:as,1:c,1:1,5:since,1:0,",
+                                    "2:as,1:c,1:1,5:since,1:x,",
+                                    "5:since,1:1,",
                                     "2:as,1:c,1:1,1:2,"}) {
     CPPUNIT_ASSERT_MESSAGE(session,
                            decode(session + "3:put,1:k,1:v,") == std::nullopt);

@@ -194,6 +194,36 @@ class KeysTest(unittest.TestCase):
         self.assertNotIn("secret", repr(request))
 
 
+class SessionTest(unittest.IsolatedAsyncioTestCase):
+    """The store refuses the session of a write, and offers the stamp 77."""
+
+    def refuse_first_attempt(self, is_retry):
+        self.service, self.headers = etcd.Etcd(["node"], None), []
+        answers = [{"error": "session_expired", "since": 77, "is_retry": is_retry}, {"ok": True}]
+
+        async def ask(*_, headers, **__):
+            self.headers.append(headers)
+            return answers.pop(0)
+        self.service.ask = ask
+
+    async def test_a_write_that_was_not_applied_takes_the_stamp_with_a_new_id(self):
+        self.refuse_first_attempt(is_retry=False)
+
+        self.assertTrue(await self.service.write("keys", value="v"))
+
+        first, second = self.headers
+        self.assertNotEqual(first["Raft-Client-Id"], second["Raft-Client-Id"])
+        self.assertEqual("77", second["Raft-Since"])
+
+    async def test_a_write_that_may_have_been_applied_is_not_sent_again(self):
+        self.refuse_first_attempt(is_retry=True)
+
+        with self.assertRaises(etcd.Refusal):
+            await self.service.write("keys", value="v")
+
+        self.assertEqual(1, len(self.headers))
+
+
 class Service(unittest.TestCase):
     """A fixture: a store of `nodes` nodes, and two processes of etcd.py ("services") on it.
 

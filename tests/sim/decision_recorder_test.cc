@@ -115,7 +115,7 @@ TEST(a_command_that_changes_nothing_says_why) {
 
   expect_part("is a retry", said_of(put_as("alice", 2)));
   expect_part("has an older serial", said_of(put_as("alice", 1)));
-  expect_part("continues a session", said_of(put_as("bob", 2)));
+  expect_part("may have evicted", said_of(put_as("bob", 2)));
   expect_part("no such key",
               said_of({.operation = Operation::kDelete, .key = "x"}));
   expect_part(R"(cas "k" "old" "new", whose condition fails)",

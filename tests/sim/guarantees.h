@@ -45,8 +45,8 @@ inline constexpr Guarantee kAcknowledgedIsKept = {
     "In the end, every member's store has each client's last write."};
 inline constexpr Guarantee kExactlyOnce = {
     "the promise that a write is carried out exactly once (§8)",
-    "An acknowledged write takes effect once, and in its turn. Only a copy of "
-    "write 1 that reopens an evicted session lets writes take effect again."};
+    "An acknowledged write takes effect once, and in its turn, however late "
+    "a copy of it arrives."};
 inline constexpr Guarantee kStoreFollowsLog = {
     "the promise that the log decides each result (§2, §8)",
     "Each node's values and responses are those of one map that executes the "

@@ -41,8 +41,10 @@ std::string reason_to_skip([[maybe_unused]] const KvStore& store,
   if (command.client_id.empty()) return "";
   const auto found = store.sessions_.find(command.client_id);
   if (found == store.sessions_.end()) {
-    if (command.serial == 1) return "";
-    return " continues a session that the store does not have";
+    const bool is_above_floor =
+        command.stamp == kNoStamp || command.stamp > store.stamps_.floor;
+    if (command.serial == 1 && is_above_floor) return "";
+    return " belongs to a session that the store may have evicted";
   }
   if (command.serial < found->second.serial) {
     return " has an older serial than its client's latest command";

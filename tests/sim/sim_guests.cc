@@ -12,8 +12,20 @@ namespace {
 
 constexpr std::uint64_t kRequestsPerGuest = 10;
 
+// Every other guest's clock is wrong, by up to `skew_max` in either direction.
+// Some guests send no stamp, and so have the lowest one.
+Stamp draw_stamp(Microseconds now, Microseconds skew_max, Random& random) {
+  if (random.happens(100)) return kLowestStamp;
+  const Stamp slowest = kLowestStamp + now;
+  return slowest +
+         (random.happens(500) ? skew_max : random.below(2 * skew_max));
+}
+
 // Keys and values are few, so that a condition often holds, too.
-std::string draw_write(std::size_t guest, Serial serial, Random& random) {
+std::string draw_write(std::size_t guest,
+                       Serial serial,
+                       Stamp stamp,
+                       Random& random) {
   constexpr std::array kOperations = {
       Operation::kPut, Operation::kDelete, Operation::kCas};
   constexpr std::array kKeys = {"a", "b"};
@@ -24,7 +36,8 @@ std::string draw_write(std::size_t guest, Serial serial, Random& random) {
   Command command{.operation = draw(kOperations),
                   .key = draw(kKeys),
                   .client_id = "guest" + std::to_string(guest + 1),
-                  .serial = serial};
+                  .serial = serial,
+                  .stamp = stamp};
   if (command.operation != Operation::kDelete) command.value = draw(kValues);
   if (command.operation != Operation::kPut && random.happens(500))
     command.expected = draw(kValues);
@@ -36,7 +49,10 @@ std::string draw_write(std::size_t guest, Serial serial, Random& random) {
 void SimGuests::add(std::uint64_t seed) {
   guests_.push_back(
       {.random = Random({seed}), .request = {.guest = guests_.size()}});
-  take_turn(guests_.back());
+  Guest& guest = guests_.back();
+  guest.stamp =
+      draw_stamp(schedule_.now(), 5 * fault_plan_.guest_interval, guest.random);
+  take_turn(guest);
 }
 
 void SimGuests::check_step(const SimServer& server) {
@@ -68,8 +84,8 @@ void SimGuests::take_turn(Guest& guest) {
   ClientRequest& request = guest.request;
   if (++request.number > kRequestsPerGuest) return;
   if (!std::exchange(guest.awaits_result, true)) {
-    request.command =
-        draw_write(request.guest.value(), ++request.serial, guest.random);
+    request.command = draw_write(
+        request.guest.value(), ++request.serial, guest.stamp, guest.random);
   }
   // With such pauses, the visits of a few guests overlap.
   const Microseconds pause_max = fault_plan_.guest_interval / 2;

@@ -12,6 +12,7 @@
 #include <map>
 #include <utility>
 
+#include "common/stamp.h"
 #include "tests/sim/fault_plan.h"
 #include "tests/sim/sim_random.h"
 #include "tests/sim/sim_schedule.h"
@@ -42,6 +43,7 @@ class SimGuests {
  private:
   struct Guest {
     Random random;
+    Stamp stamp = kNoStamp;  // of its session
     ClientRequest request = {};  // its latest one
     bool awaits_result = false;
   };

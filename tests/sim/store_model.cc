@@ -1,6 +1,5 @@
 #include "tests/sim/store_model.h"
 
-#include <algorithm>
 #include <iterator>
 
 #include "tests/sim/message_words.h"
@@ -57,7 +56,7 @@ void StoreModel::apply(NodeId node,
   if (!says_the_same(wanted, result))
     fail("the log leads to " + result_text(wanted));
   sessions_[command.client_id][command.serial] = result;
-  executions_[entry.command].push_back(result);
+  executions_[entry.command] = result;
 }
 
 void StoreModel::check_values(NodeId node,
@@ -81,24 +80,19 @@ void StoreModel::check_response(const ClientAnswer& answer) const {
       .status = answer.result, .value = answer.value, .index = answer.index};
   const auto found = executions_.find(command);
   const bool is_executed = found != executions_.end();
-  const auto is_told = [&](const ApplyResult& one) {
-    return says_the_same(one, told);
-  };
-  if (is_executed && std::ranges::any_of(found->second, is_told)) return;
+  if (is_executed && says_the_same(found->second, told)) return;
   violate(
       guarantees::kStoreFollowsLog,
       write_name(command) + " gets the response " + result_text(told) +
           ", but the log leads to " +
-          (is_executed ? result_text(found->second.back())
-                       : "no execution of it"),
+          (is_executed ? result_text(found->second) : "no execution of it"),
       {.node = answer.responder, .index = answer.index, .command = command});
 }
 
 // Checks that the store was allowed to execute the command.
 void StoreModel::check_turn(const Command& command,
                             const ViolationSubject& subject) {
-  Session& session = sessions_[command.client_id];
-  if (command.serial == 1 && may_evict_) session.clear();
+  const Session& session = sessions_[command.client_id];
   const auto earlier = session.lower_bound(command.serial);
   if (earlier == session.end()) return;
   const auto& [serial, result] = *earlier;

@@ -2,9 +2,7 @@
 // code with it. A check that fails throws a Violation.
 //
 // A write is executed at most once, and never after a later one of its client.
-// The promise has one hole: after an eviction, a copy of write 1 opens the
-// session anew. When a small table evicts, and which session, is the store's
-// own choice.
+// When a small table evicts, and which session, is the store's own choice.
 //
 // Only for a stage with sessions. Not thread-safe.
 #pragma once
@@ -36,7 +34,7 @@ class StoreModel {
 
  private:
   using Value = std::optional<std::string>;
-  // The results of the writes since the session was last opened.
+  // The results of a client's writes.
   using Session = std::map<Serial, ApplyResult>;
 
   void check_turn(const Command& command, const ViolationSubject& subject);
@@ -47,7 +45,7 @@ class StoreModel {
   const bool may_evict_;
   std::map<std::string, Session> sessions_;  // by client, evicted or not
   std::map<std::string, std::map<Index, Value>> changes_;  // by key
-  std::map<std::string, std::vector<ApplyResult>> executions_;  // by command
+  std::map<std::string, ApplyResult> executions_;  // by command
 };
 
 }  // namespace raft

@@ -1,5 +1,5 @@
-// The simulator's model of the store accepts what sessions promise, including
-// their hole, and refuses other results.
+// The simulator's model of the store accepts what sessions promise, and
+// refuses other results.
 #include "tests/sim/store_model.h"
 
 #include "tests/support/expect_part.h"
@@ -38,16 +38,11 @@ std::string verdict_on(const std::vector<Write>& log,
   return "accepted";
 }
 
-// After an eviction, a copy of write 1 lets writes take effect again.
-TEST(a_reopened_session_may_repeat_its_writes) {
+// An eviction does not excuse a second execution, not even of write 1 (§8).
+TEST(no_write_is_executed_again_after_an_eviction_8) {
   expect_part(
-      "accepted",
-      verdict_on({{"a", 1}, {"a", 2}, {"b", 1}, {"c", 1}, {"a", 1}, {"a", 2}},
-                 Table::kSmall));
-}
-
-// An eviction alone does not excuse a second execution (§8).
-TEST(only_write_1_reopens_a_session_8) {
+      "already executed as entry 1",
+      verdict_on({{"a", 1}, {"b", 1}, {"c", 1}, {"a", 1}}, Table::kSmall));
   expect_part("already executed as entry 2",
               verdict_on({{"a", 1}, {"a", 2}, {"b", 1}, {"c", 1}, {"a", 2}},
                          Table::kSmall));

@@ -55,7 +55,8 @@ std::string shown_fields(const T& value) {
   }
   // clang-format off
   FIELD(first) FIELD(second) FIELD(from) FIELD(to) FIELD(message) FIELD(id)
-  FIELD(client_id) FIELD(serial) FIELD(result) FIELD(status) FIELD(value)
+  FIELD(client_id) FIELD(serial) FIELD(stamp)
+  FIELD(result) FIELD(status) FIELD(value)
   FIELD(index) FIELD(term) FIELD(command) FIELD(type) FIELD(leader_id)
   FIELD(prev_log_index) FIELD(prev_log_term) FIELD(entries) FIELD(leader_commit)
   FIELD(success) FIELD(match_index) FIELD(match_term) FIELD(candidate_id)

@@ -59,7 +59,11 @@ void Front::handle_run(const HttpRequest& request, const Respond& respond) {
   if (!write) return respond(bad_request(write.error().message));
   Command command = {.value = MachineState::entry_of(write->value),
                      .client_id = std::move(write->client_id),
-                     .serial = write->serial};
+                     .serial = write->serial,
+                     .stamp = write->stamp};
+  if (const auto refusal = api_.refusal_of(command.stamp)) {
+    return respond(*refusal);
+  }
   const auto objection =  // why the program can't take the command, if so
       server_.operations().machine().objection_to(write->value,
                                                   /*is_query=*/false);

@@ -13,7 +13,6 @@ namespace raft {
 namespace {
 
 constexpr const char* kProgramFile = ".program";  // a user's program's state
-constexpr std::uint32_t kMachineFormat = 2;  // format_of() a program's command
 
 // Returns the indexes of the commands that `state` lists after an empty line.
 std::vector<Index> indexes_in(const std::string& state) {
@@ -92,14 +91,14 @@ std::optional<ProgramFile> read_program_file(
   for (const Index index : indexes) {
     if (index <= base) continue;
     const auto command = decode(command_at(index));
-    if (!command || format_of(*command) != kMachineFormat) return std::nullopt;
+    if (!command || !is_for_other_machine(*command)) return std::nullopt;
   }
   // Copy the log's notes into the state, because the snapshot will replace
   // their entries, and the file lists undecided commands but no notes. A note
   // begins with exactly one line feed.
   for (Index index = base + 1; index <= file.index; ++index) {
     const auto command = decode(command_at(index));
-    const bool is_note = command && format_of(*command) == kMachineFormat &&
+    const bool is_note = command && is_for_other_machine(*command) &&
                          command->value.starts_with('\n') &&
                          !command->value.starts_with("\n\n");
     if (is_note) add_entry(file.state, index, command->value);

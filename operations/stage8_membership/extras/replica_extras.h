@@ -58,6 +58,9 @@ class Extras {
   // Responds to all watches: the store was replaced, or the server stops.
   void end_watches() { watches_.restart(store_.last_applied()); }
 
+  // Drops the command's stamp while a member may be too old to read it.
+  void adapt(Command& command) const;
+
   // Returns why this node must not append the command, or nothing if it may.
   std::optional<WriteStatus> refusal_of(const Command& command) const;
 
@@ -102,8 +105,9 @@ class Extras {
   void note_progress();  // records the time of the last commit
   void leave_to_others();  // transfers leadership if the disk hangs
 
-  // replica_refusals.cc defines this function, for writes that a leader
+  // replica_refusals.cc defines these functions, for writes that a leader
   // refuses.
+  std::uint32_t usable_format() const;
   void update_unheard_member();
 
   Replica& replica_;  // owns the next four members

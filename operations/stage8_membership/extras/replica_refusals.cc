@@ -29,13 +29,22 @@ void Extras::update_unheard_member() {
   }
 }
 
+std::uint32_t Extras::usable_format() const {
+  return std::max(node_.common_format(), store_.format());
+}
+
+// Every session has a stamp, so to refuse these commands would stop all clients
+// during a rolling upgrade.
+void Extras::adapt(Command& command) const {
+  if (format_of(command) > usable_format()) command.stamp = kNoStamp;
+}
+
 // Only the leader checks, before it appends. Every node must apply every
 // committed command, or the replicas would diverge.
 std::optional<WriteStatus> Extras::refusal_of(const Command& command) const {
   if (may_be_outdated()) return WriteStatus::kUnheardMember;
   if (node_.role() != Role::kLeader) return {};
-  const std::uint32_t format = std::max(node_.common_format(), store_.format());
-  if (format_of(command) > format) return WriteStatus::kOldMember;
+  if (format_of(command) > usable_format()) return WriteStatus::kOldMember;
   const bool needs_absence =
       command.operation == Operation::kCas && !command.expected;
   if (needs_absence && unheard_member_ != kNoNode && !store_.get(command.key)) {
