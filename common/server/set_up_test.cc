@@ -1,9 +1,10 @@
 // Tests the messages with which a server exits when it runs out of memory, or
-// has an uncaught exception.
+// has an uncaught exception, and the mode of the files that it creates.
 #include "common/server/set_up.h"
 
 #include <cstdint>
 #include <new>
+#include <sys/stat.h>
 #include <system_error>
 #include <thread>
 
@@ -39,6 +40,15 @@ TEST(an_uncaught_exception_keeps_its_own_message) {
   });
 
   expect_part("Input/output error", said);
+}
+
+// A replicated program inherits the mask, and writes its whole state to a file.
+TEST(a_node_creates_only_private_files) {
+  ::umask(0);
+
+  set_up_process({.stage = "stage8_membership", .id = 1});
+
+  CPPUNIT_ASSERT_EQUAL(mode_t{077}, ::umask(0));
 }
 
 }  // namespace raft::set_up_test

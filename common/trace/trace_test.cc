@@ -1,9 +1,13 @@
 // Events as lines, in the order of a Lamport clock.
 #include "common/trace/trace.h"
 
+#include <fcntl.h>
+#include <filesystem>
 #include <map>
 #include <sstream>
+#include <sys/stat.h>
 #include <thread>
+#include <unistd.h>
 #include <vector>
 
 #include "tests/support/program.h"
@@ -24,6 +28,10 @@ std::vector<JsonObject> events_in(const std::string& file) {
     events.push_back(*event);
   }
   return events;
+}
+
+int mode_of(const std::string& file) {
+  return static_cast<int>(std::filesystem::status(file).permissions());
 }
 
 struct Fixture : Test {
@@ -92,6 +100,35 @@ TEST(a_file_is_appended_to) {
   CPPUNIT_ASSERT_EQUAL("old"s, *events[0].string("event"));
   CPPUNIT_ASSERT_EQUAL("first"s, *events[1].string("event"));
   CPPUNIT_ASSERT_EQUAL("second"s, *events[2].string("event"));
+}
+
+// A trace has users' values.
+TEST(only_the_owner_may_read_a_new_trace) {
+  ::umask(0);
+
+  const Trace trace(file_, 1);
+
+  CPPUNIT_ASSERT_EQUAL(0600, mode_of(file_));
+}
+
+TEST(an_existing_file_becomes_private_before_the_first_event) {
+  CPPUNIT_ASSERT_EQUAL(0, ::chmod(directory_.write("trace", "").c_str(), 0666));
+
+  const Trace trace(file_, 1);
+
+  CPPUNIT_ASSERT_EQUAL(0600, mode_of(file_));
+}
+
+// The same holds for a device, such as /dev/null, which other users need.
+TEST(a_pipe_keeps_its_mode) {
+  ::umask(0);
+  CPPUNIT_ASSERT_EQUAL(0, ::mkfifo(file_.c_str(), 0666));
+  const int reader = ::open(file_.c_str(), O_RDONLY | O_NONBLOCK);
+
+  const Trace trace(file_, 1);
+
+  CPPUNIT_ASSERT_EQUAL(0666, mode_of(file_));
+  ::close(reader);
 }
 
 // Three nodes with two threads each share a file; lines longer than a pipe's

@@ -26,6 +26,14 @@ class Failure(Exception):
     """Something the user must see to; its text says what, in one line."""
 
 
+def open_private(path: str, flags: int) -> int:
+    """Opens a file that only its owner may read, because a timeline has users' values."""
+    descriptor = os.open(path, flags, 0o600)
+    if os.path.isfile(descriptor):
+        os.fchmod(descriptor, 0o600)
+    return descriptor
+
+
 def steps_of(text):
     """FIRST:LAST as a pair; a side left out is None."""
     first, colon, last = text.partition(":")
@@ -144,7 +152,8 @@ def run(options):
         return
     output = here(output)
     try:
-        with open(output, "w", encoding="utf-8", errors="replace") as file:
+        with open(output, "w", encoding="utf-8", errors="replace",
+                  opener=open_private) as file:
             file.write(page)
     except OSError as error:
         raise Failure(f"cannot write {output}: {error.strerror}") from None

@@ -96,6 +96,15 @@ class TimelineTest(unittest.TestCase):
         self.assertIn("steps 4 to 6 of 15 are shown", out)
         self.assertEqual(6, len(out.splitlines()))
 
+    def test_only_the_owner_may_read_the_page(self):
+        self.write(*ELECTION)
+        self.addCleanup(os.umask, os.umask(0))
+        page = self.scratch / "timeline.html"
+        for kind in "new", "existing":
+            self.run_on()
+            self.assertEqual(0o600, page.stat().st_mode & 0o777, kind)
+            page.chmod(0o644)
+
     def test_what_a_trace_says_stays_text_in_the_page(self):
         self.write(*ELECTION)
         out, page = self.run_on()
