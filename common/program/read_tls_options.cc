@@ -12,6 +12,11 @@
 namespace raft {
 namespace {
 
+constexpr const char* kLists[] = {"tls-client-names",
+                                  "tls-user-names",
+                                  "tls-reader-names",
+                                  "tls-viewer-names"};
+
 // Splits the option's comma-separated value into names.
 std::vector<std::string> names_in(const Options& options,
                                   const std::string& option) {
@@ -44,17 +49,23 @@ Result<void> check_for_label(const std::string& option,
   return {};
 }
 
-// Refuses labelled names in all lists of clients, because such a name matches
-// nothing, and would leave its client unlisted.
-Result<void> check_names(const Options& options) {
-  for (const char* option : {"tls-client-names",
-                             "tls-user-names",
-                             "tls-reader-names",
-                             "tls-viewer-names"}) {
-    for (const std::string& name : names_in(options, option)) {
-      auto checked = check_for_label(option, name);
-      if (!checked) return checked;
-    }
+// Fails if the list `option`, which was given, would not admit exactly the
+// clients that it names.
+Result<void> check_list(const Options& options,
+                        const std::string& option,
+                        const TlsOptions& tls) {
+  if (!tls.has_names()) {
+    return failure("--" + option + " has no name, so no client could connect");
+  }
+  if (tls.is_optional) {
+    return failure("--" + option +
+                   " and --tls-optional exclude each other, because a client "
+                   "without TLS may do everything: add the list when all nodes "
+                   "require TLS");
+  }
+  for (const std::string& name : names_in(options, option)) {
+    auto checked = check_for_label(option, name);
+    if (!checked) return checked;
   }
   return {};
 }
@@ -70,7 +81,10 @@ Result<TlsOptions> server_tls_options(const Options& options) {
                            "tls-client-auth",
                            "tls-client-names",
                            "tls-key",
-                           "tls-optional"}) {
+                           "tls-optional",
+                           "tls-reader-names",
+                           "tls-user-names",
+                           "tls-viewer-names"}) {
     if (!options.has(name) || options.has("tls-cert")) continue;
     return failure("--" + std::string(name) +
                    " needs --tls-cert, the certificate of this node");
@@ -82,32 +96,23 @@ Result<TlsOptions> server_tls_options(const Options& options) {
   if (options.has("tls-cert") && options.has("console")) {
     return failure("--console shows clusters without TLS only");
   }
-  const auto names = names_in(options, "tls-client-names");
-  if (names.empty() && options.has("tls-client-names")) {
-    return failure(
-        "--tls-client-names has no name, so no client could connect");
+  TlsOptions tls{.certificate_file = file_in(options, "tls-cert"),
+                 .key_file = file_in(options, "tls-key"),
+                 .authority_file = file_in(options, "tls-ca"),
+                 .client_names = names_in(options, "tls-client-names"),
+                 .user_names = names_in(options, "tls-user-names"),
+                 .reader_names = names_in(options, "tls-reader-names"),
+                 .viewer_names = names_in(options, "tls-viewer-names"),
+                 .is_optional = options.has("tls-optional"),
+                 .is_server = options.has("tls-cert")};
+  tls.needs_client_certificates =
+      options.has("tls-client-auth") || tls.has_names();
+  for (const char* list : kLists) {
+    if (!options.has(list)) continue;
+    const auto checked = check_list(options, list, tls);
+    if (!checked) return tl::make_unexpected(checked.error());
   }
-  const bool needs_certificates =
-      options.has("tls-client-auth") || !names.empty();
-  for (const char* name :
-       {"tls-reader-names", "tls-user-names", "tls-viewer-names"}) {
-    if (!options.has(name) || needs_certificates) continue;
-    return failure("--" + std::string(name) +
-                   " needs --tls-client-names: otherwise a client without a "
-                   "certificate may do everything");
-  }
-  const auto checked = check_names(options);
-  if (!checked) return tl::make_unexpected(checked.error());
-  return TlsOptions{.certificate_file = file_in(options, "tls-cert"),
-                    .key_file = file_in(options, "tls-key"),
-                    .authority_file = file_in(options, "tls-ca"),
-                    .needs_client_certificates = needs_certificates,
-                    .client_names = names,
-                    .user_names = names_in(options, "tls-user-names"),
-                    .reader_names = names_in(options, "tls-reader-names"),
-                    .viewer_names = names_in(options, "tls-viewer-names"),
-                    .is_optional = options.has("tls-optional"),
-                    .is_server = options.has("tls-cert")};
+  return tls;
 }
 
 Result<TlsOptions> client_tls_options(const Options& options) {

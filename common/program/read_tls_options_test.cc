@@ -19,12 +19,18 @@ Options parsed(const std::vector<std::string>& arguments) {
       {"tls-client-auth", "", "stage0_kv"},
       {"tls-client-names NAME", "", "stage0_kv"},
       {"tls-key FILE", "", "stage0_kv"},
+      {"tls-optional", "", "stage0_kv"},
       {"tls-reader-names NAME", "", "stage0_kv"},
       {"tls-user-names NAME", "", "stage0_kv"},
       {"tls-viewer-names NAME", "", "stage0_kv"},
   };
   return Options::parse(specs, "stage0_kv", arguments).value();
 }
+
+const std::string kLists[] = {"--tls-client-names",
+                              "--tls-user-names",
+                              "--tls-reader-names",
+                              "--tls-viewer-names"};
 
 struct Fixture : Test {
   const TestAuthority authority_;
@@ -57,27 +63,36 @@ TEST(client_command_has_certificate_and_key_only_if_they_are_demanded) {
 
 // If certificates were optional, a read-only client could omit its certificate,
 // and write.
-TEST(roles_need_client_certificates) {
-  std::vector<std::string> arguments = {
-      "--tls-ca=ca", "--tls-cert=node", "--tls-reader-names=reports"};
-  CPPUNIT_ASSERT_EQUAL(
-      "--tls-reader-names needs --tls-client-names: otherwise a client without "
-      "a certificate may do everything"s,
-      complaint_of(server_tls_options(parsed(arguments))));
+TEST(each_list_turns_on_mutual_tls) {
+  for (const std::string& list : kLists) {
+    const auto options =
+        server_tls_options(parsed({"--tls-ca=ca", "--tls-cert=n", list, "a"}));
 
-  arguments.push_back("--tls-client-names=admin");
+    CPPUNIT_ASSERT_MESSAGE(list, options.value().is_mutual());
+  }
+}
 
-  CPPUNIT_ASSERT(std::vector{"reports"s} ==
-                 server_tls_options(parsed(arguments)).value().reader_names);
+// In each of these cases, an unlisted client would get all rights.
+TEST(a_list_that_would_keep_nobody_out_is_refused) {
+  for (const std::string& list : kLists) {
+    const auto complaint_with = [&](const char* names, const char* flag) {
+      return complaint_of(server_tls_options(
+          parsed({"--tls-ca=ca", "--tls-cert=n", list, names, flag})));
+    };
+
+    expect_part(list + " needs --tls-cert",
+                complaint_of(server_tls_options(parsed({list, "a"}))));
+    expect_part(list + " has no name",
+                complaint_with(" ,", "--tls-client-auth"));
+    expect_part(list + " and --tls-optional exclude each other",
+                complaint_with("a", "--tls-optional"));
+  }
 }
 
 // People copy such names from the output of `openssl x509`, or from the
 // server's logging.
 TEST(a_name_with_its_label_is_refused_in_each_list) {
-  for (const std::string option : {"--tls-client-names",
-                                   "--tls-user-names",
-                                   "--tls-reader-names",
-                                   "--tls-viewer-names"}) {
+  for (const std::string& option : kLists) {
     const auto with = [&](const std::string& names) {
       return server_tls_options(parsed(
           {"--tls-ca=ca", "--tls-cert=n", "--tls-client-auth", option, names}));

@@ -1,11 +1,13 @@
 #include "common/server/listening.h"
 
 #include <algorithm>
+#include <vector>
 
 #include "common/deadline.h"
 #include "common/logging.h"
 #include "common/net/socket/resolve.h"
 #include "common/net/socket/socket.h"
+#include "common/program/options.h"
 #include "common/program/service.h"
 
 namespace raft {
@@ -62,21 +64,55 @@ void listen_where_others_connect(const std::string& address, bool has_others) {
                   ", unless --listen chooses another place");
 }
 
+// The nodes that a server runs: without an `id`, it starts all of them.
+std::vector<NodeAddress> own_nodes(const Cluster& cluster,
+                                   std::optional<NodeId> id) {
+  return id ? std::vector{*cluster.find(*id)} : cluster.nodes;
+}
+
+void listen_at_own_addresses(const NodeAddress& self, const Cluster& cluster) {
+  const bool has_others =
+      std::ranges::any_of(cluster.nodes, [&](const NodeAddress& node) {
+        const std::string host = host_of(node.peer);
+        return host != host_of(self.peer) && !is_local_host(host);
+      });
+  listen_where_others_connect(self.client, has_others);
+  if (has_others) listen_where_others_connect(self.peer, has_others);
+}
+
+// Says how a server with these options gets mutual TLS.
+std::string way_to_mutual_tls(const ServerOptions& options) {
+  if (!stage_has(options.stage, "tls")) {
+    return "Use mutual TLS, which stage " +
+           std::to_string(first_with().at("tls")) + " adds";
+  }
+  return "Require mutual TLS (--tls-cert, --tls-ca and --tls-client-names, "
+         "without --tls-optional: see \"Secure\" in operating.md)";
+}
+
+// From now on, this process ends before it listens beyond loopback.
+void keep_to_loopback(const ServerOptions& options) {
+  guard_open_addresses([way = way_to_mutual_tls(options)](const auto& address) {
+    refuse("will not listen on " + address +
+           ", which is not a loopback address: anyone who can connect could "
+           "read and change all data; nothing was changed. " +
+           way + ", or accept that with the option --insecure");
+  });
+  for (const NodeAddress& node : own_nodes(options.cluster, options.id)) {
+    consult_guard(node.client);
+    consult_guard(node.peer);
+  }
+}
+
 }  // namespace
 
 Result<void> choose_listening(const std::optional<std::string>& listen,
                               const Cluster& cluster,
                               std::optional<NodeId> id) {
-  const NodeAddress* const self = id ? cluster.find(*id) : nullptr;
   if (!listen) {
-    if (self == nullptr) return {};
-    const bool has_others =
-        std::ranges::any_of(cluster.nodes, [&](const NodeAddress& node) {
-          const std::string host = host_of(node.peer);
-          return host != host_of(self->peer) && !is_local_host(host);
-        });
-    listen_where_others_connect(self->client, has_others);
-    if (has_others) listen_where_others_connect(self->peer, has_others);
+    for (const NodeAddress& node : own_nodes(cluster, id)) {
+      listen_at_own_addresses(node, cluster);
+    }
     return {};
   }
   const std::size_t comma = listen->find(',');
@@ -87,11 +123,10 @@ Result<void> choose_listening(const std::optional<std::string>& listen,
   } else if (is_address(for_clients)) {
     for_nodes = host_of(for_clients);  // two servers can't share a port
   }
-  if (self == nullptr && (is_address(for_clients) || is_address(for_nodes))) {
+  if (!id && (is_address(for_clients) || is_address(for_nodes))) {
     return failure("--listen with a port needs --id: each node has its own");
   }
-  for (const NodeAddress& node : cluster.nodes) {
-    if (self != nullptr && node.id != self->id) continue;
+  for (const NodeAddress& node : own_nodes(cluster, id)) {
     const auto clients = listen_at(for_clients, node.client);
     if (!clients) return clients;
     const auto nodes = listen_at(for_nodes, node.peer);
@@ -102,6 +137,12 @@ Result<void> choose_listening(const std::optional<std::string>& listen,
 
 void set_up_listening(const ServerOptions& options) {
   or_refuse(choose_listening(options.listen, options.cluster, options.id));
+  if (options.tls.is_mutual()) return;
+  if (!options.is_insecure) return keep_to_loopback(options);
+  if (!options.id) return;  // each node warns
+  log_warning(
+      "with --insecure, anyone who can connect to this node can read and "
+      "change all data");
 }
 
 void check_addresses(const ServerOptions& options) {

@@ -1,5 +1,6 @@
 // Decides where a server listens: at the addresses of its node, or where
-// --listen says.
+// --listen says. It listens beyond loopback only with mutual TLS, or with
+// --insecure.
 #pragma once
 
 #include <optional>
@@ -25,7 +26,9 @@ Result<void> choose_listening(const std::optional<std::string>& listen,
                               std::optional<NodeId> id);
 
 // Calls choose_listening() with a server's options, and exits if that fails.
-// set_up.h says when to call it.
+// If the options don't allow listening beyond loopback, also exits if a chosen
+// address is there, and before any later socket is bound there. set_up.h says
+// when to call it.
 void set_up_listening(const ServerOptions& options);
 
 // Ends the process with one clear line if another process listens on an address

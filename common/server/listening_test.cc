@@ -2,16 +2,23 @@
 // loopback address.
 #include "common/server/listening.h"
 
+#include <cstdio>
 #include <dlfcn.h>
 #include <netdb.h>
+#include <sched.h>
 
 #include "common/net/socket/socket.h"
+#include "tests/support/death.h"
+#include "tests/support/expect_part.h"
 #include "tests/support/reserved_port.h"
 #include "tests/support/test.h"
 
+static const char* changing_host = nullptr;
+
 // Replaces the C library's getaddrinfo(). "debian" resolves to 127.0.1.1, as in
 // the /etc/hosts of Debian's installer. "debian12" also has a real address, and
-// "debian6" resolves to the loopback address of IPv6.
+// "debian6" resolves to the loopback address of IPv6. "changing" resolves to
+// `changing_host`, or fails while that is null.
 extern "C" int getaddrinfo(const char* node,
                            const char* service,
                            const addrinfo* hints,
@@ -19,6 +26,10 @@ extern "C" int getaddrinfo(const char* node,
   using Function = decltype(&getaddrinfo);
   const auto real = reinterpret_cast<Function>(dlsym(RTLD_NEXT, "getaddrinfo"));
   const std::string name = node == nullptr ? "" : node;
+  if (name == "changing") {
+    if (changing_host == nullptr) return EAI_NONAME;
+    return real(changing_host, service, hints, result);
+  }
   if (!name.starts_with("debian")) return real(node, service, hints, result);
   const char* const loopback = name == "debian6" ? "::1" : "127.0.1.1";
   const int status = real(loopback, service, hints, result);
@@ -120,6 +131,24 @@ TEST(a_cluster_on_one_machine_listens_only_on_loopback) {
   CPPUNIT_ASSERT(choose_listening({}, {.nodes = {self, second}}, 1));
 
   CPPUNIT_ASSERT_EQUAL("127.0.1.1 127.0.1.1"s, hosts_of(self));
+}
+
+// While a machine boots, DNS may begin to work between the server's check of
+// its options and its first socket.
+TEST(a_name_that_resolves_late_opens_no_port) {
+  if (::unshare(CLONE_NEWNET) != 0 &&
+      ::unshare(CLONE_NEWUSER | CLONE_NEWNET) != 0) {
+    std::puts("SKIPPED: this needs a network namespace");
+    return;
+  }
+  const NodeAddress self{.id = 1, .client = "changing:1", .peer = "changing:2"};
+  set_up_listening(
+      {.stage = "stage8_membership", .id = 1, .cluster = {.nodes = {self}}});
+  changing_host = "192.0.2.1";
+
+  const std::string said = death_message([&] { listen_or_die(self.client); });
+
+  expect_part("will not listen on 192.0.2.1:", said);
 }
 
 }  // namespace raft::listening_test

@@ -55,6 +55,7 @@ struct ServerOptions {
   // What holds for the whole process, see set_up.h.
   std::optional<std::string> log_level = {};
   std::optional<std::string> listen = {};  // without it, at its addresses
+  bool is_insecure = false;  // beyond loopback, it needs no mutual TLS
   std::string allowed_hosts = {};  // with commas between them
   TlsOptions tls = {};
   std::string moved_from_file = {};  // empty: nobody has moved

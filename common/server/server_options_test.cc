@@ -2,7 +2,6 @@
 #include "common/server/server_options.h"
 
 #include "common/logging.h"
-#include "common/net/socket/socket.h"
 #include "common/net/tls/tls.h"
 #include "common/server/set_up_any_stage.h"
 #include "common/server/set_up_tls.h"
@@ -45,17 +44,14 @@ TEST(options_are_values_until_the_process_is_set_up) {
       directory_.write("node", authority_.certify("IP:127.0.0.1"));
   char* arguments[] = {const_cast<char*>("server"),
                        const_cast<char*>("--id=1"),
-                       const_cast<char*>("--listen=0.0.0.0"),
                        ca.data(),
                        node.data()};
 
-  auto options = parse_server_options("stage8_membership", 5, arguments);
+  auto options = parse_server_options("stage8_membership", 4, arguments);
 
   CPPUNIT_ASSERT(tls_mode() == TlsMode::kOff);
-  CPPUNIT_ASSERT(!is_open_to_others(options.client_address));
   set_up_any_stage(options);
   CPPUNIT_ASSERT(tls_mode() == TlsMode::kRequired);
-  CPPUNIT_ASSERT(is_open_to_others(options.client_address));
 }
 
 TEST(whole_names_of_clients_cause_no_warning) {

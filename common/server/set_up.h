@@ -5,9 +5,9 @@
 // order, before the first thread. A step ends the process with one clear line
 // if an option can't be used.
 //
-//   set_up_process    --log-level; limits for memory      scarce_resources.h
+//   set_up_process    --log-level; umask; memory limits   scarce_resources.h
 //   log_version       an operator's first line            announce.h
-//   set_up_listening  --listen                            listening.h
+//   set_up_listening  --listen, --insecure                listening.h
 //   allow_hosts       --allowed-hosts                     net/http/web_page.h
 //   set_up_snapshots  limits for this machine; --restore  set_up_snapshots.h
 //   set_up_tls        --tls-cert and its companions       set_up_tls.h

@@ -7,7 +7,6 @@
 
 #include "common/check.h"
 #include "common/logging.h"
-#include "common/net/socket/socket.h"
 #include "common/net/tls/tls.h"
 #include "common/program/service.h"
 
@@ -49,17 +48,6 @@ Result<void> check_that_no_node_is_restricted(const ServerOptions& options) {
   return {};
 }
 
-void say_if_unlisted_clients_are_operators(const ServerOptions& options) {
-  const auto restricted = restricted_names(options.tls);
-  if (!options.id || restricted.empty()) return;
-  if (!options.tls.client_names.empty()) return;
-  log_warning(
-      "a client whose certificate is in no list may do everything, so a typing "
-      "error in " +
-      restricted.begin()->second +
-      " grants all rights; list the operators in --tls-client-names");
-}
-
 // A template such as "$HOST.corp.example" leaves such a name by mistake.
 void say_if_a_name_matches_a_domain(const ServerOptions& options) {
   if (!options.id) return;
@@ -75,22 +63,11 @@ void say_if_a_name_matches_a_domain(const ServerOptions& options) {
   }
 }
 
-// Warns if TLS is optional, or if it is off and the node is open to other
-// machines, because an operator may not know who can reach it.
-void say_if_open(const ServerOptions& options) {
-  if (!options.id) return;
-  const NodeAddress& self = *options.cluster.find(*options.id);
-  const bool is_open =
-      is_open_to_others(self.client) || is_open_to_others(self.peer);
-  if (tls_mode() == TlsMode::kOptional) {
-    log_warning(
-        "TLS is optional: start this node without --tls-optional when all "
-        "nodes have TLS");
-  } else if (tls_mode() == TlsMode::kOff && is_open) {
-    log_warning(
-        "without TLS, anyone who can connect to this node can read and change "
-        "its data; see --tls-cert");
-  }
+void say_if_optional(const ServerOptions& options) {
+  if (!options.id || !options.tls.is_optional) return;
+  log_warning(
+      "TLS is optional: start this node without --tls-optional when all nodes "
+      "have TLS");
 }
 
 }  // namespace
@@ -103,8 +80,7 @@ void set_up_tls(const ServerOptions& options) {
     // boots, another service may still have to write the files.
     if (!tls) fatal(tls.error().message + "; nothing was changed");
   }
-  say_if_open(options);
-  say_if_unlisted_clients_are_operators(options);
+  say_if_optional(options);
   say_if_a_name_matches_a_domain(options);
 }
 

@@ -6,7 +6,6 @@
 namespace raft {
 
 // With a certificate in `options`, all connections of this process use TLS.
-// Without one, warns if other machines can reach the node.
 void set_up_tls(const ServerOptions& options);
 
 }  // namespace raft

@@ -106,7 +106,7 @@ class RealCluster(Cluster):
     """Starts each server in the namespace of its node."""
 
     def __init__(self, server: pathlib.Path, experiment: Experiment) -> None:
-        super().__init__(server, experiment.options, megabits_per_second=0)
+        super().__init__(server, [*experiment.options, "--insecure"], megabits_per_second=0)
         self.server = self.directory / "server"
         self.server.write_text('#!/bin/sh\nexec nsenter --net="/run/netns/node$2" '
                                f'{shlex.quote(str(server))} "$@"\n')

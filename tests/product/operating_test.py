@@ -210,6 +210,25 @@ class OperatingTest(unittest.TestCase):
         self.play(stop + steps + start)
         self.play(last_secure_step)
 
+    def test_a_new_cluster_is_closed_until_it_has_mutual_tls(self):
+        """Takes the first way of the step "Access", for which the page has no block of its own."""
+        self.present = [1, 2, 3]
+        for number in self.present:
+            self.machines[number] = Machine(self.scratch, number)
+
+        def part(first, after):
+            return PAGE.read_text(encoding="utf-8").partition(first)[2].partition(after)[0]
+
+        self.play(part("## Install", "**3. Access"))
+        self.machines[1].run("""! sudo systemctl start raft-kv || exit 1
+            systemctl show --property=ExecMainStatus raft-kv | grep =78""")
+        self.play(part("## Secure", "**3. ") + part("**6. ", "Then list"))
+        for machine in self.machines.values():
+            machine.run("sudo sed -i 's/^#tls-/tls-/' /etc/raft-kv/server.conf\n")
+        self.play(part("**4. Start", "**5. "))
+        self.machines[1].run("""raft-client put greeting hello
+            ! curl -sk https://10.0.0.1:7001/v1/kv/greeting || exit 1""")
+
     def test_removal_upgrade_and_purge_follow_debian_s_conventions(self):
         machine = self.machines[1] = Machine(self.scratch, 1)
         install = """sudo apt-get install -qy /tmp/raft-kv.deb
@@ -217,6 +236,7 @@ class OperatingTest(unittest.TestCase):
             {"cluster_id": "one", "nodes":
               [{"id": 1, "client": "10.0.0.1:7001", "peer": "10.0.0.1:7101"}]}
 END
+            echo insecure | sudo tee -a /etc/raft-kv/server.conf
             """
         machine.run(install + """
             # As lxcfs shows a container that has 2 GiB.

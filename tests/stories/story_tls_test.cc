@@ -219,20 +219,25 @@ TEST(client_may_do_what_its_name_allows) {
                        run_as("admin.test", {"remove-member", "3"}));
 }
 
-// With --tls-reader-names but no --tls-client-names, a client whose name is in
-// no list has all rights, so the server warns.
-TEST(reader_with_an_email_name_may_not_write) {
-  start_with_tls(kTls + "tls-client-auth\ntls-reader-names = ann@corp.test\n");
-  const std::string ann = authority_.certify("email:ann@corp.test");
+// One list is enough: a reader may not write, and a client that is in no list
+// may not even read.
+TEST(a_list_of_readers_keeps_all_other_clients_out) {
+  start_with_tls(kTls + "tls-reader-names = ann@corp.test\n");
+  const auto write_as = [&](const std::string& name) {
+    return write_and_read_with(
+        {"--tls-ca",
+         directory_.file("ca"),
+         "--tls-cert",
+         directory_.write(name, authority_.certify("email:" + name))});
+  };
 
-  const ClientResult write = write_and_read_with({"--tls-ca",
-                                                  directory_.file("ca"),
-                                                  "--tls-cert",
-                                                  directory_.write("a", ann)});
+  const ClientResult reader = write_as("ann@corp.test");
+  const ClientResult unlisted = write_as("bob@corp.test");
 
-  CPPUNIT_ASSERT_EQUAL(failed(2), write);
-  expect_part("--tls-reader-names, which may only read keys", write.error);
-  expect_one_line("a typing error in --tls-reader-names grants all rights");
+  CPPUNIT_ASSERT_EQUAL(failed(2), reader);
+  expect_part("--tls-reader-names, which may only read keys", reader.error);
+  CPPUNIT_ASSERT_EQUAL(failed(3), unlisted);
+  expect_part("refuses this certificate, for its name", unlisted.error);
 }
 
 }  // namespace raft::story_tls_test

@@ -5,6 +5,7 @@
 #include <fcntl.h>
 #include <map>
 #include <poll.h>
+#include <utility>
 
 #include <Poco/Net/NetException.h>
 #include <Poco/Net/SocketAddress.h>
@@ -27,11 +28,35 @@ std::string own_address(const std::string& address) {
   return found == own_addresses().end() ? address : found->second;
 }
 
+std::function<void(const std::string&)>& open_address_guard() {
+  static std::function<void(const std::string&)> guard;
+  return guard;
+}
+
+// Poco takes "::" for a name, whose look-up fails on a machine that has only
+// IPv4 addresses. Throws Poco::Exception.
+Poco::Net::SocketAddress socket_address(const std::string& address) {
+  if (!address.starts_with("[::]:")) return Poco::Net::SocketAddress(address);
+  const auto port = std::stoi(address.substr(address.rfind(':') + 1));
+  return {Poco::Net::SocketAddress::IPv6, static_cast<Poco::UInt16>(port)};
+}
+
+// Returns the address to bind for `address`, after the guard has seen it. Each
+// look-up is judged, because a name may resolve differently the next time.
+// Throws Poco::Exception.
+Poco::Net::SocketAddress guarded_address(const std::string& address) {
+  const Poco::Net::SocketAddress own = socket_address(own_address(address));
+  if (open_address_guard() && !own.host().isLoopback()) {
+    open_address_guard()(own.toString());
+  }
+  return own;
+}
+
 // Throws Poco::Exception.
 Poco::Net::ServerSocket open_at(const std::string& address, bool listens) {
   constexpr int kBacklog = 1024;
   lift_limit_of_open_files();
-  const Poco::Net::SocketAddress own(own_address(address));
+  const Poco::Net::SocketAddress own = guarded_address(address);
   Poco::Net::ServerSocket socket;
   socket.init(own.af());
   const int descriptor = socket.impl()->sockfd();
@@ -118,12 +143,15 @@ void listen_elsewhere(const std::string& address, const std::string& own) {
   own_addresses()[address] = own;
 }
 
-bool is_open_to_others(const std::string& address) {
+void guard_open_addresses(std::function<void(const std::string&)> guard) {
+  open_address_guard() = std::move(guard);
+}
+
+void consult_guard(const std::string& address) {
   try {
-    const Poco::Net::SocketAddress own(own_address(address));
-    return !own.host().isLoopback();
+    guarded_address(address);
   } catch (const Poco::Exception&) {
-    return false;  // to listen there will fail, too
+    // The attempt to listen there reports the error, or calls the guard.
   }
 }
 

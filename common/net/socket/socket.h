@@ -1,6 +1,7 @@
 // Listening sockets. Inside common/ only: no stage sees a type of Poco::Net.
 #pragma once
 
+#include <functional>
 #include <string>
 #include <sys/socket.h>
 
@@ -36,9 +37,13 @@ void check_address(const std::string& address, const std::string& advice = "");
 // called before the first thread.
 void listen_elsewhere(const std::string& address, const std::string& own);
 
-// Whether other machines may be able to connect to a socket that listens for
-// `address`.
-bool is_open_to_others(const std::string& address);
+// From now on, `guard` is called before a socket is bound to an address that
+// other machines may be able to reach. It gets that address in numeric form,
+// and may end the process. To be called before the first thread.
+void guard_open_addresses(std::function<void(const std::string&)> guard);
+
+// Calls that guard now, if a socket for `address` would call it.
+void consult_guard(const std::string& address);
 
 // Whether poll() reports one of `events` now, or that the connection has ended.
 bool is_ready_for(int socket, int events);

@@ -155,7 +155,6 @@ TEST(a_contact_address_beside_an_alternative_name_gives_no_rights) {
 
 TEST(a_contact_address_restricts_a_client_that_is_accepted_anyway) {
   const std::vector<TlsOptions> accepting = {
-      {},
       {.client_names = {"wiki"}},
       {.client_names = {"admin"}, .user_names = {"wiki"}}};
 

@@ -279,7 +279,7 @@ std::optional<ClientRole> role_of(X509* certificate) {
   const bool is_listed =
       has_one_of(options.client_names) || has_one_of(options.user_names) ||
       has_one_of(options.reader_names) || has_one_of(options.viewer_names);
-  const bool needs_no_list = options.client_names.empty() ||
+  const bool needs_no_list = !options.has_names() ||
                              tls().is_own(certificate) ||
                              is_node_certificate(certificate);
   if (!is_listed && !needs_no_list) return std::nullopt;

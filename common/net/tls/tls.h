@@ -54,8 +54,9 @@ void add_node_certificate(const std::string& address);
 void remove_node_certificate(const std::string& address);
 bool is_node_certificate(X509* certificate);
 
-// What a client with this certificate may do; nothing if it is refused. The
-// certificates of the nodes, and this server's own, need be in no list.
+// What a client with this certificate may do; nothing if it is refused. Once
+// any list has a name, a certificate that is in no list is refused, except for
+// those of the nodes, and this server's own.
 std::optional<ClientRole> role_of(X509* certificate);
 
 // The host of HOST:PORT as a certificate names it: without the brackets and the

@@ -13,8 +13,9 @@ struct TlsOptions {
   std::string key_file = {};  // empty: it is in certificate_file
   std::string authority_file = {};  // signs all nodes, and all clients
   bool needs_client_certificates = false;  // nodes always need one
-  std::vector<std::string> client_names = {};  // allowed clients; empty: any
-  // Further allowed clients, with fewer rights: see common/api/client_role.h.
+  // The allowed clients, by their rights: see common/api/client_role.h. If all
+  // lists are empty, each certificate of the authority may do everything.
+  std::vector<std::string> client_names = {};
   std::vector<std::string> user_names = {};
   std::vector<std::string> reader_names = {};
   std::vector<std::string> viewer_names = {};
@@ -27,6 +28,14 @@ struct TlsOptions {
   // nodes, the second one is empty.
   std::string host_for_clients = {};
   std::string host_for_nodes = {};
+
+  bool has_names() const {
+    return !client_names.empty() || !user_names.empty() ||
+           !reader_names.empty() || !viewer_names.empty();
+  }
+
+  // Whether a server accepts no connection without a certificate.
+  bool is_mutual() const { return needs_client_certificates && !is_optional; }
 };
 
 }  // namespace raft

@@ -145,7 +145,8 @@ std::string TlsSession::judge_client(X509* certificate) {
   }
   const auto role = role_of(certificate);
   if (!role) {
-    return "it has none of the names in --tls-client-names, but " +
+    return "it has none of the names in --tls-client-names or another list, "
+           "but " +
            client_names_;
   }
   client_role_ = *role;

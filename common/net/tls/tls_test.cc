@@ -292,7 +292,7 @@ TEST(only_clients_with_these_names_may_come) {
   };
   const auto refused = [](const std::string& names) {
     return "server: its certificate is refused: it has none of the names in "
-           "--tls-client-names, but " +
+           "--tls-client-names or another list, but " +
            names +
            "\nclient: the other end refuses this certificate, for its name or "
            "its use";
@@ -334,6 +334,25 @@ TEST(a_client_has_the_role_of_its_name) {
   CPPUNIT_ASSERT(ClientRole::kUser == role_of_name("both.test"));
   CPPUNIT_ASSERT(ClientRole::kReader == role_of_name("reports.test"));
   CPPUNIT_ASSERT(ClientRole::kViewer == role_of_name("prometheus.test"));
+}
+
+// A typing error in a list must not grant rights. Each bit of `given` stands
+// for one list.
+TEST(with_any_lists_only_listed_clients_and_nodes_are_accepted) {
+  add_node_certificate("10.0.0.1:7101");
+  const std::string unlisted = authority_.certify("DNS:reports.test");
+  const std::string node = authority_.certify("IP:10.0.0.1");
+
+  for (int given = 1; given < 16; ++given) {
+    TlsOptions options;
+    if ((given & 1) != 0) options.client_names = {"admin.test"};
+    if ((given & 2) != 0) options.user_names = {"shop.test"};
+    if ((given & 4) != 0) options.reader_names = {"reprots.test"};
+    if ((given & 8) != 0) options.viewer_names = {"prometheus.test"};
+
+    CPPUNIT_ASSERT(!role_with(unlisted, options));
+    CPPUNIT_ASSERT(role_with(node, options) == ClientRole::kOperator);
+  }
 }
 
 // A company's authority names people by e-mail address, and services by URI.
