@@ -9,7 +9,7 @@ import tempfile
 import unittest
 
 TREE = pathlib.Path(__file__).resolve().parents[2]
-SCRIPTS = "postinst", "postrm", "prerm"
+SCRIPTS = "postinst", "postrm", "preinst", "prerm"
 
 
 class PackageTest(unittest.TestCase):
@@ -98,6 +98,49 @@ class PackageTest(unittest.TestCase):
             ["show", "is-failed", "daemon-reload", "asked: try-restart", "asked: stop",
              "daemon-reload"],
             (self.home / "calls").read_text().splitlines())
+
+    def complaint_of_upgrade(self, settings, hosts=("10.0.0.1",), pid=42, options="--listen"):
+        """Runs preinst beside a server that listens at `hosts`. Returns "" if the upgrade goes on.
+
+        The installed server's --help lists `options`.
+        """
+        sockets = "".join(f'LISTEN 0 1024 {host}:7001 *:* users:(("raft-server",pid=42,fd=5))\n'
+                          for host in hosts)
+        sockets += 'LISTEN 0 128 0.0.0.0:22 *:* users:(("sshd",pid=421,fd=3))'
+        self.write_script("bin/ss", f"echo '{sockets}'")
+        self.write_script("bin/systemctl", f"echo {pid}")
+        self.write_script("bin/raft-server", f"echo {options}")
+        (self.home / "server.conf").write_text(f"id = 1\n{settings}\n")
+        script = self.write_script("preinst", (TREE / "packaging/preinst").read_text()
+                                   .replace("/etc/raft-kv", str(self.home)))
+        done = subprocess.run([script, "upgrade", "0.9.0"], check=False, text=True,
+                              env={"PATH": f"{self.home}/bin:{os.environ['PATH']}"},
+                              capture_output=True)
+        self.assertEqual(bool(done.stderr), done.returncode != 0, done.stderr)
+        return done.stderr
+
+    def test_an_upgrade_stops_before_it_would_end_an_open_server(self):
+        for settings in ("", "#insecure", "tls-cert = a", "# tls-client-auth",
+                         "tls-client-auth\ntls-optional"):
+            self.assertRegex(self.complaint_of_upgrade(settings), '(?s)mutual TLS.*"insecure"')
+        # The last case is a machine on which ss shows no socket of the server.
+        for hosts in ["127.0.0.1", "0.0.0.0"], ["[::]"], ["*"], []:
+            self.assertIn("insecure", self.complaint_of_upgrade("", hosts))
+
+    def test_an_upgrade_stops_before_it_would_shut_out_unlisted_clients(self):
+        for role in "user", "reader", "viewer":
+            self.assertIn("tls-client-names", self.complaint_of_upgrade(
+                f"tls-client-auth\ntls-{role}-names = a", ["127.0.0.1"]))
+        self.assertIn("tls-optional", self.complaint_of_upgrade(
+            "insecure\ntls-client-names = a\ntls-optional"))
+
+    def test_an_upgrade_goes_on_if_access_stays_as_it_is(self):
+        for settings in ("insecure", " insecure  # behind a firewall", "insecure\r",
+                         "tls-client-auth", "tls-client-names=a\ntls-user-names = b"):
+            self.assertEqual("", self.complaint_of_upgrade(settings))
+        self.assertEqual("", self.complaint_of_upgrade("", ["127.0.1.1", "[::1]"]))
+        self.assertEqual("", self.complaint_of_upgrade("", pid=0))
+        self.assertEqual("", self.complaint_of_upgrade("tls-user-names = a", options="--insecure"))
 
     def test_data_that_has_outlived_its_system_gets_the_present_user(self):
         state, disk, settings = (self.home / name for name in ("state", "a disk", "etc"))
