@@ -150,7 +150,8 @@ TEST(an_overdrawn_budget_takes_only_small_responses) {
 
   CPPUNIT_ASSERT_EQUAL(std::string("x"), response_to("/v1/run", 1));
   expect_part(R"("outcome":"unknown")", response_to("/v1/run", 20'000));
-  expect_part(R"("outcome":"not_executed")", response_to("/v1/ask", 20'000));
+  expect_part(R"("outcome":"unknown")", response_to("/v1/ask", 20'000));
+  expect_part(R"("outcome":"not_executed")", response_to("/v1/kv", 20'000));
 }
 
 // With a timeout of 0, each task is already late when it starts.

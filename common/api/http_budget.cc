@@ -57,16 +57,17 @@ ResponseRoom room_for(const HttpRequest& request, const LargeValues& large) {
 }
 
 BudgetedRequest::BudgetedRequest(const HttpRequest& request, LargeValues& large)
-    : is_command_(request.path() == "/v1/run") {
+    : is_command_(request.path() == "/v1/run" || request.path() == "/v1/ask") {
   if (has_longer_string(request.body, kSmallBytesMax) &&
       is_write_of_key(request)) {
     large_write_ = large.announce(written_key(request));
   }
 }
 
-// Nobody knows in advance how large a program's response is. A command may have
-// changed something, so its error must not say "nothing was changed". No other
-// request with a large response has changed anything.
+// Nobody knows in advance how large a program's response is. A command, or a
+// query with plain lines, may have changed something, so its error must not say
+// "nothing was changed". No other request with a large response has changed
+// anything.
 void BudgetedRequest::drop_if_overdrawn(HttpResponse& response) const {
   if (response.body.size() <= MemoryBudget::kOwnBytes) return;
   if (!budget_of_clients()->is_overdrawn()) return;

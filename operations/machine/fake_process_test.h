@@ -121,9 +121,8 @@ class FakeProcess : public PlainChannel {
 
   void take_line(const std::string& line) {
     if (line.starts_with("load ")) account_.sum = std::stoull(line.substr(5));
-    const std::string sum = std::to_string(account_.sum);
-    if (line == "?" || line == "dump" || line.starts_with("load ")) {
-      return respond("", line == "?" ? sum : "load " + sum);
+    if (line == "dump" || line.starts_with("load ")) {
+      return respond("", "load " + std::to_string(account_.sum));
     }
     respond(line, account_.apply(line, version_));
   }

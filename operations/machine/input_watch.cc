@@ -6,6 +6,7 @@
 #include <fcntl.h>
 #include <filesystem>
 #include <fstream>
+#include <functional>
 #include <optional>
 #include <poll.h>
 #include <sstream>
@@ -92,11 +93,13 @@ bool watches(const std::string& thread,
   return false;
 }
 
+bool is_read(const SystemCall& call) {
+  return call.number == SYS_read || call.number == SYS_readv;
+}
+
 bool waits_for(const std::string& thread, const FileId& input) {
   const SystemCall call = system_call_of(thread);
-  if (call.number == SYS_read || call.number == SYS_readv) {
-    return file_of(thread, call.argument).id == input;
-  }
+  if (is_read(call)) return file_of(thread, call.argument).id == input;
   if (std::ranges::count(kEpolls, call.number) > 0) {
     return watches(thread, call.argument, input);
   }
@@ -105,16 +108,17 @@ bool waits_for(const std::string& thread, const FileId& input) {
          file_of(thread, STDIN_FILENO).id == input;
 }
 
-// Returns the /proc folder of a thread that waits for `input`, in the process
+// Returns the /proc folder of the first thread that `fits`, in the process
 // `root` or in a descendant.
-std::optional<std::string> find_reader(pid_t root, const FileId& input) {
+std::optional<std::string> find_thread(
+    pid_t root, const std::function<bool(const std::string&)>& fits) {
   for (std::vector<pid_t> left = {root}; !left.empty();) {
     std::error_code error;  // an error means that the process has exited
     std::filesystem::directory_iterator thread(
         "/proc/" + std::to_string(left.back()) + "/task", error);
     left.pop_back();
     for (; !error && thread != end(thread); thread.increment(error)) {
-      if (waits_for(thread->path(), input)) return thread->path();
+      if (fits(thread->path())) return thread->path();
       std::ifstream children(thread->path() / "children");
       for (pid_t child = 0; children >> child;) left.push_back(child);
     }
@@ -161,10 +165,23 @@ InputWatch::State InputWatch::state() {
   return kWaiting;
 }
 
+bool InputWatch::needs_input() const {
+  bool has_reader = false;
+  const auto may_work = [&](const std::string& thread) {
+    const SystemCall call = system_call_of(thread);
+    if (call.number == SYS_wait4 || call.number == SYS_waitid) return false;
+    has_reader = is_read(call) && file_of(thread, call.argument).id == input_;
+    return !has_reader;
+  };
+  return !find_thread(pid_, may_work) && has_reader;
+}
+
 bool InputWatch::is_waiting(Reader& reader, const FileId& input) const {
   if (reader.thread.empty() || !waits_for(reader.thread, input)) {
     if (!reader.thread.empty() && ++reader.misses <= kMissesMax) return false;
-    const auto found = find_reader(pid_, input);
+    const auto found = find_thread(pid_, [&](const std::string& thread) {
+      return waits_for(thread, input);
+    });
     if (!found) return false;
     reader.thread = *found;
   }

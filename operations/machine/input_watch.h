@@ -29,6 +29,11 @@ class InputWatch {
 
   State state();
 
+  // Whether the program will certainly do nothing until it gets more input:
+  // each of its threads is blocked in a read() of that input, or waits for a
+  // child process.
+  bool needs_input() const;
+
  private:
   using FileId = std::pair<dev_t, ino_t>;
 

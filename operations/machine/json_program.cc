@@ -1,11 +1,14 @@
 #include "operations/machine/json_program.h"
 
 #include <algorithm>
+#include <cmath>
 #include <cstdio>
 #include <filesystem>
 #include <fstream>
 #include <system_error>
 #include <utility>
+
+#include <Poco/RegularExpression.h>
 
 #include "common/json.h"
 #include "common/logging.h"
@@ -17,6 +20,9 @@ namespace {
 
 // Wait::expects_many is set while at least this many more responses are due.
 constexpr std::uint64_t kManyResponses = 4;
+
+// How much of an ignored line is examined and shown.
+constexpr std::size_t kShownBytes = 200;
 
 Response content_of(const std::string& path) {
   std::error_code error;
@@ -47,6 +53,55 @@ std::optional<std::pair<std::uint64_t, std::string_view>> usual_response_in(
     return std::nullopt;
   }
   return std::pair(*id, line.substr(0, line.size() - 2));
+}
+
+// Some JSON libraries write each number as 1.0, or an id as "1".
+Result<std::uint64_t> id_in(const JsonObject& response) {
+  constexpr double kExactMax = 9e15;
+  const double real = response.real("id").value_or(-1);
+  if (0 <= real && real <= kExactMax && real == std::floor(real)) {
+    return static_cast<std::uint64_t>(real);
+  }
+  const auto digits = number_in(response.string("id").value_or(""));
+  return digits ? *digits : response.number("id");
+}
+
+// Returns the result or the error that `object`, the parsed `line`, holds.
+// Fails if the object is no response, but for example a line of logging.
+Result<Response> response_in(const JsonObject& object, std::string_view line) {
+  const auto declined = [](const std::string& why) {
+    return Result<Response>(tl::in_place,
+                            failed(ProgramFailure::kDeclined, why));
+  };
+  const auto error = object.string_or_null("error");
+  if (object.has("error") && (!error || *error)) {
+    if (error && !(*error)->empty()) {
+      return declined("the program: " + excerpt(**error, 1000));
+    }
+    return declined(
+        "the program's response has an \"error\" that is not null: " +
+        excerpt(line, 1000));
+  }
+  const auto result = object.string_or_null("result");
+  if (result) return Result<Response>(tl::in_place, result->value_or(""));
+  if (object.has("result")) {
+    return declined("in the program's response, " + result.error().message);
+  }
+  // Go's omitempty leaves out an empty result.
+  if (object.has_only("id error")) return Result<Response>(tl::in_place, "");
+  return tl::make_unexpected(result.error());
+}
+
+// Whether `line` begins like a response, however malformed: it has one of its
+// fields in some notation, and is no copy of a request.
+bool resembles_response(std::string_view line) {
+  const auto has_field = [&](const std::string& names) {
+    const Poco::RegularExpression field("\\b(" + names + R"()["']? *[:=])",
+                                        Poco::RegularExpression::RE_CASELESS);
+    Poco::RegularExpression::Match match = {};
+    return field.match(std::string(line.substr(0, kShownBytes)), match) > 0;
+  };
+  return has_field("result|error") || (has_field("id") && !has_field("kind"));
 }
 
 }  // namespace
@@ -143,46 +198,63 @@ std::string JsonProgram::request(const char* kind,
   return json.text() + "\n";
 }
 
-Response JsonProgram::response_to(std::uint64_t id, const Wait& wait) {
+// A line that is no response may be logging, which the response still follows.
+// So it fails the request only when the program goes on to wait for input.
+Response JsonProgram::response_to(std::uint64_t id, Wait wait) {
+  std::string flaw;  // of the ignored line that is closest to a response
+  bool is_close = false;  // whether that line resembles a response
+  // The time is short, because the client soon tries the next node, and would
+  // otherwise never learn why its request has failed.
+  wait.idle_ms = query_ms_ * 3 / 10;
+  wait.has_tried_to_respond = [&is_close](std::string_view unfinished) {
+    return is_close || resembles_response(unfinished);
+  };
   while (!responses_.contains(id)) {
-    const Response line = channel_->receive(wait);
-    if (!line) return line;
-    if (take_response(*line, id) || is_json_greeting(*line)) continue;
-    const bool has_id = line->find(std::to_string(id)) != line->npos;
-    log_information("ignoring output of the program: " + excerpt(*line, 200) +
-                    (has_id ? ". A response must be a whole line" : ""));
+    Response line = channel_->receive(wait);
+    if (!line) {
+      if (line.error().cause == ProgramFailure::kDeclined && !flaw.empty()) {
+        line.error().why += ". It has printed " + flaw;
+      }
+      return line;
+    }
+    const Result<void> taken = take_response(*line, id);
+    if (taken || is_json_greeting(*line)) continue;
+    const std::string ignored =
+        excerpt(*line, kShownBytes) +
+        ", which is no response: " + taken.error().message;
+    log_information("ignoring the program's output " + ignored);
+    if (!is_close) flaw = ignored;
+    is_close = is_close || resembles_response(*line);
   }
   channel_->note_response();
   return std::move(responses_.extract(id).mapped());
 }
 
-// Adds the response that `line` holds to responses_. Returns false if the line
-// responds to no pending request from `first_id` on.
-bool JsonProgram::take_response(std::string_view line, std::uint64_t first_id) {
+// Adds the response that `line` holds to responses_. Fails, with the reason, if
+// the line responds to no pending request from `first_id` on.
+Result<void> JsonProgram::take_response(std::string_view line,
+                                        std::uint64_t first_id) {
+  const auto add = [&](std::uint64_t id, Response response) -> Result<void> {
+    const bool is_pending = first_id <= id && id <= last_id_;
+    if (is_pending && responses_.emplace(id, std::move(response)).second) {
+      return {};
+    }
+    return failure("the request has the id " + std::to_string(first_id) +
+                   ", not " + std::to_string(id));
+  };
   if (const auto usual = usual_response_in(line)) {
-    const auto [id, result] = *usual;
-    return first_id <= id && id <= last_id_ &&
-           responses_.emplace(id, std::string(result)).second;
+    return add(usual->first, std::string(usual->second));
   }
   const auto object = JsonObject::parse(line);
-  const std::uint64_t id = object ? object->number("id").value_or(0) : 0;
-  if (id < first_id || id > last_id_) return false;
-  if (object->has("error")) {
-    const auto error = object->string_or_null("error");
-    if (!error || *error) {
-      const std::string why = excerpt(error ? **error : line, 1000);
-      const auto declined =
-          failed(ProgramFailure::kDeclined, "the program: " + why);
-      return responses_.emplace(id, declined).second;
-    }
+  if (!object) {
+    return failure("it must be one JSON object on a line of its own (" +
+                   object.error().message + ")");
   }
-  if (!object->has("result")) return false;
-  const auto result = object->string_or_null("result");
-  const Response response =
-      result ? Response(result->value_or(""))
-             : failed(ProgramFailure::kDeclined,
-                      "in the program's response, " + result.error().message);
-  return responses_.emplace(id, response).second;
+  const auto id = id_in(*object);
+  if (!id) return tl::make_unexpected(id.error());
+  auto response = response_in(*object, line);
+  if (!response) return tl::make_unexpected(response.error());
+  return add(*id, std::move(*response));
 }
 
 }  // namespace raft

@@ -46,6 +46,10 @@ TEST(a_response_may_be_written_as_any_json_library_does) {
       {R"({"result":"a","id":1})", "a"},
       {R"({"id":1,"result":"a","error":null})", "a"},
       {R"({"id":1,"result":"\"a\"\n"})", "\"a\"\n"},
+      {R"({"id":"1","result":"a"})", "a"},
+      {R"({"id":1.0,"result":"a"})", "a"},
+      {R"({"id":1})", ""},
+      {R"({"id":1,"error":null})", ""},
       {R"({"id":1,"result":null})", ""}};
   for (const auto& [line, result] : rows) {
     CPPUNIT_ASSERT_EQUAL_MESSAGE(
@@ -58,6 +62,7 @@ TEST(an_error_or_a_result_that_is_no_string_fails_the_request) {
       {R"({"id":1,"error":"no seat"})", "no seat"},
       {R"({"id":1,"result":"a","error":"no seat"})", "no seat"},
       {R"({"id":1,"error":{"code":42}})", R"({"code":42})"},
+      {R"({"id":1,"result":"a","error":""})", "that is not null"},
       {R"({"id":1,"result":5})", "\"result\""}};
   for (const auto& [line, why] : rows) {
     const Response response = response_in(line);
@@ -70,8 +75,8 @@ TEST(an_error_or_a_result_that_is_no_string_fails_the_request) {
 TEST(a_line_without_the_id_of_the_request_or_a_result_is_no_response) {
   for (const char* line : {R"({"id":2,"result":"a"})",
                            R"({"result":"a","id":2})",
-                           R"({"id":"1","result":"a"})",
-                           R"({"id":1,"error":null})",
+                           R"({"id":1.5,"result":"a"})",
+                           R"({"id":1,"message":"applying"})",
                            R"({"id":1,"result":"a)",
                            R"(INFO applying {"id":1,"result":"a"})",
                            R"({"id":1,"result":"a"} was the command)",

@@ -203,6 +203,11 @@ bool OwnMachine::has_dump() const {
   return kind_ && kind_->has_dump;
 }
 
+bool OwnMachine::has_plain_lines() const {
+  const std::lock_guard lock(mutex_);
+  return kind_ && kind_->is_plain;
+}
+
 void OwnMachine::post(Task task) {
   std::unique_lock lock(mutex_);
   post(std::move(task), lock);

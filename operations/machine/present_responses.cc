@@ -6,6 +6,7 @@
 #include "common/files/files.h"
 #include "common/logging.h"
 #include "common/program/service.h"
+#include "common/store/state_machine.h"
 #include "operations/machine/excerpt.h"
 #include "operations/machine/executor.h"
 #include "operations/machine/machine_state.h"
@@ -44,22 +45,20 @@ Result<std::uint32_t> accept_present_responses(const ProgramKind& kind,
   const std::map<std::size_t, std::string> before = reopen(decoded, kind);
   std::map<const MachineCommand*, std::string> present;
   Executor executor(kind, decoded, [&](const auto& command, const auto& reply) {
-    if (reply) present[&command] = outcome_of(*reply);
+    present[&command] = outcome_of(reply);
   });
   if (auto ran = executor.catch_up_and_confirm(); !ran) {
     return tl::make_unexpected(ran.error());
   }
   std::size_t differences = 0;
-  std::string rejected;
+  std::string changes;
   for (const auto& [at, old] : before) {
     MachineCommand& command = decoded.commands[at];
     const bool is_rejected = command.outcome == kRefusedOutcome;
     const std::string now = is_rejected ? command.outcome : present[&command];
     const bool differs = is_rejected || (old.starts_with('=') && old != now);
-    // A response that has changed once may change again, so accept any response
-    // to that command from now on.
-    if (!is_rejected) command.outcome = old == now ? old : kAppliedOutcome;
-    if (is_rejected) rejected += std::to_string(at) + " ";
+    command.outcome = now;
+    if (now != old) add_line(changes, at, now);
     if (!differs) continue;
     ++differences;
     log_warning("difference: the program's response to " + name_of(command) +
@@ -69,7 +68,7 @@ Result<std::uint32_t> accept_present_responses(const ProgramKind& kind,
               std::to_string(before.size()) +
               ", differences: " + std::to_string(differences));
   state = decoded.encode(UINT64_MAX);
-  return crc32(rejected);
+  return crc32(changes);
 }
 
 std::uint32_t revise_backup(const ServerOptions& options, std::string& state) {

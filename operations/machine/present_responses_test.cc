@@ -28,12 +28,23 @@ TEST(changed_responses_are_accepted_and_fatal_commands_are_rejected) {
   CPPUNIT_ASSERT(revise_backup(options_for(), state) != 0);
 
   CPPUNIT_ASSERT_EQUAL(
-      std::string("a\n\n5 ?b\n5 +\n6 !\n7 ?c\n7 =3\n8 ?open\n"), state);
+      std::string("a\n\n0 =1\n5 ?b\n5 =2\n6 !\n7 ?c\n7 =3\n8 ?open\n"), state);
   const std::string text = log.text();
   expect_part(R"("quit" was accepted, and is now rejected)", text);
   expect_part(R"("b" (entry 5) was "7", and is now "2")", text);
   expect_part(R"("crash" (entry 6) was "ok", and is now rejected)", text);
   expect_part("commands: 5, differences: 3", text);
+}
+
+// The checksum keeps such nodes from forming one cluster.
+TEST(programs_that_respond_differently_give_different_checksums) {
+  std::string state = "\n5 ?a\n5 =old\n";
+  std::string other_state = state;
+  ServerOptions other = options_for();
+  other.state_machine = "cat";
+
+  CPPUNIT_ASSERT(revise_backup(options_for(), state) !=
+                 revise_backup(other, other_state));
 }
 
 TEST(a_state_without_differences_stays_as_it_is) {

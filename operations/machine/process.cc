@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "common/logging.h"
+#include "operations/machine/excerpt.h"
 
 namespace raft {
 namespace {
@@ -47,6 +48,7 @@ Process::Process(Spec spec)
 
 void Process::send(std::string_view text) {
   request_at_ = child_.sent_bytes();
+  idle_ms_ = 0;
   child_.send(text);
 }
 
@@ -71,6 +73,7 @@ Response Process::receive(const Wait& wait) {
 }
 
 void Process::note_response() {
+  idle_ms_ = 0;
   spec_.supervision->progress_at.store(Clock::now(), std::memory_order_relaxed);
 }
 
@@ -127,6 +130,10 @@ std::optional<ProgramFailure> Process::wait_until_read(const Wait& wait) {
   while (!is_flooding() && child_.read_output()) {
   }
   if (!is_flooding()) return std::nullopt;
+  // One long line after the request is its response, which receive() limits.
+  if (has_begun() && has_read_all() && output().find('\n') > kUnaskedBytesMax) {
+    return std::nullopt;
+  }
   return ProgramFailure{
       has_begun() ? ProgramFailure::kRequest : ProgramFailure::kEarlier,
       "the program prints without end"};
@@ -157,6 +164,7 @@ std::optional<ProgramFailure> Process::wait_until(
   std::int64_t silent_ms = 0;
   std::int64_t pause_us = wake == Wake::kTime ? 20 : kStepMs * 1000;
   bool is_broken = false;
+  std::size_t output_bytes = output().size();  // at the previous step
   Deadline step = deadline_in_ms(kStepMs);
   while (!is_done()) {
     if (child_.is_closed()) return ending();
@@ -171,8 +179,16 @@ std::optional<ProgramFailure> Process::wait_until(
     child_.wait(Clock::now());
     // Report a broken pipeline one step late, so that its remaining parts can
     // pass on their output.
-    if (std::exchange(is_broken, child_.input_state() == InputWatch::kBroken)) {
+    const InputWatch::State state = child_.input_state();
+    if (std::exchange(is_broken, state == InputWatch::kBroken)) {
       return ProgramFailure{ProgramFailure::kRequest, kHasEnded};
+    }
+    const bool has_grown =
+        std::exchange(output_bytes, output().size()) != output().size();
+    idle_ms_ = !has_grown && is_idle(wait, state) ? idle_ms_ + kStepMs : 0;
+    // The program may have responded just before it began to wait.
+    if (idle_ms_ > wait.idle_ms && !child_.read_output()) {
+      return missing_response();
     }
     if (must_stop(wait, waited_ms - silent_ms)) {
       return ProgramFailure{ProgramFailure::kStop, "this node stops"};
@@ -190,7 +206,7 @@ std::optional<ProgramFailure> Process::wait_until(
       silent_ms += kStepMs;
       // While a timeout runs, the wait will end by itself, so the program does
       // not count as stuck.
-      if (wait.limit_ms > 0) note_response();
+      if (wait.limit_ms > 0) spec_.supervision->progress_at = Clock::now();
     }
     is_silent_ = wait.limit_ms > 0 && silent_ms >= wait.limit_ms;
     if (is_silent_) {
@@ -215,6 +231,26 @@ bool Process::must_stop(const Wait& wait, std::int64_t unread_ms) const {
 
 bool Process::is_flooding() {
   return output().size() > kUnaskedBytesMax;
+}
+
+// Whether the present step counts towards Wait::idle_ms. A program that can't
+// be seen waiting gets no benefit of the doubt after a faulty response.
+bool Process::is_idle(const Wait& wait, InputWatch::State state) {
+  if (wait.idle_ms == 0 || !has_read_all()) return false;
+  if (state == InputWatch::kWaiting && child_.needs_input()) return true;
+  return (state == InputWatch::kWaiting || !spec_.manners.shows_waiting) &&
+         wait.has_tried_to_respond(output());
+}
+
+// Drops the unfinished line, because it would spoil the next response.
+ProgramFailure Process::missing_response() {
+  const std::string unfinished = std::exchange(output(), {});
+  return {ProgramFailure::kDeclined,
+          "the program waits for input, but has not printed and flushed a "
+          "response" +
+              (unfinished.empty()
+                   ? ""
+                   : ". There is no end to the line " + excerpt(unfinished))};
 }
 
 ProgramFailure Process::lateness(const Wait& wait) const {

@@ -42,13 +42,10 @@ ProgramKind json_kind(const ServerOptions& options,
 Result<ProgramKind> plain_kind(const ServerOptions& options,
                                const Process::Spec& spec,
                                std::int64_t trial_ms) {
-  // A query's timeout is short, because its client soon tries the next node,
-  // and would otherwise never learn why the query failed.
   const auto setup = std::make_shared<LineSetup>(
       LineSetup{.spec = spec,
                 .dump_query = options.dump_query,
                 .command_ms = options.request_timeout_ms * 4 / 5,
-                .query_ms = options.request_timeout_ms * 3 / 10,
                 .trial_ms = trial_ms,
                 .on_pipe = spec.manners});
   const bool has_dump = !options.dump_query.empty();

@@ -1,5 +1,6 @@
 // A program of somebody's own on real servers: docs/own_machine.md.
 #include <filesystem>
+#include <future>
 #include <string>
 #include <vector>
 
@@ -8,8 +9,11 @@
 #include "tests/support/expect_part.h"
 #include "tests/support/http_cluster.h"
 #include "tests/support/port_block.h"
+#include "tests/support/proxy.h"
+#include "tests/support/raw_connection.h"
 #include "tests/support/temporary_directory.h"
 #include "tests/support/test.h"
+#include "tests/support/test_authority.h"
 #include "tests/support/test_cluster.h"
 #include "tests/support/wait_until.h"
 
@@ -186,10 +190,6 @@ TEST(an_unhealthy_leader_hands_over_and_its_open_command_is_applied_once) {
   CPPUNIT_ASSERT_EQUAL(std::string("200 ok 1"), run(1));
   const NodeId leader = http.leader();
   directory.write("broken-" + std::to_string(leader), "");
-  wait_until("its process has ended", [&] {
-    return http.ask(leader, get_request("/v1/ask?query=q"))
-               .body.find("status 3") != std::string::npos;
-  });
 
   CPPUNIT_ASSERT_EQUAL(std::string("200 ok 2"), run(2));
 
@@ -228,30 +228,119 @@ TEST(a_stuck_leader_hands_over_and_still_takes_a_backup) {
   directory.write(std::to_string(stuck), "");
 }
 
-// A query wrongly changes the program's state. That change is lost when the
-// program crashes, so a replay gives other responses.
+// The program has no dump, and its new version adds 10 instead of 1.
 TEST(a_restore_that_accepts_responses_lists_the_differences_and_is_healthy) {
   const TemporaryDirectory other;
-  start("1", {"--dump-query=state"});
-  client({"ask", "set 50"});
-  CPPUNIT_ASSERT_EQUAL(printed("set 51\n"), client({"run", "add"}));
-  client({"run", "crash"});
+  start("1", {});
+  CPPUNIT_ASSERT_EQUAL(printed("set 1\n"), client({"run", "add"}));
+  end(*server);
+  start("10", {});
+  wait_until("it is not ready", [&] {
+    return get("/readyz").find("diverged") != std::string::npos;
+  });
   client({"snapshot", "--output", other.file("backup")});
-  expect_part("diverged", get("/readyz"));
   server.reset();
   std::filesystem::remove_all(data.file("node-1"));
 
-  start("1",
-        {"--dump-query=state",
-         "--restore",
-         other.file("backup"),
-         "--accept-responses"});
+  start("10", {"--restore", other.file("backup"), "--accept-responses"});
 
-  expect_count("1");
+  expect_count("10");
   end(*server);
-  expect_part(R"(was "set 51", and is now "set 1")", server->error());
-  start("1", {"--dump-query=state"});
-  CPPUNIT_ASSERT_EQUAL(printed("set 2\n"), client({"run", "add"}));
+  expect_part(R"(was "set 1", and is now "set 10")", server->error());
+  start("10", {});
+  CPPUNIT_ASSERT_EQUAL(printed("set 20\n"), client({"run", "add"}));
+}
+
+// The text "add" changes the state, so every replica must get it.
+TEST(with_plain_lines_a_query_goes_through_the_log) {
+  TestCluster cluster(RAFT_STAGE,
+                      {.nodes = 3,
+                       .server_options = with_lasting_leader(
+                           RAFT_STAGE, {"--state-machine", counter("1")})});
+  const HttpCluster http(cluster);
+  http.start();
+  const NodeId follower = http.follower();
+  const HttpRequest query = get_request("/v1/ask?query=add");
+
+  CPPUNIT_ASSERT_EQUAL(printed("set 1\n"),
+                       cluster.run_client(follower, {"ask", "add"}));
+  CPPUNIT_ASSERT_EQUAL(
+      "http://" + cluster.client_address(http.leader()) + query.target,
+      header_in(http.ask(follower, query).headers, "Location").value_or(""));
+  for (int tries = 0; tries < 2; ++tries) {
+    CPPUNIT_ASSERT_EQUAL(
+        std::string("200 ok set 2"),
+        summary_of(http.ask_leader(in_session(query, "c", 1))));
+  }
+
+  cluster.node(http.leader()).kill();
+  CPPUNIT_ASSERT_EQUAL(
+      printed("set 2\n"),
+      cluster.run_client(follower, {"--timeout-ms=60000", "ask", "state"}));
+}
+
+TEST(with_plain_lines_a_query_whose_response_is_lost_is_applied_once) {
+  start("1", {});
+  Proxy proxy(ports.address(1));
+  proxy.to_client().drop("set 1");
+  auto asked = std::async(std::launch::async, [&] {
+    return run_client(RAFT_STAGE, proxy.address(), {"ask", "add"});
+  });
+  proxy.to_client().wait_until_dropped();
+
+  proxy.to_client().pass();
+
+  CPPUNIT_ASSERT_EQUAL(printed("set 1\n"), asked.get());
+  expect_count("1");
+}
+
+TEST(with_plain_lines_a_query_that_must_not_write_is_refused) {
+  start("1", {});
+  expect_count("0");
+  const auto summary = [&](const std::string& more, HttpHeaders headers) {
+    return summary_of(ask(
+        ports.address(1),
+        {.target = "/v1/ask?query=add" + more, .headers = std::move(headers)}));
+  };
+
+  expect_part("400 bad_request", summary("&consistency=stale", {}));
+  expect_part("400 bad_request", summary("&consistency=any", {}));
+  expect_part("409 not_read_only", summary("", {{"Raft-Read-Only", "true"}}));
+  expect_part("403 forbidden",
+              summary("",
+                      {{"Sec-Fetch-Site", "cross-site"},
+                       {"Sec-Fetch-Mode", "navigate"}}));
+  RawConnection head(ports.address(1));
+  expect_part(
+      " 405 ",
+      head.ask_line("HEAD /v1/ask?query=add HTTP/1.1\r\nHost: test\r\n\r"));
+
+  expect_count("0");
+}
+
+TEST(a_reader_may_query_only_a_program_with_the_explicit_protocol) {
+  const TestAuthority authority;
+  const TemporaryDirectory files;
+  const std::string ca = "--tls-ca=" + files.write("ca", authority.pem());
+  const auto certificate = [&](const std::string& name) {
+    return "--tls-cert=" + files.write(name, authority.certify(name));
+  };
+  const auto asked_by_reader = [&] {
+    std::filesystem::remove_all(data.file("node-1"));
+    start("1",
+          {ca,
+           certificate("IP:127.0.0.1"),
+           "--tls-client-auth",
+           "--tls-reader-names=reader.test"});
+    ClientResult result =
+        client({ca, certificate("DNS:reader.test"), "ask", "add"});
+    server.reset();
+    return result;
+  };
+
+  expect_part("permits only reads", asked_by_reader().error);
+  program = json_counter();
+  CPPUNIT_ASSERT_EQUAL(printed("0\n"), asked_by_reader());
 }
 
 TEST(a_retry_gets_its_response_at_the_data_limit) {
@@ -309,16 +398,14 @@ TEST(a_retry_whose_response_is_forgotten_is_not_applied_again) {
   const HttpCluster http(cluster);
   http.start();
   const HttpRequest large = in_session(run_request("large"), "c", 1);
-  const HttpRequest binary = in_session(run_request("binary"), "d", 1);
   http.expect("200 ok " + std::string(4999, '0') + "1", large);
-  http.expect("200 ok (the answer is not valid UTF-8)", binary);
+  http.expect("400 bad_request not_executed", run_request("binary"));
 
   cluster.stop();
   cluster.node(1).start();
 
   http.expect("409 session_expired unknown", large);
-  http.expect("200 ok (the answer is not valid UTF-8)", binary);
-  http.expect("200 ok 2", get_request("/v1/ask?query=n"));
+  http.expect("200 ok 1", get_request("/v1/ask?query=n"));
 }
 
 TEST(a_bad_request_never_reaches_the_program) {

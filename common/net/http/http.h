@@ -28,6 +28,7 @@ struct HttpRequest {
   HttpHeaders headers = {};
   std::string body = {};
   bool was_head = false;  // a HEAD, whose `method` was changed to GET
+  bool may_write = true;  // false if the client's certificate forbids writes
 
   // The target up to the first '?', and what follows it ("" if there is none).
   std::string_view path() const;

@@ -289,6 +289,7 @@ class HttpServer::Impl : public std::enable_shared_from_this<Impl> {
       return respond(make_refusal(
           options_, {403, "forbidden", *refusal}, &request.headers));
     }
+    request.may_write = connection.client_role() >= ClientRole::kUser;
     options_.handler(std::move(request), respond);
   }
 

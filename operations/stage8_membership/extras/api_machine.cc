@@ -1,11 +1,14 @@
 // /v1/run (a command) and /v1/ask (a query), for a user's replicated program
 // (docs/own_machine.md).
+#include <optional>
+#include <string>
 #include <utility>
 
 #include "api_front.h"
 #include "common/api/api_request.h"
 #include "common/api/api_response.h"
 #include "common/check.h"
+#include "common/net/http/web_page.h"
 #include "server/api.h"
 #include "server/server.h"
 
@@ -24,10 +27,7 @@ HttpResponse response_of(const ProgramAnswer& answer, Index index = 0) {
   switch (answer.kind) {
     case ProgramAnswer::kDone: {
       JsonWriter body;
-      body.add("ok", true)
-          .add("value",
-               first_bad_utf8(answer.text) ? "(the answer is not valid UTF-8)"
-                                           : answer.text);
+      body.add("ok", true).add("value", answer.text);
       if (index != 0) body.add("index", index);
       return json(200, body);
     }
@@ -36,8 +36,8 @@ HttpResponse response_of(const ProgramAnswer& answer, Index index = 0) {
     case ProgramAnswer::kForgotten:
       return unknown_outcome(409,
                              "session_expired",
-                             "this command is a retry, and its response is no "
-                             "longer kept; it was not applied again");
+                             "this command is a retry, and " + answer.text +
+                                 "; it was not applied again");
     case ProgramAnswer::kUnavailable:
       if (index == 0) return unavailable(answer.text);
       return unknown_outcome(503, "unavailable", answer.text);
@@ -50,6 +50,36 @@ HttpResponse response_of(const ProgramAnswer& answer, Index index = 0) {
                              "again to get its response");
   }
   CHECK(false);
+}
+
+// Returns the error for a query that must not become a command, if `request` is
+// one. `command` is the request that it would become.
+std::optional<HttpResponse> refusal_as_command(const HttpRequest& request,
+                                               const HttpRequest& command) {
+  const std::string why =
+      "a program with plain lines takes each query as a command, ";
+  const auto forbidden = [&](const std::string& reason) {
+    return early_refusal(403, "forbidden", why + reason, &request.headers);
+  };
+  if (!request.may_write) {
+    return forbidden("and this client's certificate permits only reads");
+  }
+  // Any page may lead the browser to a GET, as a link does.
+  if (const auto page = refusal_of_page(command, "", /*is_local=*/false)) {
+    return forbidden("and " + *page);
+  }
+  if (request.was_head) return method_not_allowed("HEAD", "GET");
+  const auto consistency = consistency_in(request, Consistency::kLinearizable);
+  if (!consistency) return bad_request(consistency.error().message);
+  if (*consistency == Consistency::kStale) {
+    return bad_request(why + "so it has no consistency=stale");
+  }
+  if (header_in(request.headers, "Raft-Read-Only")) {
+    return error_response(409,
+                          "not_read_only",
+                          why + "so send it to /v1/run; nothing was changed");
+  }
+  return std::nullopt;
 }
 
 }  // namespace
@@ -93,6 +123,16 @@ void Front::handle_ask(const HttpRequest& request, const Respond& respond) {
   if (!query) return respond(bad_request(query.error().message));
   const auto objection =
       server_.operations().machine().objection_to(*query, /*is_query=*/true);
+  // A program with plain lines can't tell a query from a command. If only one
+  // replica got the text, it might change only that replica's state.
+  if (server_.operations().machine().has_plain_lines()) {
+    const HttpRequest command = {.method = "POST",
+                                 .target = request.target,  // for a redirection
+                                 .headers = request.headers,
+                                 .body = *query};
+    const auto refusal = refusal_as_command(request, command);
+    return refusal ? respond(*refusal) : handle_run(command, respond);
+  }
   if (objection) return respond(response_of(*objection));
   const bool is_stale = Api::is_stale(request);
   api_.read(request, respond, [this, query, is_stale, respond] {
