@@ -2,7 +2,9 @@
 // back as it was.
 #include "common/json.h"
 
+#include <array>
 #include <random>
+#include <set>
 #include <sstream>
 #include <utility>
 
@@ -180,11 +182,93 @@ TEST(digits_in_a_string_are_no_number) {
   CPPUNIT_ASSERT_EQUAL(""s, complaint_about("{\"" + digits + "\":1}"));
 }
 
-// JSON leaves it open; what we do stays the same.
-TEST(the_last_of_fields_with_one_name_counts) {
-  const auto object = JsonObject::parse(R"({"k":1,"j":2,"k":3})");
+// JSON leaves open which of them counts, and to ignore one could drop a
+// precondition.
+TEST(a_repeated_field_is_refused) {
+  for (const char* text : {R"({"k":1,"j":2,"k":3})",
+                           R"({"k":null,"k":null})",
+                           R"({"k":{"j":1},"k":[]})",
+                           R"({"k":1,"\u006b":1})",
+                           R"({"a":{"k":1,"k":1}})",
+                           R"({"a":[1,{},{"k":{"k":1},"k":1}]})"}) {
+    CPPUNIT_ASSERT_EQUAL_MESSAGE(
+        text, "field \"k\" is repeated"s, complaint_about(text));
+  }
+  CPPUNIT_ASSERT_EQUAL(
+      ""s, complaint_about(R"({"k":{"k":"k"},"K":[{"k":1},{"k":1}]})"));
+}
 
-  CPPUNIT_ASSERT_EQUAL(std::uint64_t{3}, *object->number("k"));
+// Two bytes of text become a value of a hundred.
+TEST(the_number_of_values_is_limited_but_not_the_length_of_a_string) {
+  for (const std::string item : {"{},", "[],", "0,", "\"\",", "null,"}) {
+    const auto text_of = [&](int values) {
+      return "{\"k\":[" + repeat(item, values - 3) + "true]}";
+    };
+    CPPUNIT_ASSERT_EQUAL(""s, complaint_about(text_of(10'000)));
+    CPPUNIT_ASSERT_EQUAL("may have at most 10000 JSON values"s,
+                         complaint_about(text_of(10'001)));
+  }
+  const std::string brackets = repeat("[],", 20'000);
+  CPPUNIT_ASSERT_EQUAL(brackets, string_of('"' + brackets + '"'));
+}
+
+// Writes random JSON, and knows what the parser must find in it.
+struct RandomJson {
+  std::string object(int levels) {
+    ++values;
+    std::string fields;
+    std::set<char> names;
+    for (auto left = random() % 4; left > 0; --left) {
+      const char name = "123456789"[random() % 9];
+      has_repeated_name |= !names.insert(name).second;
+      fields += fields.empty() ? "\"" : ",\"";
+      fields += (random() % 2 == 0 ? "\\u003"s : ""s) + name + "\":";
+      fields += value(levels - 1);
+    }
+    return "{" + fields + "}";
+  }
+
+  std::string value(int levels) {
+    if (levels > 0 && random() % 2 == 0) return object(levels);
+    ++values;
+    if (levels > 0 && random() % 2 == 0) {
+      return "[" + value(levels - 1) + "," + value(levels - 1) + "]";
+    }
+    return std::array{"1", "-2.5", "null", "true", "[]", R"("{\",")"}.at(
+        random() % 6);
+  }
+
+  std::mt19937_64 random;
+  std::size_t values = 0;
+  bool has_repeated_name = false;
+};
+
+TEST(any_text_is_refused_exactly_for_a_repeated_field_or_a_value_too_many) {
+  for_each_seed(1000, [](std::uint64_t seed) {
+    RandomJson json{.random = std::mt19937_64(seed)};
+    const std::string text = json.object(5);
+
+    CPPUNIT_ASSERT_EQUAL_MESSAGE(
+        text,
+        !json.has_repeated_name,
+        JsonObject::parse(text, json.values).has_value());
+    CPPUNIT_ASSERT_MESSAGE(text, !JsonObject::parse(text, json.values - 1));
+  });
+}
+
+// Poco reports a part of a broken text before it finds the error.
+TEST(no_damaged_text_crashes_the_parser_or_affects_the_next_text) {
+  for_each_seed(3000, [](std::uint64_t seed) {
+    RandomJson json{.random = std::mt19937_64(seed)};
+    std::string text = json.object(4);
+    for (auto left = 1 + json.random() % 3; left > 0; --left) {
+      text[json.random() % text.size()] = "{}[]:,\" 1"[json.random() % 9];
+    }
+
+    complaint_about(text);
+
+    CPPUNIT_ASSERT_EQUAL("v"s, string_of("\"v\""));
+  });
 }
 
 // A reason for each text that is no object, or more than one.

@@ -38,9 +38,10 @@ TEST(a_line_needs_room_just_if_the_parser_finds_a_large_key_in_it) {
   for_each_seed(2000, [&](std::uint64_t seed) {
     std::mt19937_64 random(seed);
     const std::string line = draw_line(random);
-    CPPUNIT_ASSERT_EQUAL_MESSAGE(line,
-                                 key_in(*request_in(line)) == "large",
-                                 server.response_bytes(line) > 0);
+    // A line that repeats "key" is refused, and needs no room.
+    const auto key = JsonObject::parse(line).and_then(key_in);
+    CPPUNIT_ASSERT_EQUAL_MESSAGE(
+        line, key == "large", server.response_bytes(line) > 0);
     // A part of a line has no key, and must not crash the server either.
     server.response_bytes(line.substr(0, random() % line.size()));
   });

@@ -42,6 +42,21 @@ TEST(a_ttl_is_a_whole_number_however_it_is_written) {
   }
 }
 
+TEST(a_repeated_precondition_is_not_ignored) {
+  const auto write =
+      written(put(R"({"expected":"other","value":"new","expected":"old"})"));
+
+  CPPUNIT_ASSERT_EQUAL("field \"expected\" is repeated"s, complaint_of(write));
+}
+
+TEST(a_body_is_refused_before_all_of_its_values_are_parsed) {
+  std::string body = "{\"value\":[";
+  while (body.size() < 2'000'000) body += "{},";
+
+  CPPUNIT_ASSERT_EQUAL("may have at most 10000 JSON values"s,
+                       complaint_of(written(put(body + "{}]}"))));
+}
+
 TEST(a_key_is_decoded_once_and_not_normalised) {
   for (const auto& [segment, key] :
        {std::pair{"k"s, "k"s},

@@ -207,7 +207,7 @@ std::string Transport::encode(const Envelope& envelope) {
 // Refuses a message that is not for this node, or not from another member of
 // its cluster.
 Result<Envelope> Transport::decode(std::string_view line) {
-  const auto json = JsonObject::parse(line);
+  const auto json = JsonObject::parse(line, kBatchValuesMax);
   if (!json) return tl::make_unexpected(json.error());
   if (json->has("error")) {
     return failure("it rejected the request: " +

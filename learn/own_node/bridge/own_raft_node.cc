@@ -82,7 +82,7 @@ JsonObject ask_program(const JsonWriter& event) {
             "has exited, or does not respond to " + event.text());
   }
   timeout_ms = 10'000;
-  auto object = JsonObject::parse(answer);
+  auto object = JsonObject::parse(answer, kBatchValuesMax);
   require(object.has_value(),
           "responds to " + event.text() + " with " + answer.substr(0, 300));
   return std::move(*object);
