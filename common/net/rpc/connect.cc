@@ -1,8 +1,6 @@
 #include "common/net/rpc/connect.h"
 
-#include <algorithm>
 #include <google/protobuf/message.h>
-#include <google/protobuf/struct.pb.h>
 #include <google/protobuf/stubs/common.h>
 #include <google/protobuf/util/json_util.h>
 #include <map>
@@ -11,6 +9,7 @@
 
 #include "common/check.h"
 #include "common/json.h"
+#include "common/net/rpc/connect_checks.h"
 
 namespace raft {
 namespace {
@@ -51,55 +50,27 @@ std::string printable(std::string text) {
   return text;
 }
 
-// Protobuf's parser of JSON needs the square of the depth: ten seconds for 40
-// kB of brackets. Like that parser, this takes both quotes for strings.
-bool is_nested_deeply(std::string_view json) {
-  constexpr int kLevelsMax = 128;  // as in JsonObject
-  int levels = 0;
-  char quote = 0;  // in a string: the one that ends it
-  for (std::size_t at = 0; at < json.size(); ++at) {
-    const char c = json[at];
-    if (quote != 0) {
-      if (c == '\\') ++at;
-      if (c == quote) quote = 0;
-    } else if (c == '"' || c == '\'') {
-      quote = c;
-    } else if (c == '[' || c == '{') {
-      if (++levels > kLevelsMax) return true;
-    } else if (c == ']' || c == '}') {
-      --levels;
-    }
+Result<void> decode_binary(std::string_view body,
+                           google::protobuf::Message& message) {
+  const auto checked = check_binary_body(body, *message.GetDescriptor());
+  if (!checked) {
+    return failure("protobuf's encoding: " + checked.error().message);
   }
-  return false;
+  const auto size = static_cast<int>(body.size());
+  if (message.ParseFromArray(body.data(), size)) return {};
+  return failure("protobuf's encoding");
 }
 
-bool has_unknown_name(const google::protobuf::Struct& message,
-                      const google::protobuf::Descriptor& type);
-
-// In one field of a message, or in one item of a repeated field.
-bool has_unknown_name(const google::protobuf::Value& value,
-                      const google::protobuf::FieldDescriptor& field) {
-  if (value.has_list_value()) {
-    return std::ranges::any_of(
-        value.list_value().values(),
-        [&](const auto& item) { return has_unknown_name(item, field); });
-  }
-  if (value.has_struct_value() && field.message_type() != nullptr) {
-    return has_unknown_name(value.struct_value(), *field.message_type());
-  }
-  return value.has_string_value() && field.enum_type() != nullptr &&
-         field.enum_type()->FindValueByName(value.string_value()) == nullptr;
-}
-
-// protobuf ignores unknown fields, as it should, and with them unknown names of
-// an enumeration's values: it takes the first value instead.
-bool has_unknown_name(const google::protobuf::Struct& message,
-                      const google::protobuf::Descriptor& type) {
-  return std::ranges::any_of(message.fields(), [&](const auto& item) {
-    const auto* field = type.FindFieldByCamelcaseName(item.first);
-    if (field == nullptr) field = type.FindFieldByName(item.first);
-    return field != nullptr && has_unknown_name(item.second, *field);
-  });
+Result<void> decode_json(std::string_view body,
+                         google::protobuf::Message& message) {
+  const auto checked = check_json_body(body, *message.GetDescriptor());
+  if (!checked) return failure("JSON: " + checked.error().message);
+  json::JsonParseOptions options;
+  options.ignore_unknown_fields = true;
+  const auto status =
+      json::JsonStringToMessage({body.data(), body.size()}, &message, options);
+  if (status.ok()) return {};
+  return failure("JSON: " + printable(std::string(status.message())));
 }
 
 }  // namespace
@@ -130,30 +101,13 @@ std::string encode_message(const google::protobuf::Message& message,
 Result<void> decode_message(std::string_view body,
                             ConnectEncoding encoding,
                             google::protobuf::Message& message) {
-  const std::string name(message.GetDescriptor()->name());
-  if (encoding == ConnectEncoding::kProto) {
-    const auto size = static_cast<int>(body.size());
-    if (message.ParseFromArray(body.data(), size)) return {};
-    return failure("the body is not a valid " + name +
-                   " in protobuf's encoding");
-  }
-  if (is_nested_deeply(body)) {
-    return failure("the body has more than 128 levels of arrays and objects");
-  }
-  json::JsonParseOptions options;
-  options.ignore_unknown_fields = true;
-  const auto status =
-      json::JsonStringToMessage({body.data(), body.size()}, &message, options);
-  google::protobuf::Struct fields;
-  if (status.ok() &&
-      json::JsonStringToMessage({body.data(), body.size()}, &fields).ok() &&
-      has_unknown_name(fields, *message.GetDescriptor())) {
-    return failure("the body has an enum value that " + name +
-                   " does not know");
-  }
-  if (status.ok()) return {};
-  return failure("the body is not a valid " + name +
-                 " in JSON: " + printable(std::string(status.message())));
+  const auto decoded = encoding == ConnectEncoding::kProto
+                           ? decode_binary(body, message)
+                           : decode_json(body, message);
+  if (decoded) return {};
+  return failure("the body is not a valid " +
+                 std::string(message.GetDescriptor()->name()) + " in " +
+                 decoded.error().message);
 }
 
 HttpResponse error_response(const ConnectError& error) {

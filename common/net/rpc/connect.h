@@ -31,8 +31,9 @@ std::optional<ConnectEncoding> encoding_of(std::string_view content_type);
 std::string encode_message(const google::protobuf::Message& message,
                            ConnectEncoding encoding);
 
-// Fills `message` from a body. Fails when the body does not decode; `message`
-// is then unspecified. Unknown fields are ignored.
+// Fills `message` from a body. Fails when the body does not decode, or when
+// connect_checks.h refuses it; `message` is then unspecified. Unknown fields
+// are ignored.
 Result<void> decode_message(std::string_view body,
                             ConnectEncoding encoding,
                             google::protobuf::Message& message);

@@ -18,9 +18,13 @@
 
 #include <Poco/Util/Timer.h>
 
+#include "common/json.h"
+#include "common/net/rpc/connect_checks.h"
 #include "common/net/rpc/connect_client.h"
 #include "common/net/rpc/connect_server.h"
 #include "common/threads/inbox.h"
+#include "tests/support/expect_part.h"
+#include "tests/support/seeds.h"
 #include "tests/support/test.h"
 #include "tests/support/wait_until.h"
 
@@ -94,12 +98,12 @@ TEST(json_has_at_most_128_levels) {
     }
     const std::size_t levels = 120 + random() % 18;
     const std::string body = "{\"" + text + "\":\"" + text +
-                             "\",\"x\":" + std::string(levels - 1, '[') +
+                             "\",\"y\":" + std::string(levels - 1, '[') +
                              std::string(levels - 1, ']') + "}";
     google::protobuf::Type read;
     const auto decoded = decode_message(body, ConnectEncoding::kJson, read);
     const bool is_refused =
-        !decoded && decoded.error().message.ends_with("arrays and objects");
+        !decoded && decoded.error().message.ends_with("depth exceeded");
     CPPUNIT_ASSERT_EQUAL_MESSAGE(body, levels > 128, is_refused);
   }
 }
@@ -121,9 +125,95 @@ TEST(json_may_have_unknown_fields_but_no_unknown_values) {
         R"({"sourceContext":{},"fields":[{"kind":""}]})"}) {
     const auto decoded = decode_message(body, ConnectEncoding::kJson, read);
     CPPUNIT_ASSERT_MESSAGE(body, !decoded);
-    CPPUNIT_ASSERT_EQUAL("the body has an enum value that Type does not know"s,
-                         decoded.error().message);
+    expect_part("not a valid Type in JSON: unknown enum value",
+                decoded.error().message);
   }
+}
+
+// Why `body` is no Type; empty if it is one.
+std::string complaint_about(const std::string& body, ConnectEncoding encoding) {
+  google::protobuf::Type read;
+  const auto decoded = decode_message(body, encoding, read);
+  return decoded ? "" : decoded.error().message;
+}
+
+std::string repeat(const std::string& text, std::size_t times) {
+  std::string result;
+  for (; times > 0; --times) result += text;
+  return result;
+}
+
+TEST(json_may_not_repeat_a_field_under_any_of_its_names) {
+  for (const std::string body :
+       {R"({"name":"a","name":"b"})",
+        R"({"later":1,"later":2})",
+        R"({"sourceContext":{},"source_context":{}})",
+        R"({"fields":[{"typeUrl":"a","type_url":"b"}]})"}) {
+    expect_part("is repeated", complaint_about(body, ConnectEncoding::kJson));
+  }
+}
+
+TEST(json_has_a_limited_number_of_values) {
+  const std::string body =
+      R"({"fields":[)" + repeat("{},", kBatchValuesMax) + "{}]}";
+
+  expect_part("at most 500000 JSON values",
+              complaint_about(body, ConnectEncoding::kJson));
+}
+
+// Protobuf would allocate memory for each of these.
+TEST(the_binary_encoding_has_a_limited_number_of_values) {
+  for (const std::string& item : {
+           "\x12\x00"s,  // an empty message in a repeated field
+           "\x1a\x00"s,  // an empty string in a repeated field
+           "\x78\x00"s,  // an unknown number
+           "\x7a\x00"s,  // an unknown string
+           "\x7b\x7c"s,  // an unknown group
+           "\x08\x00"s,  // a number in place of a string
+       }) {
+    expect_part("at most 500000 values",
+                complaint_about(repeat(item, kBatchValuesMax + 1),
+                                ConnectEncoding::kProto));
+  }
+}
+
+// The values of nested messages count, and the bytes of a string don't.
+TEST(any_message_is_refused_exactly_for_a_value_too_many) {
+  for_each_seed(3, [](std::uint64_t seed) {
+    std::mt19937_64 random(seed);
+    google::protobuf::Field field;
+    const std::size_t options = 1 + random() % 1000;
+    for (std::size_t i = 0; i < options; ++i) field.add_options();
+    field.set_name(repeat("\x12\x00"s, random() % 1000 + 1));
+    field.set_number(-1);
+    google::protobuf::Type type;
+    *type.add_fields() = field;
+    const std::size_t values = options + 3;
+    const std::string syntax = "\x30\x01";
+    const std::string body =
+        repeat(type.SerializeAsString(), kBatchValuesMax / values) +
+        repeat(syntax, kBatchValuesMax % values);
+
+    CPPUNIT_ASSERT(check_binary_body(body, *type.GetDescriptor()));
+    CPPUNIT_ASSERT(!check_binary_body(body + syntax, *type.GetDescriptor()));
+  });
+}
+
+// Otherwise a damaged beginning could hide the values behind it.
+TEST(no_beginning_lets_too_many_values_pass) {
+  const std::string values = repeat("\x12\x00"s, kBatchValuesMax + 1000);
+  for_each_seed(10, [&](std::uint64_t seed) {
+    std::mt19937_64 random(seed);
+    std::string body;
+    for (auto left = random() % 6; left > 0; --left) {
+      body += static_cast<char>(random() % 128);
+    }
+    google::protobuf::Type read;
+
+    CPPUNIT_ASSERT(
+        !decode_message(body + values, ConnectEncoding::kProto, read));
+    CPPUNIT_ASSERT_EQUAL(0, read.fields_size());
+  });
 }
 
 TEST(an_error_message_is_one_line_of_ascii) {
