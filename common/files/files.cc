@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
+#include <cstdlib>
 #include <cstring>
+#include <dirent.h>
 #include <fcntl.h>
 #include <filesystem>
 #include <sys/file.h>
@@ -304,6 +306,48 @@ bool is_copy(const std::string& name, const std::string& original) {
          name.find(original.substr(dot), number) != std::string::npos;
 }
 
+// A directory that was deleted while it is open reads as an empty one.
+bool is_deleted(int directory) {
+  struct stat status = {};
+  return fstat(directory, &status) == 0 && status.st_nlink == 0;
+}
+
+bool is_directory_at(int base, const std::string& path) {
+  struct stat status = {};
+  return fstatat(base, path.c_str(), &status, 0) == 0 &&
+         S_ISDIR(status.st_mode);
+}
+
+// Like files_in(), for a `path` that is relative to the open directory `base`.
+std::vector<std::string> files_at(int base,
+                                  const std::string& path,
+                                  std::error_code& error) {
+  // A dump of a process that has crashed is "core" or "core.PID".
+  constexpr std::string_view kForeign[] = {
+      ".", kLockName, "core", "desktop.ini", "Thumbs.db"};
+  dirent** entries = nullptr;
+  const int count = scandirat(base, path.c_str(), &entries, nullptr, nullptr);
+  error.assign(count < 0 ? errno : 0, std::generic_category());
+  std::vector<std::string> all;
+  for (int i = 0; i < count; ++i) {
+    const std::string name = entries[i]->d_name;
+    std::free(entries[i]);
+    const bool is_foreign = std::ranges::any_of(
+        kForeign, [&](const auto& word) { return name.starts_with(word); });
+    if (!is_foreign && !is_directory_at(base, path + "/" + name)) {
+      all.push_back(name);
+    }
+  }
+  std::free(entries);
+  std::vector<std::string> names = all;
+  std::erase_if(names, [&](const std::string& name) {
+    return std::ranges::any_of(
+        all, [&](const auto& other) { return is_copy(name, other); });
+  });
+  std::ranges::sort(names);
+  return names;
+}
+
 // Makes the names of a directory and its parents durable. Otherwise a crash can
 // remove the directory, with all that was synced in it.
 void sync_parents(const std::string& path) {
@@ -393,8 +437,10 @@ PosixDirectory::~PosixDirectory() {
 std::vector<std::string> PosixDirectory::list() {
   const DiskWait wait("a listing", path_);
   std::error_code error;
-  std::vector<std::string> names = files_in(path_, error);
+  // The path may mean another directory by now, as after chdir() or a rename.
+  std::vector<std::string> names = files_at(directory_, ".", error);
   if (error) disk_failed("list", path_, error.value());
+  if (is_deleted(directory_)) disk_failed("list", path_, ENOENT);
   return names;
 }
 
@@ -451,26 +497,7 @@ void PosixDirectory::set_note(std::string_view note) {
 
 std::vector<std::string> files_in(const std::string& path,
                                   std::error_code& error) {
-  // A dump of a process that has crashed is "core" or "core.PID".
-  constexpr std::string_view kForeign[] = {
-      ".", kLockName, "core", "desktop.ini", "Thumbs.db"};
-  std::vector<std::string> all;
-  std::filesystem::directory_iterator entry(path, error);
-  while (!error && entry != std::filesystem::directory_iterator()) {
-    const std::string name = entry->path().filename();
-    const bool is_foreign = std::ranges::any_of(
-        kForeign, [&](const auto& word) { return name.starts_with(word); });
-    std::error_code gone;
-    if (!is_foreign && !entry->is_directory(gone)) all.push_back(name);
-    entry.increment(error);
-  }
-  std::vector<std::string> names = all;
-  std::erase_if(names, [&](const std::string& name) {
-    return std::ranges::any_of(
-        all, [&](const auto& other) { return is_copy(name, other); });
-  });
-  std::ranges::sort(names);
-  return names;
+  return files_at(AT_FDCWD, path, error);
 }
 
 bool is_in_use(const std::string& path) {
