@@ -23,6 +23,8 @@ add_library(raft "${files}/raft.cc")
 add_library(raft::raft ALIAS raft)
 target_include_directories(raft PUBLIC "${files}")
 target_compile_features(raft PUBLIC cxx_std_20)
+# A program may link it into a shared library, such as a plug-in.
+set_target_properties(raft PROPERTIES POSITION_INDEPENDENT_CODE ON)
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
   find_package(Threads REQUIRED)
   target_sources(raft PRIVATE "${files}/raft_disk.cc")

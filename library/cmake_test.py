@@ -24,6 +24,12 @@ FetchContent_Declare(raft SOURCE_DIR "{amalgamate.ROOT}")
 FetchContent_MakeAvailable(raft)
 link_libraries(raft::raft)
 add_executable(queue queue.cc)
+add_library(plugin SHARED plugin.cc)
+"""
+
+PLUGIN = """
+#include "raft_disk.h"
+bool start() { raft::RaftNode({.id = 1}).tick(); return raft::Disk::open("", {}).has_value(); }
 """
 
 
@@ -35,11 +41,15 @@ class CMakeTest(unittest.TestCase):
         cls.addClassCleanup(directory.cleanup)
         cls.work = pathlib.Path(directory.name)
         (cls.work / "CMakeLists.txt").write_text(PROJECT)
+        (cls.work / "plugin.cc").write_text(PLUGIN)
         [queue] = versions_of("examples/queue/queue.cc",
                               ["15384488842dbf277e9097e9101a8b494be67e66"])
         (cls.work / "queue.cc").write_bytes(queue)
         subprocess.run("cmake -B build && cmake --build build", shell=True, cwd=cls.work,
                        check=True)
+
+    def test_the_target_links_into_a_shared_library(self):
+        self.assertTrue((self.work / "build/libplugin.so").is_file())
 
     def test_the_queue_of_the_first_release_works(self):
         sockets = [socket.socket(type=socket.SOCK_DGRAM) for _ in range(3)]
