@@ -23,6 +23,7 @@ import amalgamate
 # Edits of the example's source: it takes snapshots often, and loses a tenth of its packets.
 CHANGES = {"kEntriesMax = 1000": "kEntriesMax = 20",
            "kKeptBytes = 1024 * 1024": "kKeptBytes = 0",
+           "kResultBytesMax = 60000": "kResultBytesMax = 1500",
            " sendto(": " if (std::random_device()() % 10 > 0) sendto("}
 
 
@@ -35,6 +36,21 @@ def build(directory):
     (directory / "queue.cc").write_text(source)
     subprocess.run("g++ -std=c++20 *.cc -o queue", shell=True, cwd=directory, check=True)
     return directory / "queue"
+
+
+def check_that_a_list_is_whole_or_fails(queue):
+    """REQUIRES: the nodes run, and the queue has no open job."""
+    def run_client(*words):
+        while True:
+            done = subprocess.run([queue, *words], capture_output=True, text=True)
+            if not done.stderr.startswith("no response"):
+                return done.returncode, done.stdout.strip(), done.stderr.strip()
+
+    first, second = "a" * 1000, "b" * 1000
+    run_client("add", first)
+    assert run_client("list") == (0, f"add {first}", "")
+    run_client("add", second)
+    assert run_client("list") == (1, "", "too many jobs to list")
 
 
 def test(seconds, queue, directory):
@@ -98,9 +114,12 @@ def test(seconds, queue, directory):
             if nodes[id].wait() == -signal.SIGKILL:
                 kills += 1
         time.sleep(random.random())
-    for node in nodes.values():
-        node.kill()
-        node.wait()
+    try:
+        check_that_a_list_is_whole_or_fails(queue)
+    finally:
+        for node in nodes.values():
+            node.kill()
+            node.wait()
     lost, twice = len(set(added) - set(worked)), len(worked) - len(set(worked))
     print(f"{kills} kills, {disk_faults} faults of the disk; "
           f"{len(added)} jobs added, {lost} lost, {twice} done twice")

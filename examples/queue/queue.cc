@@ -32,9 +32,14 @@ constexpr std::size_t kKeptBytes = 1024 * 1024;  // of entries before it
 // Of commands in a message, and of a snapshot. With all the rest, a message
 // must fit into a datagram.
 constexpr std::size_t kMessageBytes = 8 * 1024;
+constexpr std::size_t kResultBytesMax = 60000;  // must fit into one, too
 
 // The state machine: the same commands make the same queue, on each node.
-// Clients repeat their commands, so a second time does no harm.
+//
+// Clients repeat their commands, and a copy may come very late. The queue never
+// forgets a job's name, so a copy of `add` or `done` changes nothing. A copy of
+// `take` at most reserves the job that this worker's next `take` returns. Other
+// commands may need sessions: see ../../docs/library.md.
 struct Queue {
   explicit Queue(const std::string& commands) {
     std::istringstream lines(commands);
@@ -168,7 +173,7 @@ struct Server {
     }
     for (const raft::ReadResult& read : output.reads) {
       const auto reader = readers.extract(read.id);
-      if (read.ok) answer(reader.mapped(), queue.list().substr(0, 60000));
+      if (read.ok) answer(reader.mapped(), queue.list());
     }
     if (output.received_snapshot) {
       const auto state = disk.load_snapshot(node, *output.received_snapshot);
@@ -194,20 +199,21 @@ struct Server {
       socket.send(ports()[message.to - 1], raft::encode(message));
     }
   }
-  // A request is "COMMAND #NUMBER PORT". The number tells answers apart.
+  // A request is "COMMAND #NUMBER PORT". The number tells answers apart. An
+  // answer is "#NUMBER RESULT", or "#NUMBER!ERROR".
   void answer(const std::string& request, const std::string& result) const {
     std::istringstream words(request.substr(request.rfind('#')));
     std::string number;
     int port = 0;
     words >> number >> port;
-    socket.send(port, number + " " + result);
+    const bool fits = result.size() <= kResultBytesMax;
+    socket.send(port,
+                number + (fits ? " " + result : "!too many jobs to list"));
   }
 
   const raft::NodeId id;
   raft::Disk disk;
-  raft::RaftNode node{{.id = id,
-                       .seed = std::random_device()(),
-                       .message_bytes_max = kMessageBytes},
+  raft::RaftNode node{{.id = id, .message_bytes_max = kMessageBytes},
                       disk.take_state()};
   Queue queue{disk.take_snapshot()};
   Socket socket{ports()[id - 1]};
@@ -225,9 +231,11 @@ int ask(const std::string& command) {
     pollfd file = {socket.file, POLLIN, 0};
     poll(&file, 1, 200);
     while (const auto answer = socket.receive()) {
-      if (!answer->first.starts_with(number + " ")) continue;
-      std::cout << answer->first.substr(number.size() + 1) << "\n";
-      return 0;
+      const bool is_error = answer->first.starts_with(number + "!");
+      if (!is_error && !answer->first.starts_with(number + " ")) continue;
+      std::ostream& stream = is_error ? std::cerr : std::cout;
+      stream << answer->first.substr(number.size() + 1) << std::endl;
+      return is_error || !stream ? 1 : 0;
     }
   }
   std::cerr << "no response; the command may still be applied\n";
