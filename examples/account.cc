@@ -41,11 +41,10 @@ int main() {
   const raft::RaftLog log({}, {.members = {{.id = 1}, {.id = 2}, {.id = 3}}});
   std::map<raft::NodeId, Server> servers;
   for (raft::NodeId id = 1; id <= 3; ++id) {
-    servers.insert(
-        {id, {raft::RaftNode({.id = id, .seed = id}, {.log = log})}});
+    servers.insert({id, {raft::RaftNode({.id = id}, {.log = log})}});
   }
   std::deque<std::string> commands = {"100", "-30", "-80"};
-  for (int ticks = 0; ticks < 100; ++ticks) {
+  for (int ticks = 0; ticks < 1000; ++ticks) {
     for (auto& [id, server] : servers) {
       server.node.tick();
       // Only the leader takes a command.

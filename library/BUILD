@@ -14,6 +14,7 @@ filegroup(
         "built_in_guard.cc",
         "built_in_guard.h",
         "fields.h",
+        "node_start.h",
     ],
     visibility = ["//:__subpackages__"],
 )

@@ -41,6 +41,12 @@ EDITS = [
     ("raft_node.h", r"  const RaftOptions options_;\n", "\\g<0>  const std::string cluster_id_;\n"),
     ("raft_node.cc", r"    : options_\(std::move\(options\)\),\n",
      "\\g<0>      cluster_id_(std::move(state.cluster_id)),\n"),
+    # Apply node_start.h.
+    ("raft_state.h", r"another one for each node, and at each start",
+     "0: a random one. Set it only in tests"),
+    ("raft_node.cc", r"random_\(options_.seed\)", "random_(seed_at_start(options_))"),
+    ("raft_node.cc", r"  CHECK\(options_.id != kNoNode\);\n",
+     "\\g<0>  CHECK(has_valid_members(log_));\n"),
     # A leader tells each member its last acknowledged index: see objection_to() in envelope.h.
     ("raft_message.h", r"  RAFT_LIBRARY_MEMBERS\(AppendEntries\);",
      "  Index acked_index = 0;  // by the receiver, for objection_to(); 0 if unknown\n"
@@ -145,7 +151,7 @@ def amalgamate(directory: pathlib.Path) -> None:
 
     directory.mkdir(parents=True, exist_ok=True)
     for name, main_class, includes, headers in (
-            ("raft", "RaftNode", "", [HERE / "envelope.h"]),
+            ("raft", "RaftNode", "", [HERE / "envelope.h", HERE / "node_start.h"]),
             # Disk needs only disk.h, but earlier releases also had the other two headers here.
             ("raft_disk", "Disk", '#include "raft.h"\n',
              [HERE / "disk.h", STAGE / "disk/log_record.h", STAGE / "disk/storage.h"])):

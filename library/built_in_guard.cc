@@ -4,10 +4,12 @@
 
 #include <variant>
 
+#include "../common/check.h"
 #include "../operations/stage8_membership/guard/raft_duplicate_id.cc"
 #include "../operations/stage8_membership/guard/raft_guard.cc"
 #include "../operations/stage8_membership/guard/raft_lost_data.cc"
 #include "fields.h"
+#include "node_start.h"
 
 namespace raft {
 namespace {
@@ -58,6 +60,8 @@ struct BuiltInGuard::State {
 };
 
 BuiltInGuard::BuiltInGuard(RaftNode& node) {
+  CHECK(has_valid_members(node.log_));
+  node.random_.seed(seed_at_start(node.options_));
   GuardedOptions options = node.options_;
   options.memory = {node.hard_state_.origin, node.hard_state_.stored};
   options.restores_again = node.options_.restores_again;

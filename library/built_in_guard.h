@@ -25,6 +25,7 @@ struct Output;
 // A member of RaftNode that runs a Guard for it, as a GuardedNode would.
 class BuiltInGuard {
  public:
+  // Also applies node_start.h to `node`.
   // REQUIRES: all other members of `node` are initialized.
   explicit BuiltInGuard(RaftNode& node);
   BuiltInGuard(const BuiltInGuard& other);

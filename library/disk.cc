@@ -1,6 +1,8 @@
 // Disk wraps the last stage's Storage, and returns its errors as Results.
 #include "disk.h"
 
+#include <filesystem>
+#include <system_error>
 #include <utility>
 #include <variant>
 
@@ -8,6 +10,7 @@
 #include "disk/storage.h"
 #include "fields.h"
 #include "file_stand_ins.h"
+#include "node_start.h"
 #include "snapshots.h"
 
 // amalgamate.py removes the advice for the server's operator from error
@@ -19,6 +22,45 @@ namespace raft {
 RAFT_CHECK_FIELDS(LogOwner, 3, "disk/log_owner.cc");
 RAFT_CHECK_FIELDS(SnapshotLabel, 2, "snapshots.cc");
 
+namespace {
+
+// Fails unless `owner` names a node, and members that can found a cluster.
+void check_founders(const LogOwner& owner) {
+  if (owner.id == kNoNode) fail("invalid node id 0: ids begin at 1");
+  if (!has_valid_ids(owner.founding.members)) {
+    fail("cannot found " + members_of(owner) + ": an id is 0 or repeated");
+  }
+  if (owner.founding.index != 0 || owner.founding.is_joint()) {
+    fail("invalid founding configuration: set only its members");
+  }
+}
+
+// Opens `path` so that a later chdir() does not change what it means.
+std::unique_ptr<Directory> directory_at(const std::string& path) {
+  std::error_code error;  // then PosixDirectory fails, and says why
+  const std::string absolute = std::filesystem::absolute(path, error);
+  return std::make_unique<PosixDirectory>(error ? path : absolute);
+}
+
+std::unique_ptr<Storage> storage_at(const std::string& path,
+                                    const LogOwner& owner) {
+  check_founders(owner);
+  auto directory = directory_at(path);
+  // A node that has joined later may pass the founders at a restart.
+  const Configuration& founding = owner.founding;
+  if (!founding.members.empty() && !founding.contains(owner.id) &&
+      directory->list().empty()) {
+    fail("node " + std::to_string(owner.id) + " cannot found " +
+         members_of(owner) +
+         ": it is not among them. A node that joins passes no members");
+  }
+  auto storage = Storage::open(std::move(directory), owner);
+  if (!storage) throw storage.error();
+  return std::move(*storage);
+}
+
+}  // namespace
+
 Disk::Disk() = default;
 Disk::Disk(Disk&&) noexcept = default;
 Disk& Disk::operator=(Disk&&) noexcept = default;
@@ -26,14 +68,16 @@ Disk::~Disk() = default;
 
 Result<Disk> Disk::open(const std::string& directory, const LogOwner& owner) {
   return result_of([&] {
-    auto storage =
-        Storage::open(std::make_unique<PosixDirectory>(directory), owner);
-    if (!storage) throw storage.error();
     Disk disk;
-    disk.storage_ = std::move(*storage);
+    disk.storage_ = storage_at(directory, owner);
     disk.snapshots_ = std::make_unique<Snapshots>(disk.storage_->directory());
     disk.state_ = disk.storage_->take_state();
     disk.state_.cluster_id = owner.cluster_id;
+    if (!has_valid_members(disk.state_.log)) {
+      fail("the cluster in " + directory +
+           " was founded with invalid members, such as a repeated id. Correct "
+           "them with change_members(), in the release that founded it");
+    }
     if (const Index last = disk.state_.log.base().index; last != 0) {
       auto snapshot = disk.snapshots_->read(last);
       if (!snapshot) fail(disk.snapshots_->path_of(last) + " is damaged");
@@ -69,6 +113,14 @@ SnapshotLabel Disk::begin_snapshot(const RaftNode& node, Index last) {
 
 Result<void> Disk::write_snapshot(const SnapshotLabel& label,
                                   std::string_view state) {
+  // A snapshot replaces entries. Without any, no start would load it, and no
+  // follower would get it.
+  if (label.last == 0) {
+    if (state.empty()) return {};
+    return failure(
+        "cannot save a snapshot before the first entry is applied; nothing was "
+        "changed. Propose initial data as commands");
+  }
   return result_of([&] { snapshots_->write(label, state); });
 }
 

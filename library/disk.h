@@ -31,7 +31,9 @@ class Disk {
  public:
   // Opens the directory, and recovers the node's state from it. Fails, with
   // nothing changed, if another process uses the directory, if it belongs to
-  // another node, or if durable data in it is damaged.
+  // another node, or if durable data in it is damaged. Also fails for invalid
+  // founding members: an id is 0 or repeated, or the directory is new and the
+  // node is not among them.
   static Result<Disk> open(const std::string& directory, const LogOwner& owner);
 
   Disk(Disk&& other) noexcept;
@@ -52,7 +54,8 @@ class Disk {
 
   // The second step of a snapshot: makes `state` durable. This takes long, and
   // the node may keep running meanwhile. Fails, with nothing changed, for a
-  // state of 4 GiB or more.
+  // state of 4 GiB or more, and for a state that is not empty although no entry
+  // has been applied.
   Result<void> write_snapshot(const SnapshotLabel& label,
                               std::string_view state);
 

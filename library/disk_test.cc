@@ -292,6 +292,71 @@ void test_node_of_another_cluster_is_refused() {
          warnings.npos);
 }
 
+void test_invalid_founders_are_refused() {
+  const auto opens = [](NodeId id, const Configuration& founding) {
+    return Disk::open("founders", {"founders", id, founding}).has_value();
+  };
+  const std::vector<NodeAddress> valid = {{.id = 2}, {.id = 1}};
+
+  EXPECT(
+      !opens(2, {.members = {{.id = 1}, {.id = 2}, {.id = 2, .peer = "b"}}}));
+  EXPECT(!opens(2, {.members = {{.id = 0}, {.id = 2}}}));
+  EXPECT(!opens(2, {.index = 1, .members = valid}));
+  EXPECT(!opens(2, {.members = valid, .new_members = valid}));
+  EXPECT(!opens(2, {.new_members = valid}));
+  EXPECT(!opens(3, {.members = valid}));
+  EXPECT(!opens(0, {}));
+
+  // None of them was stored. A node that has joined need not be a founder.
+  EXPECT(opens(3, {}));
+  EXPECT(opens(3, {.members = valid}));
+}
+
+// Earlier releases stored whatever they were given.
+void test_stored_invalid_founders_are_refused() {
+  const LogOwner twice{"twice", 1, {.members = {{.id = 1}, {.id = 1}}}};
+  EXPECT(Storage::open(std::make_unique<PosixDirectory>("twice"), twice));
+
+  const auto disk = Disk::open("twice", owner_of("twice", 1, 3));
+
+  EXPECT(disk.error().message.find("invalid members") != std::string::npos);
+}
+
+void test_snapshot_before_the_first_entry_is_refused() {
+  TestCluster cluster("early", 1);
+  Node& node = cluster.nodes.at(1);
+
+  EXPECT(!node.disk.save_snapshot(node.raft, "imported"));
+  EXPECT(!node.disk.write_snapshot(Disk::begin_snapshot(node.raft, 0), "x"));
+  EXPECT(node.disk.save_snapshot(node.raft, ""));
+
+  cluster.commit("a");
+  EXPECT(node.state == "a");
+}
+
+// Here the path loses its meaning twice: by a rename, and by chdir().
+void test_open_directory_does_not_depend_on_its_path() {
+  TestCluster cluster("moved", 3);
+  cluster.commit("a");
+  const NodeId lagging = cluster.leader_id() % 3 + 1;
+  cluster.nodes.erase(lagging);
+  cluster.commit("b");
+  fs::create_directory("elsewhere");
+  for (const char* name : {"moved1", "moved2", "moved3"}) {
+    fs::rename(name, fs::path("elsewhere") / name);
+  }
+  fs::current_path("elsewhere");
+  cluster.start(lagging, "moved");
+  fs::current_path("..");
+
+  Node& leader = cluster.leader();
+  EXPECT(leader.disk.save_snapshot(leader.raft, leader.state, 0));
+  cluster.run_ticks(100);
+  cluster.commit("c");
+
+  EXPECT(cluster.nodes.at(lagging).state == "abc");
+}
+
 int main(int, char** argv) {
   log_warning = [](const std::string& line) { warnings += line; };
   test_checksum();
@@ -310,4 +375,8 @@ int main(int, char** argv) {
   test_corrupt_snapshot_is_replaced(
       "gone", [](const fs::path& file) { fs::remove(file); }, false);
   test_node_of_another_cluster_is_refused();
+  test_invalid_founders_are_refused();
+  test_stored_invalid_founders_are_refused();
+  test_snapshot_before_the_first_entry_is_refused();
+  test_open_directory_does_not_depend_on_its_path();
 }

@@ -22,7 +22,7 @@ class LibraryTest(unittest.TestCase):
         for compiler in filter(shutil.which, DISK_COMMANDS):
             with self.subTest(compiler), tempfile.TemporaryDirectory() as directory:
                 amalgamate.amalgamate(pathlib.Path(directory))
-                for name in "promise_test.cc", "disk_test.cc", "expect.h":
+                for name in "promise_test.cc", "node_start_test.cc", "disk_test.cc", "expect.h":
                     shutil.copy(amalgamate.HERE / name, directory)
                 subprocess.run(
                     f"""set -e
@@ -30,6 +30,8 @@ class LibraryTest(unittest.TestCase):
                     $strict -fno-exceptions -c raft.cc
                     $strict -fno-exceptions promise_test.cc raft.o -o promise_test
                     ./promise_test
+                    $strict -fno-exceptions -DWITH_FOUR_FILES node_start_test.cc raft.o -o start
+                    ./start
                     {DISK_COMMANDS[compiler]}""", shell=True, cwd=directory, check=True)
 
     def test_every_macro_begins_with_raft(self):

@@ -44,6 +44,9 @@ class ReleasedTest(unittest.TestCase):
             with self.subTest(source.stem):
                 self.run_program(source)
 
+    def test_a_node_starts_as_it_does_in_the_four_files(self):
+        self.run_program(HERE / "node_start_test.cc")
+
     def test_the_example_of_each_release_prints_what_it_did(self):
         self.assertTrue(EXAMPLES)
         for source in EXAMPLES:
