@@ -5,8 +5,6 @@
 namespace raft {
 namespace {
 
-constexpr std::size_t kValuesMax = 10'000;
-
 tl::unexpected<Error> too_long(const std::string& name, std::size_t size) {
   return failure("field \"" + name +
                  "\" must have at most 1048576 bytes, not " +
@@ -73,21 +71,6 @@ bool has_longer_string(std::string_view request, std::size_t bytes_max) {
     }
   }
   return bytes > bytes_max;
-}
-
-// Counts the values before parsing, because "[]," takes fifty times its size in
-// the parsed tree.
-Result<JsonObject> request_in(std::string_view text) {
-  std::size_t values = 0;
-  bool is_in_string = false;
-  for (std::size_t at = 0; text.size() > kValuesMax && at < text.size(); ++at) {
-    const char c = text[at];
-    if (c == '\\') ++at;
-    if (c == '"') is_in_string = !is_in_string;
-    if (!is_in_string && (c == ',' || c == '[')) ++values;
-  }
-  if (values <= kValuesMax) return JsonObject::parse(text);
-  return failure("a request may have 10000 JSON values");
 }
 
 std::size_t response_bytes_of(std::string_view line) {

@@ -18,9 +18,6 @@ namespace raft {
 inline constexpr std::size_t kKeyBytesMax = 1024;
 inline constexpr std::size_t kValueBytesMax = 1024 * 1024;
 
-// Like JsonObject::parse(), but fails if the text has too many JSON values.
-Result<JsonObject> request_in(std::string_view text);
-
 // Each returns one field of a JSON request, and fails if it is invalid, for
 // example too long.
 Result<std::string> key_in(const JsonObject& request);

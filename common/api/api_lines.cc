@@ -15,7 +15,7 @@ std::string not_executed(const std::string& code, const std::string& message) {
 
 // As in: a client sends put "greeting" "hello", and the response is ok
 void log_request(std::string_view line, const std::string& response) {
-  const auto request = request_in(line);
+  const auto request = JsonObject::parse(line);
   const std::string op = request ? request->string("op").value_or("") : "";
   std::string text = quoted_for_log(line);
   if (op == "get" || op == "put" || op == "delete" || op == "cas" ||

@@ -119,7 +119,8 @@ TEST(a_string_is_measured_as_the_parser_decodes_it) {
     std::string text = "xx";  // longer than the field's name
     while (random() % 8 != 0) text += pieces[random() % pieces.size()];
     const std::string request = R"({"v":")" + text + R"("})";
-    const std::size_t bytes = request_in(request).value().string("v")->size();
+    const std::size_t bytes =
+        JsonObject::parse(request).value().string("v")->size();
 
     CPPUNIT_ASSERT_MESSAGE(request, has_longer_string(request, bytes - 1));
     CPPUNIT_ASSERT_MESSAGE(request, !has_longer_string(request, bytes));
@@ -211,13 +212,6 @@ TEST(an_early_refusal_of_a_possible_retry_leaves_the_outcome_unknown_8) {
   // No attempt of an invalid request is applied.
   ASSERT_EQUAL("400 bad_request not_executed",
                summary(server, serial + "nonsense\r\n\r\n"));
-}
-
-TEST(a_request_has_a_limited_number_of_values_but_any_string) {
-  std::string values;
-  for (int i = 0; i < 6000; ++i) values += "[],";
-  CPPUNIT_ASSERT(!request_in("{\"a\":[" + values + "1]}"));
-  CPPUNIT_ASSERT(request_in("{\"a\":\"\\\"" + values + "\"}"));
 }
 
 TEST(a_list_keeps_no_more_of_its_prefix_than_a_key_can_have) {

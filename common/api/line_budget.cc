@@ -18,7 +18,7 @@ std::string key_of(std::string_view line) {
   constexpr std::string_view kName = "\"key\"";
   const std::size_t name = line.find(kName);
   if (line.find('\\') != line.npos || name != line.rfind(kName)) {
-    const auto request = request_in(line);
+    const auto request = JsonObject::parse(line);
     return request ? key_in(*request).value_or("") : "";
   }
   if (name == line.npos) return "";

@@ -111,7 +111,7 @@ std::string command_text(const std::string& command) {
 std::string sentence_of(NodeId node,
                         std::string_view event,
                         const JsonWriter& fields) {
-  const auto object = JsonObject::parse(fields.text());
+  const auto object = JsonObject::parse(fields.text(), kBatchValuesMax);
   if (!object) return "";
   const auto number = [&](const char* name) {
     return object->number(name).value_or(0);

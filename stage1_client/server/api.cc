@@ -71,7 +71,7 @@ void Api::stop() {
 }
 
 std::string Api::answer(std::string_view line) {
-  const auto request = request_in(line);
+  const auto request = JsonObject::parse(line);
   if (!request) return bad_line(request.error().message);
   const auto op = request->string("op");
   if (!op) return bad_line(op.error().message);
