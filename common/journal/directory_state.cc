@@ -32,6 +32,11 @@ std::uint64_t last_log_number(Directory& directory) {
   return last;
 }
 
+bool is_data_file(const std::string& name) {
+  return number_of(name) != 0 || name.ends_with(".snapshot") ||
+         name.ends_with(".part");
+}
+
 DirectoryVerdict damaged_file(Directory& directory,
                               std::uint64_t number,
                               const std::string& damage) {
@@ -122,7 +127,7 @@ DirectoryVerdict judge_files(Directory& directory, FilePosition last) {
 
 // Judges a log whose `last` file is later than the one in the directory's note.
 // Either a crash came before the note was updated, an earlier release wrote the
-// file, or the note is lost.
+// file, or the note is damaged.
 DirectoryVerdict judge_unnoted(Directory& directory,
                                std::uint64_t last,
                                FilePosition noted) {
@@ -149,19 +154,29 @@ DirectoryVerdict judge_unnoted(Directory& directory,
 }  // namespace
 
 DirectoryVerdict judge_directory(Directory& directory) {
+  const std::string lock =
+      directory.path() + "/lock, which notes where the log ends, ";
   const std::optional<FilePosition> note = noted_end(directory);
+  const bool is_note_lost = !note && directory.note().size() < marker_bytes();
+  if (is_note_lost && std::ranges::any_of(directory.list(), is_data_file)) {
+    return {
+        .state = DirectoryState::kDamaged,
+        .damage = lock + "is missing or cut short, as in an interrupted copy"};
+  }
   const FilePosition noted = note.value_or(FilePosition{});
   const std::uint64_t last = last_log_number(directory);
   DirectoryVerdict verdict = last > noted.file
                                  ? judge_unnoted(directory, last, noted)
                                  : judge_files(directory, noted);
-  if (!note) {
-    verdict.doubt = directory.path() +
-                    "/lock, which notes where the log ends, was missing or "
-                    "damaged. If the log has lost its end too, as in an "
-                    "interrupted copy, then acknowledged writes are missing";
+  if (note || verdict.state == DirectoryState::kDamaged) return verdict;
+  if (verdict.state == DirectoryState::kWhole) {
+    verdict.doubt = lock + "is damaged, as after a torn write, and is replaced";
+    return verdict;
   }
-  return verdict;
+  // The caller names a file that belongs in no data directory.
+  if (last == 0 && !directory.list().empty() && is_note_lost) return verdict;
+  return {.state = DirectoryState::kDamaged,
+          .damage = lock + "is damaged, and the log is gone"};
 }
 
 DirectoryVerdict judge_directory(const std::string& path) {

@@ -5,17 +5,21 @@
 // first marker vouches for the file before it. The first row that fits decides:
 //
 //   in use   Another process has the directory's lock.
+//   damaged  There are log files or snapshots, but `lock`, the file with the
+//            note, is missing or cut short. It is created before all others.
 //   damaged  A file that is vouched for is missing or too short, or the noted
 //            one has lost its first records.
 //   damaged  The last file is not noted, and ends in the middle of a record.
 //   new      There is no log file, or only file 1 without its first records.
+//            But if any note was written, even a damaged one, that is damage.
 //   damaged  The last file has no first records, and the file before it is
 //            missing or has none either.
 //   whole    Anything else. That includes a torn write, and a last file whose
 //            creation a crash has interrupted.
 //
-// If the note is lost or damaged, a new or whole directory is *in doubt*. That
-// is only a warning, because start scripts delete files named `lock`.
+// A power loss may tear a note while it is written, which is after the file
+// that it names is durable. So a whole directory with such a note gets a
+// warning.
 //
 // Two losses look like a crash, and are not detected: an end of the log that
 // was overwritten with zeros, and, while the note is empty as earlier releases

@@ -81,6 +81,10 @@ bool has_no_sign_of_a_log(const Row& row) {
          (row.first_log == kEmpty || row.first_log == kMissing);
 }
 
+bool is_note_lost(const Row& row) {
+  return row.lock == kCut || row.lock == kMissing;
+}
+
 bool has_no_file(const Row& row) {
   return row.first_log == kMissing && row.last_log == kMissing &&
          row.snapshot == kMissing && row.lock == kMissing;
@@ -195,10 +199,9 @@ struct Fixture : Test {
     const std::string message = describe(row) + ":\n" + output;
     const bool has_all = has(output, kHasAll);
     if (has_all_data(row)) {
-      CPPUNIT_ASSERT_MESSAGE(message, has_all);
-      const bool is_note_lost = row.lock == kCut || row.lock == kMissing;
+      CPPUNIT_ASSERT_MESSAGE(message, has_all || is_note_lost(row));
       CPPUNIT_ASSERT_EQUAL_MESSAGE(
-          message, is_note_lost, names_a_cause(output, row));
+          message, is_note_lost(row), names_a_cause(output, row));
     } else {
       CPPUNIT_ASSERT_EQUAL_MESSAGE(
           message, !is_undetected, has_all || names_a_cause(output, row));
@@ -234,6 +237,23 @@ TEST(a_start_has_all_data_or_names_the_cause_D_02) {
     const bool looks_new = has_no_file(row) || (has_no_sign_of_a_log(row) &&
                                                 row.snapshot == kMissing);
     expect_row(row, output, looks_like_a_crash(row) || looks_new);
+  }
+}
+
+// No start may follow a warning: the log could have lost its end.
+TEST(a_start_without_the_note_is_refused_and_a_salvage_has_all_data_D_02) {
+  options_.restore_stays = true;
+  for (const Row& row : all_rows()) {
+    if (!is_note_lost(row) || has_no_file(row)) continue;
+    lay_out(row);
+
+    const std::string output = start();
+
+    CPPUNIT_ASSERT_MESSAGE(describe(row) + ":\n" + output,
+                           has(output, "nothing was changed"));
+    if (!has_all_data(row)) continue;
+    CPPUNIT_ASSERT_EQUAL(std::size_t{3},
+                         salvage(path_).value().snapshot.values.size());
   }
 }
 

@@ -97,8 +97,8 @@ TEST(the_newest_file_is_refused_if_it_holds_only_zeros_D_02) {
   expect_refusal(disk, "disk/" + kSecondFile + " has lost its first records");
 }
 
-// The note in the file "lock" says where the log ends. It is absent if an
-// earlier release wrote the directory, or if a copy was interrupted.
+// The note in the file "lock" says where the log ends. It is empty if an
+// earlier release wrote the directory.
 TEST(without_a_note_a_file_that_ends_inside_an_entry_is_refused_D_02) {
   auto log = must_start_on(disk_, kFileBytes);
   const std::size_t start = end_of_records(disk_, kFirstFile);
@@ -174,16 +174,33 @@ TEST(an_unfinished_file_does_not_hide_that_the_noted_one_is_short_D_02) {
   expect_refusal_at_any_length(disk, kFirstFile);
 }
 
-TEST(a_damaged_note_gives_one_warning_and_is_replaced) {
+TEST(a_torn_note_gives_one_warning_and_is_replaced) {
+  SimDisk disk = disk_that_ends_in(kSecondFile);
+  const std::string note = disk.directory()->note();
+  disk.directory()->set_note(std::string(note.size(), 'x'));
+
+  must_start_on(disk, kFileBytes);
+
+  expect_part("disk/lock, which notes where the log ends, is damaged",
+              log_.take());
+  CPPUNIT_ASSERT(note == disk.directory()->note());
+}
+
+// A note is written only when there is a log.
+TEST(a_torn_note_beside_an_empty_log_file_is_refused_D_02) {
+  SimDisk disk = disk_that_ends_in(kFirstFile);
+  disk.directory()->set_note(std::string(marker_bytes(), 'x'));
+  disk.cut(kFirstFile, 0);
+
+  expect_refusal(disk, "is damaged, and the log is gone");
+}
+
+TEST(a_note_that_is_cut_short_is_refused_D_02) {
   SimDisk disk = disk_that_ends_in(kSecondFile);
   const std::string note = disk.directory()->note();
   disk.directory()->set_note(note.substr(0, 10));
 
-  must_start_on(disk, kFileBytes);
-
-  expect_part("disk/lock, which notes where the log ends, was missing or",
-              log_.take());
-  CPPUNIT_ASSERT(note == disk.directory()->note());
+  expect_refusal(disk, "disk/lock, which notes where the log ends, is missing");
 }
 
 // Earlier releases left the file "lock" empty, and a crash can leave it empty

@@ -159,17 +159,20 @@ TEST(a_second_server_is_refused_after_the_file_lock_was_deleted_D_16) {
 }
 
 // A copy in the order of the names takes that file last.
-TEST(a_node_warns_if_its_directory_lacks_the_file_lock) {
+TEST(a_directory_that_lacks_the_file_lock_is_refused) {
   const std::string data = directory_.file("data");
   found(data);
   std::filesystem::remove(data + "/node-1/lock");
 
-  Program server(command(data));
-  server.wait_for_output("serves clients");
-
-  end(server);
-  expect_part("lock, which notes where the log ends, was missing",
-              server.error());
+  for (const bool is_log_empty : {false, true}) {
+    if (is_log_empty) {
+      std::filesystem::resize_file(data + "/node-1/00000001.log", 0);
+    }
+    const auto before = files_in(data);
+    expect_part("lock, which notes where the log ends, is missing",
+                expect_refusal(command(data)));
+    CPPUNIT_ASSERT(before == files_in(data));
+  }
 }
 
 // Whoever starts a node twice finds its log as it was, or none.

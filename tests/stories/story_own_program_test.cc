@@ -93,6 +93,7 @@ struct Fixture : Test {
     const std::string index = name == "stage8_program_dump" ? "11" : "08";
     parent.write("node-1/000000000000000000" + index + ".snapshot",
                  text_of_file(stored + ".snapshot"));
+    parent.write("node-1/lock", "");
     std::filesystem::resize_file(
         parent.write("node-1/00000002.log", text_of_file(stored + ".log")),
         std::uintmax_t{16} << 20);
