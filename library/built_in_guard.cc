@@ -6,6 +6,7 @@
 
 #include "../common/check.h"
 #include "../operations/stage8_membership/guard/raft_duplicate_id.cc"
+#include "../operations/stage8_membership/guard/raft_founders.cc"
 #include "../operations/stage8_membership/guard/raft_guard.cc"
 #include "../operations/stage8_membership/guard/raft_lost_data.cc"
 #include "fields.h"
@@ -15,8 +16,8 @@ namespace raft {
 namespace {
 
 RAFT_CHECK_FIELDS(Letter, 5, "built_in_guard.cc");
-RAFT_CHECK_FIELDS(GuardMemory, 2, "built_in_guard.cc");
-RAFT_CHECK_FIELDS(GuardFields, 13, "RAFT_GUARD_FIELDS");
+RAFT_CHECK_FIELDS(GuardMemory, 4, "built_in_guard.cc");
+RAFT_CHECK_FIELDS(GuardFields, 15, "RAFT_GUARD_FIELDS");
 RAFT_CHECK_FIELDS(Origin, 3, "disk/log_record.cc or peers/rpc_message.cc");
 
 // Copies each field of GuardFields that both `from` and `to` have.
@@ -64,7 +65,6 @@ BuiltInGuard::BuiltInGuard(RaftNode& node) {
   node.random_.seed(seed_at_start(node.options_));
   GuardedOptions options = node.options_;
   options.memory = {node.hard_state_.origin, node.hard_state_.stored};
-  options.restores_again = node.options_.restores_again;
   options.cluster_number = node.options_.cluster_number;
   options.process = node.options_.process;
   options.format = node.options_.format;

@@ -85,7 +85,7 @@ class BuiltInGuard {
   }                                                                        \
   static_assert(true)
 
-// GuardedOptions documents the added fields.
+// GuardedOptions documents the added fields. `restores_again` has no effect.
 RAFT_BINDS_ONLY(RaftOptions, 11);
 #define RAFT_MEMBERS_OF_RaftOptions        \
   bool restores_again = false;             \

@@ -31,9 +31,10 @@ class Disk {
  public:
   // Opens the directory, and recovers the node's state from it. Fails, with
   // nothing changed, if another process uses the directory, if it belongs to
-  // another node, or if durable data in it is damaged. Also fails for invalid
-  // founding members: an id is 0 or repeated, or the directory is new and the
-  // node is not among them.
+  // another node, if durable data in it is damaged, or if its file `lock` is
+  // missing, as after an interrupted copy. Also fails for invalid founding
+  // members: an id is 0 or repeated, or the directory is new and the node is
+  // not among them.
   static Result<Disk> open(const std::string& directory, const LogOwner& owner);
 
   Disk(Disk&& other) noexcept;

@@ -176,6 +176,18 @@ void test_damaged_last_write_is_refused() {
   EXPECT(!disk && disk.error().message.starts_with("the log is corrupt"));
 }
 
+// A copy in the order of the names takes the file `lock` last.
+void test_directory_without_its_lock_is_refused() {
+  TestCluster("copied", 1).commit("PAYMENT");
+  fs::remove("copied1/lock");
+  fs::resize_file("copied1/00000001.log", 0);
+
+  const auto disk = Disk::open("copied1", owner_of("copied", 1, 1));
+
+  EXPECT(!disk && disk.error().message.find("/lock") != std::string::npos);
+  EXPECT(!fs::exists("copied1/lock"));
+}
+
 void test_failed_open_leaves_nothing_open() {
   const auto open_files = [] {
     return std::distance(fs::directory_iterator("/proc/self/fd"), {});
@@ -364,6 +376,7 @@ int main(int, char** argv) {
     test_directory_of_an_earlier_release(fs::path(argv[1]) / release);
   }
   test_damaged_last_write_is_refused();
+  test_directory_without_its_lock_is_refused();
   test_failed_open_leaves_nothing_open();
   test_snapshot_of_a_named_entry_on_another_thread();
   test_sizes_of_snapshots();

@@ -180,12 +180,6 @@ HttpResponse old_member() {
       "those that are dead");
 }
 
-HttpResponse unheard_member() {
-  return unavailable(
-      "a member has only just responded for the first time; nothing was "
-      "changed, try again");
-}
-
 HttpResponse leadership_lost() {
   return json(503,
               error("leadership_lost",

@@ -66,11 +66,8 @@ HttpResponse overloaded();
 // Refuses a write that would make the data larger than `bytes_max`.
 HttpResponse data_full(std::uint64_t bytes_max);
 
-// old_member() refuses a write that a member's version may not support.
-// unheard_member() refuses one that needs an absent key while a member may have
-// that key.
+// Refuses a write that a member's version may not support.
 HttpResponse old_member();
-HttpResponse unheard_member();
 
 // The responses to a write whose outcome is unknown.
 HttpResponse leadership_lost();

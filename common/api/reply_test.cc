@@ -38,7 +38,7 @@ TEST(a_line_that_makes_no_sense_leaves_the_outcome_unknown) {
 // A client may send such a write again, also without a session.
 TEST(a_write_that_was_not_tried_is_known_as_not_executed) {
   for (const HttpResponse& response :
-       {old_member(), unheard_member(), overloaded(), data_full(100)}) {
+       {old_member(), overloaded(), data_full(100)}) {
     CPPUNIT_ASSERT_MESSAGE(response.body,
                            reply_to(response).outcome == Outcome::kNotExecuted);
   }
@@ -101,8 +101,7 @@ TEST(each_refusal_of_a_retry_has_a_claim_that_a_client_can_remove) {
         stamp_too_high(7),
         overloaded(),
         data_full(1),
-        old_member(),
-        unheard_member()}) {
+        old_member()}) {
     const std::string message = reply_to(refusal).message;
 
     const std::string rest = without_claim_of_no_change(message);

@@ -410,18 +410,18 @@ PosixDirectory::PosixDirectory(const std::string& path) : path_(path) {
   if (flock(directory_, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK) {
     refuse_as_in_use(path);
   }
-  const bool is_note_lost = has_lost_note(path);
-  // Earlier releases lock only the file, and only its lock reaches other
-  // machines over NFS.
-  lock_ = openat(directory_, kLockName, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
-  if (lock_ < 0) refuse(errno);
+  // A new, empty `lock` would tell the next process that nothing is lost.
+  if (!has_lost_note(path)) {
+    // Earlier releases lock only the file, and only its lock reaches other
+    // machines over NFS.
+    lock_ = openat(directory_, kLockName, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+    if (lock_ < 0) refuse(errno);
+  }
   Closer lock_closer(lock_);
-  if (flock(lock_, LOCK_EX | LOCK_NB) != 0) {
+  if (lock_ >= 0 && flock(lock_, LOCK_EX | LOCK_NB) != 0) {
     if (errno == EWOULDBLOCK) refuse_as_in_use(path);
     disk_failed("lock", path + "/" + kLockName, errno);
   }
-  // Otherwise the next process would find an empty note, which means no loss.
-  if (is_note_lost && ftruncate(lock_, kLostNoteBytes) != 0) refuse(errno);
   sync_files(path, PosixDirectory::list());
   PosixDirectory::sync();
   sync_parents(path);
@@ -430,7 +430,7 @@ PosixDirectory::PosixDirectory(const std::string& path) : path_(path) {
 }
 
 PosixDirectory::~PosixDirectory() {
-  close(lock_);
+  if (lock_ >= 0) close(lock_);
   close(directory_);
 }
 
@@ -485,6 +485,7 @@ void PosixDirectory::sync() {
 }
 
 std::string PosixDirectory::note() {
+  if (has_lost_note(path_)) return note_in(path_);
   return open(kLockName)->read(0, kBlockBytes);
 }
 

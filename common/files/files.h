@@ -91,7 +91,8 @@ class Directory {
 // line and changes nothing. So does the first error of any call end the
 // process: after a failed sync the contents of the disk are unknown. The note
 // is the content of the file `lock`. If the directory has other files but not
-// that one, its note is lost, and reads as one zero byte until the next one.
+// that one, its note is lost: it reads as one zero byte, and `lock` stays
+// absent until the next note.
 class PosixDirectory : public Directory {
  public:
   explicit PosixDirectory(const std::string& path);

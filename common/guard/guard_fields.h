@@ -29,6 +29,10 @@ struct GuardFields {
   std::map<NodeId, std::uint64_t> stored = {};
   std::map<NodeId, std::uint32_t> processes = {};
   std::map<NodeId, std::uint32_t> formats = {};
+
+  // The sender's GuardMemory::founding and GuardMemory::lowest_format.
+  std::uint32_t founding = 0;
+  std::uint32_t lowest_format = 0;
   bool operator==(const GuardFields&) const = default;
 };
 
@@ -45,7 +49,9 @@ struct GuardFields {
   ONE(answers)                      \
   MAP(stored)                       \
   MAP(processes)                    \
-  MAP(formats)
+  MAP(formats)                      \
+  ONE(founding)                     \
+  ONE(lowest_format)
 
 // Copies into `message`, a message of raft.proto, each of the `fields` that it
 // declares.

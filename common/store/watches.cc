@@ -27,7 +27,7 @@ bool Watches::add(const Watch& watch, Index last_applied, TimePoint now) {
   // loop.
   const bool is_new = after == 0 && last_applied > 0;
   if (is_new || !is_known || has_changed(watch.range, after)) {
-    due_.push_back(watch.done);
+    due_.push_back({watch.done, WatchEnd::kChanged});
     return true;
   }
   if (waiting_ >= kWaitingMax) return false;
@@ -66,7 +66,7 @@ void Watches::note_change(const std::string& key, Index index) {
 void Watches::tell_all(Clients& clients, std::string_view key) {
   const auto found = clients.find(key);
   if (found == clients.end()) return;
-  for (Client& client : found->second) tell(client);
+  for (Client& client : found->second) tell(client, WatchEnd::kChanged);
   clients.erase(found);
 }
 
@@ -77,7 +77,7 @@ void Watches::restart(Index index) {
   tell_late(of_prefixes_, Deadline::max());
 }
 
-std::vector<WatchDone> Watches::take_due(TimePoint now) {
+std::vector<EndedWatch> Watches::take_due(TimePoint now) {
   if (now >= next_sweep_) {
     next_sweep_ = now + kSweepInterval;
     tell_late(of_keys_, now);
@@ -90,15 +90,15 @@ void Watches::tell_late(Clients& clients, TimePoint now) {
   for (auto next = clients.begin(); next != clients.end();) {
     std::erase_if(next->second, [&](Client& client) {
       if (now < client.deadline) return false;
-      tell(client);
+      tell(client, WatchEnd::kNoChangeSeen);
       return true;
     });
     next = next->second.empty() ? clients.erase(next) : std::next(next);
   }
 }
 
-void Watches::tell(Client& client) {
-  due_.push_back(std::move(client.done));
+void Watches::tell(Client& client, WatchEnd end) {
+  due_.push_back({std::move(client.done), end});
   --waiting_;
 }
 

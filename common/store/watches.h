@@ -30,9 +30,18 @@ struct KeyRange {
   bool is_prefix = false;  // if true, the range is all keys with this prefix
 };
 
-// Called when a watch ends. `is_taken` is false if the watch was refused
-// because too many clients already wait.
-using WatchDone = std::function<void(bool is_taken)>;
+enum class WatchEnd {
+  kChanged,  // or the range may have changed before the watch began
+  kNoChangeSeen,  // the time ran out, or the node can't watch any longer
+  kRefused,  // too many clients already wait
+};
+
+using WatchDone = std::function<void(WatchEnd)>;
+
+struct EndedWatch {
+  WatchDone done = {};
+  WatchEnd end = WatchEnd::kChanged;
+};
 
 // A client's request to be notified of a change in `range`.
 struct Watch {
@@ -62,7 +71,7 @@ class Watches {
 
   // Removes and returns the callbacks of the watches that have fired or timed
   // out.
-  std::vector<WatchDone> take_due(TimePoint now);
+  std::vector<EndedWatch> take_due(TimePoint now);
 
  private:
   struct Change {
@@ -89,14 +98,14 @@ class Watches {
   bool has_changed(const KeyRange& range, Index after) const;
   void tell_all(Clients& clients, std::string_view key);
   void tell_late(Clients& clients, TimePoint now);
-  void tell(Client& client);
+  void tell(Client& client, WatchEnd end);
 
   std::deque<Change> changes_;  // all changes after the entry known_after_
   Index known_after_ = 0;
   Clients of_keys_;
   Clients of_prefixes_;
   std::size_t waiting_ = 0;  // the number of clients in both maps
-  std::vector<WatchDone> due_;
+  std::vector<EndedWatch> due_;
   TimePoint next_sweep_ = {};
 };
 

@@ -9,8 +9,9 @@
 //   entry        term (8), index (7), type (1), command (the rest)
 //   hard state   term (8), vote in that term (8), and the log's origin: backup
 //                (4), number (4), is it final (1). For each member: id (8),
-//                and up to which entry it has stored the log (8). Older
-//                programs end after the vote, and ignore the rest.
+//                and up to which entry it has stored the log (8). Then the
+//                cluster's founding (1), and its lowest format (4). Older
+//                programs end earlier, and ignore the rest.
 //   state        a part of the state machine, in the file of a snapshot
 //   end          nothing: the last record of a snapshot
 #pragma once

@@ -77,7 +77,8 @@ void Api::change_members(const HttpRequest& request, const Respond& respond) {
         "not_found",
         "there is no such member; this request changed nothing"));
   }
-  if (const auto error = removal_error(status, update->removed)) {
+  if (const auto error =
+          founders_error(status, request.method, update->removed)) {
     return respond(*error);
   }
   auto members = updated(latest.members, *update);

@@ -16,7 +16,7 @@ enum class WriteStatus {
   kDataFull,  // it would make the data larger than allowed; not executed
   kOverloaded,  // too many writes are pending; surely not executed
   kOldMember,  // its program does not know the command; surely not executed
-  kUnheardMember,  // it may have the key that must be absent; not executed
+  kUnheardMember,  // a new cluster waits for a founder; not executed
 };
 
 struct WriteResult {

@@ -28,6 +28,7 @@ def guard_suites():
         suites = [
             suite("origin_test", since = 7),
             suite("lost_data_test", since = 8),
+            suite("founders_test", since = 8),
             suite("namesake_test", since = 8),
         ],
         folder = "//tests/guard",

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 #include <atomic>
+#include <functional>
 #include <optional>
 #include <string>
 #include <utility>
@@ -11,6 +12,7 @@
 #include <vector>
 
 #include "common/server/server_options.h"
+#include "disk/data_directory.h"
 #include "disk/snapshot_file.h"
 #include "peers/transport.h"
 #include "server/api.h"
@@ -63,6 +65,9 @@ class PlayedPeer {
   // them.
   void stop_acknowledging() { acknowledges_ = false; }
 
+  // From here on, it no longer claims that node 3 has responded in the past.
+  void forget_the_founding() { founding_ = Founding::kWaiting; }
+
  private:
   void receive(const Letter& letter) {
     auto result = rejection_of(letter.message, 0);
@@ -81,13 +86,18 @@ class PlayedPeer {
           .match_index = args->prev_log_index + args->entries.size(),
           .read_round = args->read_round};
     }
-    transport_.send({.from = 2, .to = 1, .message = std::move(*result)});
+    transport_.send(
+        {.from = 2,
+         .to = 1,
+         .message = std::move(*result),
+         .guard = {.founding = static_cast<std::uint32_t>(founding_.load())}});
   }
 
   Trace trace_{"", 2};
   Faults faults_;
   std::atomic<int> results_ = 0;
   std::atomic<bool> acknowledges_ = true;
+  std::atomic<Founding> founding_ = Founding::kFounded;
   Transport transport_;  // last: its threads use the rest
 };
 
@@ -174,6 +184,32 @@ struct Fixture : Test {
     return response;
   }
 
+  // Cuts node 1 off while polls wait there: for the key "k", for an absent key,
+  // for a list, and a stale one. Then calls `end_them`.
+  std::vector<int> statuses_of_polls_that_are_cut_off(
+      int wait_s, const std::function<void()>& end_them) {
+    const std::string query =
+        "wait_s=" + std::to_string(wait_s) +
+        "&changed_after=" + std::to_string(status().last_applied);
+    std::vector<HttpConnection> polls;
+    for (const char* path : {"/v1/kv/k?",
+                             "/v1/kv/absent?",
+                             "/v1/kv?",
+                             "/v1/kv/k?consistency=stale&"}) {
+      polls.push_back(send(get_request(path + query)));
+    }
+    wait_until("all polls wait", [&] {
+      return status().operations.waiting_clients == polls.size();
+    });
+    two_.stop_acknowledging();
+    end_them();
+    std::vector<int> statuses;
+    for (HttpConnection& poll : polls) {
+      statuses.push_back(poll.receive(patience()).value().status);
+    }
+    return statuses;
+  }
+
   void expect_one_line(const std::string& words) {
     const auto has_words = [&](const std::string& line) {
       return line.find(words) != std::string::npos;
@@ -191,7 +227,19 @@ struct Fixture : Test {
                                   {.members = options_.cluster.nodes},
                                   {}));
     options_.restore_file = directory_.file("backups/" + snapshot_name(5));
-    options_.restore_stays = true;
+    two_.forget_the_founding();
+  }
+
+  // Stores an entry as an earlier release did that had not heard from node 3.
+  std::unique_ptr<Storage> store_as_an_earlier_release(Entry entry) {
+    auto storage = open_storage(options_);
+    storage->remember({.origin = {.number = 7, .is_final = true},
+                       .stored = {{1, 1}, {2, 1}, {3, 0}}});
+    entry.term = 1;
+    entry.index = 1;
+    storage->append(HardState{.current_term = 1}, {entry});
+    two_.forget_the_founding();
+    return storage;
   }
 
   CapturedLog log_;
@@ -324,6 +372,34 @@ TEST(write_that_an_older_member_cannot_apply_is_refused) {
   CPPUNIT_ASSERT_EQUAL("200 ok"s, summary_of(ask(put_request("k", "v"))));
 }
 
+// Node 1 is cut off while the polls wait, so another leader may have changed
+// the key.
+TEST(poll_that_runs_out_is_confirmed_as_a_get_is) {
+  start();
+  lead();
+  CPPUNIT_ASSERT_EQUAL("200 ok"s, summary_of(ask(put_request("k", "v"))));
+  const std::string poll =
+      "?wait_s=1&changed_after=" + std::to_string(status().last_applied);
+  CPPUNIT_ASSERT_EQUAL(200, ask(get_request("/v1/kv/k" + poll)).status);
+  CPPUNIT_ASSERT_EQUAL(200, ask(get_request("/v1/kv" + poll)).status);
+
+  const std::vector<int> statuses =
+      statuses_of_polls_that_are_cut_off(5, [] {});
+
+  CPPUNIT_ASSERT(statuses == std::vector({503, 503, 503, 200}));
+}
+
+TEST(poll_at_a_node_that_stops_is_confirmed_as_a_get_is) {
+  start();
+  lead();
+  CPPUNIT_ASSERT_EQUAL("200 ok"s, summary_of(ask(put_request("k", "v"))));
+
+  const std::vector<int> statuses = statuses_of_polls_that_are_cut_off(
+      60, [this] { server_->prepare_stop(); });
+
+  CPPUNIT_ASSERT(statuses == std::vector({503, 503, 503, 200}));
+}
+
 TEST(watch_beyond_the_limit_is_refused_and_writes_go_on) {
   start();
   lead();
@@ -332,7 +408,7 @@ TEST(watch_beyond_the_limit_is_refused_and_writes_go_on) {
     server_->post(Watch{.range = {.key = "other"},
                         .changed_after = seen,
                         .wait_s = kHourMs / 1000,
-                        .done = [](bool) {}});
+                        .done = [](WatchEnd) {}});
   }
 
   const HttpResponse response =
@@ -439,6 +515,42 @@ TEST(restored_leader_logs_that_it_leads_although_it_does_not_serve) {
   expect_one_line("node 1 leads term");
 }
 
+TEST(earlier_releases_cluster_with_a_write_waits_for_no_founder) {
+  store_as_an_earlier_release({.command = encode({.key = "k", .value = "v"})});
+
+  start();
+  lead();
+
+  CPPUNIT_ASSERT_EQUAL("200 ok"s, summary_of(ask(put_request("k", "w"))));
+}
+
+TEST(earlier_releases_cluster_with_a_snapshot_waits_for_no_founder) {
+  auto storage = store_as_an_earlier_release({.type = EntryType::kNoOp});
+  const EntryId base{.index = 1, .term = 1};
+  const Configuration members{.members = options_.cluster.nodes};
+  CPPUNIT_ASSERT(write_snapshot(storage->directory(),
+                                storage->owner(),
+                                base,
+                                members,
+                                {.last_applied = 1}));
+  storage->compact({.base = base, .configuration = members}, {}, {});
+  storage.reset();
+
+  start();
+  lead();
+
+  CPPUNIT_ASSERT_EQUAL("200 ok"s, summary_of(ask(put_request("k", "w"))));
+}
+
+TEST(earlier_releases_cluster_without_a_write_waits_for_its_founder) {
+  store_as_an_earlier_release({.type = EntryType::kNoOp});
+
+  start();
+  lead();
+
+  expect_part("node 3 has never responded", ask(put_request("k", "v")).body);
+}
+
 // The operator has restored the backup on nodes 1 and 2, and forgotten node 3.
 TEST(restored_cluster_names_the_member_that_still_runs_in_the_old_one) {
   restore_a_backup();
@@ -446,7 +558,7 @@ TEST(restored_cluster_names_the_member_that_still_runs_in_the_old_one) {
   lead();
   expect_part("node 3 has never responded", ask(put_request("k", "v")).body);
   for (const char* path : {"/readyz", "/leaderz"}) {
-    expect_part("the data here may be stale", ask(get_request(path)).body);
+    expect_part("began with a backup", ask(get_request(path)).body);
   }
   expect_one_line("node 3 has never responded");
 

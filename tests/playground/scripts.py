@@ -41,7 +41,7 @@ class _ScriptGenerator:
         if self._stage >= 6:
             self._try([f"nominate {self._rng.choice(self._steps[0].running())}"])
         if self._stage >= 8:
-            # With this entry, each real node saves that it has heard of all members.
+            # With this entry, each real node saves that all founders have responded.
             self._try(["put x a"])
         verbs, weights = zip(*_WEIGHTS[self._stage].items())
         while len(self._steps) < _COMMANDS_MIN:

@@ -23,7 +23,7 @@ Event event_of(const KeyWatch& watch, std::function<void()> done) {
   return Watch{.range = {.key = watch.key},
                .changed_after = watch.changed_after,
                .wait_s = 1,
-               .done = [done = std::move(done)](bool) { done(); }};
+               .done = [done = std::move(done)](WatchEnd) { done(); }};
 }
 
 void SimKeys::note_sent(const std::string& command, Microseconds now) {

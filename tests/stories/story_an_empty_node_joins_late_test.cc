@@ -3,6 +3,7 @@
 #include <filesystem>
 #include <fstream>
 #include <functional>
+#include <set>
 #include <string>
 
 #include "tests/stories/slow_disk.h"
@@ -17,6 +18,13 @@ namespace raft::story_an_empty_node_joins_late_test {
 constexpr std::size_t kValueBytes = 50'000;
 
 struct Fixture : Test {
+  // Where members change, a new cluster must first hear from all its nodes.
+  void start_without(const std::set<NodeId>& later) {
+    if (!RAFT_HAS_MEMBERS) return cluster_.start(later);
+    http_.start();
+    for (NodeId id : later) cluster_.node(id).kill();
+  }
+
   // Nodes 1, 2 and 3 have forgotten what nodes 4 and 5 lack. These two start
   // for the first time, or go on: a member that has lost its data is stopped.
   void fill() {
@@ -28,7 +36,6 @@ struct Fixture : Test {
     http_.wait_until_ready();
     for (NodeId id : {1, 2, 3}) {
       http_.wait_for_value(id, "before", "v");
-      // Before nodes 4 and 5 have answered, nobody knows what they have.
       const HttpResponse taken = http_.ask(
           id, {.method = "POST", .target = "/v1/snapshot?consistency=stale"});
       CPPUNIT_ASSERT_EQUAL(std::string("200 ok"), summary_of(taken));
@@ -57,7 +64,7 @@ struct Fixture : Test {
   void expect_recovery_from(
       const std::function<void(const std::filesystem::path&)>& harm,
       const std::string& warning) {
-    cluster_.start({4, 5});
+    start_without({4, 5});
     fill();
     for (NodeId id : {1, 2, 3}) {
       const std::filesystem::directory_iterator files(
@@ -87,7 +94,7 @@ struct Fixture : Test {
 
 // When it leads, it sends what it has got.
 TEST(a_node_that_got_a_snapshot_can_pass_it_on_7) {
-  cluster_.start({4, 5});
+  start_without({4, 5});
   fill();
   cluster_.node(4).start();
   http_.wait_for_value(4, "before", "v");
@@ -119,7 +126,7 @@ TEST(a_leader_replaces_its_missing_snapshot) {
 // It votes and answers meanwhile. Its operator makes room, and need not start
 // it again.
 TEST(a_node_without_room_for_the_snapshot_waits_for_it_7) {
-  cluster_.start({5});
+  start_without({5});
   cluster_.node(4).kill();
   fill();
   disk_.fill();

@@ -86,6 +86,7 @@ TEST(a_cluster_that_was_restored_in_part_does_not_start) {
   end(first);
   std::filesystem::create_directory(data + "/node-2");
   std::filesystem::create_directory(data + "/node-3");
+  directory_.write("data/node-3/lock", "");
   directory_.write("data/node-3/taken.part", "x");
 
   expect_part("a --restore was interrupted",
@@ -105,12 +106,14 @@ TEST(a_node_of_the_old_cluster_does_not_join_the_new_one) {
   const std::string backup = back_up_a_local_cluster(old_data);
   const Words new_data = {"--data-dir", directory_.file("new")};
   std::vector<std::unique_ptr<Program>> nodes;
-  for (const char* id : {"1", "2"}) {
+  for (const char* id : {"1", "2", "3"}) {
     nodes.push_back(std::make_unique<Program>(
         local({"--id", id, new_data[0], new_data[1], "--restore", backup})));
   }
   for (const auto& node : nodes) node->wait_for_output("serves clients");
   expect(printed("v\n"), {"get", "k"});
+  end(*nodes.back());
+  nodes.pop_back();
 
   // It asks the others for their votes, and they say who they are.
   Program old(local({"--id", "3", old_data[0], old_data[1]}));
@@ -273,6 +276,7 @@ TEST(a_restore_does_not_delete_another_snapshot) {
   const std::string backup = back_up_a_local_cluster();
   const std::string data = directory_.file("data");
   std::filesystem::create_directories(data + "/node-1");
+  directory_.write("data/node-1/lock", "");
   const std::string snapshot = directory_.write(
       "data/node-1/00000000000000000900.snapshot", "later writes");
 

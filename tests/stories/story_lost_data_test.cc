@@ -81,19 +81,16 @@ TEST(node_at_the_wrong_address_of_another_one_goes_on) {
 }
 
 // Two new nodes may be old ones that have lost their disks.
-TEST(new_nodes_find_no_key_absent_before_all_have_answered) {
+TEST(new_cluster_acknowledges_nothing_before_all_founders_have_responded) {
   const std::string backup = nodes_.node_directory("data", 1) + ".backup";
   nodes_.start(1, "data");
   nodes_.start(2, "data");
-  nodes_.put("k", "v");
-  nodes_.expect_at(1, "k", "v");
   for (const OperatedNodes::Words& command :
-       {OperatedNodes::Words{"get", "other"},
-        {"delete", "other"},
-        {"cas", "other", "old", "new"},
-        {"cas", "--expect-absent", "other", "new"},
+       {OperatedNodes::Words{"put", "k", "v"},
+        {"get", "k"},
         {"list"},
         {"snapshot", "--output", backup},
+        {"remove-member", "2"},
         {"remove-member", "3"}}) {
     nodes_.expect_refused(1, command, "node 3 has never responded");
   }
@@ -105,8 +102,33 @@ TEST(new_nodes_find_no_key_absent_before_all_have_answered) {
   }
 
   nodes_.start(3, "data");
+  nodes_.put("k", "v");
+  for (int id = 1; id <= 3; ++id) nodes_.kill(id);
+  for (int id = 2; id <= 3; ++id) nodes_.start(id, "data");
   nodes_.expect_at(3, "k", "v");
-  nodes_.expect_refused(1, {"get", "other"}, "no such key");
+  nodes_.put("k", "w");
+  nodes_.stop_all();
+}
+
+// A snapshot compacts the log, which in the directory of an earlier release
+// counts as a sign of writes.
+TEST(new_cluster_still_waits_after_a_snapshot_and_a_restart) {
+  for (int id = 1; id <= 2; ++id) nodes_.start(id, "data");
+  for (int id = 1; id <= 2; ++id) {
+    const std::string why = "node 3 has never responded";
+    nodes_.wait_until_served(id);
+    nodes_.wait_until_refused(id, {.target = "/readyz"}, why);
+    // This request succeeds, and has the reason as its "doubt".
+    nodes_.wait_until_refused(
+        id,
+        {.method = "POST", .target = "/v1/snapshot?consistency=stale"},
+        why);
+  }
+  nodes_.stop_all();
+
+  for (int id = 1; id <= 2; ++id) nodes_.start(id, "data");
+
+  nodes_.expect_refused(1, {"put", "k", "v"}, "node 3 has never responded");
   nodes_.stop_all();
 }
 

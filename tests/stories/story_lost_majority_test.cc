@@ -108,7 +108,13 @@ TEST(backup_without_the_last_copy_is_no_success) {
   kill_all_after_node_1_has_stored_the_puts();
   for (int round = 0; round < 2; ++round) {
     for (int id = 2; id <= 3; ++id) nodes_.start(id, "empty");
+#if RAFT_HAS_MEMBERS
+    nodes_.wait_until_served(2);
+    nodes_.wait_until_refused(
+        2, {.target = "/readyz"}, "node 1 has never responded");
+#else
     nodes_.put("login", "v");
+#endif
     nodes_.stop_all();
   }
   nodes_.start(2, "empty");
@@ -152,7 +158,9 @@ TEST(all_writes_but_those_in_a_bad_sector_are_in_the_new_cluster) {
 // A copy of node 1's directory was interrupted. If node 1 started, it and node
 // 3, which is behind, could elect a leader that lacks acknowledged writes.
 TEST(node_whose_log_was_truncated_does_not_start) {
-  for (int id = 1; id <= 2; ++id) nodes_.start(id, "data");
+  for (int id = 1; id <= 3; ++id) nodes_.start(id, "data");
+  nodes_.put("first", "v");
+  nodes_.kill(3);
   put(0);
   for (int id = 1; id <= 2; ++id) nodes_.kill(id);
   const std::string log = nodes_.node_directory("data", 1) + "/00000001.log";

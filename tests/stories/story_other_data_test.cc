@@ -8,14 +8,25 @@
 namespace raft::story_other_data_test {
 
 struct Fixture : Test {
+  // Puts `value` while node 1 is down. Where members change, a new cluster must
+  // first hear from that node, which has another directory for this.
+  void put_without_node_1(const std::string& value) {
+    nodes_.start(2, "data");
+    nodes_.start(3, "data");
+    if (RAFT_HAS_MEMBERS) {
+      nodes_.start(1, "founder");
+      nodes_.put("k", "first");
+      nodes_.kill(1);
+    }
+    nodes_.put("k", value);
+  }
+
   OperatedNodes nodes_{RAFT_STAGE};
 };
 
 TEST(restore_that_reaches_one_node_of_three_costs_no_write) {
   const std::string backup = nodes_.back_up("k", "old");
-  nodes_.start(2, "data");
-  nodes_.start(3, "data");
-  nodes_.put("k", "new");
+  put_without_node_1("new");
 
   nodes_.start(1, "data", {"--restore", backup});
 
@@ -36,9 +47,7 @@ TEST(node_that_ran_alone_does_not_join_three) {
   nodes_.put("k", "alone");
   nodes_.stop_all();
   nodes_.name("first");
-  nodes_.start(2, "data");
-  nodes_.start(3, "data");
-  nodes_.put("k", "three");
+  put_without_node_1("three");
 
   nodes_.start(1, "data");
 

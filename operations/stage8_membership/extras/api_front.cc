@@ -1,6 +1,7 @@
 #include "api_front.h"
 
 #include <algorithm>
+#include <memory>
 #include <utility>
 
 #include "common/api/api_request.h"
@@ -50,11 +51,12 @@ void Front::handle_download(const HttpRequest& request,
                             const Respond& respond) {
   const auto part = snapshot_part_in(request);
   if (!part) return respond(bad_request(part.error().message));
-  // Refuse a backup while an unheard member may have more keys. For a download
-  // in parts, handle_snapshot() has already checked that.
+  // Refuse a backup while an unheard founder may have more keys. For a download
+  // in parts, the read of handle_snapshot() has already checked that.
   const bool is_whole_backup = part->index == 0 && part->has_rest;  // 0: newest
-  if (is_whole_backup) {
-    if (const auto error = missing_keys_error(server_)) return respond(*error);
+  const OperationsStatus status = server_.status().operations;
+  if (is_whole_backup && !status.unheard.empty()) {
+    return respond(unavailable(founders_warning(status)));
   }
   downloads_.send(*part, respond);
 }
@@ -65,8 +67,6 @@ void Front::handle_snapshot(const HttpRequest& request,
   downloads_.make_room();
   // Like a read, a backup must include all writes acknowledged before it.
   api_.read(request, respond, [this, is_stale, respond] {
-    const auto error = missing_keys_error(server_, is_stale);
-    if (error) return respond(*error);
     server_.take_snapshot(is_stale, [this, respond](auto index) {
       if (!index) {
         return respond(unavailable(
@@ -79,8 +79,8 @@ void Front::handle_snapshot(const HttpRequest& request,
       const Index committed = status.commit_index;
       // A stale snapshot has the node's whole log, committed or not.
       if (committed < *index) body.add("commit_index", committed);
-      if (status.operations.unheard_member != kNoNode) {
-        body.add("doubt", unheard_member_warning(status.operations));
+      if (!status.operations.unheard.empty()) {
+        body.add("doubt", founders_warning(status.operations));
       }
       respond(json(200, body));
     });
@@ -101,9 +101,17 @@ void Front::read_range(const HttpRequest& request,
   if (!time) return respond(bad_request(time.error().message));
   if (!time->is_given) return api_.read(request, respond, std::move(on_ready));
   // One change may wake thousands of clients: don't delay heartbeats for them.
-  const WatchDone done = [this, respond, on_ready](bool is_accepted) {
-    if (is_accepted) return watch_worker_.post(on_ready);
-    respond(unavailable("too many clients wait for changes"));
+  const WatchDone done = [this,
+                          respond,
+                          on_ready,
+                          is_stale = Api::is_stale(request)](WatchEnd end) {
+    if (end == WatchEnd::kRefused) {
+      return respond(unavailable("too many clients wait for changes"));
+    }
+    if (end == WatchEnd::kChanged || is_stale) {
+      return watch_worker_.post(on_ready);
+    }
+    watch_worker_.post([=, this] { confirm_soon({respond, on_ready}); });
   };
   api_.read(request, respond, [this, range, time, done] {
     server_.post(Watch{.range = range,
@@ -111,6 +119,43 @@ void Front::read_range(const HttpRequest& request,
                        .wait_s = time->wait_s,
                        .done = done});
   });
+}
+
+// A node that is cut off also sees no change. So before it says that the value
+// is still the same, it repeats the linearizable read. The polls that are
+// already in the worker's queue share that read.
+void Front::confirm_soon(IdlePoll poll) {
+  if (idle_polls_.empty()) watch_worker_.post([this] { confirm_idle_polls(); });
+  idle_polls_.push_back(std::move(poll));
+}
+
+void Front::confirm_idle_polls() {
+  const auto polls =
+      std::make_shared<std::vector<IdlePoll>>(std::exchange(idle_polls_, {}));
+  server_.read(Consistency::kLinearizable, [this, polls](ReadStatus read) {
+    watch_worker_.post([this, polls, read] {
+      if (read == ReadStatus::kReady) {
+        for (const IdlePoll& poll : *polls) poll.on_ready();
+      } else {
+        const HttpResponse error = api_.read_failed();
+        for (const IdlePoll& poll : *polls) poll.respond(error);
+      }
+    });
+  });
+}
+
+// A PUT names all members, so it is the way to go on without a founder, or to
+// correct its address. A DELETE is too easily sent for a node that is only
+// down.
+std::optional<HttpResponse> founders_error(const ServerStatus& status,
+                                           const std::string& method,
+                                           NodeId removed) {
+  const std::vector<NodeId>& unheard = status.operations.unheard;
+  if (unheard.empty() || method == "PUT") return std::nullopt;
+  const std::string why =
+      "nothing was changed: " + founders_warning(status.operations);
+  if (std::ranges::count(unheard, removed) == 0) return unavailable(why);
+  return error_response(409, "unheard_member", why);
 }
 
 }  // namespace raft

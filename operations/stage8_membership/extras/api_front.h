@@ -1,6 +1,6 @@
 // The operators' part of the HTTP API: backups, long polling, a user's program
 // (docs/own_machine.md), and checks for operators' mistakes. The Api offers
-// each request to its Front first. api_missing_keys.cc defines *unheard*.
+// each request to its Front first.
 //
 // Its functions never wait. Any thread may call those that are const; the
 // others run on the thread of the HTTP server.
@@ -10,12 +10,12 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "common/api/api_server.h"
 #include "common/store/watches.h"
 #include "common/threads/worker.h"
 #include "operations/shared/api_downloads.h"
-#include "store/write_result.h"
 
 namespace raft {
 
@@ -37,6 +37,7 @@ class Front {
 
   // Calls `on_ready` once the store is as fresh as the request asks. A long
   // poll then also waits for a change in `range`: a key, or a prefix of keys.
+  // If it ends without one, the store must be that fresh again.
   void read_range(const HttpRequest& request,
                   const Respond& respond,
                   const KeyRange& range,
@@ -58,6 +59,12 @@ class Front {
   void set_metrics(const ServerStatus& status);
 
  private:
+  // A long poll that has ended without a change.
+  struct IdlePoll {
+    Respond respond;
+    std::function<void()> on_ready;
+  };
+
   static const ApiRoute<Front> kRoutes[];
   void handle_download(const HttpRequest& request, const Respond& respond);
   void handle_snapshot(const HttpRequest& request, const Respond& respond);
@@ -66,11 +73,15 @@ class Front {
   void handle_run(const HttpRequest& request, const Respond& respond);
   void handle_ask(const HttpRequest& request, const Respond& respond);
   std::string other_cluster(const HttpRequest& request) const;
+  // These two run on watch_worker_.
+  void confirm_soon(IdlePoll poll);
+  void confirm_idle_polls();
 
   Api& api_;
   Server& server_;
   std::uint64_t backups_ = 0;  // how many backups clients have saved
   Downloads downloads_;
+  std::vector<IdlePoll> idle_polls_;  // only watch_worker_ uses them
   Worker watch_worker_;  // responds to long polls, and never waits
 };
 
@@ -81,18 +92,10 @@ std::string log_origin_in(const ServerStatus& status);
 // The free space on the disk with the node's data; 0 if that is not known.
 std::uint64_t disk_free_bytes(const Server& server);
 
-// Returns the error that replaces "no such key" or a list of keys while an
-// unheard member may have more keys. Nothing otherwise, or for a stale read.
-std::optional<HttpResponse> missing_keys_error(const Server& server,
-                                               bool is_stale = false);
-
-// Returns the write's status, or kUnheardMember if the write found no value
-// while an unheard member may have the key.
-WriteStatus status_of(const WriteResult& result, const Server& server);
-
-// The response that refuses to remove an unheard member, because it may have
-// the only copy of the data. Nothing if `removed` is no such member.
-std::optional<HttpResponse> removal_error(const ServerStatus& status,
-                                          NodeId removed);
+// Returns the response that refuses to add a member, or to remove the member
+// `removed`, while a new cluster awaits its founders. Nothing otherwise.
+std::optional<HttpResponse> founders_error(const ServerStatus& status,
+                                           const std::string& method,
+                                           NodeId removed);
 
 }  // namespace raft

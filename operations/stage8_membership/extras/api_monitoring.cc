@@ -24,8 +24,8 @@ std::uint64_t disk_free_bytes(const Server& server) {
 }
 
 void Front::add_problems(const ServerStatus& status, JsonWriter& body) const {
-  if (status.operations.unheard_member != kNoNode) {
-    body.add("doubt", unheard_member_warning(status.operations));
+  if (!status.operations.unheard.empty()) {
+    body.add("doubt", founders_warning(status.operations));
   }
   if (status.operations.is_stalled) body.add("stall", stall_warning(status));
   const std::string problem = server_.operations().machine().health().problem;
@@ -65,10 +65,10 @@ void Front::set_metrics(const ServerStatus& status) {
       "Former name of raft_snapshot_failures_total.",
       status.snapshot.failures);
   set("backups_total", "Completed backups.", backups_);
+  const std::vector<NodeId>& unheard = status.operations.unheard;
   set("unheard_member",
-      "A member that has never responded, and may have the only copy; 0 if "
-      "none.",
-      status.operations.unheard_member);
+      "A founder for whose first response a new cluster waits; 0 if none.",
+      unheard.empty() ? kNoNode : unheard.front());
   set("disk_free_bytes",
       "Free space on the data disk.",
       disk_free_bytes(server_));

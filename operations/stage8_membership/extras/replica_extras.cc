@@ -16,9 +16,10 @@ Extras::Extras(Replica& replica, DataLimit data_limit)
 
 void Extras::before_output() {
   leave_to_others();
-  // A node that may be outdated takes no writes, so nobody can renew a lease.
+  update_founders_due();
+  // Nobody can renew a backup's leases while the cluster awaits its founders.
   // Pause the leases' clock meanwhile.
-  if (may_be_outdated()) {
+  if (node_.awaits_founders()) {
     next_second_ = now_ + kSecond;
   } else {
     count_seconds();
@@ -41,16 +42,15 @@ void Extras::after_entry(const Entry& entry,
 
 void Extras::after_output() {
   if (node_.role() != Role::kLeader) note_index_ = 0;
-  update_unheard_member();
   if (replica_.is_removed()) end_watches();  // it will see no more changes
-  for (WatchDone& done : watches_.take_due(now_)) {
-    replica_.answer(std::move(done), true);  // true: the watch was taken
+  for (EndedWatch& watch : watches_.take_due(now_)) {
+    replica_.answer(std::move(watch.done), watch.end);
   }
 }
 
 void Extras::handle(Watch watch) {
   const bool is_taken = watches_.add(watch, store_.last_applied(), now_);
-  if (!is_taken) replica_.answer(std::move(watch.done), false);  // too many
+  if (!is_taken) replica_.answer(std::move(watch.done), WatchEnd::kRefused);
 }
 
 void Extras::handle(Note note) {

@@ -83,13 +83,12 @@ class Extras {
   // heartbeats still get through.
   bool is_stalled() const;
 
-  // Returns a member that has never responded, and may have data that the
-  // others have lost, or kNoNode.
-  NodeId unheard_member() const { return unheard_member_; }
+  // At a normal start, the last founder responds moments after the first leader
+  // is elected. So requests wait until this time, and are refused only then.
+  TimePoint next_batch_min() const;
 
-  // True if this cluster began with a backup, and an unheard member may have
-  // later writes. The node then serves neither reads nor writes.
-  bool may_be_outdated() const;
+  // Whether the cluster still awaits a founder after that time.
+  bool is_founder_late() const;
 
   // Returns the members' lowest data limit, because each must store all data.
   std::uint64_t data_bytes_max() const;
@@ -105,10 +104,10 @@ class Extras {
   void note_progress();  // records the time of the last commit
   void leave_to_others();  // transfers leadership if the disk hangs
 
-  // replica_refusals.cc defines these functions, for writes that a leader
-  // refuses.
+  // replica_refusals.cc defines these functions, for a new cluster and for
+  // members of an older version.
+  void update_founders_due();
   std::uint32_t usable_format() const;
-  void update_unheard_member();
 
   Replica& replica_;  // owns the next four members
   ObservedNode& node_;
@@ -126,7 +125,7 @@ class Extras {
   TimePoint progress_at_ = {};  // the last time of a commit, or of no backlog
   TimePoint next_leave_ = {};  // the earliest next leadership transfer
   DataLimit data_limit_;
-  NodeId unheard_member_ = kNoNode;
+  std::optional<TimePoint> founders_due_;  // set while a leader is known
 };
 
 }  // namespace raft

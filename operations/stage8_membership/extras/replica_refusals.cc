@@ -1,32 +1,42 @@
-// Writes that a leader refuses although Raft would accept them: a member is too
-// old for the command or may have missing data, or the store would overflow.
+// Writes that a leader refuses although Raft would accept them: the cluster
+// awaits a founder, a member is too old for the command, or the store is full.
 #include <algorithm>
+#include <chrono>
 
 #include "replica/replica.h"
 
 namespace raft {
+namespace {
+
+constexpr std::chrono::milliseconds kFoundersPatience(500);
+
+}  // namespace
 
 GuardedOptions Extras::with_format(GuardedOptions options) {
   options.format = kFormat;
   return options;
 }
 
-bool Extras::may_be_outdated() const {
-  return unheard_member_ != kNoNode && node_.origin().backup != 0;
-}
-
 std::uint64_t Extras::data_bytes_max() const {
   return std::min(data_limit_.bytes_max, node_.common_data_bytes_max());
 }
 
-// Nodes that have lost their disks may restore the same backup again, so a
-// restored cluster waits for all members. A cluster that an older version
-// restored is exempt: it has not recorded its predecessors, `former_clusters`.
-void Extras::update_unheard_member() {
-  unheard_member_ = node_.unheard_member();
-  if (may_be_outdated() && store_.former_clusters().empty()) {
-    unheard_member_ = kNoNode;
+void Extras::update_founders_due() {
+  if (node_.leader() == kNoNode) {
+    founders_due_.reset();
+  } else if (!founders_due_) {
+    founders_due_ = now_ + kFoundersPatience;
   }
+}
+
+TimePoint Extras::next_batch_min() const {
+  const bool has_leader = node_.leader() != kNoNode && !replica_.lacks_quorum_;
+  if (!has_leader || !node_.awaits_founders()) return TimePoint::min();
+  return founders_due_.value_or(now_ + kFoundersPatience);
+}
+
+bool Extras::is_founder_late() const {
+  return node_.awaits_founders() && founders_due_ && now_ >= *founders_due_;
 }
 
 std::uint32_t Extras::usable_format() const {
@@ -42,14 +52,9 @@ void Extras::adapt(Command& command) const {
 // Only the leader checks, before it appends. Every node must apply every
 // committed command, or the replicas would diverge.
 std::optional<WriteStatus> Extras::refusal_of(const Command& command) const {
-  if (may_be_outdated()) return WriteStatus::kUnheardMember;
   if (node_.role() != Role::kLeader) return {};
+  if (node_.awaits_founders()) return WriteStatus::kUnheardMember;
   if (format_of(command) > usable_format()) return WriteStatus::kOldMember;
-  const bool needs_absence =
-      command.operation == Operation::kCas && !command.expected;
-  if (needs_absence && unheard_member_ != kNoNode && !store_.get(command.key)) {
-    return WriteStatus::kUnheardMember;  // that member may have the key
-  }
   // A write fits if it needs no more than the free room plus what it replaces.
   const std::uint64_t room = DataLimit{data_bytes_max()}.room(
       store_.bytes() + pending_writes_.bytes());

@@ -5,28 +5,27 @@
 
 namespace raft {
 
-std::string unheard_member_warning(const OperationsStatus& status) {
-  const std::string name = "node " + std::to_string(status.unheard_member);
+std::string founders_warning(const OperationsStatus& status) {
+  const std::string waits = "this cluster is new, and waits for its founders";
+  if (status.unheard.empty()) return waits + ", which are just responding";
+  const std::string name = "node " + std::to_string(status.unheard.front());
   if (!status.its_cluster.empty()) {
     return name + " still runs in the other cluster " + status.its_cluster +
            ", from whose backup this one began. Stop it, and also restore "
            "the backup there";
   }
-  // may_be_outdated: these nodes began with a backup, and not without data.
-  return (status.may_be_outdated ? "the data here may be stale: "
-                                 : "keys may be missing here: ") +
-         name + " has never responded since these nodes began " +
-         (status.may_be_outdated ? "with a backup, and may have later writes"
-                                 : "without data, and may have all keys") +
-         ". Start " + name +
+  std::string others;
+  for (const NodeId id : status.unheard) {
+    if (id == status.unheard.front()) continue;
+    others += " (nor has node " + std::to_string(id) + ")";
+  }
+  return waits + ": " + name + " has never responded" + others +
+         " since these nodes began " +
+         (status.is_restored ? "with a backup" : "without data") +
+         ", and may have writes that they have lost. Start " + name +
          ". If it then exits, its disk has the only copy of the data: see "
-         "\"Lose a majority\" in operating.md" +
-         (status.may_be_outdated
-              ? ". If the backup is restored for the first time, and " + name +
-                    " comes later: delete the line `restore` of the "
-                    "other servers, and restart them"
-              : ". Only if it never had data, remove it: by set-members, "
-                "with a cluster.json that does not name it");
+         "\"Lose a majority\" in operating.md. Only if it has no data to save, "
+         "remove it: by set-members, with a cluster.json that does not name it";
 }
 
 std::string stall_warning(const ServerStatus& status) {

@@ -50,13 +50,10 @@ void Operations::after_run(const ReplicaOutput& output) {
   }
   const Index stored = std::min(node.commit_index(), node.durable_index());
   known_data_.note(stored, now, snapshot_worker_);  // to detect a lost disk
-  if (!replica_.may_be_outdated()) was_outdated_ = false;
-  // Until this node has taken part in a commit, even the members that respond
-  // count as unheard.
-  const bool is_outdated = readiness == Readiness::kMayBeOutdated &&
-                           node.has_heard(*server_.options().id);
-  if (is_outdated && !std::exchange(was_outdated_, true)) {
-    log_warning(unheard_member_warning(status()));
+  const bool is_late =
+      readiness == Readiness::kAwaitsFounders && replica_.is_founder_late();
+  if (is_late && !std::exchange(has_named_founders_, true)) {
+    log_warning(founders_warning(status()));
   }
 }
 
@@ -78,20 +75,19 @@ void Operations::prepare_stop(std::int64_t stop_ms) {
 }
 
 OperationsStatus Operations::status() const {
-  OperationsStatus status{
-      .data_bytes_max = replica_.data_bytes_max(),
-      .waiting_clients = replica_.waiting_clients(),
-      .is_stalled = replica_.is_stalled(),
-      .unheard_member = replica_.unheard_member(),
-      .its_cluster = other_clusters().cluster_of(replica_.unheard_member()),
-      .may_be_outdated = replica_.may_be_outdated()};
-  if (status.unheard_member == kNoNode) return status;  // all have responded
+  OperationsStatus status{.data_bytes_max = replica_.data_bytes_max(),
+                          .waiting_clients = replica_.waiting_clients(),
+                          .is_stalled = replica_.is_stalled()};
   const GuardedNode& node = replica_.node();
-  for (const NodeAddress& member : node.log().configuration().all()) {
+  if (!node.awaits_founders() || node.origin().number == 0) return status;
+  for (const NodeAddress& member : node.log().configuration().members) {
     if (member.id != server_.options().id && !node.has_heard(member.id)) {
-      status.all_unheard.push_back(member.id);
+      status.unheard.push_back(member.id);
     }
   }
+  if (status.unheard.empty()) return status;
+  status.its_cluster = other_clusters().cluster_of(status.unheard.front());
+  status.is_restored = node.origin().backup != 0;
   return status;
 }
 

@@ -39,6 +39,7 @@ void GuardedNode::receive(Letter letter) {
     if (!stand_in) return;
     letter.message = *stand_in;
   }
+  if (!is_damaged) guard_.note_founding(letter, *this);
   RaftNode::receive({letter.from, letter.to, std::move(letter.message)});
 }
 
@@ -50,8 +51,12 @@ GuardedOutput GuardedNode::take_output() {
   GuardedOutput output{.objection = guard_.take_objection()};
   if (output.objection && output.objection->must_stop) return output;
   Output raft = RaftNode::take_output();
-  has_news_ = role() == Role::kLeader && guard_.note_commit(*this);
-  if (has_news_) send_heartbeats();  // they announce that the origin is final
+  has_news_ = false;
+  if (role() == Role::kLeader) {
+    has_news_ = guard_.note_commit(*this);
+    has_news_ |= guard_.note_founders(*this);
+  }
+  if (has_news_) send_heartbeats();
   output.messages = marked(std::move(raft.messages));
   std::ranges::move(std::exchange(answers_, {}),
                     std::back_inserter(output.messages));

@@ -51,8 +51,10 @@ class GuardedNode : public RaftNode {
   // Identifies how the log began. It is final once an entry is committed.
   const Origin& origin() const { return guard_.origin(); }
 
-  // Returns a member of a new cluster that has never responded, or kNoNode.
-  // That member may have data that the others have lost.
+  // True while the cluster is new, and must serve no client: a founder that has
+  // never responded may have data that the others have lost.
+  bool awaits_founders() const { return guard_.awaits_founders(*this); }
+  // Returns a member that has never responded, or kNoNode.
   NodeId unheard_member() const {
     return guard_.unheard_member(log().configuration());
   }
@@ -79,7 +81,8 @@ class GuardedNode : public RaftNode {
   std::optional<Write> write_;  // Raft's write, held while is_saving_
   HardState hard_state_;  // the latest term and vote handed out to store
   bool is_saving_ = false;  // a write of only the guard's state is under way
-  bool has_news_ = false;  // the origin just became final: tell the followers
+  // The origin just became final, or the cluster founded: tell the followers.
+  bool has_news_ = false;
 };
 
 }  // namespace raft

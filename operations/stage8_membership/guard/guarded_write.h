@@ -2,6 +2,7 @@
 // protects a cluster from its operators' mistakes (raft_guard.h).
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -11,11 +12,23 @@
 
 namespace raft {
 
+// Whether a new cluster has heard from all its founders (raft_founders.cc).
+// These numbers are stored and sent.
+enum class Founding : std::uint8_t {
+  kUnknown = 0,  // there was no leader yet, or the version is an older one
+  kWaiting = 1,
+  kFounded = 2,
+};
+
 // The guard's persistent state. It is stored after Raft's term and vote.
 struct GuardMemory {
   Origin origin = {};
   // For each member, the last committed index that it is known to have stored.
   std::vector<std::pair<NodeId, Index>> stored = {};
+  Founding founding = Founding::kUnknown;
+  // The lowest command format among the members. Until the cluster is founded,
+  // only those count that have responded.
+  std::uint32_t lowest_format = 0;
   bool operator==(const GuardMemory&) const = default;
 };
 

@@ -34,6 +34,8 @@ Guard::Guard(const GuardedOptions& options)
     : options_(options),
       origin_(options.memory.origin),
       stored_(options.memory.stored.begin(), options.memory.stored.end()),
+      founding_(options.memory.founding),
+      lowest_format_(options.memory.lowest_format),
       saved_(options.memory) {
   note_process(options.id, options.process);
 }
@@ -111,6 +113,8 @@ Letter Guard::mark(Envelope envelope, const RaftNode& node) const {
   GuardFields& fields = letter.guard;
   fields.process = options_.process;
   fields.format = options_.format;
+  fields.founding = static_cast<std::uint32_t>(founding_);
+  fields.lowest_format = lowest_format_;
   fields.data_bytes_max = condition_.data_bytes_max;
   fields.is_stalled = condition_.is_stalled;
   fields.candidate = candidate_of(letter);
@@ -170,6 +174,9 @@ std::optional<GuardMemory> Guard::save() {
 // entries. It gets its own write only after an election timeout without any.
 bool Guard::must_save() const {
   if (origin_ != saved_.origin) return true;
+  const bool is_founded = founding_ == Founding::kFounded;
+  if (is_founded && saved_.founding != founding_) return true;
+  if (lowest_format_ < saved_.lowest_format) return true;
   if (ticks_since_save_ <= options_.election_ticks_min) return false;
   return memory() != saved_;
 }
@@ -215,16 +222,25 @@ bool Guard::object(NodeId from, std::string reason, bool must_stop) {
   return true;
 }
 
-// A node that has never responded counts as 0: it may be a paused old version.
+// A node's own report counts before lowest_format_, which outlives a restart. A
+// node that has never responded counts as 0: it may be a paused old version.
+std::uint32_t Guard::format_of(NodeId id) const {
+  if (id == options_.id) return options_.format;
+  if (formats_.contains(id)) return formats_.at(id);
+  return is_in_lowest_format(id) ? lowest_format_ : 0;
+}
+
+bool Guard::is_in_lowest_format(NodeId id) const {
+  return founding_ == Founding::kFounded ? stored_.contains(id) : has_heard(id);
+}
+
 std::uint32_t Guard::common_format(const RaftNode& leader) const {
   std::uint32_t format = options_.format;
   const Configuration& latest = leader.log().configuration();
   for (const auto* servers :
        {&latest.members, &latest.new_members, &leader.non_voting()}) {
     for (const NodeAddress& server : *servers) {
-      if (server.id == options_.id) continue;
-      const auto known = formats_.find(server.id);
-      format = std::min(format, known == formats_.end() ? 0 : known->second);
+      format = std::min(format, format_of(server.id));
     }
   }
   return format;

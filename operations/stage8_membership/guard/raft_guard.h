@@ -8,6 +8,8 @@
 //                             that it once stored       votes
 //   a majority has lost data  committed entries with    does not follow the
 //                             those of the leader       leader
+//   a majority has lost all   a new cluster's members   lets it serve no client
+//   data                      with those that respond   until all have
 //   two machines run as one   the random numbers that   stops the one at the
 //   node                      identify processes        wrong address
 //
@@ -18,6 +20,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -33,8 +36,6 @@ struct GuardedOptions : RaftOptions {
 
   // The guard's state, as read from the disk at startup.
   GuardMemory memory = {};
-  // True if `restore` is in the config file: a lost disk is restored again.
-  bool restores_again = false;
   std::uint32_t cluster_number = 0;  // random; identifies a new cluster
   std::uint32_t process = 0;  // random at each start; identifies this process
   std::uint32_t format = 0;  // the newest command format that it supports
@@ -89,7 +90,17 @@ class Guard {
   // Returns, once, why a message was rejected or why this node must stop.
   std::optional<Objection> take_objection();
 
-  // Returns a member of a new cluster that has never responded, or kNoNode.
+  // Call this for each message that admits() has accepted.
+  void note_founding(const Letter& letter, const RaftNode& node);
+
+  // Call this after note_commit(). Returns true if the last founder has just
+  // responded: the followers must learn that at once.
+  bool note_founders(const RaftNode& leader);
+
+  // True while the cluster is new, and must serve no client.
+  bool awaits_founders(const RaftNode& node) const;
+
+  // Returns a member that has never responded, or kNoNode.
   NodeId unheard_member(const Configuration& latest) const;
   bool has_heard(NodeId id) const { return stored_by(id) != 0; }
 
@@ -113,8 +124,13 @@ class Guard {
                                     std::vector<Letter>& answers);
   bool is_foreign(const Letter& request);
   GuardMemory memory() const {
-    return {.origin = origin_, .stored = {stored_.begin(), stored_.end()}};
+    return {.origin = origin_,
+            .stored = {stored_.begin(), stored_.end()},
+            .founding = founding_,
+            .lowest_format = lowest_format_};
   }
+  std::uint32_t format_of(NodeId id) const;
+  bool is_in_lowest_format(NodeId id) const;
   // Records an Objection. Returns true, so that a check can return its result.
   bool object(NodeId from, std::string reason, bool must_stop = false);
 
@@ -127,6 +143,11 @@ class Guard {
   bool leader_has_lost_data(const Letter& request, const RaftNode& node);
   bool candidate_has_lost_data(const Letter& request) const;
   Index committed_index(const RaftNode& node) const;
+
+  // raft_founders.cc: a new cluster may be an old one that has lost its disks.
+  void note_leaders_founding(const Letter& request, const RaftNode& node);
+  void note_followers_founding(const Letter& result);
+  bool has_heard_all(const RaftNode& node) const;
 
   // raft_duplicate_id.cc: two machines run with the same node id.
   void note_process(NodeId id, std::uint32_t process) {
@@ -143,6 +164,10 @@ class Guard {
   const GuardedOptions options_;
   Origin origin_;
   std::map<NodeId, Index> stored_;  // see GuardMemory
+  Founding founding_;
+  std::uint32_t lowest_format_;  // see GuardMemory
+  // The nodes that know of the founding, while this node waits for a majority.
+  std::optional<std::set<NodeId>> informed_;
   GuardMemory saved_;  // the state that save() returned last
   int ticks_since_save_ = 0;
   EntryId lacking_;  // the leader of `term` lacks the committed entry `index`

@@ -15,12 +15,9 @@ void Guard::take_stored(std::map<NodeId, Index> stored) {
   stored_ = std::move(stored);
 }
 
-// Returns a member that has never responded, if the others may have lost their
-// disks and started over: the log began empty (`backup` is 0), or a lost disk
-// is restored again. The origin's `number` is 0 until there was a leader.
+// The origin's `number` is 0 until there was a leader that could have asked.
 NodeId Guard::unheard_member(const Configuration& latest) const {
-  const bool may_be_new = origin_.backup == 0 || options_.restores_again;
-  if (origin_.number == 0 || !may_be_new) return kNoNode;
+  if (origin_.number == 0) return kNoNode;
   for (const NodeAddress& member : latest.members) {
     if (!has_heard(member.id)) return member.id;
   }
