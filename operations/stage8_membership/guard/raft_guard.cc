@@ -231,17 +231,19 @@ std::uint32_t Guard::format_of(NodeId id) const {
 }
 
 bool Guard::is_in_lowest_format(NodeId id) const {
-  return founding_ == Founding::kFounded ? stored_.contains(id) : has_heard(id);
+  return founding_ == Founding::kFounded || has_heard(id);
 }
 
 std::uint32_t Guard::common_format(const RaftNode& leader) const {
   std::uint32_t format = options_.format;
-  const Configuration& latest = leader.log().configuration();
-  for (const auto* servers :
-       {&latest.members, &latest.new_members, &leader.non_voting()}) {
-    for (const NodeAddress& server : *servers) {
-      format = std::min(format, format_of(server.id));
-    }
+  for (const NodeAddress& member : leader.log().configuration().all()) {
+    format = std::min(format, format_of(member.id));
+  }
+  // A joining server counts once it has responded, which it must do before it
+  // becomes a member. Until then, its address may just be mistyped.
+  for (const NodeAddress& server : leader.non_voting()) {
+    if (!formats_.contains(server.id)) continue;
+    format = std::min(format, format_of(server.id));
   }
   return format;
 }
