@@ -233,6 +233,9 @@ Result<ListRange> list_range_in(const HttpRequest& request) {
   const auto after = query_value(request, "after");
   if (!after) return tl::make_unexpected(after.error());
   range.after = after->value_or("").substr(0, kKeyBytesMax + 1);
+  const auto index = query_number(request, "index");
+  if (!index) return tl::make_unexpected(index.error());
+  range.index = *index;
   const auto limit = query_value(request, "limit");
   if (!limit) return tl::make_unexpected(limit.error());
   if (!*limit) return range;

@@ -64,6 +64,12 @@ struct ListRange {
   std::string prefix = {};
   std::string after = {};
   std::size_t limit = 100;
+  std::uint64_t index = 0;  // of the list's first page; 0 in the first request
+
+  // Whether the page may show the store as it was after the entry `applied`.
+  bool accepts(std::uint64_t applied) const {
+    return index == 0 || index == applied;
+  }
 };
 
 struct WatchTime {
@@ -75,7 +81,8 @@ struct WatchTime {
 // Parses the query parameters of a watch: `changed_after` and `wait_s`.
 Result<WatchTime> watch_time_in(const HttpRequest& request);
 
-// Parses the query parameters of a list: `prefix`, `after` and `limit`.
+// Parses the query parameters of a list: `prefix`, `after`, `limit` and
+// `index`.
 Result<ListRange> list_range_in(const HttpRequest& request);
 
 struct SnapshotPart {

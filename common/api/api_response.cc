@@ -130,6 +130,14 @@ HttpResponse conflict(const std::optional<std::string>& value,
                   .add_fields(last));
 }
 
+HttpResponse state_gone() {
+  return error_response(410,
+                        "state_gone",
+                        "the store has changed since the list's first page, "
+                        "and this node does not have that state; start the "
+                        "list over");
+}
+
 HttpResponse stale_serial() {
   return json(409,
               error("stale_serial",

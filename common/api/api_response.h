@@ -54,6 +54,8 @@ HttpResponse key_not_found();
 HttpResponse conflict(const std::optional<std::string>& value,
                       std::uint64_t index = 0);
 HttpResponse stale_serial();
+// For a later page of a list whose state this node does not have.
+HttpResponse state_gone();
 // `fresh` is a stamp with which the client can begin a new session.
 HttpResponse session_expired(Stamp fresh);
 

@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "common/api/api_json.h"
+#include "common/api/api_response.h"
+#include "common/json_writer.h"
 #include "common/net/socket/memory_budget.h"
 
 namespace raft {
@@ -25,9 +27,10 @@ std::size_t listing_bytes_max() {
   return std::max(page_bytes_max(), kKeyBytesMax + kValueBytesMax);
 }
 
-JsonWriter page_of(
+ListPage page_of(
     const std::vector<std::pair<std::string, std::string>>& entries,
-    bool has_more) {
+    bool has_more,
+    std::uint64_t index) {
   std::string array = "[";
   std::size_t taken = 0;
   for (const auto& [key, value] : entries) {
@@ -41,10 +44,10 @@ JsonWriter page_of(
     ++taken;
   }
   array += ']';
-  JsonWriter page;
-  page.add_json("entries", array)
-      .add("more", has_more || taken < entries.size());
-  return page;
+  has_more |= taken < entries.size();
+  JsonWriter body;
+  body.add_json("entries", array).add("more", has_more).add("index", index);
+  return {.response = json(200, body), .has_more = has_more};
 }
 
 }  // namespace raft

@@ -5,11 +5,12 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <string>
 #include <utility>
 #include <vector>
 
-#include "common/json_writer.h"
+#include "common/net/http/http.h"
 
 namespace raft {
 
@@ -17,11 +18,17 @@ namespace raft {
 // The largest entry always fits.
 std::size_t listing_bytes_max();
 
-// The fields "entries" and "more". The page has the first of `entries`, and as
-// many further ones as fit into 4 MiB, or less if the memory budget is small.
-// `has_more` says whether keys follow the last of `entries`.
-JsonWriter page_of(
+struct ListPage {
+  HttpResponse response = {};
+  bool has_more = false;  // further pages follow
+};
+
+// The page has the first of `entries`, and as many further ones as fit into
+// 4 MiB, or less if the memory budget is small. `has_more` says whether keys
+// follow the last of `entries`, and `index` which state they are from.
+ListPage page_of(
     const std::vector<std::pair<std::string, std::string>>& entries,
-    bool has_more);
+    bool has_more,
+    std::uint64_t index);
 
 }  // namespace raft

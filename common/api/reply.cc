@@ -12,7 +12,7 @@ Outcome outcome_of(const JsonObject& answer, Outcome otherwise) {
   if (code == "bad_request" || code == "too_large" || code == "forbidden") {
     return Outcome::kBadRequest;
   }
-  if (code == "not_found" || code == "conflict") {
+  if (code == "not_found" || code == "conflict" || code == "state_gone") {
     return Outcome::kNotFoundOrMismatch;
   }
   // Report only this attempt: the client knows the outcomes of its earlier

@@ -1,6 +1,7 @@
 #include "common/client/server_order.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace raft {
 
@@ -10,6 +11,8 @@ void ServerOrder::begin_request(std::size_t random, TimePoint now) {
   });
   random_ = random;
   begin_round();
+  const auto first = std::ranges::find(round_, std::exchange(first_, ""));
+  if (first != round_.end()) std::rotate(round_.begin(), first, first + 1);
 }
 
 std::string ServerOrder::next() {

@@ -28,6 +28,9 @@ class ServerOrder {
   // Begins the first round of a request. `random` chooses its first server.
   void begin_request(std::size_t random, TimePoint now);
 
+  // Makes the next request, and only that one, ask `server` first.
+  void begin_next_request_at(const std::string& server) { first_ = server; }
+
   // Returns the server to ask next. After the last one, a new round begins.
   std::string next();
 
@@ -47,6 +50,7 @@ class ServerOrder {
   std::size_t random_ = 0;  // of the present request
   std::vector<std::string> round_;  // the servers that have not had their turn
   std::map<std::string, TimePoint> failed_at_;  // by server
+  std::string first_;  // the first server of the next request, if it has one
 };
 
 }  // namespace raft

@@ -29,6 +29,14 @@ TEST(healthy_servers_take_turns_before_one_that_has_failed) {
   ASSERT_EQUAL("cba", first_round(1));
 }
 
+// That server has the state of a list's earlier pages.
+TEST(one_request_can_begin_at_a_certain_server) {
+  order_.begin_next_request_at("c");
+
+  ASSERT_EQUAL("cab", first_round(0));
+  ASSERT_EQUAL("abc", first_round(0));
+}
+
 TEST(the_latest_failure_comes_last) {
   order_.note_failure("b", now_);
   now_ += std::chrono::seconds(1);

@@ -55,6 +55,9 @@ class KeyValue {
     return {text() + header_->key_bytes, header_->value_bytes};
   }
 
+  // Whether another copy exists, so that destroying this one frees nothing.
+  bool is_shared() const { return header_->copies > 1; }
+
   // By the bytes of the keys only. The other two compare with a key, for
   // find().
   friend bool operator<(const KeyValue& left, const KeyValue& right) {

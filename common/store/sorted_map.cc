@@ -29,6 +29,7 @@ bool SortedMap::put(std::string_view key, std::string_view value) {
     const bool is_new = entries[row].value() != value;
     bytes_ -= bytes_of(key, entries[row].value());
     bytes_ += bytes_of(key, value);
+    retire(entries[row]);
     entries[row] = KeyValue(key, value);
     return is_new;
   }
@@ -47,6 +48,7 @@ bool SortedMap::erase(std::string_view key) {
   const std::size_t at = leaf_of(key);
   std::vector<KeyValue>& entries = writable(at).entries;
   const std::size_t row = row_of(*leaves_[at], key);
+  retire(entries[row]);
   entries.erase(entries.begin() + static_cast<std::ptrdiff_t>(row));
   --size_;
   if (entries.empty()) {
@@ -59,6 +61,22 @@ SortedMap SortedMap::freeze() {
   // From here on, the leaves that exist are older than either map.
   ++age_;
   return *this;
+}
+
+SortedMap SortedMap::freeze(std::string_view prefix) {
+  SortedMap copy;
+  copy.size_ = size_;
+  copy.bytes_ = bytes_;
+  copy.age_ = ++age_;
+  if (leaves_.empty()) return copy;
+  const auto first =
+      leaves_.begin() + static_cast<std::ptrdiff_t>(leaf_of(prefix));
+  const auto end =
+      std::partition_point(first + 1, leaves_.end(), [&](const auto& leaf) {
+        return leaf->entries.front().key().starts_with(prefix);
+      });
+  copy.leaves_.assign(first, end);
+  return copy;
 }
 
 std::shared_ptr<SortedMap::Leaf> SortedMap::new_leaf() const {
@@ -92,9 +110,17 @@ SortedMap::Leaf& SortedMap::writable(std::size_t leaf) {
   if (shared->age < age_) {
     auto copy = new_leaf();
     copy->entries = shared->entries;
+    if (shared.use_count() > 1) {
+      retired_bytes_ += shared->entries.capacity() * sizeof(KeyValue);
+    }
     shared = std::move(copy);
   }
   return *shared;
+}
+
+// To be called before the map drops an entry of a writable leaf.
+void SortedMap::retire(const KeyValue& entry) {
+  if (entry.is_shared()) retired_bytes_ += bytes_of(entry.key(), entry.value());
 }
 
 // Moves the upper half of a leaf's entries into a new one. A leaf at the end is

@@ -71,6 +71,14 @@ class SortedMap {
   // A copy, which does not change when the map does.
   SortedMap freeze();
 
+  // The same, but the copy may lack the keys that don't begin with `prefix`.
+  // Its size() and bytes() still count them.
+  SortedMap freeze(std::string_view prefix);
+
+  // How many bytes the map has ever given up while a frozen copy still had
+  // them. The growth since a freeze() bounds what its copy keeps alive.
+  std::size_t retired_bytes() const { return retired_bytes_; }
+
  private:
   struct Leaf {
     std::uint64_t age = 0;  // of the map when it made the leaf
@@ -83,11 +91,13 @@ class SortedMap {
   std::size_t leaf_of(std::string_view key) const;
   static std::size_t row_of(const Leaf& leaf, std::string_view key);
   Leaf& writable(std::size_t leaf);
+  void retire(const KeyValue& entry);
   void split(std::size_t leaf);
 
   std::vector<std::shared_ptr<Leaf>> leaves_;  // in the order of their keys
   std::size_t size_ = 0;
   std::size_t bytes_ = 0;
+  std::size_t retired_bytes_ = 0;
   std::uint64_t age_ = 0;  // how often the map was frozen
 };
 

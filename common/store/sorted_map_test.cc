@@ -150,4 +150,20 @@ TEST(another_thread_may_read_a_frozen_copy_and_destroy_it) {
   check_equal(model, map);
 }
 
+TEST(a_copy_for_a_prefix_has_all_of_its_keys) {
+  Model model;
+  SortedMap map;
+  std::mt19937_64 random(1);
+  for (const std::string prefix : {"1", "", "1", "25", "999", "0", "!", "x"}) {
+    const Model before = model;
+    const SortedMap copy = map.freeze(prefix);
+
+    for (int step = 0; step < 3000; ++step) change(model, map, random);
+
+    for (const auto& [key, value] : before) {
+      if (key.starts_with(prefix)) CPPUNIT_ASSERT(copy.find(key) == value);
+    }
+  }
+}
+
 }  // namespace raft::sorted_map_test

@@ -81,4 +81,10 @@ TtlMap TtlMap::freeze() {
   return copy;
 }
 
+TtlMap TtlMap::freeze(std::string_view prefix) {
+  TtlMap copy;
+  static_cast<SortedMap&>(copy) = SortedMap::freeze(prefix);
+  return copy;
+}
+
 }  // namespace raft

@@ -25,6 +25,7 @@ class TtlMap : private SortedMap {
 
   using SortedMap::bytes;
   using SortedMap::find;
+  using SortedMap::retired_bytes;
   using SortedMap::size;
   using SortedMap::visit_from;
 
@@ -64,6 +65,9 @@ class TtlMap : private SortedMap {
 
   // Returns a copy of the map that later writes do not affect.
   TtlMap freeze();
+
+  // Works as in SortedMap. The copy has no TTLs.
+  TtlMap freeze(std::string_view prefix);
 
  private:
   std::optional<std::uint32_t> seconds_left(std::string_view key) const;

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/api/stamp_clock.h"
+#include "common/api/whole_list.h"
 #include "common/backoff.h"
 #include "common/check.h"
 #include "common/json.h"
@@ -95,24 +96,10 @@ Reply Client::cas(const std::string& key,
 
 Reply Client::list(const std::string& prefix) {
   const Deadline deadline = deadline_in_ms(timeout_ms_);
-  const std::string target =
-      "/v1/kv?limit=1000&prefix=" + percent_encode(prefix);
-  Reply all{.outcome = Outcome::kDone};
-  std::string after;
-  while (true) {
-    Reply page = call(request(target + after), Kind::kRead, deadline);
-    if (page.outcome != Outcome::kDone) return page;
-    const auto has_more = take_page(page.json, all.entries);
-    if (!has_more) {
-      return {.outcome = Outcome::kNotExecuted,
-              .message =
-                  "invalid list from the server: " + has_more.error().message};
-    }
-    if (!*has_more) break;
-    after = "&after=" + percent_encode(all.entries.back().key);
-  }
-  all.json = json_of(all.entries);
-  return all;
+  const auto get_page = [&](const std::string& target, bool) {
+    return call(request(target), Kind::kRead, deadline);
+  };
+  return read_whole_list(prefix, get_page, deadline);
 }
 
 Reply Client::status() {

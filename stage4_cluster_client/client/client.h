@@ -42,8 +42,7 @@ class Client {
   Reply cas(const std::string& key,
             const std::optional<std::string>& expected,
             const std::string& value);
-  // All keys that begin with `prefix`, page by page: what is written meanwhile
-  // may be missing.
+  // All keys that begin with `prefix`, as they were at one instant.
   Reply list(const std::string& prefix);
   // Of one server, whichever answers.
   Reply status();

@@ -265,7 +265,7 @@ Listing KvStore::list(const std::string& prefix,
                       std::size_t entries_max,
                       std::size_t bytes_max) const {
   const std::lock_guard lock(mutex_);
-  Listing listing;
+  Listing listing{.index = last_applied_};
   std::size_t bytes = 0;
   auto next =
       after < prefix ? values_.lower_bound(prefix) : values_.upper_bound(after);

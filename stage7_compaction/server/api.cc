@@ -18,6 +18,7 @@ namespace {
 
 constexpr std::string_view kKeys = "/v1/kv/";
 constexpr std::string_view kFaults = "/v1/faults";
+constexpr char kListParameters[] = "prefix after limit index consistency";
 
 // Of a read that does not say how fresh it has to be.
 constexpr Consistency kDefaultConsistency = Consistency::kLinearizable;
@@ -58,7 +59,7 @@ const ApiRoute<Api> Api::kRoutes[] = {
     {"GET", kKeys, &Api::handle_get, "consistency"},
     {"PUT", kKeys, &Api::handle_write, ""},
     {"DELETE", kKeys, &Api::handle_write, ""},
-    {"GET", "/v1/kv", &Api::handle_list, "prefix after limit consistency"},
+    {"GET", "/v1/kv", &Api::handle_list, kListParameters},
     {"GET", "/v1/status", &Api::handle_status},
     {"GET", "/healthz", &Api::handle_health},
     {"GET", "/readyz", &Api::handle_readiness},
@@ -176,13 +177,14 @@ void Api::send_list(const ListRange& range,
   const std::size_t limit = std::min(range.limit, bytes_max / 32);
   const Listing listing =
       server_.store().list(range.prefix, range.after, limit, bytes_max);
+  if (!range.accepts(listing.index)) return respond(state_gone());
   const bool is_cut = listing.has_more && listing.entries.size() < range.limit;
   if (is_cut && bytes_max == kSmallBytesMax) {
     return worker_.post(when_there_is_room(respond, [=, this] {
       send_list(range, respond, listing_bytes_max());
     }));
   }
-  respond(json(200, page_of(listing.entries, listing.has_more)));
+  respond(page_of(listing.entries, listing.has_more, listing.index).response);
 }
 
 void Api::read(const HttpRequest& request,

@@ -63,6 +63,7 @@ struct ApplyResult {
 struct Listing {
   std::vector<std::pair<std::string, std::string>> entries = {};
   bool has_more = false;  // after them
+  Index index = 0;  // the entry that was applied last
 };
 
 struct KvStoreLimits {

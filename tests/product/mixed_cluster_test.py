@@ -195,7 +195,26 @@ class MixedClusterTest(CourseByGitTest):
             cluster.expect_values("a", "b", "c")
             self.assertEqual(1, len(set(cluster.origins())))
 
-        self.for_each_cluster(check)
+        self.for_each_cluster(check, stages=[7])
+
+    def test_cluster_that_the_release_has_restored_is_upgraded_node_by_node(self):
+        old = self.workspace / "bazel-bin" / STAGES[8] / "node_server"
+        with MixedCluster(8, old, old) as cluster:
+            cluster.start_with_data()
+            backup = cluster.save_backup(3)
+            cluster.kill()
+            cluster.delete_data()
+            cluster.write_cluster_file("restored")
+            cluster.start(options=[f"--restore={backup}"])
+            cluster.put("c")
+
+            for node in NODES:
+                cluster.kill([node])
+                cluster.programs[node] = pathlib.Path(STAGES[8], "node_server").absolute()
+                cluster.start([node])
+                cluster.put(f"k{node}")
+
+            cluster.expect_values("a", "b", "c", "k1", "k2", "k3")
 
     def test_node_with_the_data_of_another_cluster_is_stopped(self):
         def check(cluster):

@@ -77,6 +77,27 @@ TEST(a_restored_cluster_goes_on_when_it_is_started_again) {
               expect_refusal(local({data[0], data[1], "--restore", backup})));
 }
 
+#if RAFT_HAS_TTL
+// The backup can't know of the first restore, nor of the tokens since.
+TEST(fencing_tokens_rise_when_a_backup_is_restored_twice) {
+  const std::string backup = back_up_a_local_cluster();
+  std::uint64_t highest = 0;
+  for (const char* data : {"first", "second"}) {
+    Program server(
+        local({"--data-dir", directory_.file(data), "--restore", backup}));
+    server.wait_for_output("ready");
+    for (int owner = 0; owner < 2; ++owner) {
+      const std::uint64_t token = std::stoull(
+          client({"lock", "l", "--", "sh", "-c", "echo $RAFT_LOCK_INDEX"})
+              .output);
+      CPPUNIT_ASSERT(token > highest);
+      highest = token;
+    }
+    end(server);
+  }
+}
+#endif
+
 // It would begin without the backup's data, if the others are a majority.
 TEST(a_cluster_that_was_restored_in_part_does_not_start) {
   const std::string backup = back_up_a_local_cluster();

@@ -1,9 +1,9 @@
-// The operators' part of the HTTP API: backups, long polling, a user's program
-// (docs/own_machine.md), and checks for operators' mistakes. The Api offers
-// each request to its Front first.
+// The operators' part of the HTTP API: backups, long polling, long lists, a
+// user's program (docs/own_machine.md), and checks for operators' mistakes. The
+// Api offers each request to its Front first.
 //
-// Its functions never wait. Any thread may call those that are const; the
-// others run on the thread of the HTTP server.
+// Its functions never wait. Any thread may call send_list() and those that are
+// const; the others run on the thread of the HTTP server.
 #pragma once
 
 #include <cstdint>
@@ -16,11 +16,13 @@
 #include "common/store/watches.h"
 #include "common/threads/worker.h"
 #include "operations/shared/api_downloads.h"
+#include "replica_kept_lists.h"
 
 namespace raft {
 
 class Api;
 class Server;
+struct ListRange;
 struct ServerStatus;
 
 class Front {
@@ -42,6 +44,12 @@ class Front {
                   const Respond& respond,
                   const KeyRange& range,
                   std::function<void()> on_ready);
+
+  // Responds with a page of a list. If it has more than
+  // `bytes_max`, a worker makes it.
+  void send_list(const ListRange& range,
+                 const Respond& respond,
+                 std::size_t bytes_max);
 
   // Adds a field to the body of /v1/status for each problem that the node has.
   void add_problems(const ServerStatus& status, JsonWriter& body) const;
@@ -73,6 +81,10 @@ class Front {
   void handle_run(const HttpRequest& request, const Respond& respond);
   void handle_ask(const HttpRequest& request, const Respond& respond);
   std::string other_cluster(const HttpRequest& request) const;
+  void send_page(const ListRange& range,
+                 const Respond& respond,
+                 std::size_t bytes_max,
+                 KeptLists::State kept);
   // These two run on watch_worker_.
   void confirm_soon(IdlePoll poll);
   void confirm_idle_polls();
@@ -81,6 +93,7 @@ class Front {
   Server& server_;
   std::uint64_t backups_ = 0;  // how many backups clients have saved
   Downloads downloads_;
+  Worker list_worker_;  // makes the large pages of lists
   std::vector<IdlePoll> idle_polls_;  // only watch_worker_ uses them
   Worker watch_worker_;  // responds to long polls, and never waits
 };

@@ -22,7 +22,7 @@ HttpResponse unknown_outcome(int status,
 }
 
 // Converts the program's answer to an HTTP response. `index` is the command's
-// log index, or 0 if nothing was appended to the log.
+// index for clients, or 0 if nothing was appended to the log.
 HttpResponse response_of(const ProgramAnswer& answer, Index index = 0) {
   switch (answer.kind) {
     case ProgramAnswer::kDone: {
@@ -111,9 +111,10 @@ void Front::handle_run(const HttpRequest& request, const Respond& respond) {
         }
         // For a retry, this is the index of the original command.
         const Index index = result.applied.index;
+        const Index seen = server_.store().client_index(index);
         server_.operations().machine().await(
-            index, [respond, index](const ProgramAnswer& answer) {
-              respond(response_of(answer, index));
+            index, [respond, seen](const ProgramAnswer& answer) {
+              respond(response_of(answer, seen));
             });
       });
 }

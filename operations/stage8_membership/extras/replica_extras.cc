@@ -1,5 +1,6 @@
 // The hooks that Replica::run() calls, and the code for leases, watches and
 // notes. replica_extras.h explains these terms.
+#include <algorithm>
 #include <utility>
 
 #include "replica/replica.h"
@@ -12,11 +13,13 @@ Extras::Extras(Replica& replica, DataLimit data_limit)
       store_(replica.store_),
       pending_writes_(replica.pending_writes_),
       now_(replica.now_),
+      kept_lists_(replica.store_),
       data_limit_(data_limit) {}
 
 void Extras::before_output() {
   leave_to_others();
   update_founders_due();
+  propose_clock();
   // Nobody can renew a backup's leases while the cluster awaits its founders.
   // Pause the leases' clock meanwhile.
   if (node_.awaits_founders()) {
@@ -48,7 +51,12 @@ void Extras::after_output() {
   }
 }
 
+TimePoint Extras::next_run() const {
+  return owes_clock() ? std::min(next_second_, now_ + kTick) : next_second_;
+}
+
 void Extras::handle(Watch watch) {
+  watch.changed_after = store_.offsets().log_index(watch.changed_after);
   const bool is_taken = watches_.add(watch, store_.last_applied(), now_);
   if (!is_taken) replica_.answer(std::move(watch.done), WatchEnd::kRefused);
 }
@@ -77,6 +85,9 @@ void Extras::expect_requests(const Entry& entry, bool is_for_machine) {
 
 void Extras::note_changes(const Command& command, Index index) {
   if (command.operation == Operation::kSecond) next_second_ = now_ + kSecond;
+  // A stale poll may be waiting with an index of the cluster before the
+  // restore.
+  if (command.operation == Operation::kClock) end_watches();
   for (const std::string& key : store_.changed_keys()) {
     watches_.note_change(key, index);
   }

@@ -20,6 +20,7 @@
 #include "common/store/watches.h"
 #include "guard/guarded_node.h"
 #include "replica/pending_writes.h"
+#include "replica_kept_lists.h"
 #include "store/kv_store.h"
 
 namespace raft {
@@ -58,6 +59,13 @@ class Extras {
   // Responds to all watches: the store was replaced, or the server stops.
   void end_watches() { watches_.restart(store_.last_applied()); }
 
+  // Sets the time for the next run, in microseconds since 1970.
+  void set_wall_clock(std::uint64_t now_us) { wall_clock_us_ = now_us; }
+
+  // Whether the cluster is new, and must not serve clients yet: it awaits a
+  // founder, or the entry with the clock after a restore.
+  bool is_opening() const;
+
   // Drops the command's stamp while a member may be too old to read it.
   void adapt(Command& command) const;
 
@@ -74,7 +82,10 @@ class Extras {
   bool is_batch_done() const { return note_index_ == 0; }
 
   // Returns when the replica must run again, even if no event arrives.
-  TimePoint next_run() const { return next_second_; }
+  TimePoint next_run() const;
+
+  // Any thread may use the result.
+  KeptLists& kept_lists() { return kept_lists_; }
 
   // Returns the number of open watches.
   std::size_t waiting_clients() const { return watches_.waiting(); }
@@ -109,6 +120,10 @@ class Extras {
   void update_founders_due();
   std::uint32_t usable_format() const;
 
+  // replica_restore.cc defines these functions, for a restored cluster.
+  bool owes_clock() const;
+  void propose_clock();
+
   Replica& replica_;  // owns the next four members
   ObservedNode& node_;
   const KvStore& store_;
@@ -116,6 +131,7 @@ class Extras {
   const TimePoint& now_;
 
   Watches watches_;
+  KeptLists kept_lists_;
   // When to propose the next Operation::kSecond; max() while one is pending.
   TimePoint next_second_ = {};
   Index note_index_ = 0;  // this leader's uncommitted note; 0 if none
@@ -124,6 +140,8 @@ class Extras {
   Index committed_ = 0;  // the commit index in the previous run
   TimePoint progress_at_ = {};  // the last time of a commit, or of no backlog
   TimePoint next_leave_ = {};  // the earliest next leadership transfer
+  std::uint64_t wall_clock_us_ = 0;
+  Term clock_term_ = 0;  // in which this node has appended its clock
   DataLimit data_limit_;
   std::optional<TimePoint> founders_due_;  // set while a leader is known
 };

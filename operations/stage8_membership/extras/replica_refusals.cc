@@ -1,5 +1,5 @@
 // Writes that a leader refuses although Raft would accept them: the cluster
-// awaits a founder, a member is too old for the command, or the store is full.
+// is not yet open, a member is too old for the command, or the store is full.
 #include <algorithm>
 #include <chrono>
 
@@ -31,7 +31,7 @@ void Extras::update_founders_due() {
 
 TimePoint Extras::next_batch_min() const {
   const bool has_leader = node_.leader() != kNoNode && !replica_.lacks_quorum_;
-  if (!has_leader || !node_.awaits_founders()) return TimePoint::min();
+  if (!has_leader || !is_opening()) return TimePoint::min();
   return founders_due_.value_or(now_ + kFoundersPatience);
 }
 
@@ -54,6 +54,7 @@ void Extras::adapt(Command& command) const {
 std::optional<WriteStatus> Extras::refusal_of(const Command& command) const {
   if (node_.role() != Role::kLeader) return {};
   if (node_.awaits_founders()) return WriteStatus::kUnheardMember;
+  if (is_opening()) return WriteStatus::kUnavailable;
   if (format_of(command) > usable_format()) return WriteStatus::kOldMember;
   // A write fits if it needs no more than the free room plus what it replaces.
   const std::uint64_t room = DataLimit{data_bytes_max()}.room(

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/api/stamp_clock.h"
 #include "common/logging.h"
 #include "common/program/service.h"
 #include "server/server.h"
@@ -33,6 +34,7 @@ void Operations::start() {
 }
 
 void Operations::before_run(std::vector<Event>& events) {
+  replica_.set_wall_clock(stamp_of_now());
   propose_moves(events);  // the new addresses, after all members have moved
   if (is_stopping_) replica_.end_watches();
 }
@@ -44,6 +46,7 @@ void Operations::after_run(const ReplicaOutput& output) {
   }
   const GuardedNode& node = replica_.node();
   const TimePoint now = Clock::now();
+  trim_kept_lists(output.replaced_store != nullptr, now);
   const Readiness readiness = replica_.readiness();
   if (readiness == Readiness::kReady && !node.is_outside()) {  // it is a member
     other_clusters().note_service(now);  // this cluster serves clients
@@ -55,6 +58,14 @@ void Operations::after_run(const ReplicaOutput& output) {
   if (is_late && !std::exchange(has_named_founders_, true)) {
     log_warning(founders_warning(status()));
   }
+}
+
+void Operations::trim_kept_lists(bool is_store_replaced, TimePoint now) {
+  const std::size_t bytes_max = server_.options().data_bytes_max / 4;
+  auto dropped = is_store_replaced ? kept_lists().clear()
+                                   : kept_lists().trim(bytes_max, now);
+  if (dropped.empty()) return;
+  list_worker_.post([dropped = std::move(dropped)] {});
 }
 
 // Exits on a fatal objection. Otherwise warns once per sender, not per message.
