@@ -140,6 +140,7 @@ class KvStore {
   void evict_sessions();
   void note_stamp(const Command& command);
   void raise_floor(const std::string& evicted_id);
+  void stamp_old_sessions(const Command& command);
   std::optional<std::string> value_of(const std::string& key) const;
 
   const KvStoreLimits limits_;
@@ -147,9 +148,9 @@ class KvStore {
   std::set<KeyValue, std::less<>> values_;
   Index last_applied_ = 0;
 
+  Stamps stamps_;
   std::unordered_map<std::string, Session> sessions_;
   std::list<std::string> lru_;  // client ids, the longest unused one first
-  Stamps stamps_;
 };
 
 }  // namespace raft

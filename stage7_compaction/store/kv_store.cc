@@ -109,10 +109,7 @@ void KvStore::skip(Index index) {
 ApplyResult KvStore::execute_stamped(const Command& command,
                                      Index index,
                                      Term term) {
-  // A snapshot that was stored without stamps has no floor, although its table
-  // may have evicted sessions. All nodes must assume so, or they would differ.
-  const bool is_full = sessions_.size() >= limits_.sessions_max;
-  if (is_full && stamps_.highest == kNoStamp) stamps_.floor = kLowestStamp;
+  stamp_old_sessions(command);
   const bool may_be_evicted =
       !sessions_.contains(command.client_id) && command.stamp <= stamps_.floor;
   // An entry that was stored without a stamp must replay as it always did.
@@ -228,6 +225,23 @@ void KvStore::raise_floor(const std::string& evicted_id) {
   const auto evicted = stamps_.of_client.extract(evicted_id);
   const Stamp stamp = evicted ? evicted.mapped() : kLowestStamp;
   stamps_.floor = std::max(stamps_.floor, stamp);
+}
+
+// For data that was stored without stamps. Its sessions have begun before the
+// first one that opens with a stamp, so they get a stamp just below that.
+void KvStore::stamp_old_sessions(const Command& command) {
+  if (stamps_.of_client.size() >= sessions_.size()) return;
+  // Such data does not say whether a full table has evicted a session yet.
+  if (sessions_.size() >= limits_.sessions_max) {
+    stamps_.floor = std::max(stamps_.floor, kLowestStamp);
+  }
+  const bool opens_session = !sessions_.contains(command.client_id) &&
+                             command.serial == 1 &&
+                             command.stamp > stamps_.floor;
+  if (!opens_session || command.stamp == kLowestStamp) return;
+  for (const std::string& client_id : lru_) {
+    stamps_.of_client.try_emplace(client_id, command.stamp - 1);
+  }
 }
 
 Stamp KvStore::fresh_stamp() const {

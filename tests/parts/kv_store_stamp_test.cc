@@ -106,6 +106,16 @@ TEST(entries_without_a_stamp_replay_without_the_floor) {
   ASSERT_EQUAL(kExpired, write("bob", kLowestStamp));
 }
 
+// Alice has sent the stamp 10, but a server of an older version has dropped it.
+TEST(a_session_that_was_stored_without_its_stamp_is_not_opened_again) {
+  write("alice", kNoStamp);
+  write("bob", 20);
+  write("carol", 30);
+
+  ASSERT_EQUAL(kExpired, write("alice", 10));
+  ASSERT_EQUAL(kDone, write("dave", 20));
+}
+
 // Six clients with random clocks have two writes each, which arrive in any
 // order, and any number of times.
 TEST(no_order_of_copies_executes_a_write_twice) {
