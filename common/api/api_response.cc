@@ -159,7 +159,7 @@ HttpResponse stamp_too_high(Stamp fresh) {
   return session_refusal(
       409,
       "stamp_too_high",
-      "Raft-Since is over a minute ahead of this server's clock",
+      "Raft-Since is over a second ahead of this server's clock",
       fresh);
 }
 

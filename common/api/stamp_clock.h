@@ -15,10 +15,12 @@ inline Stamp stamp_of_now() {
   return static_cast<Stamp>(since_1970 / std::chrono::microseconds(1));
 }
 
-// Whether the stamp is over a minute ahead of this machine's clock.
+// Whether the stamp is over a second ahead of this machine's clock. A busy
+// cluster may evict a session after a second, so with more leeway one fast
+// clock could lift the floor above all right ones.
 inline bool is_far_ahead(Stamp stamp) {
-  constexpr Stamp kMinute = 60'000'000;
-  return stamp > stamp_of_now() + kMinute;
+  constexpr Stamp kLeeway = 1'000'000;
+  return stamp > stamp_of_now() + kLeeway;
 }
 
 }  // namespace raft

@@ -15,7 +15,7 @@ using namespace std::string_literals;
 
 constexpr std::uint64_t kNodes = 3;
 
-constexpr Stamp kHour = 3'600'000'000;
+constexpr Stamp kHalfAMinute = 30'000'000;
 
 // The first write of a client, which puts its name.
 HttpRequest first_write(const std::string& client, Stamp stamp) {
@@ -107,7 +107,7 @@ TEST(a_stamp_far_ahead_of_the_servers_clock_is_refused) {
   http_.start();
 
   const HttpResponse refusal =
-      http_.ask_leader(first_write("alice", stamp_of_now() + kHour));
+      http_.ask_leader(first_write("alice", stamp_of_now() + kHalfAMinute));
 
   CPPUNIT_ASSERT_EQUAL("409 stamp_too_high unknown"s, summary_of(refusal));
   CPPUNIT_ASSERT(http_.value_at(http_.leader(), "k") == std::nullopt);
