@@ -401,6 +401,30 @@ class ServiceTest(unittest.TestCase):
                 self.assertTrue(all(target["instant"] for target in panel["targets"]))
 
     @unittest.skipUnless(shutil.which("promtool"), "prometheus is missing")
+    def test_the_dashboard_keeps_two_clusters_of_one_job_apart(self):
+        panels = json.loads((PACKAGING / "dashboard.json").read_text())["panels"]
+        queries = [target["expr"].replace("$job", "raft-kv").replace("$cluster", ".*")
+                   for panel in panels for target in panel["targets"]]
+        names = set(re.findall(r"(\w+)\{", " ".join(queries)))
+        # Each cluster has two nodes. Their label need not be `cluster`.
+        series = [{"series": f'{name}{{job="raft-kv", env="{env}", node="{node}"{bucket}}}',
+                   "values": "1x5" if name == "raft_is_leader" else f"0+{step}x5"}
+                  for name in names for env, step in (("busy", 9000), ("idle", 1))
+                  for node in (1, 2) for bucket in (
+                      (', le="1"', ', le="+Inf"') if name.endswith("_bucket") else ("",))]
+        both = [{"labels": f'{{env="{env}"}}', "value": 1} for env in ("busy", "idle")]
+        cases = [(f"group by (env) ({query})", both) for query in queries]
+        [lag] = [query for query in queries if "raft_last_applied" in query]
+        cases.append((f"{lag} > 0", []))
+        file = self.directory / "tests.json"
+        file.write_text(json.dumps({"tests": [{
+            "interval": "30s", "input_series": series,
+            "promql_expr_test": [{"expr": query, "eval_time": "2m", "exp_samples": samples}
+                                 for query, samples in cases]}]}))
+
+        subprocess.run(["promtool", "test", "rules", file], check=True)
+
+    @unittest.skipUnless(shutil.which("promtool"), "prometheus is missing")
     def test_each_alert_fires_for_its_cause(self):
         # The metrics of a healthy node that takes 15,000 writes a second. In promtool's notation,
         # "A+B" starts at A, and grows by B with each sample. Prometheus scrapes the third node
