@@ -1,15 +1,17 @@
 #!/usr/bin/env python3
 """Tests examples/etcd.py, an etcd-compatible API on top of the store.
 
-KeysTest calls its key/value logic directly. The other tests send HTTP requests to running
+The first tests call its logic directly. Those of a `Service` send HTTP requests to running
 processes.
 """
+import asyncio
 import base64
 import concurrent.futures
 import http.client
 import json
 import os
 import pathlib
+import random
 import re
 import shutil
 import signal
@@ -19,6 +21,7 @@ import sys
 import tempfile
 import time
 import unittest
+import unittest.mock
 import urllib.error
 import urllib.request
 
@@ -52,14 +55,25 @@ def replace(key, value, new):
             "success": [{"request_put": {"key": text(key), "value": text(new)}}]}
 
 
-class KeysTest(unittest.TestCase):
+def message(fields):
+    return json.loads(json.dumps(fields), object_hook=etcd.Message)
+
+
+def summary(events):
+    """Returns the type, key and revision of each event."""
+    return [(event.get("type", "PUT"), base64.b64decode(event["kv"]["key"]).decode(),
+             int(event["kv"]["mod_revision"])) for event in events]
+
+
+class StoredKeys:
+    """A fixture: the text that the store would hold, and requests that change it."""
+
     def setUp(self):
         self.text, self.leases = None, {7: 10}
 
     def ask(self, name, request):
         keys = etcd.Keys(self.text, self.leases)
-        request = json.loads(json.dumps(request), object_hook=etcd.Message)
-        answer = etcd.as_etcd(getattr(keys, name)(request))
+        answer = etcd.as_etcd(getattr(keys, name)(message(request)))
         self.text = keys.text()
         return answer
 
@@ -70,6 +84,33 @@ class KeysTest(unittest.TestCase):
     def keys(self, **request):
         return [base64.b64decode(entry["key"]).decode()
                 for entry in self.ask("range", ALL | request).get("kvs", [])]
+
+
+class KeysTest(StoredKeys, unittest.TestCase):
+    def test_nested_conditions_are_judged_before_the_first_write(self):
+        self.put("old")
+        self.ask("txn", {"success": [
+            {"request_put": {"key": text("new")}}, {"request_delete_range": {"key": text("old")}},
+            {"request_txn": {"success": [{"request_txn": create("new", "") | {
+                "success": [{"request_put": {"key": text("new was absent")}}]}}]}},
+            {"request_txn": replace("old", "old", "") | {
+                "success": [{"request_put": {"key": text("old was there")}}]}}]})
+        self.assertEqual(["new", "new was absent", "old was there"], self.keys())
+
+    def test_an_empty_nested_transaction_succeeds(self):
+        self.assertEqual([{"response_txn": {"succeeded": True}}],
+                         self.ask("txn", {"success": [{"request_txn": {}}]})["responses"])
+
+    def test_a_malformed_step_is_refused_also_in_the_branch_that_does_not_run(self):
+        read = {"request_range": ALL}
+        for steps in ([{}], [1], [ALL], [{"request_put": {}}], [read | {"request_txn": {}}],
+                      [{"request_txn": {"compare": [{}]}}], [read] * 129):
+            with self.subTest(steps[0]), self.assertRaises(etcd.Refusal):
+                self.ask("txn", {"failure": steps})
+
+    def test_a_put_has_no_range(self):
+        self.put("b")
+        self.assertEqual({}, self.put("a", range_end=text("z"), prev_kv=True))
 
     def test_a_failed_transaction_has_no_succeeded_field(self):
         self.assertIs(self.ask("txn", create("lock", "anna"))["succeeded"], True)
@@ -187,11 +228,115 @@ class KeysTest(unittest.TestCase):
         self.put("more0")
 
     def test_a_value_is_not_shown_in_the_log(self):
-        request = json.loads(json.dumps(create("password", "secret")),
-                             object_hook=etcd.Message)
+        request = message(create("password", "secret"))
         self.assertIn("password", repr(request))
         self.assertIn("'value': 6", repr(request))
         self.assertNotIn("secret", repr(request))
+
+
+class WatchTest(StoredKeys, unittest.IsolatedAsyncioTestCase):
+    def stored(self):
+        return etcd.Keys(self.text, self.leases)
+
+    async def watch(self, **request):
+        """Returns a watch that has been created, and its further results."""
+        watch = etcd.Watch(message(ALL | request), self.stored(), unittest.mock.Mock())
+        results = watch.results()
+        self.assertTrue((await anext(results))["created"])
+        return watch, results
+
+    async def first_result(self, **request):
+        _, results = await self.watch(**request)
+        return await self.next_of(results)
+
+    async def next_of(self, results):
+        return etcd.as_etcd(await asyncio.wait_for(anext(results), console_process.DEADLINE_S))
+
+    async def test_a_watch_that_sees_few_states_gets_every_event_or_is_canceled(self):
+        rng, endings = random.Random(1), set()
+        for _ in range(100):
+            self.setUp()
+            watch, results = await self.watch()
+            expected = []
+            for _ in range(rng.randint(1, 12)):
+                key, revision = rng.choice("ab"), self.stored().next
+                if key in self.keys() and rng.random() < 0.5:
+                    self.ask("delete_range", {"key": text(key)})
+                    expected.append(("DELETE", key, revision))
+                else:
+                    self.put(key, value=text("x" * rng.choice([0, 1, 100, 5000, 30_000])))
+                    expected.append(("PUT", key, revision))
+
+            watch.show(self.stored())
+
+            result = await self.next_of(results)
+            endings.add("canceled" in result)
+            if "canceled" in result:
+                oldest = int(result["compact_revision"])
+                expected = [event for event in expected if event[2] >= oldest]
+                result = await self.first_result(start_revision=oldest)
+            self.assertEqual(expected, summary(result["events"]))
+        self.assertEqual({True, False}, endings)
+
+    async def test_changes_of_other_keys_neither_wake_nor_cancel_a_watch(self):
+        watch, results = await self.watch(key=text("quiet"), range_end=None)
+        for _ in range(20):
+            self.put("busy", value=text("x" * 5000))
+            watch.show(self.stored())
+        self.assertFalse(watch.has_news.is_set())
+
+        self.put("quiet")
+        watch.show(self.stored())
+
+        self.assertEqual([("PUT", "quiet", 22)], summary((await self.next_of(results))["events"]))
+
+    async def test_the_end_of_a_lease_is_a_revision_of_its_own(self):
+        self.put("lock", lease=7)
+        self.leases = {}
+        self.ask("txn", create("lock", "bert"))
+        self.assertEqual([("PUT", "lock", 2), ("DELETE", "lock", 3), ("PUT", "lock", 4)],
+                         summary((await self.first_result(start_revision=1))["events"]))
+
+    async def test_keys_that_were_stored_without_a_history_tell_their_latest_revision(self):
+        self.text = json.dumps({
+            "revision": 5, "removed": 5, "gone": [{"key": text("old")}], "keys": {text("new"): {
+                "create_revision": 5, "version": 1, "key": text("new"), "value": text("v"),
+                "lease": 0, "mod_revision": 5}}})
+        self.assertEqual([("DELETE", "old", 5), ("PUT", "new", 5)],
+                         summary((await self.first_result(start_revision=5))["events"]))
+        self.assertEqual("5", (await self.first_result(start_revision=4))["compact_revision"])
+        self.assertEqual("6", (await self.first_result(start_revision=5, prev_kv=True))[
+            "compact_revision"])
+
+    async def test_a_watch_is_canceled_if_the_store_returns_to_an_earlier_revision(self):
+        backup = self.stored()
+        self.put("k")
+        watch, results = await self.watch()
+        watch.show(backup)
+        self.assertIn("canceled", await self.next_of(results))
+
+    async def test_a_watch_ends_when_its_client_has_left(self):
+        watch, results = await self.watch()
+        watch.connection.transport = None
+        watch.show(self.stored())
+        self.assertIn("canceled", await self.next_of(results))
+
+    async def test_an_idle_watch_reports_its_progress_on_request(self):
+        with unittest.mock.patch.object(etcd, "PROGRESS_S", 0):
+            self.assertEqual({"header": {"revision": "1"}},
+                             await self.first_result(progress_notify=True))
+
+    async def test_one_read_serves_all_watches_and_does_not_wait_for_writes(self):
+        service = etcd.Etcd(["node"], None)
+        service.watches = {(await self.watch())[0] for _ in range(100)}
+        self.put("k")
+        service.read = unittest.mock.AsyncMock(return_value=self.stored())
+
+        async with service.turn:
+            await asyncio.wait_for(service.show_to_watches(), console_process.DEADLINE_S)
+
+        service.read.assert_awaited_once()
+        self.assertTrue(all(watch.has_news.is_set() for watch in service.watches))
 
 
 class SessionTest(unittest.IsolatedAsyncioTestCase):
@@ -232,6 +377,7 @@ class Service(unittest.TestCase):
 
     nodes, options, scheme, tls, keys = 3, [], "http", None, {}
     store_options = []
+    output = None  # the services' stdout, if it is no file
 
     @classmethod
     def setUpClass(cls):
@@ -258,7 +404,8 @@ class Service(unittest.TestCase):
     @classmethod
     def start(cls, name, *command):
         with open(f"{cls.folder}/{name}", "w") as log:
-            process = subprocess.Popen(command, stdout=log, stderr=log)
+            output = log if name == "store" else cls.output or log
+            process = subprocess.Popen(command, stdout=output, stderr=log)
         cls.addClassCleanup(process.wait)
         cls.addClassCleanup(process.terminate)
         return process
@@ -330,23 +477,49 @@ class ServiceTest(Service):
         self.assertEqual([None, "DELETE"], [event.get("type") for event in events])
         self.assertEqual(text("anna"), events[1]["prev_kv"]["value"])
 
-    def test_a_watch_that_starts_at_the_latest_deletion_reports_it(self):
-        service = self.services[0]
-        self.ask(service, "kv/put", {"key": text("gone")})
-        revision = self.ask(service, "kv/deleterange", {"key": text("gone")})["header"][
-            "revision"]
-        results = self.watch(service, key=text("gone"), start_revision=revision)
+    def test_a_watch_gets_every_event_since_its_start_revision(self):
+        service, key = self.services[0], {"key": text("often")}
+        first = int(self.ask(service, "kv/put", key)["header"]["revision"])
+        self.ask(service, "kv/put", key)
+        self.ask(service, "kv/deleterange", key)
+        results = self.watch(self.services[1], **key, start_revision=first)
         self.assertTrue(next(results)["created"])
         self.assertEqual(
-            [{"type": "DELETE", "kv": {"key": text("gone"), "mod_revision": revision}}],
-            next(results)["events"])
+            [("PUT", "often", first), ("PUT", "often", first + 1), ("DELETE", "often", first + 2)],
+            summary(next(results)["events"]))
 
-    def test_a_watch_that_may_have_missed_a_removal_is_canceled(self):
-        service = self.services[0]
-        before = self.ask(service, "kv/put", {"key": text("gone")})["header"]["revision"]
-        self.ask(service, "kv/deleterange", {"key": text("gone")})
-        *_, last = self.watch(service, key=text("gone"), start_revision=before)
-        self.assertTrue(last["canceled"])
+    def test_a_watch_at_a_paused_service_sees_a_short_lived_key(self):
+        results = self.watch(self.services[1], key=text("short"))
+        self.assertTrue(next(results)["created"])
+        self.processes[1].send_signal(signal.SIGSTOP)
+        try:
+            self.ask(self.services[0], "kv/put", {"key": text("short")})
+            self.ask(self.services[0], "kv/deleterange", {"key": text("short")})
+        finally:
+            self.processes[1].send_signal(signal.SIGCONT)
+        events = []
+        while len(events) < 2:
+            events += next(results)["events"]
+        self.assertEqual([None, "DELETE"], [event.get("type") for event in events])
+
+    def test_a_watch_from_before_the_history_is_canceled_as_compacted(self):
+        service, large = self.services[0], {"key": text("large"), "value": text("x" * 40_000)}
+        before = self.ask(service, "kv/put", large)["header"]["revision"]
+        after = self.ask(service, "kv/deleterange", large)["header"]["revision"]
+        *_, last = self.watch(service, key=text("large"), start_revision=before)
+        self.assertEqual({"header": {}, "canceled": True, "compact_revision": after}, last)
+
+    def test_only_a_transaction_has_steps(self):
+        service, steps = self.services[0], create("smuggled", "v")
+        self.ask(service, "lease/grant", steps | {"ID": 99, "TTL": 60})
+        self.ask(service, "lease/revoke", steps | {"ID": 99})
+        next(self.watch(service, **steps, key=text("k")))
+        self.assertNotIn("kvs", self.ask(service, "kv/range", {"key": text("smuggled")}))
+
+    def test_a_get_changes_nothing(self):
+        with self.assertRaises(urllib.error.HTTPError) as refused:
+            urllib.request.urlopen(f"http://{self.services[0]}/v3/lease/grant")
+        self.assertEqual(405, refused.exception.code)
 
     def test_a_body_may_come_in_chunks(self):
         body = json.dumps(create("chunks", "anna")).encode()
@@ -366,7 +539,11 @@ class ServiceTest(Service):
                 ("kv/range", ALL | {"revision": 1}, {}, 501, "revision"),
                 ("kv/range", {}, {}, 400, "key"),
                 ("kv/txn", [], {}, 400, "list"),
-                ("kv/txn", {"success": [{}]}, {}, 400, "unpack"),
+                ("kv/txn", {"success": [{}]}, {}, 400, "exactly one request"),
+                ("lease/grant", {"ID": 2**63}, {}, 400, "ID"),
+                ("watch", {}, {}, 400, "key"),
+                ("watch", {"create_request": {"key": text("b"), "range_end": text("a")}}, {}, 400,
+                 "range is empty"),
                 ("kv/put", {"key": text("k"), "value": text("x" * 2**21)}, {}, 400,
                  "Too Large"),
                 ("lease/grant", {"TTL": 100_000}, {}, 400, "ttl_s"),
@@ -399,6 +576,32 @@ class FullStoreTest(Service):
         self.assertIn("space exceeded", json.load(refused.exception)["error"])
         self.ask(service, "kv/put", {"key": text("k"), "value": text("x")})
         self.assertEqual("1", self.ask(service, "kv/range", ALL)["count"])
+
+    def test_the_history_takes_no_room_that_a_write_needs(self):
+        service, request = self.services[0], {"key": text("k"), "value": text("x" * 1500)}
+        for path in "put", "put", "put", "deleterange":
+            self.ask(service, f"kv/{path}", request)
+        self.assertNotIn("kvs", self.ask(service, "kv/range", ALL))
+
+
+class FailingOutputTest(Service):
+    nodes, output = 1, subprocess.PIPE
+
+    def put_long_keys(self, service):
+        """Their log lines are more than a pipe holds."""
+        for number in range(3):
+            self.assertIn("succeeded", self.ask(
+                service, "kv/txn", create(f"{service}{number}" + "k" * 20_000, "v")))
+
+    def test_a_write_succeeds_after_the_reader_of_stdout_has_ended(self):
+        self.processes[0].stdout.close()
+        self.put_long_keys(self.services[0])
+
+    def test_writes_and_the_exit_do_not_wait_for_the_reader_of_stdout(self):
+        self.addCleanup(self.processes[1].stdout.close)
+        self.put_long_keys(self.services[1])
+        self.processes[1].terminate()
+        self.assertEqual(0, self.processes[1].wait(timeout=console_process.DEADLINE_S))
 
 
 class FirstVersionTest(Service):
@@ -464,31 +667,73 @@ class EndTest(Service):
         self.assertEqual(0, self.processes[0].wait(timeout=30))
 
 
-class TlsTest(unittest.TestCase):
-    """Mutual TLS as in docs/operating.md: a client without a certificate is refused."""
+class TlsTest(Service):
+    """Mutual TLS as in docs/operating.md. Each certificate also names the nodes' host."""
 
-    def test_it_uses_the_certificates_of_the_cluster(self):
-        class TlsService(Service):
-            scheme = "https"
+    nodes, scheme, store_options = 1, "https", ["--tls-viewer-names=viewer"]
 
-        folder = tempfile.mkdtemp()
-        self.addCleanup(shutil.rmtree, folder)
-        certificate, key = folder + "/node.pem", folder + "/node.key"
+    @classmethod
+    def setUpClass(cls):
+        cls.files = tempfile.mkdtemp()
+        cls.addClassCleanup(shutil.rmtree, cls.files)
+        cls.certify("ca", "-addext", "keyUsage=critical,keyCertSign")
+        for name in "node", "viewer":
+            cls.certify(name, "-CA", "ca.pem", "-CAkey", "ca.key",
+                        "-addext", "subjectAltName=IP:127.0.0.1")
+        cls.options = [f"--tls-ca={cls.files}/ca.pem", f"--tls-cert={cls.files}/node.pem",
+                       f"--tls-key={cls.files}/node.key"]
+        cls.present("node")
+        super().setUpClass()
+
+    @classmethod
+    def certify(cls, name, *options):
         subprocess.run([
-            "openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt",
-            "ec_paramgen_curve:prime256v1", "-nodes", "-subj", "/CN=127.0.0.1", "-addext",
-            "subjectAltName=IP:127.0.0.1", "-keyout", key, "-out", certificate],
-            check=True, capture_output=True)
-        TlsService.options = [f"--tls-ca={certificate}", f"--tls-cert={certificate}",
-                              f"--tls-key={key}"]
-        TlsService.tls = ssl.create_default_context(cafile=certificate)
-        without_certificate = ssl.create_default_context(cafile=certificate)
-        TlsService.tls.load_cert_chain(certificate, key)
-        self.addCleanup(TlsService.doClassCleanups)
-        TlsService.setUpClass()
-        TlsService.tls = without_certificate
+            "openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1",
+            "-nodes", "-subj", f"/CN={name}", "-keyout", f"{name}.key", "-out", f"{name}.pem",
+            *options], cwd=cls.files, check=True, capture_output=True)
+
+    @classmethod
+    def present(cls, name):
+        cls.tls = ssl.create_default_context(cafile=f"{cls.files}/ca.pem")
+        if name:
+            cls.tls.load_cert_chain(f"{cls.files}/{name}.pem", f"{cls.files}/{name}.key")
+
+    def test_a_client_with_the_services_certificate_is_served(self):
+        self.present("node")
+        self.assertIn("succeeded", self.ask(self.services[0], "kv/txn", create("k", "v")))
+
+    def test_a_client_without_a_certificate_is_refused(self):
+        self.present(None)
         with self.assertRaises((OSError, http.client.HTTPException)):
-            TlsService.ask(TlsService.services[0], "kv/range", ALL)
+            self.ask(self.services[0], "kv/range", ALL)
+
+    def test_another_certificate_of_the_authority_gets_nothing(self):
+        self.present("viewer")
+        for path, request in (("kv/put", {"key": text("k")}), ("kv/range", ALL),
+                              ("watch", {"create_request": ALL}), ("lease/grant", {"TTL": 9})):
+            with self.assertRaises(urllib.error.HTTPError) as refused:
+                self.open(self.services[0], path, request)
+            self.assertEqual(403, refused.exception.code)
+
+    def first_line_in_a_network_of_its_own(self, *options):
+        launcher = ["unshare", "--map-root-user", "--net"]
+        if subprocess.run([*launcher, "true"], check=False).returncode:
+            self.skipTest("there are no network namespaces")
+        with subprocess.Popen(
+                [*launcher, sys.executable, TREE / "examples/etcd.py", "127.0.0.1:1", *options],
+                stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True) as process:
+            line = process.stdout.readline()
+            process.kill()
+        return line
+
+    def test_it_listens_beyond_loopback_only_with_mutual_tls_or_insecure(self):
+        for options, expected in (
+                (["--listen=0.0.0.0:0"], "will not listen"), (["--listen=:0"], "will not listen"),
+                (["--listen=[::]:0"], "will not listen"),
+                (["--listen=0.0.0.0:0", self.options[0]], "will not listen"),
+                (["--listen=0.0.0.0:0", "--insecure"], "speaks"),
+                (["--listen=0.0.0.0:0", *self.options], "speaks")):
+            self.assertIn(expected, self.first_line_in_a_network_of_its_own(*options))
 
 
 if __name__ == "__main__":
