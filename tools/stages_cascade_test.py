@@ -95,11 +95,71 @@ class ObstaclesTest(UntidyRepository, unittest.TestCase):
         for name in "x.cc", "old.h", "notes.txt":
             self.put(f"{A}/{name}", FIXED)
 
-        said = self.run_main("cascade", A)
+        said = self.run_main("cascade", A, status=1)
 
-        self.assertIn(f"{B}/x.cc is committed with the change already", said)
+        self.assertIn(f"{B}/x.cc is committed with the change already, but {C}/x.cc lacks", said)
         self.assertIn(f"There is no {B}/old.h", said)
         self.assertIn(f"{A}/notes.txt is not carried", said)
+
+    def test_a_file_that_a_later_stage_has_renamed_fails_the_cascade_after_the_others(self):
+        for is_deleted in False, True:
+            self.git("reset", "--hard")
+            self.put(f"{A}/x.cc", FIXED)
+            self.put(f"{A}/old.h", FIXED)
+            if is_deleted:
+                (self.root / A / "old.h").unlink()
+
+            said = self.run_main("cascade", A, status=1)
+
+            self.assertIn(f"There is no {B}/old.h", said)
+            self.assertIn("fixed", self.get(f"{C}/x.cc"))
+
+    def test_a_fix_that_all_later_stages_have_is_complete(self):
+        for stage in B, C:
+            self.edit(f"{stage}/x.cc", "line_3", "fixed")
+        self.commit()
+        self.put(f"{A}/x.cc", FIXED)
+
+        self.run_main("cascade", A)
+
+    def test_a_failed_check_fails_the_cascade(self):
+        self.put(f"{A}/x.cc", FIXED)
+        with unittest.mock.patch.object(stages_refresh, "CHECKS", ["-c exit(1)"]):
+            self.run_main("cascade", A, status=1)
+
+    def test_a_gap_is_named_also_if_a_conflict_stops_the_cascade(self):
+        self.edit(f"{C}/x.cc", "line_3", "other")
+        self.commit()
+        for name in "x.cc", "old.h":
+            self.put(f"{A}/{name}", FIXED)
+
+        self.assertIn(f"There is no {B}/old.h", self.run_main("cascade", A, status=1))
+
+    def test_a_file_marked_skip_worktree_is_neither_carried_nor_staged(self):
+        for stage in A, B, C:
+            self.put(f"{stage}/private.h", BASE)
+        self.commit()
+        self.git("update-index", "--skip-worktree", f"{A}/private.h", f"{C}/private.h")
+        self.put(f"{A}/private.h", "mine\n")
+        (self.root / C / "private.h").unlink()  # as in a sparse checkout
+        self.put(f"{A}/x.cc", FIXED)
+
+        self.run_main("cascade", A)
+
+        self.assertEqual([f"M  {stage}/x.cc" for stage in (A, B, C)],
+                         self.git("status", "--porcelain").splitlines())
+        self.assertEqual(("mine\n", BASE), (self.get(f"{A}/private.h"), self.get(f"{B}/private.h")))
+
+    def test_a_file_marked_skip_worktree_that_needs_the_change_stops_the_cascade(self):
+        self.git("update-index", "--skip-worktree", f"{C}/x.cc")
+        self.put(f"{C}/x.cc", BASE + "int mine();\n")
+        self.put(f"{A}/x.cc", FIXED)
+
+        said = self.run_main("cascade", A, status=1)
+
+        self.assertEqual(["cascade", B], named_command(said))
+        self.assertEqual(BASE + "int mine();\n", self.get(f"{C}/x.cc"))
+        self.assertEqual(f"S {C}/x.cc\n", self.git("ls-files", "-t", f"{C}/x.cc"))
 
     def test_a_listed_stage_without_its_folder_is_not_passed_over(self):
         self.put(f"{A}/x.cc", FIXED)
@@ -121,7 +181,8 @@ class ObstaclesTest(UntidyRepository, unittest.TestCase):
         self.put(f"{B}/x.cc", FIXED + "int b();\n")
         self.commit()
 
-        self.assertRegex(self.run_main(*command), f"Nothing was carried from {B}.*\n.*--since")
+        self.assertRegex(self.run_main(*command, status=1),
+                         f"Nothing was carried from {B}.*--since")
         self.assertNotIn("Nothing was carried", self.run_main(*command, "--since", "HEAD~1"))
         self.assertIn("fixed", self.get(f"{C}/x.cc"))
 
@@ -142,6 +203,57 @@ class ObstaclesTest(UntidyRepository, unittest.TestCase):
 
                 self.assertIn(f"git {broken} has failed", said)
                 self.assertEqual(FIXED + "int c();\n", self.get(f"{C}/x.cc"))
+
+
+class SecondCascadeTest(UntidyRepository, unittest.TestCase):
+    """The first cascade has carried two edits of x.cc, and a new file."""
+
+    def setUp(self):
+        super().setUp()
+        self.put(f"{A}/x.cc", FIXED.replace("line_15", "second"))
+        self.put(f"{A}/new.h", "int n;\n")
+        self.run_main("cascade", A)
+
+    def test_the_last_stage_follows_whatever_becomes_of_the_edits(self):
+        self.edit(f"{C}/x.cc", "line_9", "mine")
+        for text in FIXED, FIXED.replace("fixed", "fixed_again"), BASE:
+            self.put(f"{A}/x.cc", text)
+
+            self.run_main("cascade", A)
+
+            self.assertEqual(text.replace("line_9", "mine") + "int c();\n", self.get(f"{C}/x.cc"))
+
+    def test_the_whole_change_can_be_taken_back(self):
+        self.git("restore", "--staged", "--worktree", A)
+
+        self.run_main("cascade", A)
+
+        self.assertEqual("", self.git("status", "--porcelain"))
+
+    def test_the_edited_file_can_be_renamed(self):
+        (self.root / A / "x.cc").rename(self.root / A / "y.cc")
+
+        self.run_main("cascade", A)
+
+        self.assertEqual({"y.cc", "new.h"}, self.names_in(C))
+        self.assertEqual(self.get(f"{A}/y.cc") + "int c();\n", self.get(f"{C}/y.cc"))
+
+    def test_after_a_reset_another_fix_of_the_same_line_is_carried(self):
+        self.git("reset", "--hard")
+        self.edit(f"{A}/x.cc", "line_3", "other")
+
+        self.run_main("cascade", A)
+
+        self.assertEqual(BASE.replace("line_3", "other") + "int c();\n", self.get(f"{C}/x.cc"))
+
+    def test_a_change_that_was_taken_back_but_edited_later_is_kept_and_named(self):
+        self.edit(f"{C}/x.cc", "fixed", "mine")
+        self.put(f"{A}/x.cc", BASE)
+
+        said = self.run_main("cascade", A, status=1)
+
+        self.assertIn(f"{C}/x.cc may still have a change", said)
+        self.assertIn("mine", self.get(f"{C}/x.cc"))
 
 
 class RandomTest(UntidyRepository, unittest.TestCase):
@@ -211,7 +323,8 @@ class RandomTest(UntidyRepository, unittest.TestCase):
             self.git("add", path)
         for path in re.findall(r"(\S+) needs the change, but you have deleted", said):
             self.git("checkout", "--quiet", "HEAD", "--", path)
-        for path in re.findall(r"(\S+)(?: differs from the file|, but both exist)", said):
+        for path in re.findall(r"(\S+)(?: differs from the file|, but both exist| is not carried)",
+                               said):
             (self.root / path).rename(self.root / f"{path}.bak")
 
     def cascade_to_the_end(self):
@@ -223,7 +336,7 @@ class RandomTest(UntidyRepository, unittest.TestCase):
                     return
             if self.rng.random() < 0.8:  # A hasty user only runs the named command.
                 self.follow_advice(out.getvalue())
-            command = named_command(out.getvalue())
+            command = named_command(out.getvalue()) or command
         self.fail(f"the advice leads nowhere:\n{out.getvalue()}")
 
     def check_one_run(self):

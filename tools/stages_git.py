@@ -40,3 +40,8 @@ class Git:
     def listed(self, command: str, *words: str) -> list[str]:
         """Runs a command that has the option -z, and returns the items of its output."""
         return self(command, "-z", *words).split("\0")[:-1]
+
+    def skipped(self, *paths: str) -> set[str]:
+        """Returns the files in `paths` that are marked --skip-worktree: the user's private ones."""
+        return {item.removeprefix("S ") for item in self.listed("ls-files", "-t", "--", *paths)
+                if item.startswith("S ")}

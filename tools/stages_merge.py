@@ -6,6 +6,7 @@ obstacle can be repeated.
 """
 from __future__ import annotations
 
+import contextlib
 import pathlib
 import tempfile
 from collections.abc import Callable, Iterator
@@ -59,13 +60,15 @@ class _Obstacle(Exception):
 
 
 class Merge:
-    """Call plan() for each change, and then apply(), unless there are `obstacles`."""
+    """Call plan() for each change since the revision `since`, and then apply(), unless there are
+    `obstacles`."""
 
-    def __init__(self, git: Git) -> None:
+    def __init__(self, git: Git, since: str) -> None:
         self.obstacles: list[str] = []
-        self.notes: list[str] = []  # about changes that end here, and reach no further stage
+        self.gaps: list[str] = []  # about changes that end here, and reach no further stage
         self.conflicts: dict[str, list[Version]] = {}  # by path: base, ours and theirs
         self._git = git
+        self._since = since
         self._written: dict[str, Version] = {}
         self._deleted: list[str] = []
 
@@ -79,6 +82,42 @@ class Merge:
                 self._plan_deleting(old, change.before)
         except _Obstacle as obstacle:
             self.obstacles.append(str(obstacle))
+
+    def plan_correcting(self, change: Change, target: str) -> None:
+        """Like plan(), for the difference between what an earlier cascade has carried and what the
+        file has now. It makes no conflict and no obstacle, but a gap."""
+        path = f"{target}/{change.new_name}"
+        with contextlib.suppress(_Obstacle):
+            ours = self._version_of(path)
+            if self._has(ours, change) or (ours and not change.before):
+                return
+            if ours == change.before and not change.after:
+                self._deleted.append(path)
+                return
+            if ours and change.before and change.after:
+                merged = self._merged([change.before, ours, change.after])
+                if not self._has_conflict(merged):
+                    self._written[path] = merged
+                    return
+        self.gaps.append(f"{path} may still have a change of an earlier cascade, which you have "
+                         "taken back. Undo it there, and in the later stages.")
+
+    def is_changed(self, path: str) -> bool:
+        """Whether the working tree's file differs from the revision `since`."""
+        with contextlib.suppress(_Obstacle):
+            return self._version_of(path) != self._original(path)
+        return True
+
+    def had(self, change: Change, target: str) -> bool:
+        """Whether the folder's file had the change already at the revision `since`."""
+        original = self._original(f"{target}/{change.new_name}")
+        return bool(original) and self._has(original, change)
+
+    def lacks(self, path: str, change: Change) -> bool:
+        """Whether the working tree's file is without the change."""
+        with contextlib.suppress(_Obstacle):
+            return not self._has(self._version_of(path), change)
+        return True
 
     def apply(self) -> None:
         """Changes the index and the files. A conflict is left as `git merge` leaves it."""
@@ -96,6 +135,8 @@ class Merge:
     def _plan_deleting(self, path: str, before: Version | None) -> None:
         ours = self._version_of(path)
         if not ours:
+            if not self._original(path):
+                self._note_absence(path)
             return
         if ours != before:
             raise _Obstacle(f"{path} differs from the file that the change deletes: delete or "
@@ -116,28 +157,41 @@ class Merge:
             raise _Obstacle(f"{old} needs the change, but you have deleted or renamed it: undo "
                             "that until the cascade has passed")
         else:
-            self.notes.append(f"There is no {old}, so the change of that file is carried no "
-                              "further. If its code has moved, repeat the change there.")
+            self._note_absence(old)
+
+    def _note_absence(self, path: str) -> None:
+        self.gaps.append(f"There is no {path}, so the change of that file is carried no further. "
+                         "If its code has moved, repeat the change there.")
 
     def _plan_merging(self, path: str, new_path: str, sides: list[Version]) -> None:
-        base, ours, theirs = sides
-        merged = theirs
-        if ours not in (base, theirs):
-            text = self._merged_text(sides)
-            merged = self._stored(ours.mode if theirs.mode == base.mode else theirs.mode, text)
-            if CONFLICT.search(as_bytes(text)):
-                if ours.blob not in self._git("ls-files", "--stage", "--", path):
-                    raise _Obstacle(f"{path} conflicts with the change, and has content that git "
-                                    f"lacks: to get conflict markers in it, run `git add {path}`")
-                self.conflicts[new_path] = sides
+        _, ours, _ = sides
+        merged = self._merged(sides)
+        if self._has_conflict(merged):
+            if ours.blob not in self._git("ls-files", "--stage", "--", path):
+                raise _Obstacle(f"{path} conflicts with the change, and has content that git "
+                                f"lacks: to get conflict markers in it, run `git add {path}`")
+            self.conflicts[new_path] = sides
         if path != new_path:
             self._deleted.append(path)
         elif merged == ours:
-            if ours.blob in self._git("ls-tree", "HEAD", "--", path):
-                self.notes.append(f"{path} is committed with the change already. Check that the "
-                                  "stages after it have the change too.")
             return
         self._written[new_path] = merged
+
+    def _has(self, ours: Version | None, change: Change) -> bool:
+        """Whether the change would leave this version as it is."""
+        if not ours or not change.after:
+            return ours == change.after
+        return self._merged([change.before or self._stored(_PLAIN, ""), ours, change.after]) == ours
+
+    def _has_conflict(self, merged: Version) -> bool:
+        return bool(CONFLICT.search(as_bytes(self._git("cat-file", "blob", merged.blob))))
+
+    def _merged(self, sides: list[Version]) -> Version:
+        base, ours, theirs = sides
+        if ours in (base, theirs):
+            return theirs
+        return self._stored(ours.mode if theirs.mode == base.mode else theirs.mode,
+                            self._merged_text(sides))
 
     def _merged_text(self, sides: list[Version]) -> str:
         """Returns the three-way merge of base, ours and theirs, with markers at each conflict."""
@@ -156,8 +210,16 @@ class Merge:
     def _stored(self, mode: str, text: str) -> Version:
         return Version(mode, self._git("hash-object", "-w", "--stdin", data=text).strip())
 
+    def _original(self, path: str) -> Version | None:
+        """Returns the file of the revision `since`, or None."""
+        entry = self._git("ls-tree", self._since, "--", path).split()
+        return Version(entry[0], entry[2]) if entry and entry[1] == "blob" else None
+
     def _version_of(self, path: str) -> Version | None:
         """Stores the working tree's file in git. Returns None if there is no such file."""
+        if path in self._git.skipped(path):
+            raise _Obstacle(f"{path} needs the change, but is marked --skip-worktree: put your "
+                            f"edit aside, and run `git update-index --no-skip-worktree {path}`")
         file = self._git.root / path
         # To write the file, git would delete whatever is in its place, or in that of its folders.
         for name in path, *map(str, pathlib.Path(path).parents):

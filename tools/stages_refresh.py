@@ -23,10 +23,11 @@ CHECKS = ("tools/stages.py check", "tests/sim/mutants.py find", "-m learn.practi
 
 def changed_sources(git: Git, paths: list[str], since: str) -> list[str]:
     """Returns the course's C++ files in `paths` that are new, changed or deleted since the revision
-    `since`."""
-    where = ["--", *paths, *(f":!{copy}" for copy in copies_of_stages(git.root))]
-    files = {*git.listed("diff", "--name-only", "--no-renames", since, *where),
-             *git.listed("ls-files", "--others", "--exclude-standard", *where)}
+    `since`, except for those that are marked --skip-worktree."""
+    where = [*paths, *(f":!{copy}" for copy in copies_of_stages(git.root))]
+    files = {*git.listed("diff", "--name-only", "--no-renames", since, "--", *where),
+             *git.listed("ls-files", "--others", "--exclude-standard", "--", *where)}
+    files -= git.skipped(*where)
     return sorted(file for file in files if file.endswith((".h", ".cc")) and is_course_file(file))
 
 
