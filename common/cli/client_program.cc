@@ -85,7 +85,7 @@ int run_client(const std::string& stage,
   if (options.command.empty()) {
     return end_output(
         run_prompt(stage, options, [&](const ClientOptions& line) {
-          show(run(client, line, snapshot), line);
+          return show(run(client, line, snapshot), line);
         }));
   }
   return end_output(show(run(client, options, snapshot), options));

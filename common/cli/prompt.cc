@@ -11,14 +11,12 @@
 #include <iostream>
 #include <langinfo.h>
 #include <memory>
-#include <optional>
-#include <sstream>
 #include <sys/stat.h>
 #include <unistd.h>
 #include <utility>
 #include <vector>
 
-#include "common/files/text_file.h"
+#include "common/cli/command_reader.h"
 #include "common/result.h"
 
 namespace raft {
@@ -26,17 +24,14 @@ namespace {
 
 constexpr int kHistoryLines = 1000;
 
-// Reads the next line, and returns it without its newline; nothing at the end.
-using NextLine = std::function<std::optional<std::string>()>;
-
-// What is no terminal.
-std::optional<std::string> read_plain_line(bool is_first) {
+// Reads a line from a stdin that is no terminal.
+Result<std::string> read_plain_line(bool /*is_continuation*/) {
   std::string line;
-  if (!std::getline(std::cin, line)) return std::nullopt;
-  // Commands may come from a file, and that from Windows.
-  if (line.ends_with('\r')) line.pop_back();
-  const bool is_marked = is_first && line.starts_with(kByteOrderMark);
-  return is_marked ? line.substr(std::strlen(kByteOrderMark)) : line;
+  std::getline(std::cin, line);
+  if (std::ferror(stdin) != 0) {
+    return failure(std::string("cannot read stdin: ") + std::strerror(errno));
+  }
+  return std::cin.eof() ? line : line + '\n';
 }
 
 // libedit reads characters by the locale, and drops all that the locale lacks.
@@ -50,9 +45,8 @@ void use_utf8() {
 
 class EditedLines {
  public:
-  EditedLines(const std::string& prompt, std::vector<std::string> completions)
-      : prompt_(prompt),
-        completions_(std::move(completions)),
+  explicit EditedLines(std::vector<std::string> completions)
+      : completions_(std::move(completions)),
         editor_(el_init("client", stdin, stdout, stderr)),
         history_(history_init()) {
     el_set(editor_, EL_CLIENTDATA, this);
@@ -94,18 +88,20 @@ class EditedLines {
   EditedLines(const EditedLines&) = delete;
   EditedLines& operator=(const EditedLines&) = delete;
 
-  std::optional<std::string> next() {
+  // As CommandReader::NextLine.
+  std::string next(bool is_continuation) {
+    prompt_ = is_continuation ? "> " : "raft> ";
     int length = 0;
-    const char* line = el_gets(editor_, &length);
-    if (line == nullptr || length <= 0) {
+    const char* read = el_gets(editor_, &length);
+    if (read == nullptr || length <= 0) {
       std::printf("\n");
-      return std::nullopt;
+      return "";
     }
-    std::string result(line, static_cast<std::size_t>(length));
-    if (result.back() == '\n') result.pop_back();
+    std::string line(read, static_cast<std::size_t>(length));
+    if (line.back() == '\n') line.pop_back();
     HistEvent event;
-    if (!result.empty()) ::history(history_, &event, H_ENTER, result.c_str());
-    return result;
+    if (!line.empty()) ::history(history_, &event, H_ENTER, line.c_str());
+    return line + '\n';
   }
 
  private:
@@ -143,34 +139,6 @@ class EditedLines {
   std::string file_;
 };
 
-// The words of `line`, after quotes and backslashes are resolved; nothing when
-// a quote is not closed.
-std::optional<std::vector<std::string>> words_of(const std::string& line) {
-  Tokenizer* tokenizer = tok_init(nullptr);
-  int count = 0;
-  const char** words = nullptr;
-  const int status = tok_str(tokenizer, line.c_str(), &count, &words);
-  std::optional<std::vector<std::string>> result;
-  if (status == 0) result.emplace(words, words + count);
-  tok_end(tokenizer);
-  return result;
-}
-
-// The same, but what follows "run" or "ask" is one word, as it stands: its
-// quotes and blanks are for the servers' program. Options come before.
-std::optional<std::vector<std::string>> command_in(const std::string& line) {
-  std::istringstream rest(line);
-  std::vector<std::string> words;
-  std::string word;
-  while (rest >> word && word.starts_with("--")) {
-    if (word != "--") words.push_back(word);
-  }
-  if (word != "run" && word != "ask") return words_of(line);
-  words.insert(words.end(), {"--", word});
-  if (std::getline(rest >> std::ws, word)) words.push_back(word);
-  return words;
-}
-
 void print_help(const std::vector<CommandSpec>& commands) {
   for (const CommandSpec& command : commands) {
     std::printf("  %-8s %-15s %s\n",
@@ -186,14 +154,10 @@ void print_help(const std::vector<CommandSpec>& commands) {
       "  put c '{\"port\": 80}'\n");
 }
 
-NextLine open_lines(const std::string& stage,
-                    const std::vector<std::string>& servers,
-                    const std::vector<CommandSpec>& commands) {
-  if (!isatty(STDIN_FILENO)) {
-    return [is_first = true]() mutable {
-      return read_plain_line(std::exchange(is_first, false));
-    };
-  }
+CommandReader::NextLine open_terminal(
+    const std::string& stage,
+    const std::vector<std::string>& servers,
+    const std::vector<CommandSpec>& commands) {
   const std::string others =
       servers.size() > 1
           ? " and " + std::to_string(servers.size() - 1) + " more"
@@ -207,15 +171,15 @@ NextLine open_lines(const std::string& stage,
   for (const CommandSpec& command : commands) {
     completions.push_back(command.name);
   }
-  return [lines = std::make_shared<EditedLines>("raft> ", completions)] {
-    return lines->next();
-  };
+  return [lines = std::make_shared<EditedLines>(completions)](
+             bool is_continuation) { return lines->next(is_continuation); };
 }
 
 // The command in `words`, unless it is only possible on the command line.
 Result<ClientOptions> read_command(const std::string& stage,
                                    const std::vector<std::string>& words,
                                    const ClientOptions& options) {
+  if (words.front() == "exit") return failure("usage: exit");
   auto command = parse_command(stage, typed_words(stage, words), options);
   if (!command) return command;
   if (command->command.front() == "bench") {
@@ -232,40 +196,55 @@ Result<ClientOptions> read_command(const std::string& stage,
   return command;
 }
 
+// Returns the status with which a script ends after `command` has had `status`,
+// or 0 if the script goes on.
+int status_for_script(const ClientOptions& command, int status) {
+  const bool is_absent_key =
+      command.command.front() == "get" &&
+      status == exit_status(Outcome::kNotFoundOrMismatch);
+  if (status != 0 && !is_absent_key) return status;
+  // The next command may delete the value that could not be printed.
+  const bool is_printed = std::fflush(stdout) == 0 && std::ferror(stdout) == 0;
+  return exit_status(is_printed ? Outcome::kDone : Outcome::kOutputLost);
+}
+
+int refuse_command(const Error& error) {
+  std::fprintf(stderr, "error: %s; nothing was sent\n", error.message.c_str());
+  return exit_status(Outcome::kBadRequest);
+}
+
 }  // namespace
 
 int run_prompt(const std::string& stage,
                const ClientOptions& options,
-               const std::function<void(const ClientOptions&)>& run) {
+               const std::function<int(const ClientOptions&)>& run) {
   std::vector<CommandSpec> commands = client_commands(stage);
   std::erase_if(commands,
                 [](const CommandSpec& spec) { return spec.name == "bench"; });
-  const auto next_line = open_lines(stage, options.servers, commands);
-  while (const auto line = next_line()) {
-    if (line->find('\0') != std::string::npos) {
-      std::fprintf(stderr,
-                   "error: a NUL is in the line; nothing was sent. If the file "
-                   "is UTF-16, save it as UTF-8\n");
-      continue;
-    }
-    const auto words = command_in(*line);
-    if (!words) {
-      std::fprintf(stderr, "error: a quote is not closed; nothing was sent\n");
-      continue;
-    }
-    if (words->empty()) continue;
-    if (words->front() == "exit") break;
-    if (words->front() == "help" || words->front() == "--help") {
+  const auto run_words = [&](const std::vector<std::string>& words) {
+    if (words.empty()) return 0;
+    if (words.front() == "help" || words.front() == "--help") {
       print_help(commands);
-      continue;
+      return 0;
     }
-    const auto command = read_command(stage, *words, options);
-    if (command) {
-      run(*command);
-    } else {
+    const auto command = read_command(stage, words, options);
+    if (!command) return refuse_command(command.error());
+    return status_for_script(*command, run(*command));
+  };
+  const bool is_script = !isatty(STDIN_FILENO);
+  CommandReader reader(is_script
+                           ? read_plain_line
+                           : open_terminal(stage, options.servers, commands));
+  while (const auto read = reader.next()) {
+    const Result<std::vector<std::string>>& words = *read;
+    if (words && *words == std::vector<std::string>{"exit"}) break;
+    const int status =
+        words ? run_words(*words) : refuse_command(words.error());
+    if (status != 0 && is_script) {
       std::fprintf(stderr,
-                   "error: %s; nothing was sent\n",
-                   command.error().message.c_str());
+                   "error: stopped at line %zu; no later command was run\n",
+                   reader.line_number());
+      return status;
     }
   }
   return exit_status(Outcome::kDone);

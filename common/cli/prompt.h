@@ -9,14 +9,18 @@
 
 namespace raft {
 
-// Reads commands until Ctrl-D or "exit". Calls `run` for each valid command of
-// `stage`, with a copy of `options` that has the command in it. Prints an error
-// for an invalid one. A word may be quoted as in a shell, but the text of "run"
-// and "ask" is passed on unchanged. Returns Outcome::kDone.
+// Reads commands until the end of stdin or "exit": see command_reader.h. Calls
+// `run` for each valid command of `stage`, with a copy of `options` that has
+// the command in it. `run` returns the command's exit status. Prints an error
+// for an invalid command.
+//
+// Unless stdin is a terminal, the first command that is invalid or fails ends
+// the run, and its status is returned. A get of an absent key is no failure.
+// Otherwise returns 0.
 //
 // On a terminal, ~/.raft_client_history keeps the commands.
 int run_prompt(const std::string& stage,
                const ClientOptions& options,
-               const std::function<void(const ClientOptions&)>& run);
+               const std::function<int(const ClientOptions&)>& run);
 
 }  // namespace raft

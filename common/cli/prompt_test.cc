@@ -134,6 +134,22 @@ TEST(a_terminal_has_a_history_that_only_its_owner_can_read) {
   terminal.await("[put][Zoë][é € 😀] 77\r\n");
 }
 
+// Unlike a script, a person sees the error before typing the next command.
+TEST(a_terminal_goes_on_after_a_failure_and_asks_for_the_rest_of_a_command) {
+  const TemporaryDirectory home;
+  Terminal terminal(home);
+  for (const std::string line : {"nope\n", "put k status4\n", "put k 'a\n"}) {
+    terminal.await("raft> ");
+    terminal.type(line);
+  }
+  terminal.await("\n> ");
+  terminal.type("b'\n");
+  terminal.await("[put][k][a\r\nb] 77\r\n");
+  terminal.await("raft> ");
+
+  CPPUNIT_ASSERT_EQUAL("exited with status 0"s, terminal.end("exit\n"));
+}
+
 // A half of a character would be no UTF-8.
 TEST(a_terminal_deletes_whole_characters) {
   const TemporaryDirectory home;

@@ -63,6 +63,7 @@ std::string at_the_prompt(const Words& words) {
   std::string meaning;
   run_prompt(kStage, {}, [&](const ClientOptions& options) {
     meaning = "error: " + meaning_of(options) + "\n";
+    return 0;
   });
   std::cin.rdbuf(before);
   return meaning;

@@ -32,7 +32,7 @@ int main(int argc, char** argv) {
   if (options.command.empty()) {
     return end_output(
         run_prompt(RAFT_STAGE, options, [&](const ClientOptions& line) {
-          show(run(client, line), line);
+          return show(run(client, line), line);
         }));
   }
   return end_output(show(run(client, options), options));

@@ -45,7 +45,7 @@ int main(int argc, char** argv) {
   if (options.command.empty()) {
     return end_output(
         run_prompt(RAFT_STAGE, options, [&](const ClientOptions& line) {
-          show(with_stage_hint(run(client, line), line), line);
+          return show(with_stage_hint(run(client, line), line), line);
         }));
   }
   const Reply reply = with_stage_hint(run(client, options), options);

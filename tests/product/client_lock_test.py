@@ -262,11 +262,11 @@ class LockTest(unittest.TestCase):
             self.assertEqual((3, ""), (status.returncode, status.stdout))
             self.assertRegex(status.stderr, "^error: ")
 
-    def test_the_prompt_refuses_what_would_block_it_and_goes_on(self):
-        prompt = self.run_client("--json", input="watch a\nlock l -- true\nget a\n")
-        self.assertEqual([f"error: {name} works in a shell, and not at this prompt"
-                          for name in ("watch", "lock")], prompt.stderr.splitlines())
-        self.assertEqual("b", json.loads(prompt.stdout)["value"])
+    def test_the_prompt_refuses_what_would_block_it(self):
+        for name, command in ("watch", "watch a"), ("lock", "lock l -- true"):
+            prompt = self.run_client(input=f"{command}\nget a\n")
+            self.assertEqual((2, ""), (prompt.returncode, prompt.stdout))
+            self.assertIn(f"error: {name} works in a shell, and not at this prompt", prompt.stderr)
 
     def test_watch_of_a_prefix_prints_each_new_list(self):
         text, raw = (self.start([*self.client, "watch", "--prefix", "a", *words])

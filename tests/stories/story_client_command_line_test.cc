@@ -161,23 +161,35 @@ TEST(json_prints_the_answer_as_it_is) {
 }
 
 #if RAFT_HAS_PROMPT
-// Without a terminal the prompt is a plain reader of lines; a mistake in one
-// of them harms no other one.
+// Without a terminal, the prompt runs a script. A get of an absent key does not
+// end it.
 TEST(the_prompt_reads_commands_from_a_pipe) {
   cluster_.start();
   for (const std::string end : {"exit\nget never\n", ""}) {
     ClientProgram client(RAFT_STAGE, cluster_.client_address(1), {});
     client.program().write_input(
-        "put \"two words\" v\n\nfrobnicate\nget absent\nput 'open\n"
+        "put \"two words\" v\n\n# a comment\nget absent\n"
         "cas --expect-absent new w\nget \"two words\"\nget new\n"
-        "list tw\ndelete new\n" +
-        end);
+        "delete new\n" +
+        std::string(RAFT_HAS_HTTP ? "list tw\n" : "") + end);
     const ClientResult result = client.wait();
     const std::string list = RAFT_HAS_HTTP ? "two words\tv\n" : "";
     CPPUNIT_ASSERT_EQUAL(printed("v\nw\n" + list), result);
-    expect_part("frobnicate", result.error);
     expect_part("no such key", result.error);
   }
+}
+
+// The commands after a failed write may rely on it.
+TEST(a_script_ends_at_its_first_failed_write) {
+  cluster_.start();
+  ClientProgram client(RAFT_STAGE, cluster_.client_address(1), {});
+
+  client.program().write_input("put k 'a\nb'\ncas k x y\ndelete k\n");
+
+  const ClientResult result = client.wait();
+  CPPUNIT_ASSERT_EQUAL(failed(1), result);
+  expect_part("stopped at line 3", result.error);
+  expect(printed("a\nb\n"), {"get", "k"});
 }
 #endif
 
