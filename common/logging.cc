@@ -14,9 +14,9 @@
 #include <Poco/FormattingChannel.h>
 #include <Poco/Logger.h>
 #include <Poco/Message.h>
-#include <Poco/NumberFormatter.h>
 #include <Poco/PatternFormatter.h>
-#include <Poco/UTF8Encoding.h>
+
+#include "common/escapes.h"
 
 namespace raft {
 namespace {
@@ -60,38 +60,21 @@ std::string pattern() {
   return is_in_journal() ? "<%l>%t" : "%Y-%m-%d %H:%M:%S.%i %p %t";
 }
 
-// Names and messages from peers and clients may contain newlines.
+// Names and messages from peers and clients may contain newlines, and other
+// control characters.
 std::string one_line(const std::string& text) {
   std::string line = text;
   for (char& c : line) {
     if (static_cast<unsigned char>(c) < ' ') c = ' ';
   }
-  return line;
+  return with_escaped_controls(line);
 }
 
-// Besides the control characters, Unicode has some that end a line, or that
-// reverse the direction of the text.
-bool is_control(int code) {
-  return code < ' ' || (0x7F <= code && code <= 0x9F) ||
-         (0x2028 <= code && code <= 0x202E) ||
-         (0x2066 <= code && code <= 0x2069);
-}
-
-// Takes the first character off `text`, or its first byte if that begins none.
-std::string take_escaped_character(std::string_view& text) {
-  static const Poco::UTF8Encoding kUtf8;
-  const auto* const bytes = reinterpret_cast<const unsigned char*>(text.data());
-  const int size = kUtf8.sequenceLength(bytes, 1);
-  const bool is_whole = size > 0 && std::cmp_less_equal(size, text.size());
-  const int code = is_whole ? kUtf8.queryConvert(bytes, size) : -1;
-  const std::string_view character =
-      text.substr(0, code < 0 ? 1 : static_cast<std::size_t>(size));
-  text.remove_prefix(character.size());
-  if (code < 0) return "\\x" + Poco::NumberFormatter::formatHex(*bytes, 2);
-  if (code == '\n') return "\\n";
-  if (is_control(code))
-    return "\\u" + Poco::NumberFormatter::formatHex(code, 4);
-  return (code == '"' || code == '\\' ? "\\" : "") + std::string(character);
+std::string escaped_in_quotes(const Character& character) {
+  if (character.code == '\n') return "\\n";
+  if (character.is_control()) return character.escaped();
+  const bool is_special = character.code == '"' || character.code == '\\';
+  return (is_special ? "\\" : "") + std::string(character.bytes);
 }
 
 }  // namespace
@@ -152,7 +135,7 @@ std::string quoted_for_log(std::string_view text) {
   std::string quoted = "\"";
   std::string_view rest = text;
   for (int count = 0; count < kCharactersMax && !rest.empty(); ++count) {
-    quoted += take_escaped_character(rest);
+    quoted += escaped_in_quotes(take_character(rest));
   }
   quoted += '"';
   if (rest.empty()) return quoted;

@@ -78,6 +78,16 @@ TEST(a_line_has_the_time_the_level_and_the_event) {
   CPPUNIT_ASSERT(expected == log.lines());
 }
 
+// A line may quote a client, or a replicated program.
+TEST(no_line_controls_a_terminal) {
+  CPPUNIT_ASSERT(init_logging("debug"));
+  const CapturedStderr log;
+  log_error("a\033[2J\u009B2J\x9B");
+
+  const std::vector<std::string> expected = {R"(Error a [2J\u009B2J\x9B)"};
+  CPPUNIT_ASSERT(expected == log.lines());
+}
+
 // And what is graver.
 TEST(a_level_prints_its_own_lines_and_graver_ones) {
   CPPUNIT_ASSERT_EQUAL(""s, levels_logged_from("none"));

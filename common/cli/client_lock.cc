@@ -26,6 +26,7 @@
 #include "common/check.h"
 #include "common/client/client.h"
 #include "common/deadline.h"
+#include "common/escapes.h"
 #include "common/json.h"
 #include "common/program/running_children.h"
 
@@ -78,7 +79,8 @@ class Lock {
       remember_servers(client);
       if (reply.error != "conflict") return reply;
       if (!std::exchange(has_looked, true)) warn_of_key(client);
-      reply.message = "the lock belongs to " + reply.value.value_or("nobody");
+      reply.message = "the lock belongs to " +
+                      quoted_if_odd(reply.value.value_or("nobody"));
       if (left_ms == 0) return reply;
       new_client(std::min<std::int64_t>(left_ms, 60'000))
           .get(key_, {.changed_after = reply.index, .wait_s = 10});

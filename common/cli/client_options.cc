@@ -251,6 +251,10 @@ Result<ClientOptions> add_command(const std::string& stage,
   result.expect_absent = given.has("expect-absent");
   result.value_file = file_or_stream(given, "file");
   result.output_file = file_or_stream(given, "output");
+  if (is_stdout(result.output_file) && isatty(STDOUT_FILENO)) {
+    return failure(
+        "a backup is not for a terminal; redirect it, or give --output a FILE");
+  }
   const auto keep = given.number("keep", 0, 1, 1'000'000);
   if (!keep) return tl::make_unexpected(keep.error());
   result.keep = *keep;

@@ -1,14 +1,20 @@
 // The client program as its users meet it: what it prints, where, and with
 // which exit status.
+#include <map>
+#include <random>
+#include <sstream>
 #include <string>
 #include <vector>
 
 #include "common/cli/client_options.h"
+#include "common/escapes.h"
+#include "common/json.h"
 #include "tests/support/client_program.h"
 #include "tests/support/expect_part.h"
 #include "tests/support/proxy.h"
 #include "tests/support/reserved_port.h"
 #include "tests/support/scripted_server.h"
+#include "tests/support/seeds.h"
 #include "tests/support/test.h"
 #include "tests/support/test_cluster.h"
 
@@ -190,6 +196,119 @@ TEST(a_script_ends_at_its_first_failed_write) {
   CPPUNIT_ASSERT_EQUAL(failed(1), result);
   expect_part("stopped at line 3", result.error);
   expect(printed("a\nb\n"), {"get", "k"});
+}
+#endif
+
+#if RAFT_HAS_HTTP
+// Mostly of characters that mean something to the prompt, a list or a terminal.
+std::string random_text(std::mt19937_64& random, std::uint64_t pieces_min) {
+  static const Words kPieces = {"a",
+                                "n",
+                                "7",
+                                " ",
+                                "\t",
+                                "\n",
+                                "\r",
+                                "\r\n",
+                                "\"",
+                                "'",
+                                "\\",
+                                "#",
+                                "$",
+                                "--",
+                                "\033",
+                                "\x7F",
+                                "\u009B",
+                                "\u2028",
+                                "é",
+                                "😀",
+                                "\uFEFF",
+                                "run",
+                                std::string(1, '\0')};
+  std::string text;
+  for (auto count = pieces_min + random() % 6; count > 0; --count) {
+    text += kPieces[random() % kPieces.size()];
+  }
+  return text;
+}
+
+// Quotes `text` for the prompt in one of three ways. A NUL needs an escape.
+std::string random_quoting(std::mt19937_64& random, const std::string& text) {
+  const auto way = text.find('\0') == text.npos ? random() % 3 : 0;
+  if (way == 0) return "$" + quoted_as_in_c(text);
+  const char quote = way == 1 ? '\'' : '"';
+  std::string word(1, quote);
+  for (const char byte : text) {
+    if (quote == '\'' && byte == '\'') word += "'\\'";
+    if (quote == '"' && (byte == '"' || byte == '\\')) word += '\\';
+    word += byte;
+  }
+  return word + quote;
+}
+
+// Reads a key or a value of a list, as docs/api.md describes it.
+std::string unquoted(const std::string& field) {
+  if (!field.starts_with('"')) return field;
+  const std::string names = "abtnvfr\"\\";
+  std::string text;
+  for (std::size_t i = 1; i + 1 < field.size(); ++i) {
+    if (field[i] != '\\') {
+      text += field[i];
+    } else if (const auto at = names.find(field[++i]); at != names.npos) {
+      text += "\a\b\t\n\v\f\r\"\\"[at];
+    } else {
+      text += static_cast<char>(std::stoi(field.substr(i, 3), nullptr, 8));
+      i += 2;
+    }
+  }
+  return text;
+}
+
+using Entries = std::map<std::string, std::string>;
+
+Entries entries_in(const std::string& list) {
+  Entries entries;
+  std::istringstream lines(list);
+  for (std::string line; std::getline(lines, line);) {
+    const std::size_t tab = line.find('\t');
+    entries[unquoted(line.substr(0, tab))] = unquoted(line.substr(tab + 1));
+  }
+  return entries;
+}
+
+// Random keys and values go in through stdin, and come out of a plain list.
+TEST(a_list_shows_exactly_what_a_script_has_written) {
+  cluster_.start();
+  const auto run_script = [&](const std::string& script) {
+    ClientProgram client(RAFT_STAGE, cluster_.client_address(1), {});
+    client.program().write_input(script);
+    CPPUNIT_ASSERT_EQUAL_MESSAGE(script, printed(""), client.wait());
+  };
+  for_each_seed(10, [&](std::uint64_t seed) {
+    std::mt19937_64 random(seed);
+    Entries written;
+    std::string puts;
+    for (int i = 0; i < 30; ++i) {
+      const std::string key = random_text(random, 1);
+      written[key] = random_text(random, 0);
+      puts += "put -- " + random_quoting(random, key) + " \\\n ";
+      puts += random_quoting(random, written[key]) + " # it's done\n";
+    }
+
+    run_script(puts);
+    const std::string list = run({"list"}).output;
+
+    CPPUNIT_ASSERT_MESSAGE(puts + list, written == entries_in(list));
+    CPPUNIT_ASSERT_EQUAL(with_escaped_controls(list), list);
+    // The manual's recipe deletes keys that are quoted as in JSON.
+    std::string deletes;
+    for (const auto& [key, value] : written) {
+      const std::string json = JsonWriter().add("", key).text();  // {"":KEY}
+      deletes += "delete -- $" + json.substr(4, json.size() - 5) + "\n";
+    }
+    run_script(deletes);
+    expect(printed(""), {"list"});
+  });
 }
 #endif
 
