@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <atomic>
+#include <csignal>
 #include <cstdio>
 #include <deque>
 #include <optional>
@@ -10,6 +11,7 @@
 #include <thread>
 #include <vector>
 
+#include "common/cli/bench_keys.h"
 #include "common/deadline.h"
 #include "common/json.h"
 
@@ -18,8 +20,37 @@ namespace {
 
 constexpr std::size_t kThreads = 2;
 
-std::string key_of(std::uint64_t number) {
-  return "bench-" + std::to_string(number);
+using Kind = BenchRequest::Kind;
+
+// The stop signal that has come, or 0.
+std::atomic<int> stop_signal = 0;
+
+// Lets a stop signal end only the load, so that the keys are still deleted. A
+// signal that is ignored, as under nohup, stays so.
+void defer_stop_signals() {
+  for (const int signal : {SIGINT, SIGTERM, SIGHUP}) {
+    if (std::signal(signal, [](int number) { stop_signal = number; }) ==
+        SIG_IGN) {
+      std::signal(signal, SIG_IGN);
+    }
+  }
+  std::signal(SIGPIPE, SIG_IGN);  // The reader of our output may end first.
+}
+
+void end_if_stopped() {
+  if (stop_signal == 0) return;
+  std::fflush(stdout);
+  std::signal(stop_signal, SIG_DFL);
+  std::raise(stop_signal);
+}
+
+// Returns false if a stop signal comes before `time`.
+bool sleep_unless_stopped(TimePoint time) {
+  constexpr std::int64_t kLookMs = 50;
+  while (stop_signal == 0 && Clock::now() < time) {
+    std::this_thread::sleep_until(std::min(time, deadline_in_ms(kLookMs)));
+  }
+  return stop_signal == 0;
 }
 
 // A connection, its requests that have no response yet, and its results.
@@ -37,6 +68,11 @@ struct Lane {
   std::string first_error = {};
   Outcome first_outcome = Outcome::kDone;  // of the first failure
 
+  // A lane's first request is a put.
+  bool may_have_written() const {
+    return last_done != TimePoint() || first_outcome == Outcome::kUnknown;
+  }
+
   // The outcome of a put that was sent is unknown, unless the server has said
   // that it was not executed.
   void record_failure(const std::string& why, bool was_put) {
@@ -50,8 +86,9 @@ struct Lane {
 class Load {
  public:
   Load(const BenchOptions& options,
-       const std::function<std::unique_ptr<BenchConnection>()>& connect)
-      : options_(options), value_(options.value_bytes, 'x') {
+       const BenchConnect& connect,
+       BenchKeys& keys)
+      : options_(options), value_(options.value_bytes, 'x'), keys_(keys) {
     for (int i = 0; i < options.connections; ++i) {
       lanes_.push_back({.connection = connect()});
     }
@@ -68,7 +105,8 @@ class Load {
                    "storing %llu keys first\n",
                    static_cast<unsigned long long>(keys));
     }
-    for (std::uint64_t key = 0; key < keys; key += lanes_.size()) {
+    for (std::uint64_t key = 0; key < keys && stop_signal == 0;
+         key += lanes_.size()) {
       const Lane* failed =
           store(key, std::min<std::uint64_t>(lanes_.size(), keys - key));
       if (failed != nullptr) return failed;
@@ -80,14 +118,14 @@ class Load {
   // that never came, which would lower the rate of the healthy servers.
   double run() {
     const auto start = Clock::now();
-    const Deadline end = start + std::chrono::seconds(options_.seconds);
+    end_ = start + std::chrono::seconds(options_.seconds);
     std::vector<std::thread> threads;
     for (std::size_t i = 0; i < kThreads; ++i) {
-      threads.emplace_back([this, i, end] { drive(i, end); });
+      threads.emplace_back([this, i] { drive(i); });
     }
-    show_progress(start, end);
+    show_progress(start);
     for (std::thread& thread : threads) thread.join();
-    TimePoint last = end;
+    TimePoint last = end_;
     for (const Lane& lane : lanes_) last = std::max(last, lane.last_done);
     return std::chrono::duration<double>(last - start).count();
   }
@@ -96,21 +134,23 @@ class Load {
 
  private:
   // Keys `first` to `first + keys - 1`, each over a connection of its own.
+  // Takes all responses even after a failure, so that no put is under way when
+  // the keys are deleted.
   const Lane* store(std::uint64_t first, std::uint64_t keys) {
     for (std::uint64_t i = 0; i < keys; ++i) {
-      if (!send(lanes_[i], {{.key = key_of(first + i), .value = value_}})) {
-        return &lanes_[i];
-      }
+      if (!send(lanes_[i], {request_for(Kind::kPut, first + i)})) break;
     }
-    for (std::uint64_t i = 0; i < keys; ++i) {
-      if (!receive(lanes_[i])) return &lanes_[i];
+    const Lane* failed = nullptr;
+    for (Lane& lane : lanes_) {
+      if (!lane.waiting.empty()) receive(lane);
+      if (lane.failed > 0 && failed == nullptr) failed = &lane;
     }
-    return nullptr;
+    return failed;
   }
 
   // Serves every kThreads-th lane, from `first` on: sends requests over each,
   // waits for responses, and sends the next requests.
-  void drive(std::size_t first, Deadline end) {
+  void drive(std::size_t first) {
     std::mt19937_64 random(first);
     std::vector<Lane*> waiting;
     for (std::size_t i = first; i < lanes_.size(); i += kThreads) {
@@ -126,10 +166,10 @@ class Load {
                                .events = POLLIN,
                                .revents = 0});
       }
-      const auto left_ms = microseconds_until(end) / 1000 + options_.timeout_ms;
-      if (poll(descriptors.data(),
-               descriptors.size(),
-               static_cast<int>(left_ms)) == 0) {
+      constexpr int kPollMs = 100;  // so that a change of end_ is seen
+      if (poll(descriptors.data(), descriptors.size(), kPollMs) <= 0 &&
+          Clock::now() >=
+              end_.load() + std::chrono::milliseconds(options_.timeout_ms)) {
         for (Lane* lane : waiting) {
           lane->record_failure("no response", lane->waiting.front().is_put);
         }
@@ -140,7 +180,7 @@ class Load {
         Lane& lane = *waiting[i];
         if (descriptors[i].revents != 0) {
           const std::size_t received = receive_all(lane);
-          if (Clock::now() < end &&
+          if (Clock::now() < end_.load() &&
               !send(lane, next_requests(random, received))) {
             continue;
           }
@@ -158,11 +198,14 @@ class Load {
         options_.op == "put" || (options_.op == "mixed" && random() % 2 == 0);
     std::vector<BenchRequest> requests;
     for (std::size_t i = 0; i < count; ++i) {
-      requests.push_back({.is_put = is_put,
-                          .key = key_of(random() % options_.keys),
-                          .value = value_});
+      requests.push_back(request_for(is_put ? Kind::kPut : Kind::kGet,
+                                     random() % options_.keys));
     }
     return requests;
+  }
+
+  BenchRequest request_for(Kind kind, std::uint64_t key) const {
+    return {.kind = kind, .key = keys_.name_for(kind, key), .value = value_};
   }
 
   // False when the connection is broken.
@@ -174,7 +217,8 @@ class Load {
       return false;
     }
     for (const BenchRequest& request : requests) {
-      lane.waiting.push_back({.is_put = request.is_put, .sent = now});
+      lane.waiting.push_back(
+          {.is_put = request.kind == Kind::kPut, .sent = now});
     }
     return true;
   }
@@ -207,12 +251,16 @@ class Load {
     return received;
   }
 
-  void show_progress(TimePoint start, Deadline end) const {
+  // Returns at the end of the load, which a stop signal brings forward.
+  void show_progress(TimePoint start) {
     std::uint64_t before = 0;
     long long second = 0;
-    for (TimePoint next = start; next < end;) {
+    for (TimePoint next = start; next < end_.load();) {
       next += std::chrono::seconds(1);
-      std::this_thread::sleep_until(next);
+      if (!sleep_unless_stopped(next)) {
+        end_ = Clock::now();
+        return;
+      }
       const std::uint64_t now = done_.load();
       std::fprintf(stderr,
                    "%3lld of %lld s: %llu requests/s\n",
@@ -225,7 +273,9 @@ class Load {
 
   const BenchOptions& options_;
   const std::string value_;
+  BenchKeys& keys_;
   std::vector<Lane> lanes_;
+  std::atomic<Deadline> end_;  // after which no request is sent
   std::atomic<std::uint64_t> done_ = 0;
 };
 
@@ -271,6 +321,17 @@ int report(const BenchOptions& options,
   return exit_status(Outcome::kDone);
 }
 
+// Runs the load, prints its report, and returns an exit status.
+int measure(const BenchOptions& options, Load& load) {
+  if (const Lane* failed = load.prepare()) {
+    std::fprintf(stderr, "error: %s\n", failed->first_error.c_str());
+    return exit_status(failed->first_outcome);
+  }
+  if (stop_signal != 0) return exit_status(Outcome::kDone);
+  const double seconds = load.run();
+  return report(options, load.lanes(), seconds);
+}
+
 }  // namespace
 
 bool says_not_executed(const std::string& text) {
@@ -278,16 +339,30 @@ bool says_not_executed(const std::string& text) {
   return json && json->string("outcome") == "not_executed";
 }
 
-int run_bench(
-    const BenchOptions& options,
-    const std::function<std::unique_ptr<BenchConnection>()>& connect) {
-  Load load(options, connect);
-  if (const Lane* failed = load.prepare()) {
-    std::fprintf(stderr, "error: %s\n", failed->first_error.c_str());
-    return exit_status(failed->first_outcome);
+int run_bench(const BenchOptions& options, const BenchConnect& connect) {
+  defer_stop_signals();
+  // Load::prepare() stores a key for each connection.
+  BenchKeys keys(
+      std::max(options.keys, static_cast<std::uint64_t>(options.connections)));
+  std::optional<Load> load(std::in_place, options, connect, keys);
+  int status = measure(options, *load);
+  const bool has_keys =
+      std::ranges::any_of(load->lanes(), &Lane::may_have_written);
+  load.reset();  // closes its connections
+  if (has_keys) {
+    std::fflush(stdout);
+    std::fprintf(stderr,
+                 "deleting the keys that begin with %s\n",
+                 keys.prefix().c_str());
+    if (const auto deleted = keys.delete_written(options, connect); !deleted) {
+      std::fprintf(stderr,
+                   "error: some of these keys may be left: %s\n",
+                   deleted.error().message.c_str());
+      if (status == 0) status = exit_status(Outcome::kUnknown);
+    }
   }
-  const double seconds = load.run();
-  return report(options, load.lanes(), seconds);
+  end_if_stopped();
+  return status;
 }
 
 }  // namespace raft

@@ -15,7 +15,9 @@
 namespace raft {
 
 struct BenchRequest {
-  bool is_put = true;  // otherwise a get
+  enum class Kind { kPut, kGet, kDelete };
+
+  Kind kind = Kind::kPut;
   std::string key = {};
   std::string value = {};
 };
@@ -30,7 +32,7 @@ class BenchConnection {
   virtual Result<void> send(const std::vector<BenchRequest>& requests) = 0;
 
   // Waits for the response to the oldest request that has none; fails when it
-  // is an error, or does not come.
+  // is an error, or does not come. An absent key is no error.
   virtual Result<void> receive() = 0;
 
   // Whether receive() need not wait. Otherwise poll(2) tells when to call it.
@@ -45,13 +47,18 @@ class BenchConnection {
   virtual int descriptor() const = 0;
 };
 
+using BenchConnect = std::function<std::unique_ptr<BenchConnection>()>;
+
 // True if a response in JSON says that a write was surely not executed.
 bool says_not_executed(const std::string& text);
 
 // Runs the load that `options` describes, over connections that `connect`
-// makes. For get and mixed it stores the keys first. Returns an exit status:
-// Outcome::kDone, or that of the first failure when no request succeeded.
-int run_bench(const BenchOptions& options,
-              const std::function<std::unique_ptr<BenchConnection>()>& connect);
+// makes. For get and mixed it stores the keys first. It uses keys of its own,
+// and deletes them at the end: see bench_keys.h. A stop signal ends the load
+// early, and the process once the keys are deleted.
+//
+// Returns an exit status: that of the first failure when no request succeeded,
+// Outcome::kUnknown if keys may be left, and otherwise Outcome::kDone.
+int run_bench(const BenchOptions& options, const BenchConnect& connect);
 
 }  // namespace raft

@@ -16,10 +16,14 @@
 
 namespace raft::bench_test {
 
+using Kind = BenchRequest::Kind;
+
 // A server in name only: it notes the requests of all connections.
 struct Server {
   std::mutex mutex = {};
-  std::vector<BenchRequest> requests = {};
+  std::vector<BenchRequest> requests = {};  // puts and gets
+  std::set<std::string> deleted = {};
+  int deletes_to_fail = 0;
   std::size_t waiting_max = 0;  // for responses, on one connection
   // From the number of a request, counted from 1 on, to its end.
   std::function<Result<void>(std::size_t)> on_send = [](std::size_t) {
@@ -43,6 +47,11 @@ class Connection : public BenchConnection {
     const std::lock_guard lock(server_.mutex);
     Result<void> result;
     for (const BenchRequest& request : requests) {
+      if (request.kind == Kind::kDelete) {
+        if (server_.deletes_to_fail-- > 0) return failure("no leader");
+        server_.deleted.insert(request.key);
+        continue;
+      }
       server_.requests.push_back(request);
       waiting_.push_back(server_.requests.size());
       result = server_.on_send(waiting_.back());
@@ -52,6 +61,7 @@ class Connection : public BenchConnection {
   }
 
   Result<void> receive() override {
+    if (waiting_.empty()) return {};  // It is for a delete.
     Backoff(10, 10).wait(deadline_in_ms(60'000));
     const std::lock_guard lock(server_.mutex);
     const std::size_t number = waiting_.front();
@@ -92,8 +102,8 @@ TEST(gets_follow_after_each_key_was_stored) {
   std::set<std::string> gets;
   for (std::size_t i = 0; i < server.requests.size(); ++i) {
     const BenchRequest& request = server.requests[i];
-    CPPUNIT_ASSERT_EQUAL(i < 7, request.is_put);
-    if (request.is_put) {
+    CPPUNIT_ASSERT_EQUAL(i < 7, request.kind == Kind::kPut);
+    if (request.kind == Kind::kPut) {
       CPPUNIT_ASSERT_EQUAL(std::string(5, 'x'), request.value);
       ++puts[request.key];
     } else {
@@ -116,7 +126,7 @@ TEST(mixed_load_has_puts_and_gets) {
   int puts = 0;
   int gets = 0;
   for (const BenchRequest& request : server.requests) {
-    ++(request.is_put ? puts : gets);
+    ++(request.kind == Kind::kPut ? puts : gets);
   }
   CPPUNIT_ASSERT(puts > 4);
   CPPUNIT_ASSERT(gets > 0);
@@ -131,6 +141,41 @@ TEST(as_many_requests_are_under_way_as_told) {
           {.op = "put", .seconds = 1, .connections = 2, .pipeline = 6}));
 
   CPPUNIT_ASSERT_EQUAL(std::size_t{6}, server.waiting_max);
+}
+
+std::set<std::string> keys_put(const Server& server) {
+  std::set<std::string> keys;
+  for (const BenchRequest& request : server.requests) {
+    if (request.kind == Kind::kPut) keys.insert(request.key);
+  }
+  return keys;
+}
+
+// The first deletes fail, as during an election.
+TEST(each_run_has_keys_of_its_own_and_deletes_exactly_those) {
+  std::set<std::string> of_all_runs;
+  for (const std::string op : {"put", "get"}) {
+    Server server{.deletes_to_fail = 2};
+
+    const int status = run(
+        server,
+        {.op = op, .seconds = 1, .connections = 3, .keys = 20, .pipeline = 2});
+
+    CPPUNIT_ASSERT_EQUAL(exit_status(Outcome::kDone), status);
+    CPPUNIT_ASSERT(keys_put(server) == server.deleted);
+    for (const std::string& key : server.deleted) {
+      CPPUNIT_ASSERT(of_all_runs.insert(key).second);
+    }
+  }
+}
+
+TEST(keys_that_cannot_be_deleted_are_a_failure) {
+  Server server{.deletes_to_fail = 1000};
+
+  CPPUNIT_ASSERT_EQUAL(
+      exit_status(Outcome::kUnknown),
+      run(server,
+          {.op = "put", .seconds = 1, .connections = 1, .timeout_ms = 10}));
 }
 
 // There is no server.

@@ -33,16 +33,19 @@ class HttpBenchConnection : public BenchConnection {
   }
 
   Result<void> send(const std::vector<BenchRequest>& requests) override {
+    using Kind = BenchRequest::Kind;
     deadline_ = deadline_in_ms(timeout_ms_);
     std::vector<HttpRequest> messages;
     for (const BenchRequest& request : requests) {
       HttpRequest& message = messages.emplace_back();
       message.target = "/v1/kv/" + percent_encode(request.key);
-      if (!request.is_put) continue;
+      if (request.kind == Kind::kDelete) message.method = "DELETE";
+      if (request.kind != Kind::kPut) continue;
       message.method = "PUT";
       message.body = JsonWriter().add("value", request.value).text();
     }
-    const std::string& usual = requests.front().is_put ? leader_ : server();
+    const std::string& usual =
+        requests.front().kind == Kind::kGet ? server() : leader_;
     auto sent = send_to(usual, messages);
     // If that server is dead, one of the others is asked.
     for (std::size_t i = 0; !sent && i < servers_.size(); ++i) {
@@ -125,11 +128,12 @@ class HttpBenchConnection : public BenchConnection {
     return {};
   }
 
-  // A follower may not have the key yet, so 404 is not an error.
+  // 404 is not an error: a follower may not have the key yet, and the put
+  // before a delete may have failed.
   static bool is_done(const HttpResponse& response,
                       const HttpRequest& request) {
     return response.status == 200 ||
-           (response.status == 404 && request.method == "GET");
+           (response.status == 404 && request.method != "PUT");
   }
 
   std::vector<std::string> servers_;  // in the order in which they are tried

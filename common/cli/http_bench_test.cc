@@ -28,6 +28,7 @@ class CountingServer {
                                  const HttpRequest& request,
                                  const HttpServerOptions::Respond& respond) {
               if (request.target == "/v1/status") return respond({});
+              if (request.method == "DELETE") return respond({});
               last_target = request.target;
               ++(request.method == "PUT" ? puts : gets);
               Backoff(10, 10).wait(deadline_in_ms(60'000));
@@ -90,7 +91,7 @@ TEST(puts_go_to_the_leader_that_a_follower_names) {
   // The first three came before.
   CPPUNIT_ASSERT_EQUAL(leader.puts - 3, done_in(finished, "put"));
   CPPUNIT_ASSERT(follower.puts <= 3);
-  CPPUNIT_ASSERT_EQUAL("/v1/kv/bench-0"s, leader.last_target);
+  CPPUNIT_ASSERT(leader.last_target.starts_with("/v1/kv/bench-"));
 }
 
 TEST(each_of_many_requests_under_way_gets_its_answer) {
@@ -113,9 +114,10 @@ TEST(error_responses_are_counted_as_failed) {
 
   CPPUNIT_ASSERT_EQUAL("exited with status 4"s, describe(finished.status));
   CPPUNIT_ASSERT_EQUAL(""s, finished.output);
-  CPPUNIT_ASSERT(finished.error.ends_with(
+  expect_part(
       std::to_string(requests - 3) +
-      " requests failed, the first: the server responded 503 busy\n"));
+          " requests failed, the first: the server responded 503 busy\n",
+      finished.error);
 }
 
 // A follower may not have the key yet, which is no failure.
@@ -194,15 +196,21 @@ TEST(a_server_may_die_while_requests_are_under_way) {
        options.seconds *= 2) {
     CPPUNIT_ASSERT(options.seconds <= 16);
     // The first connection only asks for the status.
-    const ScriptedServer dying(
-        {receive_request, die, answering_always(done({}))});
+    std::atomic<bool> is_put_again = false;
+    const auto serve = [&](ScriptedServer::Connection& connection) {
+      while (const auto request = receive_request(connection)) {
+        if (request->method == "PUT") is_put_again = true;
+        connection.send(response);
+      }
+    };
+    const ScriptedServer dying({receive_request, die, serve});
     CountingServer other(done);
 
     const int status =
         run_http_bench(options, {dying.address(), other.address()});
 
     CPPUNIT_ASSERT_EQUAL(exit_status(Outcome::kDone), status);
-    has_reconnected = dying.connections() > 2 || other.puts > 0;
+    has_reconnected = is_put_again || other.puts > 0;
   }
 }
 

@@ -10,6 +10,11 @@
 namespace raft {
 namespace {
 
+const char* name_of(BenchRequest::Kind kind) {
+  if (kind == BenchRequest::Kind::kPut) return "put";
+  return kind == BenchRequest::Kind::kGet ? "get" : "delete";
+}
+
 class LineBenchConnection : public BenchConnection {
  public:
   LineBenchConnection(const std::string& address, std::int64_t timeout_ms)
@@ -24,8 +29,9 @@ class LineBenchConnection : public BenchConnection {
       connection_ = std::move(*connection);
     }
     JsonWriter line;
-    line.add("op", request.is_put ? "put" : "get").add("key", request.key);
-    if (request.is_put) line.add("value", request.value);
+    line.add("op", name_of(request.kind)).add("key", request.key);
+    if (request.kind == BenchRequest::Kind::kPut)
+      line.add("value", request.value);
     return connection_->send(line.text(), deadline_);
   }
 
@@ -36,6 +42,7 @@ class LineBenchConnection : public BenchConnection {
     const auto response = JsonObject::parse(*line);
     if (!response) return failure(reply_to(*line).message);
     if (response->boolean("ok") == true) return {};
+    if (response->string("error") == "not_found") return {};
     was_not_executed_ = says_not_executed(*line);
     return failure("the server responded " + *line);
   }

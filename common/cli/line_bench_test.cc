@@ -28,6 +28,10 @@ std::string address_of(const LineServer& server) {
   return "127.0.0.1:" + std::to_string(server.port());
 }
 
+bool is_delete(std::string_view line) {
+  return JsonObject::parse(line)->string("op") == "delete";
+}
+
 // As many requests, and no latency below what each took at least.
 TEST(the_report_agrees_with_what_the_server_has_seen) {
   std::atomic<unsigned long> puts = 0;
@@ -35,6 +39,7 @@ TEST(the_report_agrees_with_what_the_server_has_seen) {
   const LineServer server(
       {.address = "127.0.0.1:0", .handler = [&](std::string_view line) {
          const auto request = JsonObject::parse(line);
+         if (is_delete(line)) return "{\"ok\":true}"s;
          const bool is_put = *request->string("op") == "put";
          ++(is_put ? puts : gets);
          Backoff(10, 10).wait(deadline_in_ms(60'000));  // 5 to 10 ms
@@ -71,7 +76,8 @@ TEST(the_report_agrees_with_what_the_server_has_seen) {
 TEST(responses_that_are_not_ok_are_counted_as_failed) {
   std::atomic<int> requests = 0;
   const LineServer server(
-      {.address = "127.0.0.1:0", .handler = [&](std::string_view) {
+      {.address = "127.0.0.1:0", .handler = [&](std::string_view line) {
+         if (is_delete(line)) return "{\"ok\":true}"s;
          Backoff(10, 10).wait(deadline_in_ms(60'000));
          return ++requests <= 3 ? "{\"ok\":true}"s : "{\"ok\":false}"s;
        }});
@@ -80,9 +86,10 @@ TEST(responses_that_are_not_ok_are_counted_as_failed) {
 
   CPPUNIT_ASSERT_EQUAL("exited with status 4"s, describe(finished.status));
   CPPUNIT_ASSERT_EQUAL(""s, finished.output);
-  CPPUNIT_ASSERT(finished.error.ends_with(
+  expect_part(
       std::to_string(requests - 3) +
-      " requests failed, the first: the server responded {\"ok\":false}\n"));
+          " requests failed, the first: the server responded {\"ok\":false}\n",
+      finished.error);
 }
 
 TEST(without_a_server_nothing_is_executed) {
@@ -97,7 +104,10 @@ TEST(without_a_server_nothing_is_executed) {
 TEST(a_put_without_a_valid_response_has_an_unknown_outcome) {
   for (const std::string response : {"", "no JSON\n"}) {
     const ScriptedServer server({[&](ScriptedServer::Connection& connection) {
-      connection.receive();
+      auto line = connection.receive();
+      for (; line && is_delete(*line); line = connection.receive()) {
+        connection.send("{\"ok\":true}\n");
+      }
       connection.send(response);
     }});
 

@@ -1,5 +1,6 @@
 // The client program as its users meet it: what it prints, where, and with
 // which exit status.
+#include <csignal>
 #include <map>
 #include <random>
 #include <sstream>
@@ -311,6 +312,31 @@ TEST(a_list_shows_exactly_what_a_script_has_written) {
   });
 }
 #endif
+
+// Also when a signal ends it early.
+TEST(a_bench_leaves_the_store_as_it_was) {
+  cluster_.start();
+  expect(printed(""), {"put", "bench-1", "mine"});
+  ClientProgram bench(RAFT_STAGE,
+                      cluster_.client_address(1),
+                      {"bench",
+                       "--op=mixed",
+                       "--seconds=3600",
+                       "--keys=20",
+                       "--connections=3"});
+  bench.program().wait_for_error("1 of 3600 s");
+
+  bench.program().send_signal(SIGTERM);
+
+  const Finished finished = bench.program().finish();
+  CPPUNIT_ASSERT_EQUAL(SIGTERM, finished.status.signal);
+  const std::size_t at = finished.error.rfind("bench-");
+  const std::string prefix =
+      finished.error.substr(at, finished.error.find('\n', at) - at);
+  expect_failure(Outcome::kNotFoundOrMismatch, {"get", prefix + "0"});
+  expect(printed("mine\n"), {"get", "bench-1"});
+  if (RAFT_HAS_HTTP) expect(printed("bench-1\tmine\n"), {"list"});
+}
 
 // All stages share their ports, and not each port of a client's list is in use.
 TEST(a_server_of_the_other_protocol_is_named_as_the_cause) {
