@@ -106,6 +106,7 @@ ApiResult<std::string> ClusterControl::renew(const NewCluster& wanted) {
     if (!unused) return tl::make_unexpected(unused.error());
   }
   nodes_.clear();
+  options_.on_renewal(wanted.nodes);
   for (const auto& [id, node] : known_) {
     events_.forget(id);
     remove_data(id);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -29,6 +30,9 @@ struct ConsoleOptions {
   std::string data_dir = {};  // for all nodes; empty if they have no data
   // Whether a new, empty cluster may take the place of this one.
   bool is_temporary = true;
+  // Is called when that happens, with the new cluster's size: after the old
+  // nodes have ended, and before their data is removed.
+  std::function<void(std::uint64_t nodes)> on_renewal = [](std::uint64_t) {};
 };
 
 }  // namespace raft

@@ -9,8 +9,10 @@
 #include <filesystem>
 #include <optional>
 #include <span>
+#include <sys/stat.h>
 #include <system_error>
 #include <unistd.h>
+#include <utility>
 
 #include "common/check.h"
 #include "common/files/files.h"
@@ -23,11 +25,13 @@
 #include "learn/console/browser_offer.h"
 #include "learn/console/console.h"
 #include "learn/console/local_nodes.h"
+#include "learn/console/unused_data.h"
 
 namespace raft {
 namespace {
 
 constexpr std::int64_t kReadyTimeoutMs = 20'000;
+constexpr char kNotEmpty[] = "the cluster is not empty";
 
 // Whether a running node has locked a directory below `path`.
 bool has_directory_in_use(const std::string& path) {
@@ -97,15 +101,20 @@ class Launcher {
 
   // After check_addresses(), so that a failed start leaves no directory.
   void make_data_dir() {
+    if (local_.temporary_data_dir.empty()) return;
+    local_.data_dir = new_temporary_directory();
+    local_.command.insert(local_.command.end(),
+                          {"--data-dir", local_.data_dir});
+  }
+
+  std::string new_temporary_directory() const {
     std::string path = local_.temporary_data_dir;
-    if (path.empty()) return;
     if (mkdtemp(path.data()) == nullptr) {
       fatal("cannot create a directory like " + local_.temporary_data_dir +
             ": " + std::strerror(errno) +
             "; nothing was changed. Give one with --data-dir");
     }
-    local_.data_dir = path;
-    local_.command.insert(local_.command.end(), {"--data-dir", path});
+    return path;
   }
 
   void launch() {
@@ -113,6 +122,9 @@ class Launcher {
       local_.console->data_dir = local_.data_dir;
       local_.console->is_temporary =
           local_.data_dir.empty() || !local_.temporary_data_dir.empty();
+      local_.console->on_renewal = [this](std::uint64_t nodes) {
+        on_renewal(nodes);
+      };
       console_.emplace(*local_.console, nodes_);
       return console_->launch();
     }
@@ -135,12 +147,13 @@ class Launcher {
     return command;
   }
 
-  // A backup is restored only at a node's first start.
-  std::string restart_command(const NodeAddress& address) const {
-    const std::vector<std::string> command =
-        without_options(command_of(address), {"accept-responses", "restore"});
+  // Returns the line that a user types to run `command` again. A backup is
+  // restored only at a node's first start.
+  std::string typed_again(const std::vector<std::string>& command) const {
+    const std::vector<std::string> again =
+        without_options(command, {"accept-responses", "restore"});
     std::string line = local_.typed_program;
-    for (const std::string& word : std::span(command).subspan(1)) {
+    for (const std::string& word : std::span(again).subspan(1)) {
       line += " " + quoted(word);
     }
     return line;
@@ -258,7 +271,8 @@ class Launcher {
         std::to_string(nodes_.running()) + " of its " +
         std::to_string(nodes_.all().size()) + " nodes\nTo restart it, " +
         (has_error ? "first fix the cause of its error, and then " : "") +
-        "run in another terminal:\n  " + restart_command(death.node->address));
+        "run in another terminal:\n  " +
+        typed_again(command_of(death.node->address)));
   }
 
   int stop() {
@@ -274,18 +288,51 @@ class Launcher {
     if (has_directory_in_use(local_.data_dir)) {
       return "a node that was started elsewhere still runs";
     }
+    if (!is_unused_data(local_.data_dir)) return kNotEmpty;
     if (has_crash_) return "a node has crashed";  // The data may show why.
     if (has_offered_restart_) return "a command above can restart a node";
     return "";
+  }
+
+  void report_kept_data(const std::string& reason,
+                        const std::string& path) const {
+    std::vector<std::string> command =
+        without_options(local_.command, {"data-dir"});
+    command.insert(command.end(), {"--data-dir", path});
+    say_on_stderr(reason + ", so the nodes' data is kept in " + path +
+                  "\nTo resume the cluster, run:\n  " + typed_again(command) +
+                  "\nTo remove its data, run:\n  rm -r " + raft::quoted(path));
+  }
+
+  // The page replaces the cluster. The first one is the user's, and keeps its
+  // data. The later ones are the page's own.
+  void on_renewal(std::uint64_t nodes) {
+    const bool is_first = !std::exchange(is_renewed_, true);
+    if (is_first && !local_.data_dir.empty() &&
+        !is_unused_data(local_.data_dir)) {
+      report_kept_data(kNotEmpty, move_data_aside());
+    }
+    local_.command = without_options(local_.command, {"nodes"});
+    local_.command.insert(local_.command.end(),
+                          {"--nodes", std::to_string(nodes)});
+  }
+
+  // Returns the data's new place. The old one is then an empty directory.
+  std::string move_data_aside() const {
+    const std::string place = new_temporary_directory();
+    if (std::rename(local_.data_dir.c_str(), place.c_str()) != 0 ||
+        mkdir(local_.data_dir.c_str(), S_IRWXU) != 0) {
+      fatal("cannot move the nodes' data from " + local_.data_dir + " to " +
+            place + ": " + std::strerror(errno) + "; nothing was removed");
+    }
+    return place;
   }
 
   // Removes what was made for this run only: 16 MiB a node.
   void clean_up() {
     if (local_.temporary_data_dir.empty()) return;
     if (const std::string reason = reason_to_keep_data(); !reason.empty()) {
-      return say_on_stderr(reason + ", so the nodes' data is kept in " +
-                           local_.data_dir +
-                           "; remove it when you don't need it");
+      return report_kept_data(reason, local_.data_dir);
     }
     std::error_code error;
     std::filesystem::remove_all(local_.data_dir, error);
@@ -298,6 +345,7 @@ class Launcher {
   LocalCluster local_;
   bool has_crash_ = false;
   bool has_offered_restart_ = false;
+  bool is_renewed_ = false;
   LocalNodes nodes_{{{kLauncherVariable, std::to_string(getpid())},
                      {kTemporaryDataVariable,
                       local_.temporary_data_dir.empty() ? "0" : "1"}}};

@@ -32,8 +32,9 @@ struct LocalCluster {
   std::string data_dir = {};  // node N uses data_dir/node-N; empty: none
   // If not empty, the launcher creates a new data_dir. The name ends with
   // XXXXXX, which is replaced. The directory goes with the cluster, unless a
-  // node has crashed, a node still uses it, or a printed restart command needs
-  // it. Then the launcher says where it is.
+  // client has written to it, a node has crashed, a node still uses it, or a
+  // printed restart command needs it. Then the launcher says how to resume the
+  // cluster, and how to remove the directory.
   std::string temporary_data_dir = {};
   // With it, the launcher also serves a page that shows the cluster and breaks
   // it. Nodes can be started again there, so the cluster ends by a signal only.

@@ -4,6 +4,7 @@
 
 #include <csignal>
 #include <filesystem>
+#include <fstream>
 #include <poll.h>
 #include <sstream>
 #include <sys/syscall.h>
@@ -15,6 +16,7 @@
 #include "common/net/lines/line_connection.h"
 #include "common/net/lines/line_server.h"
 #include "learn/console/local_nodes.h"
+#include "tests/support/expect_part.h"
 #include "tests/support/program.h"
 #include "tests/support/reserved_port.h"
 #include "tests/support/temporary_directory.h"
@@ -237,11 +239,24 @@ TEST(after_a_crash_the_temporary_directory_is_kept_and_named) {
 
   const std::string error = cluster.process().finish().error;
   CPPUNIT_ASSERT(!cluster.data_dir().empty());
-  CPPUNIT_ASSERT_MESSAGE(
-      error,
-      error.ends_with("a node has crashed, so the nodes' data is kept in " +
-                      cluster.data_dir() +
-                      "; remove it when you don't need it\n"));
+  expect_part("a node has crashed, so the nodes' data is kept in " +
+                  cluster.data_dir() + "\n",
+              error);
+}
+
+// The launcher has not made that file, and can't know what a damaged log held.
+TEST(a_directory_with_a_users_file_or_a_damaged_log_is_kept) {
+  for (const std::string name : {"backup", "00000001.log"}) {
+    Launched cluster("serve", /*taken=*/"", /*has_data=*/true);
+    cluster.await_ready();
+    const std::string file = cluster.data_dir() + "/" + name;
+    std::ofstream(file) << "precious";
+
+    cluster.process().send_signal(SIGINT);
+
+    expect_part("is not empty", cluster.process().finish().error);
+    CPPUNIT_ASSERT_EQUAL("precious"s, text_of_file(file));
+  }
 }
 
 // The user may paste the command after the launcher has ended.

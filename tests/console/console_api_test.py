@@ -6,6 +6,7 @@ Access control matters, because the console's page can kill processes and run a 
 import concurrent.futures
 import json
 import os
+import pathlib
 import re
 import shlex
 import shutil
@@ -334,7 +335,6 @@ class LauncherTest(unittest.TestCase):
             if "--data-dir" not in words:
                 self.skipTest("this stage has no data directory")
             data = words[words.index("--data-dir") + 1]
-            self.addCleanup(shutil.rmtree, data)
             console.ask("POST", "/api/nodes/3/kill")
             node = subprocess.Popen([f"{console.stage}/server", *words[1:]], stdout=subprocess.PIPE)
             self.addCleanup(node.communicate)
@@ -342,8 +342,20 @@ class LauncherTest(unittest.TestCase):
             self.assertIn(b"serves clients", node.stdout.readline())
 
             self.assertEqual(console.ask("POST", "/api/cluster", {"nodes": 2})[0], 409)
+            console.stop()
 
-        self.assertIn("00000001.log", os.listdir(f"{data}/node-3"))
+            self.assertIn("00000001.log", os.listdir(f"{data}/node-3"))
+
+    def test_a_new_cluster_leaves_the_learners_writes_but_not_those_of_a_scene(self):
+        with console_process.Console(console_process.STAGES[-1], "--nodes", "3") as console:
+            for value in "by-the-learner", "by-a-scene":
+                self.assertEqual(console.ask("POST", client("put", "k", value))[2]["status"], 0)
+                self.assertEqual(console.ask("POST", "/api/cluster", {"nodes": 3})[0], 200)
+            console.stop()
+
+            kept = [log.read_bytes() for log in pathlib.Path(console.temporary.name).rglob("*.log")]
+            self.assertTrue(any(b"by-the-learner" in log for log in kept))
+            self.assertFalse(any(b"by-a-scene" in log for log in kept))
 
     def test_without_elections_a_dead_leader_stays_the_leader(self):
         with console_process.Console(console_process.STAGES[0],

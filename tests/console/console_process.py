@@ -7,6 +7,7 @@ import os
 import re
 import signal
 import subprocess
+import tempfile
 import sys
 import time
 from typing import Any, Callable
@@ -28,10 +29,12 @@ class Console:
         self.stage = stage
         self.ports = Ports()
         self.base = self.ports.base
+        self.temporary = tempfile.TemporaryDirectory()  # for the data that the cluster keeps
         self.process = subprocess.Popen(
             [os.path.join(stage, self.server), "--console", "--base-port",
              str(self.base), *options],
-            stdout=subprocess.PIPE, stdin=subprocess.DEVNULL, text=True)
+            stdout=subprocess.PIPE, stdin=subprocess.DEVNULL, text=True,
+            env={**os.environ, "TMPDIR": self.temporary.name})
         self.output: list[str] = []
         assert self.process.stdout
         for line in self.process.stdout:
@@ -49,6 +52,7 @@ class Console:
 
     def __exit__(self, *_: object) -> None:
         self.stop()
+        self.temporary.cleanup()
 
     def stop(self) -> int:
         """Stops the cluster as Ctrl-C does, and returns the server's exit status."""

@@ -22,6 +22,9 @@ using Words = std::vector<std::string>;
 constexpr int kNodes = 3;
 
 struct Fixture : Test {
+  // A local cluster keeps its data there. Each test has a process of its own.
+  Fixture() { setenv("TMPDIR", temporary_.path().c_str(), 1); }
+
   // A server's command, for the built-in addresses.
   Words local(const Words& more) const {
     Words words = {RAFT_STAGE "/server",
@@ -52,6 +55,7 @@ struct Fixture : Test {
     CPPUNIT_ASSERT_EQUAL_MESSAGE(words.front(), expected, client(words));
   }
 
+  const TemporaryDirectory temporary_;
   const TemporaryDirectory directory_;
   const PortBlock ports_{kNodes};
 };

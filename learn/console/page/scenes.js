@@ -88,7 +88,7 @@ async function choose() {
     tag("small", data.about, "", one);
     tag("li", "", "", items).append(one);
   }
-  show("Each begins with a new, empty cluster.",
+  show("Each begins with a new, empty cluster, and deletes the last scene's data.",
     items);
 }
 

@@ -58,7 +58,7 @@ class OwnServerTest(unittest.TestCase):
             server = subprocess.Popen(
                 [os.path.abspath("stage6_election/own_server"), "--nodes=3",
                  f"--base-port={self.ports.base}"], cwd=self.directory, stdout=log, stderr=log,
-                env={**os.environ, "RAFT_OWN_NODE": node,
+                env={**os.environ, "TMPDIR": str(self.directory), "RAFT_OWN_NODE": node,
                      "RAFT_OWN_PROGRAM": f"{sys.executable} {program}"})
         self.addCleanup(server.wait)
         self.addCleanup(server.terminate)
@@ -158,11 +158,17 @@ class PlayTest(unittest.TestCase):
         self.assertEqual("3, cat, --nodes 3 --console",
                          self.play("--nodes", "3", "--node", "3", "cat", "--console"))
 
-    def test_an_added_node_is_stopped_before_its_data_is_removed(self) -> None:
+    def test_an_added_node_is_stopped_before_its_empty_directory_is_removed(self) -> None:
         data = self.play("--add", "6", program=SIGNALS_PLAY)
 
         self.assertTrue(data)
         self.assertFalse(os.path.exists(data))
+
+    def test_an_added_node_keeps_what_it_has_stored(self) -> None:
+        data = self.play("--add", "6", program='#!/bin/bash\ntouch "${!#}/log"; echo "${!#}"\n')
+        self.addCleanup(shutil.rmtree, data)
+
+        self.assertEqual(["log"], os.listdir(data))
 
     def test_relays_get_the_election_timeout_of_the_page_without_a_terminal(self) -> None:
         # The delays in docs/own_network.md assume the timeouts of the console's page, which does

@@ -1,0 +1,15 @@
+// Tells whether a local cluster's data directory can go without a loss. It
+// reads the logs of every stage, and changes nothing. Any thread may call.
+#pragma once
+
+#include <string>
+
+namespace raft {
+
+// True if all that is below `data_dir` are locks, and logs without a command:
+// what nodes write when no client does. False if anything else is there, such
+// as a snapshot or a user's file, or if a part can't be read.
+// REQUIRES: no node runs on it.
+bool is_unused_data(const std::string& data_dir);
+
+}  // namespace raft
