@@ -4,6 +4,8 @@ load("//tools:tree.bzl", "course_glob", "package_files")
 
 package_files()
 
+exports_files(["shell.sh"])
+
 # The modules that the Python packages below this folder share.
 filegroup(
     name = "sources",

@@ -3,12 +3,15 @@
 #
 #   source learn/shell.sh stage3_log_repl
 #
-# Node N serves its clients at port 7000 + N, keeps its files in raft-data/, and prints to node-N.log.
+# Node N serves its clients at port 7000 + N. Each experiment gets a new directory, $experiment. There,
+# node N keeps its files in node-N/, and prints to node-N.log.
 # shellcheck shell=bash
 
 stage=$1
 nodes=3  # the size of the cluster
 base=${BASE_PORT:-7000}
+experiment=''  # `start` makes it
+pid=()
 payers=() highest_token=0  # for pay
 bazel build "//$stage:server" "//$stage:client"
 
@@ -17,10 +20,18 @@ bazel build "//$stage:server" "//$stage:client"
 start() {
   local id ids=() place=()
   while [[ ${1-} == [1-9] ]]; do ids+=("$1"); shift; done
+  if [[ ! $experiment ]]; then
+    experiment=$(mktemp -d raft-experiment-XXXXXX) || return
+    directories_to_finish+=("$PWD/$experiment")
+  fi
   for id in "${ids[@]}"; do
     if [[ $stage != stage[01]_* ]]; then place=(--nodes "$nodes" --id "$id"); fi
-    "bazel-bin/$stage/server" "${place[@]}" "$@" &>"node-$id.log" &
+    if [[ $stage != stage[012]_* && " $*" != *" --data-dir"* ]]; then
+      place+=(--data-dir "$experiment")
+    fi
+    "bazel-bin/$stage/server" "${place[@]}" "$@" &>"$experiment/node-$id.log" &
     pid[id]=$!
+    nodes_to_finish+=("$!")
     # Waits until the port accepts a connection (bash's /dev/tcp), or the process is gone.
     until (: <>"/dev/tcp/127.0.0.1/$((base + id))") 2>/dev/null || [[ ! -e /proc/${pid[id]} ]]; do
       sleep 0.02
@@ -91,13 +102,15 @@ pay() {
   echo "paid by [${payers[*]}]"
 }
 
-# finish: ends all jobs of this shell, and removes the files of this stage's nodes.
+# finish: ends the nodes that `start` has started, and removes the directories that it has made, also
+# those of an experiment that was left unfinished in this shell.
 finish() {
   local job
   for job in $(jobs -p); do
+    [[ " ${nodes_to_finish[*]} " == *" $job "* ]] || continue
     kill -9 "$job"
     wait "$job"
   done 2>/dev/null
-  pid=()
-  rm -rf "raft-data/$stage" node-?.log
+  rm -rf "${directories_to_finish[@]}"
+  experiment='' pid=() nodes_to_finish=() directories_to_finish=()
 }

@@ -150,7 +150,7 @@ class Session(shell_session.ShellSession):
         home.mkdir()
         for path in root.iterdir():
             if (path.is_dir() or os.access(path, os.X_OK)) and not path.name.startswith(
-                    (".", "bazel-", "raft-data")):
+                    (".", "bazel-", "raft-data", "raft-experiment-")):
                 (home / path.name).symlink_to(path)
         for program in programs:
             script = PROGRAM if program.name in ("server", "client") else TESTS
