@@ -405,7 +405,8 @@ class Service(unittest.TestCase):
     def start(cls, name, *command):
         with open(f"{cls.folder}/{name}", "w") as log:
             output = log if name == "store" else cls.output or log
-            process = subprocess.Popen(command, stdout=output, stderr=log)
+            process = subprocess.Popen(command, stdout=output, stderr=log,
+                                       env={**os.environ, "TMPDIR": cls.folder})
         cls.addClassCleanup(process.wait)
         cls.addClassCleanup(process.terminate)
         return process
