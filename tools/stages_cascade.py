@@ -148,12 +148,19 @@ class Cascade:
             for change in self._carried.changes_in(route.source):
                 if not change.after and change.old_name in named:
                     continue  # The ordinary merge renames or deletes this file.
-                # A file that the user has restored has nothing left of an earlier cascade.
-                if merge.is_changed(f"{route.target}/{change.new_name}"):
+                # A cascade adds what it carries to the index. So in a file that the user has
+                # restored, any change is the user's own.
+                path = f"{route.target}/{change.new_name}"
+                if merge.is_changed(path) and self._is_changed_in_index(path):
+                    print(f"Bringing {path} up to date with what an earlier cascade has carried.")
                     merge.plan_correcting(change, route.target)
                     self._has_corrected = True
         merge.apply()
         self.gaps += merge.gaps
+
+    def _is_changed_in_index(self, path: str) -> bool:
+        return bool(
+            self._git.listed("diff-index", "--cached", "--name-only", self._since, "--", path))
 
     def _require_in_rest(self, change: Change, target: str, later: str) -> None:
         """The stage `later` had the change before, so it hands nothing on."""

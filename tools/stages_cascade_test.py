@@ -246,6 +246,16 @@ class SecondCascadeTest(UntidyRepository, unittest.TestCase):
 
         self.assertEqual(BASE.replace("line_3", "other") + "int c();\n", self.get(f"{C}/x.cc"))
 
+    def test_after_a_reset_the_same_edit_by_hand_in_a_later_stage_is_kept(self):
+        by_hand = self.get(f"{B}/x.cc")
+        self.git("reset", "--hard")
+        self.put(f"{B}/x.cc", by_hand)
+        self.put(f"{A}/other.h", "int o;\n")
+
+        self.run_main("cascade", A)
+
+        self.assertEqual(by_hand, self.get(f"{B}/x.cc"))
+
     def test_a_change_that_was_taken_back_but_edited_later_is_kept_and_named(self):
         self.edit(f"{C}/x.cc", "fixed", "mine")
         self.put(f"{A}/x.cc", BASE)
