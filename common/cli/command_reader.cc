@@ -47,6 +47,18 @@ std::optional<std::string> as_utf8(std::optional<unsigned> code) {
   return std::string(bytes, bytes + size);
 }
 
+// Takes the digits of a \u escape off `text`. JSON writes a character above
+// U+FFFF as two such escapes, a surrogate pair.
+std::optional<unsigned> take_code_point(std::string_view& text) {
+  const auto high = take_number(text, 16, 4);
+  if (!high || *high < 0xD800 || *high > 0xDBFF) return high;
+  if (!text.starts_with("\\u")) return std::nullopt;
+  text.remove_prefix(2);
+  const auto low = take_number(text, 16, 4);
+  if (!low || *low < 0xDC00 || *low > 0xDFFF) return std::nullopt;
+  return 0x10000 + ((*high - 0xD800) << 10) + (*low - 0xDC00);
+}
+
 // Takes what follows the backslash of an escape off `text`, and returns what it
 // stands for. Returns nothing if there is no such escape.
 // REQUIRES: `text` is not empty.
@@ -56,7 +68,7 @@ std::optional<std::string> take_escape(std::string_view& text) {
   if (const auto octal = take_number(text, 8, 3)) return as_byte(octal);
   const char name = take_first(text);
   if (name == 'x') return as_byte(take_number(text, 16, 2));
-  if (name == 'u') return as_utf8(take_number(text, 16, 4));
+  if (name == 'u') return as_utf8(take_code_point(text));
   const std::size_t at = kNames.find(name);
   if (at == std::string_view::npos) return std::nullopt;
   return std::string(1, kMeanings[at]);
@@ -92,6 +104,11 @@ class WordSplitter {
   Result<std::vector<std::string>> words() const {
     if (quote_ != kNoQuote) return failure("a quote is not closed");
     if (is_continued_) return failure("no line follows the last backslash");
+    if (has_blank_after_backslash_) {
+      return failure(
+          "a blank follows the backslash at the end of a line. Remove it to "
+          "continue the line, or write ' ' for a space");
+    }
     if (has_bad_escape_) {
       return failure("a backslash in $'...' begins no valid escape");
     }
@@ -109,6 +126,11 @@ class WordSplitter {
     if (line.front() == '#' && !word_) {
       line = {};
       return;
+    }
+    // A shell would take this invisible mistake for a word of one space.
+    if (!word_ && line.front() == '\\' &&
+        line.find_first_not_of(kBlanks, 1) == std::string_view::npos) {
+      has_blank_after_backslash_ = true;
     }
     if (!word_) word_.emplace();
     has_escapes_ = line.starts_with("$'") || line.starts_with("$\"");
@@ -183,6 +205,7 @@ class WordSplitter {
   char quote_ = kNoQuote;  // the one that is open
   bool has_escapes_ = false;  // a $ precedes that quote
   bool has_bad_escape_ = false;
+  bool has_blank_after_backslash_ = false;
   bool is_program_text_ = false;  // after "run" or "ask"
   bool is_continued_ = false;  // the last line ended with a backslash
 };
