@@ -81,7 +81,7 @@ version+=+${time:-0}.${content:0:7}
 
 documents=$root/usr/share/doc/raft-kv
 printf 'raft-kv (%s) stable; urgency=medium\n\n  * %s\n\n -- %s  %s\n' \
-  "$version" "The commits of the repository say what has changed." \
+  "$version" "CHANGELOG.md, beside this file, says what has changed." \
   "The Raft course <course@example.org>" \
   "$(date -uRd @$SOURCE_DATE_EPOCH)" | gzip -9n >"$documents/changelog.gz"
 mkdir "$root/DEBIAN"
