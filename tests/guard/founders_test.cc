@@ -10,18 +10,16 @@ namespace raft::founders_test {
 
 constexpr std::uint32_t kFormatOfAll = 3;  // in a ChangingCluster
 
-// Node 2 of three gets entries from a leader that reports no founding.
-RaftNode follower_of_an_older_leader(EntryType type) {
+// Node 2 of three gets a write from a leader that reports no founding.
+RaftNode follower_of_an_older_leader(Index stored_by_node_3) {
   RaftNode node = node_on({}, {.id = kSelf});
-  const Entry entry{.term = 1,
-                    .index = 1,
-                    .command = type == EntryType::kCommand ? "a" : "",
-                    .type = type};
+  const Entry entry{.term = 1, .index = 1, .command = "a"};
   node.receive(
       {.from = 1,
        .to = kSelf,
        .message = AppendEntries{.term = 1, .leader_id = 1, .entries = {entry}},
-       .origin = {.number = 7, .is_final = true}});
+       .origin = {.number = 7, .is_final = true},
+       .guard = {.stored = {{1, 1}, {2, 1}, {3, stored_by_node_3}}}});
   return node;
 }
 
@@ -138,11 +136,9 @@ TEST(report_of_a_member_overrides_the_remembered_format) {
   CPPUNIT_ASSERT_EQUAL(2U, cluster.node(2).common_format());
 }
 
-TEST(cluster_in_which_an_older_leader_accepts_writes_is_founded) {
-  CPPUNIT_ASSERT(
-      follower_of_an_older_leader(EntryType::kNoOp).awaits_founders());
-  CPPUNIT_ASSERT(
-      !follower_of_an_older_leader(EntryType::kCommand).awaits_founders());
+TEST(older_leaders_cluster_is_founded_once_it_has_heard_every_member) {
+  CPPUNIT_ASSERT(follower_of_an_older_leader(0).awaits_founders());
+  CPPUNIT_ASSERT(!follower_of_an_older_leader(1).awaits_founders());
 }
 
 }  // namespace raft::founders_test

@@ -230,16 +230,23 @@ struct Fixture : Test {
     two_.forget_the_founding();
   }
 
-  // Stores an entry as an earlier release did that had not heard from node 3.
-  std::unique_ptr<Storage> store_as_an_earlier_release(Entry entry) {
+  // Stores a write as an earlier release did.
+  std::unique_ptr<Storage> store_as_an_earlier_release(Origin origin,
+                                                       Index stored_by_node_3) {
     auto storage = open_storage(options_);
-    storage->remember({.origin = {.number = 7, .is_final = true},
-                       .stored = {{1, 1}, {2, 1}, {3, 0}}});
-    entry.term = 1;
-    entry.index = 1;
-    storage->append(HardState{.current_term = 1}, {entry});
+    storage->remember(
+        {.origin = origin, .stored = {{1, 1}, {2, 1}, {3, stored_by_node_3}}});
+    const std::string put = encode({.key = "k", .value = "v"});
+    storage->append(HardState{.current_term = 1},
+                    {{.term = 1, .index = 1, .command = put}});
     two_.forget_the_founding();
     return storage;
+  }
+
+  HttpResponse put_as_new_leader() {
+    start();
+    lead();
+    return ask(put_request("k", "w"));
   }
 
   CapturedLog log_;
@@ -515,17 +522,38 @@ TEST(restored_leader_logs_that_it_leads_although_it_does_not_serve) {
   expect_one_line("node 1 leads term");
 }
 
-TEST(earlier_releases_cluster_with_a_write_waits_for_no_founder) {
-  store_as_an_earlier_release({.command = encode({.key = "k", .value = "v"})});
+constexpr Origin kBegunEmpty{.number = 7, .is_final = true};
+constexpr Origin kRestored{.backup = 5, .number = 7, .is_final = true};
 
-  start();
-  lead();
+TEST(earlier_releases_cluster_serves_while_a_member_is_down) {
+  store_as_an_earlier_release(kBegunEmpty, /*stored_by_node_3=*/1);
 
-  CPPUNIT_ASSERT_EQUAL("200 ok"s, summary_of(ask(put_request("k", "w"))));
+  CPPUNIT_ASSERT_EQUAL("200 ok"s, summary_of(put_as_new_leader()));
 }
 
-TEST(earlier_releases_cluster_with_a_snapshot_waits_for_no_founder) {
-  auto storage = store_as_an_earlier_release({.type = EntryType::kNoOp});
+// Nodes 1 and 2 may have lost their disks, and node 3 may have the data.
+TEST(earlier_releases_cluster_waits_for_a_member_that_it_has_never_heard) {
+  store_as_an_earlier_release(kBegunEmpty, /*stored_by_node_3=*/0);
+
+  expect_part("node 3 has never responded", put_as_new_leader().body);
+}
+
+TEST(earlier_releases_restored_cluster_waits_for_no_founder) {
+  store_as_an_earlier_release(kRestored, /*stored_by_node_3=*/0);
+
+  CPPUNIT_ASSERT_EQUAL("200 ok"s, summary_of(put_as_new_leader()));
+}
+
+TEST(earlier_releases_cluster_with_a_restore_line_waits_for_its_founder) {
+  store_as_an_earlier_release(kRestored, /*stored_by_node_3=*/0);
+  options_.restore_stays = true;
+
+  expect_part("node 3 has never responded", put_as_new_leader().body);
+}
+
+TEST(earlier_releases_snapshot_without_a_number_waits_for_no_founder) {
+  auto storage =
+      store_as_an_earlier_release({.backup = 5}, /*stored_by_node_3=*/0);
   const EntryId base{.index = 1, .term = 1};
   const Configuration members{.members = options_.cluster.nodes};
   CPPUNIT_ASSERT(write_snapshot(storage->directory(),
@@ -536,19 +564,7 @@ TEST(earlier_releases_cluster_with_a_snapshot_waits_for_no_founder) {
   storage->compact({.base = base, .configuration = members}, {}, {});
   storage.reset();
 
-  start();
-  lead();
-
-  CPPUNIT_ASSERT_EQUAL("200 ok"s, summary_of(ask(put_request("k", "w"))));
-}
-
-TEST(earlier_releases_cluster_without_a_write_waits_for_its_founder) {
-  store_as_an_earlier_release({.type = EntryType::kNoOp});
-
-  start();
-  lead();
-
-  expect_part("node 3 has never responded", ask(put_request("k", "v")).body);
+  CPPUNIT_ASSERT_EQUAL("200 ok"s, summary_of(put_as_new_leader()));
 }
 
 // The operator has restored the backup on nodes 1 and 2, and forgotten node 3.

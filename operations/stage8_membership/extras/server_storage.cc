@@ -1,5 +1,6 @@
 #include "operations/shared/server_storage.h"
 
+#include <algorithm>
 #include <string>
 #include <system_error>
 #include <utility>
@@ -20,12 +21,30 @@ bool has_command(const RaftLog& log) {
   return false;
 }
 
-// An older version accepted writes before all founders had responded, and an
-// upgrade must not stop such a cluster.
-std::unique_ptr<Storage> with_founding(std::unique_ptr<Storage> storage) {
+bool has_heard_all(const GuardMemory& memory) {
+  const auto is_heard = [](const auto& member) { return member.second != 0; };
+  return !memory.stored.empty() && std::ranges::all_of(memory.stored, is_heard);
+}
+
+// Whether an older version served this log without reservation. It doubted a
+// cluster with a member that had never responded, except if the log had no
+// cluster number, or was restored and could not be restored again by accident.
+bool was_trusted(const Storage& storage, const ServerOptions& options) {
+  const GuardMemory& memory = storage.memory();
+  const Origin& origin = memory.origin;
+  if (origin.number == 0) {  // A new log has no number either.
+    return storage.was_compacted() || has_command(storage.log());
+  }
+  const bool is_restored_once = origin.backup != 0 && !options.restore_stays;
+  return has_heard_all(memory) || (is_restored_once && origin.is_final);
+}
+
+// An older version did not store the founding. An upgrade must neither stop a
+// healthy cluster, nor vouch for one that may have lost its data.
+std::unique_ptr<Storage> with_founding(std::unique_ptr<Storage> storage,
+                                       const ServerOptions& options) {
   GuardMemory memory = storage->memory();
-  if (memory.founding == Founding::kUnknown &&
-      (storage->was_compacted() || has_command(storage->log()))) {
+  if (memory.founding == Founding::kUnknown && was_trusted(*storage, options)) {
     memory.founding = Founding::kFounded;
     storage->remember(memory);
   }
@@ -44,9 +63,11 @@ std::unique_ptr<Storage> open_for_operators(const ServerOptions& options) {
   if (!options.restore_file.empty()) restore(options);
   std::unique_ptr<Storage> storage = open_storage(options);
   known.check(path, storage->last_index());
-  if (!has_program_file(path)) return with_founding(std::move(storage));
-  migrate_program_file(std::move(storage));
-  return with_founding(open_storage(options));
+  if (has_program_file(path)) {
+    migrate_program_file(std::move(storage));
+    storage = open_storage(options);
+  }
+  return with_founding(std::move(storage), options);
 }
 
 void check_for_operators(const ServerOptions& options) {

@@ -18,10 +18,6 @@ Founding founding_of(const Letter& letter) {
   return static_cast<Founding>(letter.guard.founding);
 }
 
-bool is_command(const Entry& entry) {
-  return entry.type == EntryType::kCommand;
-}
-
 }  // namespace
 
 void Guard::note_founding(const Letter& letter, const RaftNode& node) {
@@ -43,13 +39,9 @@ void Guard::note_leaders_founding(const Letter& request, const RaftNode& node) {
   if (founding_ == Founding::kFounded && leaders == Founding::kWaiting) return;
   lowest_format_ = request.guard.lowest_format;
   if (founding_ == Founding::kFounded || origin_.number == 0) return;
-  // A leader of an older version waits for nobody, and an upgrade must not stop
-  // a cluster in which it has accepted writes.
-  const auto& entries = std::get<AppendEntries>(request.message).entries;
-  const bool has_snapshot = origin_.backup == 0 && node.log().base().index > 0;
+  // A leader of an older version reports no founding, but whom it has heard.
   const bool is_founded = leaders == Founding::kUnknown
-                              ? has_heard_all(node) || has_snapshot ||
-                                    std::ranges::any_of(entries, is_command)
+                              ? has_heard_all(node)
                               : leaders == Founding::kFounded;
   founding_ = is_founded ? Founding::kFounded : Founding::kWaiting;
 }
