@@ -59,6 +59,7 @@ EDITS = [
     ("*", r"  RAFT_LIBRARY_\w+\(.*\);\n", ""),
     # Report a disk error to the calling program instead of exiting.
     ("files.cc", r" fatal\(", " fail("),
+    ("last_file.cc", r" fatal\(", " fail("),
     # raft_log.cc has this name, too, and a unity build compiles both as one.
     ("files.cc", r"\bkBlockBytes\b", "kDiskBlockBytes"),
     # Avoid names that could clash with those of the user's other libraries.

@@ -91,6 +91,12 @@ bool may_be_unfinished(Directory& directory, std::uint64_t last) {
   return !has_first_records(directory, last);
 }
 
+// Whether there are data files, but no `last` log file with its first records.
+bool has_unfinished_log(Directory& directory, std::uint64_t last) {
+  if (last != 0) return !has_first_records(directory, last);
+  return std::ranges::any_of(directory.list(), is_data_file);
+}
+
 // Returns where the previous file ends, according to the first marker of file
 // `number`. The result has file 0 if the log begins in `number`, or if damage
 // hides the marker.
@@ -168,7 +174,14 @@ DirectoryVerdict judge_directory(Directory& directory) {
   DirectoryVerdict verdict = last > noted.file
                                  ? judge_unnoted(directory, last, noted)
                                  : judge_files(directory, noted);
-  if (note || verdict.state == DirectoryState::kDamaged) return verdict;
+  if (verdict.state == DirectoryState::kDamaged) return verdict;
+  if (is_note_blank(directory) && has_unfinished_log(directory, last)) {
+    return {.state = DirectoryState::kDamaged,
+            .damage = lock +
+                      "is empty, and the last log file is missing or empty, as "
+                      "in a copy onto a full disk"};
+  }
+  if (note) return verdict;
   if (verdict.state == DirectoryState::kWhole) {
     verdict.doubt = lock + "is damaged, as after a torn write, and is replaced";
     return verdict;

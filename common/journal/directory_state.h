@@ -10,8 +10,10 @@
 //   damaged  A file that is vouched for is missing or too short, or the noted
 //            one has lost its first records.
 //   damaged  The last file is not noted, and ends in the middle of a record.
+//   damaged  The note is blank, and the last log file has no first records, or
+//            there are only snapshots. A note is written before any such file.
 //   new      There is no log file, or only file 1 without its first records.
-//            But if any note was written, even a damaged one, that is damage.
+//            But if the note is damaged, that is damage.
 //   damaged  The last file has no first records, and the file before it is
 //            missing or has none either.
 //   whole    Anything else. That includes a torn write, and a last file whose
@@ -23,7 +25,7 @@
 //
 // Two losses look like a crash, and are not detected: an end of the log that
 // was overwritten with zeros, and, while the note is empty as earlier releases
-// left it, last files that are missing, empty or cut between two records.
+// left it, last files that are missing or cut between two records.
 //
 // The reader of a file finds damage within it. A stage with snapshots also
 // checks that the log has its snapshot, which only the records' meaning tells.

@@ -16,6 +16,15 @@
 
 namespace raft {
 
+// Makes sure that the directory has a note, if only one that names no file.
+// Call it before a data file is created: the note shows that an unfinished file
+// comes from a crash, and not from a failed copy. Ends the process if the disk
+// is full.
+void note_creation(Directory& directory);
+
+// Whether no note was ever written completely.
+bool is_note_blank(Directory& directory);
+
 // Records in the directory's note that the log ends in file `number`, whose
 // size is `bytes`. A `number` of 0 means that there is no file.
 // REQUIRES: the file's name, size and first records are durable.
@@ -24,8 +33,8 @@ void note_last_file(Directory& directory,
                     std::uint64_t bytes);
 
 // Returns the last log file according to the directory's note, with its size as
-// the offset. Returns file 0 if no note was ever written, and nothing if the
-// note is lost or damaged.
+// the offset. Returns file 0 if the note is blank or names no file, and nothing
+// if it is lost or damaged.
 std::optional<FilePosition> noted_end(Directory& directory);
 
 }  // namespace raft

@@ -66,28 +66,23 @@ bool has_all_data(const Row& row) {
          row.snapshot == kWhole;
 }
 
-// The log has lost its end, but not in the middle of a record. The file "lock",
-// which notes where the log ends, is empty, as in an earlier release.
+// The log has lost its last file, or whole records. The file "lock", which
+// notes where the log ends, is empty, as in an earlier release.
 bool looks_like_a_crash(const Row& row) {
   return row.lock == kEmpty && row.first_log == kWhole &&
-         row.snapshot == kWhole && row.last_log != kWhole &&
-         row.last_log != kCut;
-}
-
-// The file "lock" does not note where the log ends, and at most an empty first
-// log file is left.
-bool has_no_sign_of_a_log(const Row& row) {
-  return row.lock == kEmpty && row.last_log == kMissing &&
-         (row.first_log == kEmpty || row.first_log == kMissing);
+         row.snapshot == kWhole &&
+         (row.last_log == kMissing || row.last_log == kCutBetweenRecords);
 }
 
 bool is_note_lost(const Row& row) {
   return row.lock == kCut || row.lock == kMissing;
 }
 
-bool has_no_file(const Row& row) {
+// At most an empty file "lock" is left.
+bool looks_new(const Row& row) {
   return row.first_log == kMissing && row.last_log == kMissing &&
-         row.snapshot == kMissing && row.lock == kMissing;
+         row.snapshot == kMissing &&
+         (row.lock == kMissing || row.lock == kEmpty);
 }
 
 bool has(const std::string& text, const std::string& part) {
@@ -234,9 +229,7 @@ TEST(a_start_has_all_data_or_names_the_cause_D_02) {
 
     const std::string output = start();
 
-    const bool looks_new = has_no_file(row) || (has_no_sign_of_a_log(row) &&
-                                                row.snapshot == kMissing);
-    expect_row(row, output, looks_like_a_crash(row) || looks_new);
+    expect_row(row, output, looks_like_a_crash(row) || looks_new(row));
   }
 }
 
@@ -244,7 +237,7 @@ TEST(a_start_has_all_data_or_names_the_cause_D_02) {
 TEST(a_start_without_the_note_is_refused_and_a_salvage_has_all_data_D_02) {
   options_.restore_stays = true;
   for (const Row& row : all_rows()) {
-    if (!is_note_lost(row) || has_no_file(row)) continue;
+    if (!is_note_lost(row) || looks_new(row)) continue;
     lay_out(row);
 
     const std::string output = start();
@@ -257,7 +250,6 @@ TEST(a_start_without_the_note_is_refused_and_a_salvage_has_all_data_D_02) {
   }
 }
 
-// A snapshot without a log is what an interrupted restore leaves.
 TEST(a_start_with_a_restore_line_has_all_data_or_names_the_cause_D_02) {
   options_.restore_stays = true;
   for (const Row& row : all_rows()) {
@@ -265,8 +257,7 @@ TEST(a_start_with_a_restore_line_has_all_data_or_names_the_cause_D_02) {
 
     const std::string output = start();
 
-    const bool looks_new = has_no_file(row) || has_no_sign_of_a_log(row);
-    expect_row(row, output, looks_like_a_crash(row) || looks_new);
+    expect_row(row, output, looks_like_a_crash(row) || looks_new(row));
   }
 }
 

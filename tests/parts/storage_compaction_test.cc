@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "common/journal/last_file.h"
 #include "disk/snapshot_file.h"
 #include "tests/parts/disk_history.h"
 #include "tests/parts/stored_log.h"
@@ -378,6 +379,8 @@ TEST(a_missing_or_damaged_log_file_is_found_D_02) {
   all_missing.remove(names[2]);
   expect_part(names[2] + " is missing", refusal_of(all_missing, kOwner));
   all_missing.lose_note();
+  expect_part("disk/lock", refusal_of(all_missing, kOwner));
+  note_creation(*all_missing.directory());
   expect_part("has a snapshot, but no log", refusal_of(all_missing, kOwner));
 }
 

@@ -2,6 +2,7 @@
 // names the file. No crash shortens a file, so this is not a torn write.
 #include <string>
 
+#include "common/journal/last_file.h"
 #include "disk/log_record.h"
 #include "tests/parts/stored_log.h"
 #include "tests/support/expect_part.h"
@@ -167,6 +168,30 @@ TEST(without_a_note_emptied_files_are_refused_D_02) {
   expect_refusal(disk, kSecondFile + " has lost its first records");
 }
 
+// A copy onto a full disk creates the remaining files, and leaves them empty.
+TEST(an_empty_note_beside_an_empty_last_file_is_refused_D_02) {
+  for (const std::string& name : {kFirstFile, kSecondFile}) {
+    SimDisk disk = disk_that_ends_in(name);
+    disk.lose_note();
+    disk.cut(name, 0);
+
+    expect_refusal(disk, "as in a copy onto a full disk");
+  }
+}
+
+TEST(a_first_start_recovers_from_a_crash_within_its_first_note) {
+  note_creation(*disk_.directory());
+  const std::string note = disk_.directory()->note();
+
+  for (std::size_t written = 0; written <= note.size(); ++written) {
+    SimDisk disk(1);
+    disk.directory()->set_note(note.substr(0, written) +
+                               std::string(note.size() - written, '\0'));
+
+    CPPUNIT_ASSERT(must_start_on(disk, kFileBytes).entries.empty());
+  }
+}
+
 TEST(an_unfinished_file_does_not_hide_that_the_noted_one_is_short_D_02) {
   SimDisk disk = disk_that_ends_in(kFirstFile);
   disk.directory()->open(kSecondFile);
@@ -186,7 +211,7 @@ TEST(a_torn_note_gives_one_warning_and_is_replaced) {
   CPPUNIT_ASSERT(note == disk.directory()->note());
 }
 
-// A note is written only when there is a log.
+// The first note is complete before any file is created.
 TEST(a_torn_note_beside_an_empty_log_file_is_refused_D_02) {
   SimDisk disk = disk_that_ends_in(kFirstFile);
   disk.directory()->set_note(std::string(marker_bytes(), 'x'));

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "common/journal/last_file.h"
 #include "tests/stories/data_directories.h"
 #include "tests/support/http_cluster.h"
 #include "tests/support/port_block.h"
@@ -20,6 +21,13 @@ using namespace std::string_literals;
 using Words = std::vector<std::string>;
 
 constexpr int kNodes = 3;
+
+// Gives a node's directory the file "lock" that a restore writes first.
+void begin_restore_in(const std::string& path) {
+  PosixDirectory directory(path);
+  std::filesystem::resize_file(path + "/lock", 0);
+  note_creation(directory);
+}
 
 struct Fixture : Test {
   // A local cluster keeps its data there. Each test has a process of its own.
@@ -110,8 +118,7 @@ TEST(a_cluster_that_was_restored_in_part_does_not_start) {
   first.wait_for_output("serves clients");
   end(first);
   std::filesystem::create_directory(data + "/node-2");
-  std::filesystem::create_directory(data + "/node-3");
-  directory_.write("data/node-3/lock", "");
+  begin_restore_in(data + "/node-3");
   directory_.write("data/node-3/taken.part", "x");
 
   expect_part("a --restore was interrupted",
@@ -263,7 +270,9 @@ TEST(a_restore_that_was_interrupted_can_be_repeated) {
   }
   for (const auto& [file, bytes] : files_in(data)) {
     if (file.ends_with(".log")) std::filesystem::remove(file);
-    if (file.ends_with("/lock")) std::filesystem::resize_file(file, 0);
+    if (file.ends_with("/lock")) {
+      begin_restore_in(std::filesystem::path(file).parent_path());
+    }
     if (file.starts_with(data + "/node-1/") && file.ends_with(".snapshot")) {
       std::filesystem::rename(file, data + "/node-1/taken.part");
     }
@@ -300,8 +309,7 @@ TEST(a_restore_line_that_has_stayed_does_not_replace_a_truncated_log) {
 TEST(a_restore_does_not_delete_another_snapshot) {
   const std::string backup = back_up_a_local_cluster();
   const std::string data = directory_.file("data");
-  std::filesystem::create_directories(data + "/node-1");
-  directory_.write("data/node-1/lock", "");
+  begin_restore_in(data + "/node-1");
   const std::string snapshot = directory_.write(
       "data/node-1/00000000000000000900.snapshot", "later writes");
 
