@@ -10,6 +10,7 @@
 
 #include <Poco/RegularExpression.h>
 
+#include "common/check.h"
 #include "common/json.h"
 #include "common/logging.h"
 #include "common/number.h"
@@ -117,25 +118,33 @@ bool is_json_greeting(std::string_view line) {
 JsonProgram::JsonProgram(std::unique_ptr<LineChannel> channel,
                          std::string file,
                          std::int64_t query_ms,
-                         std::uint64_t first_id)
+                         std::uint64_t first_id,
+                         std::size_t bytes_per_call)
     : channel_(std::move(channel)),
       file_(std::move(file)),
       query_ms_(query_ms),
+      bytes_per_call_(bytes_per_call),
       last_id_(first_id - 1) {}
 
 std::vector<Response> JsonProgram::apply(
     const std::vector<std::string_view>& commands, CommandTurn turn) {
-  const std::uint64_t first_id = last_id_ + 1;
-  std::string requests;
-  for (const std::string_view command : commands) {
-    requests += request("apply", "text", command);
-  }
-  channel_->send(requests);
+  const std::uint64_t first_id = resumed_id_.value_or(last_id_ + 1);
+  if (!std::exchange(resumed_id_, std::nullopt)) send_commands(commands);
+  CHECK(last_id_ - first_id < commands.size());
   Wait wait = {.what = "a command", .is_ahead = turn == CommandTurn::kAhead};
   std::vector<Response> responses;
+  std::size_t bytes = 0;
   for (std::uint64_t id = first_id; id <= last_id_; ++id) {
     wait.expects_many = last_id_ - id >= kManyResponses;
-    responses.push_back(response_to(id, wait));
+    Response response = response_to(id, wait);
+    // This response shows that the program has survived the previous command.
+    if (response && bytes >= bytes_per_call_) {
+      responses_.emplace(id, std::move(response));
+      resumed_id_ = id;
+      return responses;
+    }
+    if (response) bytes += response->size();
+    responses.push_back(std::move(response));
     if (responses.back()) continue;
     ProgramFailure failure = responses.back().error();
     if (failure.cause == ProgramFailure::kDeclined) return responses;
@@ -188,6 +197,14 @@ Response JsonProgram::restore(const std::string& dump,
   }
   std::remove(file_.c_str());
   return response;
+}
+
+void JsonProgram::send_commands(const std::vector<std::string_view>& commands) {
+  std::string requests;
+  for (const std::string_view command : commands) {
+    requests += request("apply", "text", command);
+  }
+  channel_->send(requests);
 }
 
 std::string JsonProgram::request(const char* kind,

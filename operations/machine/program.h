@@ -4,6 +4,7 @@
 // Each call blocks while the program works. Not thread-safe.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <functional>
 #include <memory>
@@ -57,6 +58,10 @@ inline Deadline trial_deadline(std::int64_t base_ms, TimePoint dump_began) {
   return deadline_in_ms(base_ms) + 10 * (Clock::now() - dump_began);
 }
 
+// UserProgram::apply() returns once its responses have this size, because they
+// are all in memory until the log has decided their commands.
+inline constexpr std::size_t kResponseBytesPerCall = std::size_t{1} << 20;
+
 class UserProgram {
  public:
   virtual ~UserProgram() = default;
@@ -67,6 +72,10 @@ class UserProgram {
   // request.
   virtual std::vector<Response> apply(
       const std::vector<std::string_view>& commands, CommandTurn turn) = 0;
+
+  // Whether the program already has the commands after the prefix that apply()
+  // has returned. Then the next call must be apply(), and begin with those.
+  virtual bool has_more_responses() const { return false; }
 
   virtual Response query(const std::string& text) = 0;
 
