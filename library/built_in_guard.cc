@@ -2,6 +2,7 @@
 // file, so a program only needs to compile the sources in raft/.
 #include "built_in_guard.h"
 
+#include <random>
 #include <variant>
 
 #include "../common/check.h"
@@ -53,6 +54,14 @@ Envelope envelope_of(Letter letter) {
 
 }  // namespace
 
+GuardedOptions with_random_numbers(GuardedOptions options) {
+  std::random_device device;
+  std::uniform_int_distribution<std::uint32_t> nonzero(1);
+  if (options.cluster_number == 0) options.cluster_number = nonzero(device);
+  if (options.process == 0) options.process = nonzero(device);
+  return options;
+}
+
 struct BuiltInGuard::State {
   Guard guard;
   GuardMemory memory = {};  // the state that Guard::save() returned last
@@ -68,6 +77,7 @@ BuiltInGuard::BuiltInGuard(RaftNode& node) {
   options.cluster_number = node.options_.cluster_number;
   options.process = node.options_.process;
   options.format = node.options_.format;
+  options = with_random_numbers(options);
   state_ = std::make_unique<State>(State{Guard(options), options.memory});
   // Recover the commit index from before the restart.
   for (const auto& [id, index] : options.memory.stored) {

@@ -20,7 +20,12 @@ namespace raft {
 
 class RaftNode;
 struct Envelope;
+struct GuardedOptions;
 struct Output;
+
+// Draws `cluster_number` and `process` at random, in place of their default, 0.
+// With 0, the guard could not tell two clusters or two processes apart.
+GuardedOptions with_random_numbers(GuardedOptions options);
 
 // A member of RaftNode that runs a Guard for it, as a GuardedNode would.
 class BuiltInGuard {
