@@ -304,13 +304,13 @@ class Launcher {
                   "\nTo remove its data, run:\n  rm -r " + raft::quoted(path));
   }
 
-  // The page replaces the cluster. The first one is the user's, and keeps its
-  // data. The later ones are the page's own.
+  // The page replaces the cluster. Any client may have written to it, also
+  // during a scene, and the logs don't tell whose writes they hold.
   void on_renewal(std::uint64_t nodes) {
-    const bool is_first = !std::exchange(is_renewed_, true);
-    if (is_first && !local_.data_dir.empty() &&
-        !is_unused_data(local_.data_dir)) {
-      report_kept_data(kNotEmpty, move_data_aside());
+    if (!local_.data_dir.empty() && !is_unused_data(local_.data_dir)) {
+      const std::string place = move_data_aside();
+      free_unused_space(place);
+      report_kept_data(kNotEmpty, place);
     }
     local_.command = without_options(local_.command, {"nodes"});
     local_.command.insert(local_.command.end(),
@@ -345,7 +345,6 @@ class Launcher {
   LocalCluster local_;
   bool has_crash_ = false;
   bool has_offered_restart_ = false;
-  bool is_renewed_ = false;
   LocalNodes nodes_{{{kLauncherVariable, std::to_string(getpid())},
                      {kTemporaryDataVariable,
                       local_.temporary_data_dir.empty() ? "0" : "1"}}};

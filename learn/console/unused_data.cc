@@ -1,8 +1,10 @@
 // Looks for commands in the nodes' logs: see unused_data.h.
 #include "learn/console/unused_data.h"
 
+#include <fcntl.h>
 #include <filesystem>
 #include <system_error>
+#include <unistd.h>
 
 #include "common/files/files.h"
 #include "common/journal/record.h"
@@ -36,6 +38,18 @@ bool is_log_without_command(const fs::path& file) {
   return data.find_first_not_of('\0', position.offset) == std::string::npos;
 }
 
+void free_trailing_zeros(const fs::path& file) {
+  const std::string data = readable_part_of(file);
+  const auto used = static_cast<off_t>(data.find_last_not_of('\0') + 1);
+  const int descriptor = open(file.c_str(), O_WRONLY | O_CLOEXEC);
+  if (descriptor < 0) return;
+  fallocate(descriptor,
+            FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE,
+            used,
+            std::ssize(data) - used);
+  close(descriptor);
+}
+
 }  // namespace
 
 bool is_unused_data(const std::string& data_dir) {
@@ -48,6 +62,16 @@ bool is_unused_data(const std::string& data_dir) {
     if (!is_log_without_command(path)) return false;
   }
   return !error;
+}
+
+void free_unused_space(const std::string& data_dir) {
+  std::error_code error;
+  for (fs::recursive_directory_iterator entry(data_dir, error);
+       entry != fs::recursive_directory_iterator();
+       entry.increment(error)) {
+    const fs::path& path = entry->path();
+    if (number_of(path.filename()) != 0) free_trailing_zeros(path);
+  }
 }
 
 }  // namespace raft

@@ -346,16 +346,18 @@ class LauncherTest(unittest.TestCase):
 
             self.assertIn("00000001.log", os.listdir(f"{data}/node-3"))
 
-    def test_a_new_cluster_leaves_the_learners_writes_but_not_those_of_a_scene(self):
+    def test_each_new_cluster_leaves_the_writes_to_the_one_before(self):
+        values = "before-a-scene", "after-a-scene"
         with console_process.Console(console_process.STAGES[-1], "--nodes", "3") as console:
-            for value in "by-the-learner", "by-a-scene":
+            for value in values:
                 self.assertEqual(console.ask("POST", client("put", "k", value))[2]["status"], 0)
                 self.assertEqual(console.ask("POST", "/api/cluster", {"nodes": 3})[0], 200)
             console.stop()
 
-            kept = [log.read_bytes() for log in pathlib.Path(console.temporary.name).rglob("*.log")]
-            self.assertTrue(any(b"by-the-learner" in log for log in kept))
-            self.assertFalse(any(b"by-a-scene" in log for log in kept))
+            logs = list(pathlib.Path(console.temporary.name).rglob("*.log"))
+            for value in values:
+                self.assertTrue(any(value.encode() in log.read_bytes() for log in logs), value)
+            self.assertLess(sum(log.stat().st_blocks * 512 for log in logs), 16 << 20)
 
     def test_without_elections_a_dead_leader_stays_the_leader(self):
         with console_process.Console(console_process.STAGES[0],

@@ -88,8 +88,7 @@ async function choose() {
     tag("small", data.about, "", one);
     tag("li", "", "", items).append(one);
   }
-  show("Each begins with a new, empty cluster, and deletes the last scene's data.",
-    items);
+  show("Each begins with a new, empty cluster.", items);
 }
 
 /** Returns the title of the scene that is being played, or "". */
