@@ -91,3 +91,8 @@ struct promise {
 inline int malloc_trim(std::size_t) {
   return 0;
 }
+
+// The same for a trace's file, which a page never opens.
+inline int fchmod(int, unsigned) {
+  return 0;
+}
