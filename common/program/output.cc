@@ -2,8 +2,9 @@
 
 #include <cstdio>
 #include <poll.h>
-#include <thread>
 #include <unistd.h>
+
+#include "common/threads/helper_thread.h"
 
 namespace raft {
 
@@ -13,11 +14,12 @@ void print_line(std::string_view text) {
 }
 
 void end_with_reader() {
-  std::thread([] {
+  // Without this thread, the program ends at its next output.
+  start_detached_helper([] {
     pollfd output{.fd = STDOUT_FILENO, .events = 0, .revents = 0};
     while (::poll(&output, 1, -1) != 1) continue;
     ::_exit(0);
-  }).detach();
+  });
 }
 
 int end_output(int status) {

@@ -5,8 +5,9 @@
 #include <sys/syscall.h>
 #include <sys/wait.h>
 #include <system_error>
-#include <thread>
 #include <unistd.h>
+
+#include "common/threads/helper_thread.h"
 
 namespace raft {
 namespace {
@@ -41,11 +42,12 @@ void visit_running_children(const std::function<void(pid_t)>& visit,
   // around. So the children's pids lie between this process's and that of a new
   // thread.
   constexpr pid_t kLast = 1 << 22;  // the highest pid_max that Linux allows
-  pid_t newest = 0;
+  // If no thread can start, all ids are tried.
+  pid_t newest = getpid() == 1 ? kLast : getpid() - 1;
   // glibc 2.28 has no gettid().
-  std::thread([&newest] {
-    newest = static_cast<pid_t>(syscall(SYS_gettid));
-  }).join();
+  auto thread = start_helper_thread(
+      [&newest] { newest = static_cast<pid_t>(syscall(SYS_gettid)); });
+  if (thread) thread->join();
   for (pid_t id = getpid(); id != newest; id = id == kLast ? 1 : id + 1) {
     visit_child(id);
   }

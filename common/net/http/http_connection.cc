@@ -41,7 +41,7 @@ void append_head(std::string& message,
   message.append(request.method).append(" ").append(request.target);
   message += " HTTP/1.1\r\n";
   append_header(message, "Host", host);
-  if (!named_cluster().empty()) {
+  if (!named_cluster().empty() && !header_in(request.headers, "Raft-Cluster")) {
     append_header(message, "Raft-Cluster", named_cluster());
   }
   for (const auto& [name, value] : request.headers) {
@@ -55,6 +55,13 @@ void append_head(std::string& message,
   message += "\r\n";
 }
 
+// An address becomes the Host header, so it must fit on a line. Besides, the
+// resolver ignores what follows a null byte.
+tl::unexpected<Error> invalid_address(const std::string& address) {
+  return failure("invalid address " + quoted_for_log(address) +
+                 ": expected HOST:PORT without control characters");
+}
+
 }  // namespace
 
 void name_cluster(const std::string& cluster_id) {
@@ -64,14 +71,16 @@ void name_cluster(const std::string& cluster_id) {
 Result<HttpConnection> HttpConnection::connect(const std::string& address,
                                                Deadline deadline,
                                                const TlsHandshake& tls) {
-  // It becomes the Host header. The resolver ignores what follows a null byte.
-  if (!fits_on_a_line(address)) {
-    return failure("invalid address " + quoted_for_log(address) +
-                   ": expected HOST:PORT without control characters");
-  }
+  if (!fits_on_a_line(address)) return invalid_address(address);
   auto stream = connect_by_tls_mode(address, deadline, tls);
   if (!stream) return tl::make_unexpected(stream.error());
   return HttpConnection(std::move(*stream), address);
+}
+
+Result<std::unique_ptr<PendingStream>> HttpConnection::begin(
+    const std::string& address) {
+  if (!fits_on_a_line(address)) return invalid_address(address);
+  return begin_by_tls_mode(address);
 }
 
 Result<void> HttpConnection::send(const HttpRequest& request,
@@ -101,6 +110,22 @@ Result<HttpResponse> HttpConnection::receive(Deadline deadline) {
     if (!size) return tl::make_unexpected(size.error());
     if (*size == 0) reader_.end();
   }
+}
+
+Result<std::optional<HttpResponse>> HttpConnection::receive_now() {
+  const auto goes_on = stream_->receive_now(reader_.input());
+  if (!goes_on) return tl::make_unexpected(goes_on.error());
+  if (!*goes_on) reader_.end();
+  auto response = reader_.next();
+  if (!response && !reader_.error().empty()) return failure(reader_.error());
+  return response;
+}
+
+Result<HttpResponse> HttpConnection::exchange(const HttpRequest& request,
+                                              Deadline deadline) {
+  const auto sent = send(request, deadline);
+  if (!sent) return tl::make_unexpected(sent.error());
+  return receive(deadline);
 }
 
 }  // namespace raft

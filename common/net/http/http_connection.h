@@ -7,6 +7,7 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <span>
 #include <string>
 #include <utility>
@@ -19,8 +20,8 @@
 
 namespace raft {
 
-// From now on, all requests of this process say that they are for this cluster.
-// At an old address, there may be another one by now.
+// From now on, the requests of this process say that they are for this cluster,
+// unless they name one. At an old address, there may be another one by now.
 void name_cluster(const std::string& cluster_id);
 
 class HttpConnection {
@@ -30,6 +31,15 @@ class HttpConnection {
   static Result<HttpConnection> connect(const std::string& address,
                                         Deadline deadline,
                                         const TlsHandshake& tls = {});
+
+  // Begins such a connection without waiting for it. Fails when that is no
+  // address.
+  static Result<std::unique_ptr<PendingStream>> begin(
+      const std::string& address);
+
+  // Takes the stream that begin(`host`) has led to.
+  HttpConnection(std::unique_ptr<Stream> stream, std::string host)
+      : stream_(std::move(stream)), host_(std::move(host)) {}
 
   // From now on a wait fails when no byte is sent or received for `ms`
   // milliseconds, even before its deadline. A server that sends a large
@@ -49,6 +59,12 @@ class HttpConnection {
   // HTTP.
   Result<HttpResponse> receive(Deadline deadline);
 
+  // The same without a wait: returns nothing until all of it has arrived.
+  Result<std::optional<HttpResponse>> receive_now();
+
+  // Sends a request, and receives its response.
+  Result<HttpResponse> exchange(const HttpRequest& request, Deadline deadline);
+
   // True if another request can be sent: there is nothing to receive, and the
   // server has neither closed the connection nor announced that it will.
   bool is_quiet() const { return reader_.is_reusable() && stream_->is_quiet(); }
@@ -60,9 +76,6 @@ class HttpConnection {
   int descriptor() const { return stream_->descriptor(); }
 
  private:
-  HttpConnection(std::unique_ptr<Stream> stream, std::string host)
-      : stream_(std::move(stream)), host_(std::move(host)) {}
-
   std::unique_ptr<Stream> stream_;
   std::string host_;
   HttpResponseReader reader_;

@@ -4,9 +4,9 @@
 #include <chrono>
 #include <future>
 #include <map>
+#include <memory>
 #include <mutex>
 #include <optional>
-#include <thread>
 #include <unistd.h>
 
 #include <Poco/Exception.h>
@@ -15,6 +15,7 @@
 
 #include "common/address.h"
 #include "common/net/socket/socket.h"
+#include "common/threads/helper_thread.h"
 
 namespace raft {
 namespace {
@@ -57,13 +58,17 @@ class Lookups {
     }
     const auto found = by_address_.find(address);
     if (found != by_address_.end()) return found->second;
-    std::promise<Result<Addresses>> result;
-    const Lookup lookup = result.get_future().share();
+    const auto result = std::make_shared<std::promise<Result<Addresses>>>();
+    const Lookup lookup = result->get_future().share();
     // The system's look-up can't be interrupted, so no caller waits for
     // the thread.
-    std::thread([address, result = std::move(result)]() mutable {
-      result.set_value(look_up(address));
-    }).detach();
+    const bool has_started = start_detached_helper(
+        [address, result] { result->set_value(look_up(address)); });
+    // Then the caller must wait, unless an earlier answer can serve.
+    if (!has_started) {
+      result->set_value(last_.contains(address) ? last_.at(address)
+                                                : look_up(address));
+    }
     return by_address_.emplace(address, lookup).first->second;
   }
 
@@ -92,25 +97,45 @@ class Lookups {
   std::map<std::string, Addresses> last_;
 };
 
+Lookups& lookups() {
+  static Lookups all;
+  return all;
+}
+
+// REQUIRES: `lookup` has ended.
+Result<Addresses> take_result(const std::string& address,
+                              const Lookup& lookup) {
+  lookups().forget(address);
+  const Result<Addresses>& found = lookup.get();
+  if (found) lookups().set_last(address, *found);
+  const std::optional<Addresses> last = lookups().last(address);
+  return last ? *last : found;
+}
+
 }  // namespace
 
 Result<Addresses> resolve(const std::string& address, Deadline deadline) {
   if (is_numeric(address)) return look_up(address);
-  static Lookups lookups;
-  const Lookup lookup = lookups.find_or_start(address);
+  const Lookup lookup = lookups().find_or_start(address);
   // Not wait_until(), which overflows for a deadline that never comes.
   const std::chrono::microseconds left(
       std::min<std::int64_t>(microseconds_until(deadline), 86'400'000'000));
-  const std::optional<Addresses> last = lookups.last(address);
+  const std::optional<Addresses> last = lookups().last(address);
   // A connection to the last one needs time, too.
   if (lookup.wait_for(last ? left / 2 : left) != std::future_status::ready) {
     if (last) return *last;
     return failure("the look-up of its name timed out");
   }
-  lookups.forget(address);
-  const Result<Addresses>& found = lookup.get();
-  if (found) lookups.set_last(address, *found);
-  return !found && last ? *last : found;
+  return take_result(address, lookup);
+}
+
+std::optional<Result<Addresses>> resolve_now(const std::string& address) {
+  if (is_numeric(address)) return look_up(address);
+  const Lookup lookup = lookups().find_or_start(address);
+  if (lookup.wait_for(std::chrono::seconds(0)) != std::future_status::ready) {
+    return std::nullopt;
+  }
+  return take_result(address, lookup);
 }
 
 }  // namespace raft

@@ -1,6 +1,7 @@
 // The look-up of names. Inside common/ only.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -17,5 +18,9 @@ namespace raft {
 // may call.
 Result<std::vector<Poco::Net::SocketAddress>> resolve(
     const std::string& address, Deadline deadline);
+
+// The same without a wait: returns nothing while the look-up is under way.
+std::optional<Result<std::vector<Poco::Net::SocketAddress>>> resolve_now(
+    const std::string& address);
 
 }  // namespace raft

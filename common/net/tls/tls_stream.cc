@@ -1,6 +1,7 @@
 #include "common/net/tls/tls_stream.h"
 
 #include <algorithm>
+#include <optional>
 #include <sys/socket.h>
 #include <utility>
 
@@ -9,6 +10,9 @@
 
 namespace raft {
 namespace {
+
+// How long a client waits for the server to confirm its certificate.
+constexpr std::int64_t kApprovalMs = 1000;
 
 class TlsStream : public Stream {
  public:
@@ -24,7 +28,6 @@ class TlsStream : public Stream {
   }
 
   Result<void> shake_hands(Deadline deadline, Deadline request_deadline) {
-    constexpr std::int64_t kApprovalMs = 1000;
     std::string bytes;
     std::string data;  // none before the first request
     while (true) {
@@ -81,6 +84,23 @@ class TlsStream : public Stream {
     return input.size() - before;
   }
 
+  // Also takes the handshake as far as the bytes allow that have arrived.
+  Result<bool> receive_now(std::string& input) override {
+    std::string bytes;
+    auto goes_on = tcp_->receive_now(bytes);
+    if (!goes_on) return goes_on;
+    if (!*goes_on) return failure("the connection was cut off");
+    std::string output;
+    const auto received = session_->receive(bytes, input, output);
+    // A few records fit into the kernel's buffer, so this does not wait.
+    const auto sent = tcp_->send(output, deadline_in_ms(kApprovalMs));
+    if (!received) return tl::make_unexpected(received.error());
+    if (!sent) return tl::make_unexpected(sent.error());
+    return !session_->has_ended();
+  }
+
+  const TlsSession& session() const { return *session_; }
+
   void set_silence_max(std::int64_t ms) override { tcp_->set_silence_max(ms); }
 
   int descriptor() const override { return tcp_->descriptor(); }
@@ -90,7 +110,58 @@ class TlsStream : public Stream {
   const std::unique_ptr<TlsSession> session_;
 };
 
+class PendingTlsStream : public PendingStream {
+ public:
+  explicit PendingTlsStream(const std::string& address)
+      : address_(address), tcp_(begin_by_tcp(address)) {}
+
+  Result<std::unique_ptr<Stream>> advance() override {
+    if (!stream_) {
+      auto tcp = tcp_->advance();
+      if (!tcp || !*tcp) return tcp;
+      stream_ = std::make_unique<TlsStream>(std::move(*tcp),
+                                            certified_host(address_));
+    }
+    std::string data;  // none before the first request
+    const auto goes_on = stream_->receive_now(data);
+    if (!goes_on) return failure(error(goes_on.error().message));
+    if (!*goes_on) return failure(error("it ended the handshake"));
+    if (!stream_->session().is_open()) return nullptr;
+    // A server that is not ours may accept a certificate silently.
+    if (!approval_end_) approval_end_ = deadline_in_ms(kApprovalMs);
+    if (stream_->session().awaits_approval() && Clock::now() < *approval_end_) {
+      return nullptr;
+    }
+    return std::move(stream_);
+  }
+
+  std::vector<pollfd> awaited() const override {
+    if (!stream_) return tcp_->awaited();
+    return {{stream_->descriptor(), POLLIN, 0}};
+  }
+
+  std::string timeout_error() const override {
+    if (!stream_) return tcp_->timeout_error();
+    return error("no response: timed out; does it use TLS?");
+  }
+
+ private:
+  std::string error(const std::string& why) const {
+    return "cannot connect to " + address_ + ": " + why;
+  }
+
+  const std::string address_;
+  const std::unique_ptr<PendingStream> tcp_;
+  std::unique_ptr<TlsStream> stream_;  // null until TCP has connected
+  std::optional<Deadline> approval_end_;
+};
+
 }  // namespace
+
+std::unique_ptr<PendingStream> begin_by_tls_mode(const std::string& address) {
+  if (tls_mode() != TlsMode::kRequired) return begin_by_tcp(address);
+  return std::make_unique<PendingTlsStream>(address);
+}
 
 Result<std::unique_ptr<Stream>> connect_by_tls_mode(
     const std::string& address,

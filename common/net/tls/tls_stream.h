@@ -25,4 +25,7 @@ Result<std::unique_ptr<Stream>> connect_by_tls_mode(
     Deadline deadline,
     const TlsHandshake& handshake);
 
+// The same with the default handshake, but it does not wait.
+std::unique_ptr<PendingStream> begin_by_tls_mode(const std::string& address);
+
 }  // namespace raft
