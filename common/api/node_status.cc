@@ -1,10 +1,9 @@
 #include "common/api/node_status.h"
 
 #include <algorithm>
-#include <future>
 
+#include "common/api/survey.h"
 #include "common/deadline.h"
-#include "common/net/http/http_connection.h"
 
 namespace raft {
 namespace {
@@ -12,38 +11,15 @@ namespace {
 // The longest wait for a status. A running node responds at once.
 constexpr std::int64_t kAnswerMsMax = 2'000;
 
-Result<HttpResponse> fetch(HttpConnection& server,
-                           const char* path,
-                           Deadline deadline) {
-  const auto sent = server.send({.target = path}, deadline);
-  if (!sent) return tl::make_unexpected(sent.error());
-  return server.receive(deadline);
-}
-
-NodeStatus ask(const std::string& address, Ask what, Deadline deadline) {
-  auto server = HttpConnection::connect(address, deadline);
-  if (!server) return {.address = address, .failure = server.error().message};
-  const auto response = fetch(*server, "/v1/status", deadline);
-  if (!response) {
-    return {.address = address, .failure = response.error().message};
-  }
-  const auto json = JsonObject::parse(response->body);
-  const auto id = json ? json->number("id") : failure("");
-  if (!id) {
-    // The server may have sent an error, such as "too many connections".
-    const auto said = json ? json->string("message") : failure("");
-    return {.address = address,
-            .failure = said.value_or("no node of a cluster")};
-  }
-  NodeStatus status = status_in(*json, address);
-  if (what == Ask::kStatusAndReadiness) {
-    const auto readiness = fetch(*server, "/readyz", deadline);
-    status.is_ready = readiness && readiness->status == 200;
-  }
-  return status;
-}
-
 }  // namespace
+
+NodeStatus status_in(const HttpResponse& response, const std::string& address) {
+  const auto json = JsonObject::parse(response.body);
+  if (json && json->number("id")) return status_in(*json, address);
+  // The server may have sent an error, such as "too many connections".
+  const auto said = json ? json->string("message") : failure("");
+  return {.address = address, .failure = said.value_or("no node of a cluster")};
+}
 
 NodeStatus status_in(const JsonObject& json, const std::string& address) {
   JsonFields fields(json);
@@ -113,14 +89,9 @@ std::vector<NodeStatus> ask_nodes(const std::vector<std::string>& addresses,
                                   std::int64_t timeout_ms,
                                   Ask what) {
   const Deadline deadline = deadline_in_ms(std::min(timeout_ms, kAnswerMsMax));
-  std::vector<std::future<NodeStatus>> answers;
-  for (const std::string& address : addresses) {
-    answers.push_back(std::async(
-        std::launch::async, ask, std::cref(address), what, deadline));
-  }
-  std::vector<NodeStatus> all;
-  for (auto& answer : answers) all.push_back(answer.get());
-  return all;
+  Survey survey(addresses, what);
+  survey.finish(deadline);
+  return survey.nodes();
 }
 
 bool is_alive(const std::string& cluster_id,

@@ -9,6 +9,7 @@
 
 #include "common/cluster/cluster.h"
 #include "common/json.h"
+#include "common/net/http/http.h"
 #include "common/node_id.h"
 #include "common/result.h"
 
@@ -37,11 +38,14 @@ struct NodeStatus {
   std::vector<NodeAddress> members = {};
   std::string leader_address = {};  // for clients; empty if it knows no leader
   bool is_of_other_cluster = false;  // than the client's cluster file names
-  bool is_ready = false;  // by /readyz; only with Ask::kStatusAndReadiness
+  bool is_ready = false;  // by /readyz, if that was asked
 };
 
 // Parses the status `json` of the node at `address`.
 NodeStatus status_in(const JsonObject& json, const std::string& address);
+
+// The same from a response. If it is no node's, the status has a failure.
+NodeStatus status_in(const HttpResponse& response, const std::string& address);
 
 // False for nodes of two clusters, even with the same cluster id, as when one
 // has started over without its disk. Then the later log need not be better.
@@ -55,7 +59,7 @@ bool are_together(const NodeStatus& one, const NodeStatus& other);
 Result<std::string> latest_of(const std::vector<NodeStatus>& nodes,
                               bool is_named);
 
-enum class Ask { kStatus, kStatusAndReadiness };
+enum class Ask { kStatus, kReadiness, kStatusAndReadiness };
 
 // The answers of `addresses` (HOST:PORT each), in their order. A dead one takes
 // `timeout_ms`, at most two seconds, and holds up no other.

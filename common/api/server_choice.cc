@@ -3,20 +3,11 @@
 #include <algorithm>
 #include <utility>
 
-#include "common/check.h"
-
 namespace raft {
 namespace {
 
-constexpr std::int64_t kStatusMsMax = 1000;
-
-// Asks the nodes how they are, for a command that has this timeout.
-std::vector<NodeStatus> examine(const std::vector<std::string>& addresses,
-                                std::int64_t timeout_ms) {
-  return ask_nodes(addresses,
-                   std::min(timeout_ms / 4, kStatusMsMax),
-                   Ask::kStatusAndReadiness);
-}
+constexpr std::int64_t kRoundMsMax = 2000;
+constexpr std::int64_t kLeaderMsMax = 1000;
 
 // True if the node has responded, and takes this client's requests.
 bool is_usable(const NodeStatus& node) {
@@ -33,12 +24,6 @@ bool knows_leader(const NodeStatus& node) {
   return is_member && node.leader != kNoNode;
 }
 
-// True if the node is evidence of a cluster. One that waits to join is not, and
-// neither is a failed first leader, whose log the next leader will replace.
-bool is_in_a_cluster(const NodeStatus& node) {
-  return knows_leader(node) || (is_usable(node) && node.commit_index > 0);
-}
-
 std::string two_clusters_error(const NodeStatus& one, const NodeStatus& other) {
   const auto name_of = [](const NodeStatus& node) {
     return node.address + " (cluster " + node.cluster_id + ", " +
@@ -46,7 +31,9 @@ std::string two_clusters_error(const NodeStatus& one, const NodeStatus& other) {
   };
   std::string error =
       name_of(one) + " and " + name_of(other) + " belong to two clusters";
-  if (one.cluster_id == other.cluster_id) {
+  if (are_together(one, other)) {
+    error += ", which share their id but no member";
+  } else if (one.cluster_id == other.cluster_id) {
     error +=
         ", which share their id but have different data: a node may have "
         "started without its disk, or with the directory of an earlier cluster";
@@ -59,7 +46,7 @@ Result<void> check_one_cluster(std::vector<NodeStatus> nodes) {
   std::erase_if(nodes, [](const auto& node) { return !is_in_a_cluster(node); });
   for (const NodeStatus& one : nodes) {
     for (const NodeStatus& other : nodes) {
-      if (are_together(one, other)) continue;
+      if (are_of_one_cluster(one, other)) continue;
       return failure(two_clusters_error(one, other));
     }
   }
@@ -72,7 +59,37 @@ std::pair<std::uint64_t, bool> rank_of(const NodeStatus& node) {
   return {node.term, node.is_ready};
 }
 
-// Returns a node of the highest rank; null if no node knows a leader.
+// True if a node that serves names all these `addresses` as its members.
+bool are_members(const std::vector<std::string>& addresses,
+                 const std::vector<NodeStatus>& nodes) {
+  const NodeStatus* best = best_informed(nodes);
+  if (best == nullptr || !best->is_ready) return false;
+  return std::ranges::all_of(addresses, [&](const std::string& address) {
+    return std::ranges::count(best->members, address, &NodeAddress::client) > 0;
+  });
+}
+
+}  // namespace
+
+bool is_in_a_cluster(const NodeStatus& node) {
+  return knows_leader(node) || (is_usable(node) && node.commit_index > 0);
+}
+
+bool share_a_member(const NodeStatus& one, const NodeStatus& other) {
+  if (one.members.empty() || other.members.empty()) return true;
+  const auto is_same = [](const NodeAddress& left, const NodeAddress& right) {
+    return left.id == right.id && left.client == right.client;
+  };
+  return std::ranges::find_first_of(one.members, other.members, is_same) !=
+         one.members.end();
+}
+
+bool are_of_one_cluster(const NodeStatus& one, const NodeStatus& other) {
+  const bool has_origins = !one.log_origin.empty() && !other.log_origin.empty();
+  return are_together(one, other) &&
+         (has_origins || share_a_member(one, other));
+}
+
 const NodeStatus* best_informed(const std::vector<NodeStatus>& nodes) {
   const NodeStatus* best = nullptr;
   for (const NodeStatus& node : nodes) {
@@ -82,13 +99,27 @@ const NodeStatus* best_informed(const std::vector<NodeStatus>& nodes) {
   return best;
 }
 
-}  // namespace
-
-Result<ServerChoice> choose_servers(const std::vector<std::string>& addresses,
-                                    std::int64_t timeout_ms) {
-  CHECK(!addresses.empty());
-  if (addresses.size() == 1) return ServerChoice{.preferred = addresses};
-  return choose_among(examine(addresses, timeout_ms));
+void wait_for_round(Survey& survey,
+                    std::int64_t timeout_ms,
+                    std::int64_t member_wait_ms) {
+  const TimePoint began = Clock::now();
+  const Deadline limit = deadline_in_ms(std::min(timeout_ms / 4, kRoundMsMax));
+  std::optional<Clock::duration> first;  // the time of the first response
+  while (!survey.unfinished().empty()) {
+    const std::vector<NodeStatus> nodes = survey.nodes();
+    if (!first && std::ranges::any_of(nodes, is_usable)) {
+      first = Clock::now() - began;
+    }
+    Deadline end = limit;
+    if (first) {
+      const std::chrono::milliseconds wait(
+          are_members(survey.unfinished(), nodes) ? member_wait_ms
+                                                  : kStrangerWaitMs);
+      end = std::min(limit, began + 2 * *first + wait);
+    }
+    if (Clock::now() >= end) return;
+    survey.wait(end);
+  }
 }
 
 Result<ServerChoice> choose_among(const std::vector<NodeStatus>& nodes) {
@@ -117,28 +148,14 @@ std::optional<NodeStatus> leader_of(const NodeStatus& node,
                                     std::int64_t timeout_ms) {
   if (node.role == "leader") return node;
   if (node.leader_address.empty()) return std::nullopt;
-  NodeStatus leader = examine({node.leader_address}, timeout_ms).front();
+  NodeStatus leader =
+      ask_nodes({node.leader_address}, std::min(timeout_ms / 4, kLeaderMsMax))
+          .front();
   // Beyond a tunnel, that address may lead to a node of another cluster.
   if (leader.role != "leader" || !are_together(node, leader)) {
     return std::nullopt;
   }
   return leader;
-}
-
-bool is_left_behind(const std::string& server,
-                    const std::vector<std::string>& addresses,
-                    std::int64_t timeout_ms) {
-  std::vector<std::string> others = addresses;
-  std::erase(others, server);
-  if (others.empty()) return false;
-  const NodeStatus own = examine({server}, timeout_ms).front();
-  if (own.is_ready) return false;
-  const std::vector<NodeStatus> nodes = examine(others, timeout_ms);
-  const NodeStatus* best = best_informed(nodes);
-  if (best == nullptr || !best->is_ready) return false;
-  const bool still_leads =
-      best->leader == own.id || best->leader_address == server;
-  return !still_leads;
 }
 
 }  // namespace raft

@@ -1,12 +1,14 @@
 #include "common/cli/client_lock.h"
 
 #include <algorithm>
+#include <array>
 #include <atomic>
 #include <cerrno>
 #include <csignal>
 #include <cstdio>
 #include <cstdlib>
 #include <ctime>
+#include <fcntl.h>
 #include <map>
 #include <mutex>
 #include <optional>
@@ -16,7 +18,6 @@
 #include <string>
 #include <sys/prctl.h>
 #include <sys/wait.h>
-#include <thread>
 #include <unistd.h>
 #include <utility>
 #include <vector>
@@ -24,11 +25,13 @@
 #include <Poco/Environment.h>
 
 #include "common/check.h"
+#include "common/cli/lookout.h"
 #include "common/client/client.h"
 #include "common/deadline.h"
 #include "common/escapes.h"
 #include "common/json.h"
 #include "common/program/running_children.h"
+#include "common/threads/helper_thread.h"
 
 namespace raft {
 namespace {
@@ -64,9 +67,8 @@ class Lock {
   // Waits for the lock. Fails if no server answers, or the time is up.
   Reply acquire() {
     const Deadline deadline = deadline_in_ms(options_.change_timeout_ms);
-    Client client(options_.servers, options_.timeout_ms);
-    Reply chosen = client.choose_servers();
-    if (chosen.outcome != Outcome::kDone) return chosen;
+    Client client = with_lookout(Client(options_.servers, options_.timeout_ms),
+                                 options_.servers);
     bool has_looked = false;
     while (true) {
       Reply reply = set(client, {});
@@ -82,8 +84,9 @@ class Lock {
       reply.message = "the lock belongs to " +
                       quoted_if_odd(reply.value.value_or("nobody"));
       if (left_ms == 0) return reply;
-      new_client(std::min<std::int64_t>(left_ms, 60'000))
-          .get(key_, {.changed_after = reply.index, .wait_s = 10});
+      client.set_timeout(std::min<std::int64_t>(left_ms, 60'000));
+      client.get(key_, {.changed_after = reply.index, .wait_s = 10});
+      client.set_timeout(options_.timeout_ms);
     }
   }
 
@@ -96,15 +99,15 @@ class Lock {
   // and would give the lock to another client.
   void keep(const std::atomic<bool>& is_stopped) {
     constexpr std::int64_t kLookMs = 500;
-    std::optional<Client> client(new_client(ttl_ms_ / 2));
-    client->members();  // connects to the leader
+    Client client = new_client(ttl_ms_ / 2);
+    client.members();  // connects to the leader
     for (;; ::nanosleep(&kPause, nullptr)) {
       const bool is_due = end_ms_ - now_ms() <= ttl_ms_ * 3 / 4;
-      if (is_stopped || (!is_due && client->is_connected())) continue;
-      client.emplace(client->with_timeout(is_due ? ttl_ms_ / 2 : kLookMs));
+      if (is_stopped || (!is_due && client.is_connected())) continue;
+      client.set_timeout(is_due ? ttl_ms_ / 2 : kLookMs);
       // A conflict means that the lock is lost: it has another owner, or none.
-      if (set(*client, owner_).error == "conflict") end_ms_ = 0;
-      remember_servers(*client);
+      if (set(client, owner_).error == "conflict") end_ms_ = 0;
+      remember_servers(client);
     }
   }
 
@@ -134,7 +137,7 @@ class Lock {
 
   Client new_client(std::int64_t timeout_ms) {
     const std::lock_guard lock(mutex_);
-    return prototype_->with_timeout(timeout_ms);
+    return with_lookout(prototype_->with_timeout(timeout_ms), options_.servers);
   }
 
   // Warns if the key has no TTL: another program may use the lock's name for a
@@ -196,11 +199,15 @@ struct Keeper {
   std::map<int, Deadline> group_signals = {};  // signals to the whole group
   std::set<std::pair<pid_t, int>> sent = {};
 
+  // Begins to renew the lock. False if no thread can start.
+  bool start_renewals() {
+    return start_detached_helper([this] { lock.keep(is_stopped); });
+  }
+
   // Supervises the command, and releases the lock when it has exited. If a
   // signal has killed the command, the processes that it started must be gone
   // first.
   [[noreturn]] void run() {
-    std::thread(&Lock::keep, &lock, std::ref(is_stopped)).detach();
     while (look_at_children()) {
       pass_signal_on();
       is_lost |= lock.signal_due() != 0;
@@ -291,6 +298,38 @@ int follow(pid_t keeper) {
   }
 }
 
+[[noreturn]] void give_up_at_the_limit(Lock& lock) {
+  lock.release();
+  std::fputs(
+      "error: cannot start the command: the limit of processes or of "
+      "open files is reached\n",
+      stderr);
+  ::_exit(exit_status(Outcome::kNotExecuted));
+}
+
+// Makes this process the keeper, and returns only in its child, the command.
+// That waits until the renewals have their thread, because a command may use up
+// the limit of processes at once.
+void fork_command(Lock& lock, pid_t client) {
+  std::array<int, 2> gate = {};
+  const pid_t child = ::pipe2(gate.data(), O_CLOEXEC) == 0 ? ::fork() : -1;
+  if (child < 0) give_up_at_the_limit(lock);
+  char go = 0;
+  if (child == 0) {
+    ::close(gate[1]);
+    if (::read(gate[0], &go, 1) != 1) ::_exit(0);  // The keeper has gone.
+    return;
+  }
+  Keeper keeper{lock, client, child};
+  if (!keeper.start_renewals()) {
+    ::kill(child, SIGKILL);
+    ::waitpid(child, nullptr, 0);
+    give_up_at_the_limit(lock);
+  }
+  CHECK(::write(gate[1], &go, 1) == 1);
+  keeper.run();
+}
+
 }  // namespace
 
 int run_locked(const ClientOptions& options) {
@@ -312,20 +351,22 @@ int run_locked(const ClientOptions& options) {
   ::prctl(PR_SET_CHILD_SUBREAPER, 1);
   const pid_t client = ::getpid();
   const pid_t keeper = ::fork();
-  if (keeper < 0) fatal("cannot start a process: the limit is reached");
+  if (keeper < 0) give_up_at_the_limit(lock);
   if (keeper > 0) {
     const int how = follow(keeper);
     // If the keeper was killed and has left children, kill them, and then
     // release the lock.
     const bool has_left = ::waitpid(-1, nullptr, WNOHANG) >= 0;
-    if (WIFSIGNALED(how) && has_left) Keeper{lock, 0, 0}.run();
+    if (WIFSIGNALED(how) && has_left) {
+      Keeper heir{lock, 0, 0};
+      heir.start_renewals();  // The children are killed at once in any case.
+      heir.run();
+    }
     end_like(how);
   }
   ::prctl(PR_SET_CHILD_SUBREAPER, 1);
   ::prctl(PR_SET_NAME, "keeper");  // killall(1) must find the client only
-  const pid_t child = ::fork();
-  if (child < 0) fatal("cannot start a process: the limit is reached");
-  if (child > 0) Keeper{lock, client, child}.run();
+  fork_command(lock, client);
   ::sigprocmask(SIG_SETMASK, &usual, nullptr);
   ::execvp(words[2], &words[2]);
   const int status = errno == ENOENT ? 127 : 126;  // the same as a shell's

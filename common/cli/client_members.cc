@@ -3,12 +3,13 @@
 #include <algorithm>
 #include <chrono>
 #include <cstdio>
+#include <functional>
 #include <optional>
 #include <thread>
 #include <unistd.h>
 
 #include "common/api/server_choice.h"
-#include "common/client/periodic_task.h"
+#include "common/cli/periodic_task.h"
 #include "common/cluster/cluster.h"
 #include "common/json.h"
 #include "common/number.h"
@@ -54,8 +55,8 @@ std::string members_at_leader(const Reply& any_status) {
   return Client({*leader}, kRequestMs).members().json;
 }
 
-// Sends the request to the leader, and prints its progress every second.
-Reply ask_with_progress(Client& client, const HttpRequest& request) {
+// Makes the change that `send` asks for, and prints its progress every second.
+Reply with_progress(const Client& client, const std::function<Reply()>& send) {
   Client observer = client.with_timeout(kRequestMs);
   const PeriodicTask progress(kBetweenLines, [&] {
     const Reply status = observer.status();
@@ -66,7 +67,7 @@ Reply ask_with_progress(Client& client, const HttpRequest& request) {
     if (members.empty()) std::fputs("no leader has responded yet\n", stderr);
     print_progress(members);
   });
-  return client.ask_leader(request);
+  return send();
 }
 
 // Parses a node id. Returns kNoNode if `text` is no number.
@@ -148,6 +149,34 @@ std::optional<Reply> refuse_members(Client& client,
   return std::nullopt;
 }
 
+Reply send_change(Client& client, const ClientOptions& options) {
+  const auto& words = options.command;
+  HttpRequest request{.method = "POST", .target = "/v1/members"};
+  if (words[0] == "add-member") {
+    const NodeAddress node{id_in(words[1]), words[2], words[3]};
+    // A malformed address is left for the server to refuse.
+    const auto refused =
+        is_address(node.client) ? refuse_address(node, options) : std::nullopt;
+    if (refused) return *refused;
+    request.body = json_of(node).text();
+  } else if (words[0] == "remove-member") {
+    return with_progress(client,
+                         [&] { return client.remove_member(words[1]); });
+  } else if (words[0] == "set-members") {
+    const auto cluster = read_cluster(in_user_directory(words[1]));
+    if (!cluster) return refusal(Outcome::kBadRequest, cluster.error().message);
+    const auto refused = refuse_members(client, *cluster, options);
+    if (refused) return *refused;
+    request.method = "PUT";
+    request.body =
+        JsonWriter().add_objects("members", json_of(cluster->nodes)).text();
+  } else {
+    request.target = "/v1/leadership";
+    request.body = JsonWriter().add("to", id_in(words[1])).text();
+  }
+  return with_progress(client, [&] { return client.ask_leader(request); });
+}
+
 // Returns the status and the readiness of the server that has last answered.
 NodeStatus last_server_of(Client& client, Deadline deadline) {
   const auto json = JsonObject::parse(
@@ -167,49 +196,23 @@ bool changes_cluster(const ClientOptions& options) {
          command == "set-members" || command == "transfer-leader";
 }
 
-Reply change_cluster(const ClientOptions& options) {
-  Client client(options.servers, options.change_timeout_ms);
-  Reply chosen = client.choose_servers();
-  if (chosen.outcome != Outcome::kDone) return chosen;
-  const auto& words = options.command;
-  HttpRequest request{.method = "POST", .target = "/v1/members"};
-  if (words[0] == "add-member") {
-    const NodeAddress node{id_in(words[1]), words[2], words[3]};
-    // A malformed address is left for the server to refuse.
-    const auto refused =
-        is_address(node.client) ? refuse_address(node, options) : std::nullopt;
-    if (refused) return *refused;
-    request.body = json_of(node).text();
-  } else if (words[0] == "remove-member") {
-    request = {.method = "DELETE",
-               .target = "/v1/members/" + percent_encode(words[1])};
-  } else if (words[0] == "set-members") {
-    const auto cluster = read_cluster(in_user_directory(words[1]));
-    if (!cluster) return refusal(Outcome::kBadRequest, cluster.error().message);
-    const auto refused = refuse_members(client, *cluster, options);
-    if (refused) return *refused;
-    request.method = "PUT";
-    request.body =
-        JsonWriter().add_objects("members", json_of(cluster->nodes)).text();
-  } else {
-    request.target = "/v1/leadership";
-    request.body = JsonWriter().add("to", id_in(words[1])).text();
-  }
-  return ask_with_progress(client, request);
+Reply change_cluster(Client& client, const ClientOptions& options) {
+  client.set_timeout(options.change_timeout_ms);
+  Reply reply = send_change(client, options);
+  client.set_timeout(options.timeout_ms);
+  return reply;
 }
 
-Reply list_members(const ClientOptions& options) {
+Reply list_members(Client& client, const ClientOptions& options) {
   const Deadline deadline = deadline_in_ms(options.timeout_ms);
   const auto left_ms = [&] { return microseconds_until(deadline) / 1000; };
-  Client client(options.servers, options.timeout_ms);
-  Reply chosen = client.choose_servers();
-  if (chosen.outcome != Outcome::kDone) return chosen;
   Reply reply = client.members();
-  const bool is_from_leader = client.last_server() == chosen.value;
-  if (reply.outcome != Outcome::kDone || is_from_leader) return reply;
+  if (reply.outcome != Outcome::kDone) return reply;
   const NodeStatus node = last_server_of(client, deadline);
   if (options.servers.size() == 1) {
     if (node.is_ready) return reply;
+  } else if (node.role == "leader") {
+    return reply;
   } else if (const auto leader = leader_of(node, left_ms())) {
     // The client's addresses may lack that of a leader that has joined later.
     Reply latest = Client({leader->address}, left_ms()).members();

@@ -6,6 +6,7 @@
 #include "common/cli/client_members.h"
 #include "common/cli/client_watch.h"
 #include "common/cli/http_bench.h"
+#include "common/cli/lookout.h"
 #include "common/cli/node_table.h"
 #include "common/cli/prompt.h"
 #include "common/cli/set_up_http.h"
@@ -29,13 +30,6 @@ std::string line_of(const std::vector<std::string>& words) {
   return line;
 }
 
-Reply run_at_chosen_servers(const ClientCommand& command,
-                            const ClientOptions& options) {
-  Client client(options.servers, options.timeout_ms);
-  const Reply chosen = client.choose_servers();
-  return chosen.outcome == Outcome::kDone ? command(client, options) : chosen;
-}
-
 Reply run(Client& client,
           const ClientOptions& options,
           const ClientCommand& snapshot) {
@@ -48,13 +42,13 @@ Reply run(Client& client,
   if (words[0] == "ask") return client.ask(line_of(words));
   if (words[0] == "status" && options.table) return all_nodes(options);
   if (words[0] == "status") return client.status();
-  if (words[0] == "snapshot") return run_at_chosen_servers(snapshot, options);
-  if (words[0] == "members") return list_members(options);
+  if (words[0] == "snapshot") return snapshot(client, options);
+  if (words[0] == "members") return list_members(client, options);
   if (words[0] == "watch" || words[0] == "lock") {
     return {.outcome = Outcome::kBadRequest,
             .message = words[0] + " works in a shell, and not at this prompt"};
   }
-  if (changes_cluster(options)) return change_cluster(options);
+  if (changes_cluster(options)) return change_cluster(client, options);
   if (options.expect_absent) {
     return client.cas(words[1], {}, words[2], options.ttl_s);
   }
@@ -81,7 +75,8 @@ int run_client(const std::string& stage,
   // Ignore SIGXFSZ, so that exceeding the file size limit (ulimit -f) is an
   // ordinary write error.
   std::signal(SIGXFSZ, SIG_IGN);
-  Client client(options.servers, options.timeout_ms);
+  Client client = with_lookout(Client(options.servers, options.timeout_ms),
+                               options.servers);
   if (options.command.empty()) {
     return end_output(
         run_prompt(stage, options, [&](const ClientOptions& line) {

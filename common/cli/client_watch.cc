@@ -7,25 +7,33 @@
 #include <utility>
 
 #include "common/backoff.h"
+#include "common/cli/lookout.h"
 #include "common/cli/show.h"
 #include "common/program/output.h"
 
 namespace raft {
 namespace {
 
-// A long poll asks the server to wait for kWaitS. A server that stays silent
-// for kSilenceMs counts as frozen.
-constexpr std::int64_t kWaitS = 10;
-constexpr std::int64_t kSilenceMs = 15'000;
+// How long a poll asks the server to wait. If there are other servers, the
+// lookout finds a frozen one, so the polls can be rare.
+constexpr std::int64_t kWaitS = 25;
+constexpr std::int64_t kOnlyServerWaitS = 10;
+
+// A server that stays silent for this much longer counts as frozen.
+constexpr std::int64_t kLateS = 5;
 
 constexpr std::int64_t kRetryPauseMs = 1000;
+
+std::int64_t wait_s_of(const ClientOptions& options) {
+  return options.servers.size() == 1 ? kOnlyServerWaitS : kWaitS;
+}
 
 // Passes each response to `on_reply`, until a read fails. Returns that failure.
 Reply poll_until_failure(Client& client,
                          const ClientOptions& options,
                          const std::function<void(Reply)>& on_reply) {
   const std::string& key = options.command[1];
-  ReadAfter time{.wait_s = kWaitS};
+  ReadAfter time{.wait_s = wait_s_of(options)};
   while (true) {
     Reply reply =
         options.prefix ? client.list(key, time) : client.get(key, time);
@@ -41,8 +49,8 @@ bool is_wrong_set_up(const Reply& failed) {
   const auto says = [&](const char* text) {
     return failed.message.find(text) != std::string::npos;
   };
-  return failed.error == "other_cluster" || says(" certificate") ||
-         says(kJsonLineError);
+  return failed.error == "other_cluster" || failed.error == kTwoClusters ||
+         says(" certificate") || says(kJsonLineError);
 }
 
 void report_outage(const std::string& message) {
@@ -56,7 +64,9 @@ void report_outage(const std::string& message) {
 Reply watch(const ClientOptions& options,
             const std::function<void(const Reply&)>& show) {
   const auto servers = static_cast<std::int64_t>(options.servers.size());
-  Client client(options.servers, servers * kSilenceMs);
+  const std::int64_t silence_ms = (wait_s_of(options) + kLateS) * 1000;
+  Client client = with_lookout(Client(options.servers, servers * silence_ms),
+                               options.servers);
   std::optional<Reply> last;
   bool is_in_outage = false;
   const auto show_if_new = [&](Reply reply) {
@@ -71,8 +81,6 @@ Reply watch(const ClientOptions& options,
   };
   Backoff pause(kRetryPauseMs, kRetryPauseMs);
   while (true) {
-    Reply chosen = client.choose_servers();
-    if (chosen.outcome != Outcome::kDone) return chosen;
     Reply failed = poll_until_failure(client, options, show_if_new);
     if (failed.outcome != Outcome::kNotExecuted) return failed;
     if (!last && is_wrong_set_up(failed)) return failed;

@@ -7,6 +7,7 @@
 #include <sys/socket.h>
 #include <utility>
 
+#include "common/api/one_cluster.h"
 #include "common/api/server_choice.h"
 #include "common/cli/bench.h"
 #include "common/json.h"
@@ -21,9 +22,11 @@ class HttpBenchConnection : public BenchConnection {
  public:
   // Gets go to one of the preferred servers, by `number`.
   HttpBenchConnection(const ServerChoice& choice,
+                      OneCluster cluster,
                       std::size_t number,
                       std::int64_t timeout_ms)
-      : servers_(choice.preferred),
+      : cluster_(std::move(cluster)),
+        servers_(choice.preferred),
         leader_(choice.leader.empty() ? servers_.front() : choice.leader),
         timeout_ms_(timeout_ms) {
     const auto first = static_cast<std::ptrdiff_t>(number % servers_.size());
@@ -103,15 +106,29 @@ class HttpBenchConnection : public BenchConnection {
 
   const std::string& server() const { return servers_[number_]; }
 
+  Result<HttpConnection> connect(const std::string& server) {
+    // One that can't be reached does not use up the time of the others.
+    const Deadline end =
+        std::min(deadline_,
+                 deadline_in_ms(timeout_ms_ /
+                                static_cast<std::int64_t>(servers_.size())));
+    const OneCluster::Line line{
+        .connect = [&] { return HttpConnection::connect(server, end); },
+        .exchange =
+            [&](HttpConnection& over, const HttpRequest& request) {
+              return over.exchange(request, end);
+            }};
+    Connections made;
+    const auto connection = cluster_.connection_to(server, made, line);
+    if (!connection) return failure(connection.error().message);
+    return std::move(**connection);
+  }
+
   Result<void> send_to(const std::string& server,
                        const std::vector<HttpRequest>& requests) {
     auto found = connections_.find(server);
     if (found == connections_.end()) {
-      // One that can't be reached does not use up the time of the others.
-      const Deadline share = deadline_in_ms(
-          timeout_ms_ / static_cast<std::int64_t>(servers_.size()));
-      auto connection =
-          HttpConnection::connect(server, std::min(deadline_, share));
+      auto connection = connect(server);
       if (!connection) return tl::make_unexpected(connection.error());
       found = connections_.emplace(server, std::move(*connection)).first;
     }
@@ -136,6 +153,7 @@ class HttpBenchConnection : public BenchConnection {
            (response.status == 404 && request.method != "PUT");
   }
 
+  OneCluster cluster_;
   std::vector<std::string> servers_;  // in the order in which they are tried
   std::size_t number_ = 0;  // of the one that takes the gets
   std::string leader_;  // the last known one
@@ -150,15 +168,21 @@ class HttpBenchConnection : public BenchConnection {
 
 int run_http_bench(const BenchOptions& options,
                    const std::vector<std::string>& servers) {
-  const auto choice = choose_servers(servers, options.timeout_ms);
+  Survey round(servers, Ask::kStatusAndReadiness);
+  // A node that is left out would distort the result, so each gets more time.
+  wait_for_round(round, options.timeout_ms, kStrangerWaitMs);
+  const std::vector<NodeStatus> nodes = round.nodes();
+  const auto choice = choose_among(nodes);
   if (!choice) {
     std::fprintf(stderr, "error: %s\n", choice.error().message.c_str());
     return exit_status(Outcome::kNotExecuted);
   }
+  OneCluster cluster;
+  for (const NodeStatus& node : nodes) cluster.learn_from(node);
   std::size_t next = 0;
   return run_bench(options, [&] {
     return std::make_unique<HttpBenchConnection>(
-        *choice, next++, options.timeout_ms);
+        *choice, cluster.copy(), next++, options.timeout_ms);
   });
 }
 

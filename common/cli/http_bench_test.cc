@@ -177,8 +177,10 @@ TEST(a_server_may_die_while_requests_are_under_way) {
   constexpr std::size_t kPipeline = 6;
   const std::string response = bytes_of(done({}));
   const auto die = [&](ScriptedServer::Connection& connection) {
-    receive_request(connection);
-    connection.send(response);
+    for (int i = 0; i < 2; ++i) {  // the status, and the first put
+      receive_request(connection);
+      connection.send(response);
+    }
     std::string responses;
     for (std::size_t i = 0; i < kPipeline; ++i) {
       receive_request(connection);
@@ -220,7 +222,9 @@ TEST(the_wait_for_a_frozen_server_does_not_lower_the_rate) {
   std::atomic<int> gets = 0;
   const ScriptedServer server({[&](ScriptedServer::Connection& connection) {
     while (const auto request = receive_request(connection)) {
-      if (request->method == "GET" && ++gets > 2) continue;
+      const bool is_get =
+          request->method == "GET" && request->target != "/v1/status";
+      if (is_get && ++gets > 2) continue;
       connection.send(bytes_of(done(*request)));
     }
   }});

@@ -83,13 +83,22 @@ Reply Client::save_snapshot(const std::string& backup_path,
                             bool is_stale,
                             const ReadBackup& read_backup) {
   if (backup_path.empty()) {
-    return take_snapshot(is_stale, deadline_in_ms(timeout_ms_));
+    Reply reply = take_snapshot(is_stale, deadline_in_ms(timeout_ms_));
+    if (reply.outcome == Outcome::kUnknown) {
+      reply.message +=
+          "; try again, with a longer --timeout-ms if it timed out";
+    }
+    return reply;
   }
   // Create the file first, so that no server works for an unwritable path.
   const auto file = AtomicFile::create(backup_path);
   if (!file) return not_saved(backup_path, file.error().message);
   // The timeout starts only now, because opening a pipe waits for its reader.
   Reply reply = take_snapshot(is_stale, deadline_in_ms(timeout_ms_));
+  // Whatever the server has done, it has changed no key.
+  if (reply.outcome == Outcome::kUnknown) {
+    return not_saved(backup_path, reply.message);
+  }
   if (reply.outcome != Outcome::kDone) return reply;
   const auto done = download(connections_.at(last_server_), **file);
   if (!done) return not_saved(backup_path, done.error().message);
@@ -130,21 +139,25 @@ Reply Client::take_snapshot(bool is_stale, Deadline deadline) {
     return {.outcome = Outcome::kNotExecuted,
             .message = chosen.error().message + ". Nothing was saved"};
   }
+  const auto connection = connection_to(last_server_, deadline);
+  if (!connection) return connection.error();
   // The server is silent while it writes the snapshot. No other server can take
   // over from here on, so it gets the whole timeout, even if it seems sick.
-  const bool did_check = std::exchange(checks_silent_servers_, false);
-  const auto connection = connections_.find(last_server_);
-  if (connection != connections_.end()) {
-    connection->second.set_silence_max(timeout_ms_);
+  (*connection)->set_silence_max(timeout_ms_);
+  const auto response =
+      (*connection)
+          ->exchange({.method = "POST",
+                      .target = is_stale ? "/v1/snapshot?consistency=stale"
+                                         : "/v1/snapshot"},
+                     deadline);
+  if (!response) {
+    connections_.erase(last_server_);
+    return {.outcome = Outcome::kUnknown,
+            .message = last_server_ + ": " + response.error().message};
   }
-  Reply reply = attempt(
-      last_server_,
-      {.method = "POST",
-       .target = is_stale ? "/v1/snapshot?consistency=stale" : "/v1/snapshot"},
-      deadline);
-  checks_silent_servers_ = did_check;
+  Reply reply = reply_to(*response);
   if (reply.outcome != Outcome::kDone) {
-    reply.message += "; try again, with a longer --timeout-ms if it timed out";
+    if (reply.outcome != Outcome::kUnknown) reply.message += "; try again";
     return reply;
   }
   const auto json = JsonObject::parse(reply.json);
@@ -158,15 +171,11 @@ Reply Client::take_snapshot(bool is_stale, Deadline deadline) {
 // Of the servers that answer, the one with the latest log becomes
 // `last_server_`.
 Result<void> Client::choose_latest_log() {
-  std::vector<NodeStatus> nodes;
-  for (const std::string& server : servers_) {
-    // Use a short timeout, so that dead servers leave time for the snapshot.
-    const Deadline deadline = deadline_in_ms(per_server_timeout_ms_ / 4);
-    const Reply reply = attempt(server, {.target = "/v1/status"}, deadline);
-    const auto json = JsonObject::parse(reply.json);
-    const bool has_answered = reply.outcome == Outcome::kDone && json;
-    if (has_answered) nodes.push_back(status_in(*json, server));
-  }
+  // Use a short timeout, so that dead servers leave time for the snapshot.
+  std::vector<NodeStatus> nodes = ask_nodes(servers_, timeout_ms_ / 4);
+  std::erase_if(nodes, [](const NodeStatus& node) {
+    return !node.failure.empty() || node.is_of_other_cluster;
+  });
   if (nodes.empty()) return {};
   const auto latest = latest_of(nodes, servers_.size() == 1);
   if (!latest) return tl::make_unexpected(latest.error());

@@ -12,7 +12,8 @@ void ServerOrder::begin_request(std::size_t random, TimePoint now) {
   random_ = random;
   begin_round();
   const auto first = std::ranges::find(round_, std::exchange(first_, ""));
-  if (first != round_.end()) std::rotate(round_.begin(), first, first + 1);
+  if (first == round_.end() || failed_at_.contains(*first)) return;
+  std::rotate(round_.begin(), first, first + 1);
 }
 
 std::string ServerOrder::next() {

@@ -28,7 +28,8 @@ class ServerOrder {
   // Begins the first round of a request. `random` chooses its first server.
   void begin_request(std::size_t random, TimePoint now);
 
-  // Makes the next request, and only that one, ask `server` first.
+  // Makes the next request, and only that one, ask `server` first, unless it
+  // has failed lately.
   void begin_next_request_at(const std::string& server) { first_ = server; }
 
   // Returns the server to ask next. After the last one, a new round begins.
@@ -38,7 +39,7 @@ class ServerOrder {
   void note_failure(const std::string& server, TimePoint now);
   void note_success(const std::string& server) { failed_at_.erase(server); }
 
-  // The server comes after all others, until it has served a request.
+  // The server comes after all others, until note_success().
   void make_last_resort(const std::string& server) {
     failed_at_[server] = TimePoint::max();
   }

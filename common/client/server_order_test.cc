@@ -74,12 +74,12 @@ TEST(a_server_that_fails_out_of_turn_is_left_out_of_the_round) {
 }
 
 TEST(a_client_and_its_copies_avoid_a_server_that_has_failed) {
-  const ScriptedServer broken({receive_request});
-  const ScriptedServer healthy({answering_always({.body = "{}"})});
+  const ScriptedNode broken({receive_request});
+  const ScriptedNode healthy({answering_always({.body = "{}"})});
   Client client({broken.address(), healthy.address()}, 60'000);
   wait_until("a read at the broken server", [&] {
     client.get("k");
-    return broken.connections() > 0;
+    return !broken.received().empty();
   });
 
   for (int i = 0; i < 20; ++i) {

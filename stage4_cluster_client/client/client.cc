@@ -38,6 +38,7 @@ HttpRequest request(const std::string& target) {
 
 // True if no other try can make it a better one.
 bool is_final(const Reply& reply) {
+  if (reply.error == kTwoClusters) return true;
   return reply.outcome != Outcome::kNotExecuted &&
          reply.outcome != Outcome::kUnknown;
 }
@@ -166,27 +167,21 @@ Reply Client::call(const HttpRequest& request, Kind kind, Deadline deadline) {
 Reply Client::attempt(const std::string& server,
                       const HttpRequest& request,
                       Deadline deadline) {
-  // A server that restarted has ended the connection: that is better noticed
-  // before the request is sent than after, when its outcome is unknown.
-  auto found = connections_.find(server);
-  if (found != connections_.end() && !found->second.is_quiet()) {
-    connections_.erase(std::exchange(found, connections_.end()));
-  }
-  if (found == connections_.end()) {
-    auto connection = HttpConnection::connect(
+  const auto refusal = cluster_.meet(servers_, connections_, deadline);
+  if (refusal) return *refusal;
+  const auto connect = [&] {
+    return HttpConnection::connect(
         server, std::min(deadline, deadline_in_ms(per_server_timeout_ms_)));
-    if (!connection) {
-      return {.outcome = Outcome::kNotExecuted,
-              .message = connection.error().message};
-    }
-    found = connections_.emplace(server, std::move(*connection)).first;
+  };
+  const auto exchange = [&](HttpConnection& over, const HttpRequest& sent) {
     // One that is silent does not use up the time of the others.
-    found->second.set_silence_max(per_server_timeout_ms_);
-  }
-  HttpConnection& connection = found->second;
-  const auto sent = connection.send(with_stamp(request), deadline);
-  const auto answer =
-      sent ? connection.receive(deadline) : tl::make_unexpected(sent.error());
+    over.set_silence_max(per_server_timeout_ms_);
+    return over.exchange(sent, deadline);
+  };
+  const auto connection =
+      cluster_.connection_to(server, connections_, {connect, exchange});
+  if (!connection) return connection.error();
+  const auto answer = exchange(**connection, with_stamp(request));
   if (answer && answer->status == 307) {
     leader_ = redirected_to(*answer);
     return {.outcome = Outcome::kNotExecuted,
@@ -195,7 +190,7 @@ Reply Client::attempt(const std::string& server,
   }
   if (answer) return reply_to(*answer);
   // An answer that comes late must not be taken for the next one.
-  connections_.erase(found);
+  connections_.erase(server);
   return {.outcome = Outcome::kUnknown,
           .message = server + ": " + answer.error().message};
 }

@@ -12,6 +12,9 @@
 // the cluster does not execute the same one twice (§8). If it can't learn the
 // answer in time the outcome is unknown, and the reply says so.
 //
+// It stays with the cluster that it meets first, and refuses all requests while
+// its addresses lead to two (one_cluster.h).
+//
 // Owned and used by one thread at a time.
 #pragma once
 
@@ -22,6 +25,7 @@
 #include <string>
 #include <vector>
 
+#include "common/api/one_cluster.h"
 #include "common/api/reply.h"
 #include "common/net/http/http_connection.h"
 
@@ -63,6 +67,7 @@ class Client {
   const std::int64_t timeout_ms_;
   const std::int64_t per_server_timeout_ms_;  // of the timeout, for one server
   std::map<std::string, HttpConnection> connections_;  // by server
+  OneCluster cluster_;
   std::mt19937_64 random_;
   std::size_t next_ = 0;  // in servers_
   std::string leader_;  // last heard of; empty if nobody has named one

@@ -38,12 +38,13 @@ Outcome an_answer_is_lost(StoryCluster& cluster) {
   cluster.put("color", "white");
   Proxy proxy(cluster.nodes().client_address(kLeader));
 
-  proxy.to_server().hold();
+  // Only the write is held and lost, not a request for the status before it.
+  proxy.to_server().hold("color");
   ClientProgram first(
       cluster.stage(), proxy.address(), {"put", "color", "red"});
   proxy.to_server().wait_until_held();
-  proxy.to_client().drop();
-  proxy.to_server().hold();  // now wait_until_held() waits for the retry
+  proxy.to_client().drop(cluster.has("sessions") ? R"("ok":true,"index")" : "");
+  proxy.to_server().hold("color");  // now wait_until_held() waits for the retry
   proxy.to_server().release();
   proxy.to_client().wait_until_dropped();
   cluster.report("A client puts color = red. The answer gets lost.");

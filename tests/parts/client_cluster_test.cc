@@ -85,9 +85,9 @@ std::size_t requests(const ScriptedServer& server) {
 // At random: 200 reads miss one of three servers once in 10^35 runs. Each
 // keeps its connection.
 TEST(reads_go_to_all_servers) {
-  const ScriptedServer a({kAnswerAll});
-  const ScriptedServer b({kAnswerAll});
-  const ScriptedServer c({kAnswerAll});
+  const ScriptedNode a({kAnswerAll});
+  const ScriptedNode b({kAnswerAll});
+  const ScriptedNode c({kAnswerAll});
   Client client({a.address(), b.address(), c.address()}, kLongMs);
 
   for (int i = 0; i < 200; ++i) {
@@ -103,8 +103,8 @@ TEST(reads_go_to_all_servers) {
 // Clients send to the leader, and a follower names it (§8). That one answers
 // reads itself, and is no leader for that.
 TEST(a_write_follows_to_the_leader_and_remembers_it_8) {
-  const ScriptedServer leader({kAnswerAll});
-  const ScriptedServer follower({[&](Connection& connection) {
+  const ScriptedNode leader({kAnswerAll});
+  const ScriptedNode follower({[&](Connection& connection) {
     int puts = 0;
     while (const auto request = receive_request(connection)) {
       connection.send(bytes_of(request->method == "GET" || ++puts > 3
@@ -130,8 +130,8 @@ TEST(a_leader_that_was_found_by_chance_is_remembered) {
   const HttpResponse conflict{.status = 409,
                               .body = R"({"ok":false,"error":"conflict"})"};
   for (const HttpResponse& answer : {HttpResponse{.body = kOk}, conflict}) {
-    const ScriptedServer a({answering_always(answer)});
-    const ScriptedServer b({answering_always(answer)});
+    const ScriptedNode a({answering_always(answer)});
+    const ScriptedNode b({answering_always(answer)});
     Client client({a.address(), b.address()}, kLongMs);
 
     for (int i = 0; i < 50; ++i) client.cas("k", "v", "w");
@@ -157,9 +157,9 @@ Reply refused_put(const std::vector<std::string>& servers) {
 // Pauses keep them from being asked more than about ten times each.
 TEST(servers_that_point_at_each_other_are_not_followed_for_ever) {
   const ReservedPort port;
-  const ScriptedServer a({answering_always(redirection_to(port.address()))});
-  const ScriptedServer b({answering_always(redirection_to(a.address()))},
-                         port.address());
+  const ScriptedNode a({answering_always(redirection_to(port.address()))});
+  const ScriptedNode b({answering_always(redirection_to(a.address()))},
+                       port.address());
 
   const Reply reply = refused_put({a.address(), b.address()});
 
@@ -175,12 +175,11 @@ TEST(servers_that_point_at_each_other_are_not_followed_for_ever) {
 // The second server names itself for a while, which ends a row of redirects.
 TEST(after_too_many_redirects_the_count_begins_again) {
   const ReservedPort port;
-  const ScriptedServer leader({kAnswerAll});
-  const ScriptedServer second(
-      {at_first({{7, redirection_to(port.address())},
-                 {2, redirection_to(leader.address())}})},
-      port.address());
-  const ScriptedServer first({at_first({{4, redirection_to(port.address())}})});
+  const ScriptedNode leader({kAnswerAll});
+  const ScriptedNode second({at_first({{7, redirection_to(port.address())},
+                                       {2, redirection_to(leader.address())}})},
+                            port.address());
+  const ScriptedNode first({at_first({{4, redirection_to(port.address())}})});
 
   Client({first.address()}, kLongMs).put("k", "v");
 
@@ -190,9 +189,9 @@ TEST(after_too_many_redirects_the_count_begins_again) {
 // A get is redirected to a server that names itself fifty times.
 TEST(a_read_leaves_a_circle_of_redirects_too) {
   const ReservedPort port;
-  const ScriptedServer circle(
-      {at_first({{50, redirection_to(port.address())}})}, port.address());
-  const ScriptedServer first({at_first({{1, redirection_to(port.address())}})});
+  const ScriptedNode circle({at_first({{50, redirection_to(port.address())}})},
+                            port.address());
+  const ScriptedNode first({at_first({{1, redirection_to(port.address())}})});
 
   Client({first.address()}, kLongMs).get("k");
 
@@ -205,7 +204,7 @@ TEST(a_redirection_that_leads_nowhere_is_no_answer) {
   for (HttpResponse answer : {HttpResponse{.status = 307},
                               redirection_to("127.0.0.1:0"),
                               redirection_to("no address")}) {
-    const ScriptedServer server({answering_always(answer)});
+    const ScriptedNode server({answering_always(answer)});
     const Reply reply = refused_put({server.address()});
     CPPUNIT_ASSERT(reply.outcome == Outcome::kNotExecuted);
     CPPUNIT_ASSERT(requests(server) > 1);
@@ -214,8 +213,8 @@ TEST(a_redirection_that_leads_nowhere_is_no_answer) {
 
 // One that only the leader can answer.
 TEST(a_read_is_redirected_too) {
-  const ScriptedServer leader({kAnswerAll});
-  const ScriptedServer follower(
+  const ScriptedNode leader({kAnswerAll});
+  const ScriptedNode follower(
       {at_first({{3, redirection_to(leader.address())}})});
 
   ASSERT_EQUAL("v", Client({follower.address()}, kLongMs).get("k").value);
@@ -226,8 +225,8 @@ TEST(a_read_is_redirected_too) {
 // can't serve costs a short pause. Reads and writes alike.
 TEST(dead_servers_are_walked_past) {
   const std::vector<ReservedPort> dead(40);
-  const ScriptedServer lost({answering_always(unavailable())});
-  const ScriptedServer alive({kAnswerAll});
+  const ScriptedNode lost({answering_always(unavailable())});
+  const ScriptedNode alive({kAnswerAll});
   std::vector<std::string> servers = {lost.address(), alive.address()};
   for (const ReservedPort& port : dead) servers.push_back(port.address());
   for (int i = 0; i < 20; ++i) {
@@ -241,8 +240,8 @@ TEST(dead_servers_are_walked_past) {
 // A process that is stopped takes connections and says nothing. The write is
 // the same one there and here.
 TEST(a_silent_server_costs_its_share_of_the_time) {
-  const ScriptedServer silent({say_nothing});
-  const ScriptedServer alive({kAnswerAll});
+  const ScriptedNode silent({say_nothing});
+  const ScriptedNode alive({kAnswerAll});
   bool has_met_it = false;
   for (int i = 0; i < 20 && !has_met_it; ++i) {
     Client client({silent.address(), alive.address()}, kLongMs / 50);
@@ -258,11 +257,11 @@ TEST(a_silent_server_costs_its_share_of_the_time) {
 // From any of the others, who may have heard of the next one.
 TEST(a_leader_that_dies_is_asked_for_anew) {
   const ReservedPort port;
-  const ScriptedServer next({kAnswerAll});
-  std::optional<ScriptedServer> first;
+  const ScriptedNode next({kAnswerAll});
+  std::optional<ScriptedNode> first;
   first.emplace(std::vector<ScriptedServer::Script>{kAnswerAll},
                 port.address());
-  const ScriptedServer follower({[&](Connection& connection) {
+  const ScriptedNode follower({[&](Connection& connection) {
     receive_request(connection);
     connection.send(bytes_of(redirection_to(port.address())));
     while (receive_request(connection)) {
@@ -281,9 +280,9 @@ TEST(a_leader_that_dies_is_asked_for_anew) {
 
 // The leader has lost its majority, say. The client stays the same one (§8).
 TEST(a_leader_that_fails_is_asked_once_8) {
-  const ScriptedServer leader(
+  const ScriptedNode leader(
       {at_first({{1, {.body = kOk}}, {3, unavailable()}})});
-  const ScriptedServer follower(
+  const ScriptedNode follower(
       {at_first({{1, redirection_to(leader.address())}})});
   Client client({follower.address()}, kLongMs);
 
@@ -299,8 +298,8 @@ TEST(a_leader_that_fails_is_asked_once_8) {
 
 // After each error, and after each round of dead servers. The pauses grow.
 TEST(servers_that_fail_have_a_pause) {
-  const ScriptedServer lost({answering_always(unavailable())});
-  const ScriptedServer broken({drop_one});
+  const ScriptedNode lost({answering_always(unavailable())});
+  const ScriptedNode broken({drop_one});
 
   Client(std::vector<std::string>(20, lost.address()), kSomeMs).put("k", "v");
   Client({broken.address()}, kSomeMs).put("k", "v");
@@ -311,7 +310,7 @@ TEST(servers_that_fail_have_a_pause) {
 
 // So the cluster knows it again if it has executed it (§8).
 TEST(a_write_without_an_answer_is_sent_again_with_its_number_8) {
-  const ScriptedServer server({drop_one, drop_one, kAnswerAll});
+  const ScriptedNode server({drop_one, drop_one, kAnswerAll});
   Client client({server.address()}, kLongMs);
 
   ASSERT_EQUAL(Outcome::kDone, client.put("k", "v").outcome);
@@ -327,7 +326,7 @@ TEST(a_write_without_an_answer_is_sent_again_with_its_number_8) {
 // That the later ones were not executed proves nothing of the first (§8), so
 // their answer is not handed on.
 TEST(an_earlier_try_leaves_its_doubt_8) {
-  const ScriptedServer server({drop_one, answering_always(unavailable())});
+  const ScriptedNode server({drop_one, answering_always(unavailable())});
 
   const Reply reply = Client({server.address()}, kShortMs).put("k", "v");
 
@@ -341,7 +340,7 @@ TEST(an_earlier_try_leaves_its_doubt_8) {
 TEST(only_a_final_answer_ends_the_doubt_about_a_write_8) {
   const auto outcome = [](const std::string& method, const HttpResponse& last) {
     const ReservedPort port;
-    const ScriptedServer server(
+    const ScriptedNode server(
         {drop_one, at_first({{1, redirection_to(port.address())}, {1, last}})},
         port.address());
     Client client({port.address()}, kLongMs);
@@ -366,12 +365,12 @@ TEST(the_doubt_of_a_later_attempt_outlives_redirects_and_dead_servers_8) {
       .status = 409,
       .body = R"({"error":"session_expired","outcome":"not_executed"})"};
   const ReservedPort port;
-  const ScriptedServer server({at_first({{1, redirection_to(port.address())},
-                                         {1, timeout},
-                                         {7, redirection_to(port.address())},
-                                         {1, redirection_to(dead.address())},
-                                         {1, expired}})},
-                              port.address());
+  const ScriptedNode server({at_first({{1, redirection_to(port.address())},
+                                       {1, timeout},
+                                       {7, redirection_to(port.address())},
+                                       {1, redirection_to(dead.address())},
+                                       {1, expired}})},
+                            port.address());
 
   const Reply reply = Client({port.address()}, kLongMs).put("k", "v");
 
@@ -384,7 +383,7 @@ TEST(an_early_refusal_settles_only_a_first_attempt_8) {
   const auto outcome = [](bool is_retry, const HttpResponse& refusal) {
     std::vector<ScriptedServer::Script> scripts = {answering_always(refusal)};
     if (is_retry) scripts.insert(scripts.begin(), drop_one);
-    const ScriptedServer server(scripts);
+    const ScriptedNode server(scripts);
     return Client({server.address()}, kLongMs).put("k", "v").outcome;
   };
   const HttpResponse forbidden = early_refusal(403, "forbidden", "", nullptr);
@@ -397,7 +396,7 @@ TEST(an_early_refusal_settles_only_a_first_attempt_8) {
 
 // There is nothing of it that could have been.
 TEST(a_read_without_an_answer_was_not_executed) {
-  const ScriptedServer server({say_nothing});
+  const ScriptedNode server({say_nothing});
   const Reply reply = Client({server.address()}, kShortMs).get("k");
   ASSERT_EQUAL(Outcome::kNotExecuted, reply.outcome);
   expect_part("timed out", reply.message);
@@ -418,7 +417,7 @@ TEST(a_reason_outlives_a_later_timeout) {
   Reply reply;
   // On a busy machine, the time may not suffice for two tries.
   for (std::size_t tries = 0; tries < 2;) {
-    const ScriptedServer server({refuse_once, say_nothing});
+    const ScriptedNode server({refuse_once, say_nothing});
     reply = Client({server.address()}, kShortMs).get("k");
     tries = server.connections();
   }
@@ -431,7 +430,7 @@ TEST(a_reason_outlives_a_later_timeout) {
 TEST(a_reason_outlives_a_dead_server) {
   const ReservedPort dead;
   for (int run = 0; run < 3;) {
-    const ScriptedServer server({answering_always(unavailable())});
+    const ScriptedNode server({answering_always(unavailable())});
     const Reply reply =
         Client({server.address(), dead.address()}, kShortMs).get("k");
     // A second request on the same connection: the first one was answered.
@@ -462,14 +461,14 @@ TEST(a_server_that_comes_is_found_by_a_request_under_way) {
   Client client({port.address()}, kLongMs);
   auto reply =
       std::async(std::launch::async, [&] { return client.put("k", "v"); });
-  const ScriptedServer server({kAnswerAll}, port.address());
+  const ScriptedNode server({kAnswerAll}, port.address());
   CPPUNIT_ASSERT(reply.get().outcome == Outcome::kDone);
 }
 
 // Sent into the old connection, the second would have to be sent again.
 TEST(a_restart_between_two_writes_is_noticed_before_the_second) {
   std::promise<void> gone;
-  const ScriptedServer server({answer_one_and_end(gone), kAnswerAll});
+  const ScriptedNode server({answer_one_and_end(gone), kAnswerAll});
   Client client({server.address()}, kLongMs);
   CPPUNIT_ASSERT(client.put("k", "1").outcome == Outcome::kDone);
   gone.get_future().wait();
@@ -481,13 +480,13 @@ TEST(a_restart_between_two_writes_is_noticed_before_the_second) {
 // The first request's answer comes when the second request is under way, or
 // when the client leaves the connection.
 TEST(a_late_answer_is_not_taken_for_the_next_one) {
-  const ScriptedServer server({[](Connection& connection) {
-                                 receive_request(connection);
-                                 receive_request(connection);
-                                 connection.send(
-                                     bytes_of({.body = R"({"value":"1"})"}));
-                               },
-                               answering_always({.body = R"({"value":"2"})"})});
+  const ScriptedNode server({[](Connection& connection) {
+                               receive_request(connection);
+                               receive_request(connection);
+                               connection.send(
+                                   bytes_of({.body = R"({"value":"1"})"}));
+                             },
+                             answering_always({.body = R"({"value":"2"})"})});
   Client client({server.address()}, kSomeMs);
   CPPUNIT_ASSERT(client.put("1", "").outcome == Outcome::kUnknown);
   CPPUNIT_ASSERT(client.get("2").value == "2");

@@ -36,7 +36,7 @@ struct Fixture : Test {
                  .body = R"({"ok":true,"snapshot_index":5})"}) {
     std::vector<HttpResponse> answers = {{.body = R"({"ok":true})"}, taken};
     answers.insert(answers.end(), parts.begin(), parts.end());
-    ScriptedServer server({[&](ScriptedServer::Connection& connection) {
+    ScriptedNode server({[&](ScriptedServer::Connection& connection) {
       for (const HttpResponse& answer : answers) {
         const auto request = receive_request(connection);
         if (!request) return;
@@ -83,7 +83,7 @@ TEST(a_response_that_is_no_part_ends_the_download) {
 // Only silence has a limit.
 TEST(a_slow_download_goes_on_past_the_timeout) {
   constexpr std::int64_t kSilenceMs = 2000;
-  const ScriptedServer server({[&](ScriptedServer::Connection& connection) {
+  const ScriptedNode server({[&](ScriptedServer::Connection& connection) {
     const Deadline end = deadline_in_ms(kSilenceMs * 3 / 2);
     for (const HttpResponse& answer :
          {HttpResponse{.body = "{}"},
@@ -131,6 +131,20 @@ TEST(a_snapshot_older_than_the_one_that_was_taken_is_no_backup) {
   expect_part("the server sent an older snapshot", reply.message);
 }
 
+// The server dies. No key was written, so the outcome is not in doubt.
+TEST(a_snapshot_without_a_response_is_no_backup) {
+  const ScriptedNode dying({[](ScriptedServer::Connection& connection) {
+    receive_request(connection);
+    connection.send(bytes_of({.body = "{}"}));
+    receive_request(connection);
+  }});
+
+  const Reply reply = Client({dying.address()}, kTimeoutMs).snapshot(path_);
+
+  CPPUNIT_ASSERT(reply.outcome == Outcome::kOutputLost);
+  expect_part("there is no backup", reply.message);
+}
+
 TEST(a_server_that_has_no_room_is_quoted) {
   const std::string refusal =
       R"({"ok":false,"error":"unavailable","message":"no room",)"
@@ -172,10 +186,11 @@ ScriptedServer::Script server(int term,
   return [=](ScriptedServer::Connection& connection) {
     const std::string last = std::to_string(index);
     while (receive_request(connection)) {
-      connection.send(bytes_of(
-          {.body = R"({"ok":true,"last_log_term":)" + std::to_string(term) +
-                   R"(,"last_log_index":)" + last + R"(,"snapshot_index":)" +
-                   last + R"(,"log_origin":")" + log_origin + "\"}"}));
+      connection.send(
+          bytes_of({.body = R"({"ok":true,"id":1,"last_log_term":)" +
+                            std::to_string(term) + R"(,"last_log_index":)" +
+                            last + R"(,"snapshot_index":)" + last +
+                            R"(,"log_origin":")" + log_origin + "\"}"}));
     }
   };
 }

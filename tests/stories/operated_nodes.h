@@ -78,6 +78,16 @@ class OperatedNodes {
     CPPUNIT_ASSERT_EQUAL(printed(""), done);
   }
 
+  // The same, but repeats the put while the client refuses two clusters.
+  void put_at_last(const std::string& key, const std::string& value) const {
+    ClientResult done;
+    wait_until("a put that finds one cluster", [&] {
+      done = client(ports_.servers(), {"put", key, value});
+      return done.error.find("two clusters") == std::string::npos;
+    });
+    CPPUNIT_ASSERT_EQUAL(printed(""), done);
+  }
+
   // Checks the key's value by a get at this node. Afterwards, the node is known
   // to have applied the write.
   void expect_at(int id,

@@ -108,7 +108,8 @@ TEST(nobody_there_ends_with_3) {
 TEST(a_write_without_an_answer_ends_with_4) {
   cluster_.start();
   Proxy proxy(cluster_.client_address(1));
-  proxy.to_client().drop();
+  // The status passes, for which a client asks first.
+  proxy.to_client().drop(RAFT_HAS_HTTP ? R"("ok":true,"index")" : "");
 
   Words words = {"put", "k", "v"};
   if (RAFT_HAS_RETRIES) words.insert(words.end(), {"--timeout-ms", "2000"});

@@ -69,7 +69,7 @@ TEST(old_majority_that_comes_back_takes_no_write) {
 
   nodes_.name("first");
   for (int id = 2; id <= 3; ++id) nodes_.start(id, "data");
-  for (int i = 0; i < kWrites; ++i) nodes_.put(key(i), "new");
+  for (int i = 0; i < kWrites; ++i) nodes_.put_at_last(key(i), "new");
 
   for (int id = 2; id <= 3; ++id) {
     nodes_.expect_end(id,

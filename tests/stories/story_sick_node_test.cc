@@ -17,10 +17,13 @@ namespace raft::story_sick_node_test {
 
 using Words = std::vector<std::string>;
 
-// Returns the commands that choose their servers, and that end by themselves
-// with status 0 in a cluster of the nodes 1 to 3.
-std::vector<Words> choosing_commands(NodeId leader) {
-  return {{"lock", "l", "--", "true"},
+// Returns commands that end by themselves with status 0 in a cluster of the
+// nodes 1 to 3.
+std::vector<Words> usual_commands(NodeId leader) {
+  return {{"put", "k", "v"},
+          {"get", "k"},
+          {"list"},
+          {"lock", "l", "--", "true"},
           {"bench", "--op=get", "--seconds=1", "--connections=4", "--keys=1"},
           {"snapshot"},
           {"members"},
@@ -64,7 +67,7 @@ TEST(a_frozen_server_is_asked_for_nothing_but_its_status) {
   }});
   const std::string servers = in_place_of(follower_, frozen.address());
 
-  for (const Words& command : choosing_commands(leader_)) {
+  for (const Words& command : usual_commands(leader_)) {
     const ClientResult result = run_client(RAFT_STAGE, servers, command);
 
     CPPUNIT_ASSERT_EQUAL_MESSAGE(result.error, 0, result.status);
@@ -103,7 +106,7 @@ TEST(a_command_names_two_clusters_and_does_nothing) {
   TestCluster other(RAFT_STAGE);
   HttpCluster(other).start();
   const std::string servers = in_place_of(follower_, other.client_address(1));
-  std::vector<Words> commands = choosing_commands(follower_);
+  std::vector<Words> commands = usual_commands(follower_);
   commands.push_back({"watch", "k"});
   commands.push_back({"remove-member", "2"});
 

@@ -1,6 +1,27 @@
 #include "tests/support/http_script.h"
 
 namespace raft {
+namespace {
+
+std::vector<ScriptedServer::Script> after_the_opening(
+    std::vector<ScriptedServer::Script> scripts) {
+  const std::string status =
+      bytes_of({.body = R"({"id":1,"cluster_id":"c","commit_index":1})"});
+  for (ScriptedServer::Script& script : scripts) {
+    script = [status, rest = script](ScriptedServer::Connection& connection) {
+      if (connection.drop_head("GET /v1/status ")) connection.send(status);
+      if (connection.drop_head("GET /readyz ")) connection.send(bytes_of({}));
+      rest(connection);
+    };
+  }
+  return scripts;
+}
+
+}  // namespace
+
+ScriptedNode::ScriptedNode(const std::vector<Script>& scripts,
+                           const std::string& address)
+    : ScriptedServer(after_the_opening(scripts), address) {}
 
 std::optional<HttpRequest> receive_request(
     ScriptedServer::Connection& connection) {

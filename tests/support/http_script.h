@@ -21,6 +21,15 @@ std::string bytes_of(const HttpResponse& answer);
 // Answers each request like this, as long as the client wants.
 ScriptedServer::Script answering_always(const HttpResponse& answer);
 
+// A ScriptedServer that is a node of the cluster "c". It answers the requests
+// with which a client opens a connection: for its status and its readiness.
+// Neither the scripts nor received() see these.
+class ScriptedNode : public ScriptedServer {
+ public:
+  explicit ScriptedNode(const std::vector<Script>& scripts,
+                        const std::string& address = "");
+};
+
 // What came, line by line, if it begins like this; without the line's end.
 std::vector<std::string> lines_with(const ScriptedServer& server,
                                     const std::string& begin);

@@ -62,6 +62,19 @@ std::optional<std::string> ScriptedServer::Connection::receive(
   return result;
 }
 
+bool ScriptedServer::Connection::drop_head(std::string_view begin) {
+  while (input_.find('\n') == std::string::npos) {
+    if (!receive_more()) return false;
+  }
+  if (!input_.starts_with(begin)) return false;
+  constexpr std::string_view kEnd = "\r\n\r\n";
+  while (input_.find(kEnd) == std::string::npos) {
+    if (!receive_more()) return false;
+  }
+  input_.erase(0, input_.find(kEnd) + kEnd.size());
+  return true;
+}
+
 bool ScriptedServer::Connection::receive_more() {
   char chunk[65536];
   const ssize_t size = ::recv(descriptor_, chunk, sizeof chunk, 0);

@@ -35,6 +35,10 @@ class ScriptedServer {
     // Exactly so many bytes; nothing if the connection ends before.
     std::optional<std::string> receive(std::size_t bytes);
 
+    // Waits for the next line. If it begins with `begin`, drops all lines up to
+    // an empty one, as if they had never come, and returns true.
+    bool drop_head(std::string_view begin);
+
     // Sends `text`, which may be any part of a line. Does nothing when the
     // client has gone.
     void send(std::string_view text);

@@ -1,20 +1,26 @@
 // Calls a function again and again, on a thread of its own, while the caller
-// waits for something else. The first call comes after one period.
+// waits for something else. The first call comes after one period. If no thread
+// can start, there are no calls.
 #pragma once
 
 #include <chrono>
 #include <condition_variable>
 #include <functional>
 #include <mutex>
+#include <optional>
 #include <thread>
 #include <utility>
+
+#include "common/threads/helper_thread.h"
 
 namespace raft {
 
 class PeriodicTask {
  public:
   PeriodicTask(std::chrono::milliseconds period, std::function<void()> task)
-      : period_(period), task_(std::move(task)), thread_([this] { run(); }) {}
+      : period_(period),
+        task_(std::move(task)),
+        thread_(start_helper_thread([this] { run(); })) {}
 
   // Waits for the call that is under way, if there is one.
   ~PeriodicTask() {
@@ -23,7 +29,7 @@ class PeriodicTask {
       is_over_ = true;
     }
     changed_.notify_one();
-    thread_.join();
+    if (thread_) thread_->join();
   }
 
  private:
@@ -41,7 +47,7 @@ class PeriodicTask {
   std::mutex mutex_;
   std::condition_variable changed_;
   bool is_over_ = false;
-  std::thread thread_;  // declared last, because it uses the other members
+  std::optional<std::thread> thread_;  // last: it uses the other members
 };
 
 }  // namespace raft
