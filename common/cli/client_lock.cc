@@ -31,6 +31,7 @@
 #include "common/escapes.h"
 #include "common/json.h"
 #include "common/program/running_children.h"
+#include "common/program/user_directory.h"
 #include "common/threads/helper_thread.h"
 
 namespace raft {
@@ -367,6 +368,10 @@ int run_locked(const ClientOptions& options) {
   ::prctl(PR_SET_CHILD_SUBREAPER, 1);
   ::prctl(PR_SET_NAME, "keeper");  // killall(1) must find the client only
   fork_command(lock, client);
+  if (!enter_user_directory()) {
+    std::perror("cannot enter the directory in which bazel was run");
+    return 126;
+  }
   ::sigprocmask(SIG_SETMASK, &usual, nullptr);
   ::execvp(words[2], &words[2]);
   const int status = errno == ENOENT ? 127 : 126;  // the same as a shell's

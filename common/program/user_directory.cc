@@ -38,4 +38,14 @@ std::string in_user_directory_or_stream(const std::string& file) {
   return file == "-" ? file : in_user_directory(file);
 }
 
+bool enter_user_directory() {
+  const char* const directory = std::getenv("BUILD_WORKING_DIRECTORY");
+  if (directory == nullptr || *directory == '\0') return true;
+  if (::chdir(directory) != 0) return false;
+  ::setenv("PWD", directory, 1);
+  // The command may change its directory, and then start one of our programs.
+  ::unsetenv("BUILD_WORKING_DIRECTORY");
+  return true;
+}
+
 }  // namespace raft

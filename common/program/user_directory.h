@@ -15,4 +15,8 @@ std::string in_user_directory(const std::string& file);
 // The same where "-" is stdin or stdout, and no file's name.
 std::string in_user_directory_or_stream(const std::string& file);
 
+// Makes that directory the working directory, for a command of the user's that
+// this process will execute. False if that fails; errno says why.
+bool enter_user_directory();
+
 }  // namespace raft

@@ -200,6 +200,12 @@ class LockTest(unittest.TestCase):
         self.assertIn("SigBlk", unlocked)
         self.assertEqual(masks_in(unlocked), masks_in(locked))
 
+    def test_under_bazel_run_a_command_starts_in_the_users_directory(self):
+        home = (self.directory / "home").resolve()
+        home.mkdir()
+        job = self.lock("pwd", env={**os.environ, "BUILD_WORKING_DIRECTORY": str(home)})
+        self.assertEqual(f"{home}\n", job.communicate(timeout=DEADLINE_S)[0])
+
     def test_a_signal_does_not_wait_for_the_servers(self):
         job = self.lock("sh", "-c", "trap 'date +%s' TERM; echo; sleep 6 & wait", ttl_s=20)
         job.stdout.readline()
