@@ -12,7 +12,7 @@ namespace raft {
 namespace {
 
 // Each idle watch costs its server one health check in this time.
-constexpr std::int64_t kHealthyMs = 3000;
+constexpr std::int64_t kHealthyMs = 5000;
 
 constexpr std::int64_t kCheckMsMax = 1000;
 
