@@ -4,7 +4,9 @@
 // A client names the last log index that it has seen. Watches remembers the
 // latest changes, so a client misses none between two requests. If that history
 // does not reach back far enough, as after a restart of the node, the client is
-// notified at once, and may find nothing new.
+// notified at once, and may find nothing new. From then on, the node notes the
+// changes of that client's prefix apart from all others. Otherwise a client
+// whose list takes longer than the history lasts would list without end.
 //
 // Not thread-safe: it belongs to its Replica.
 #pragma once
@@ -13,6 +15,7 @@
 #include <cstdint>
 #include <deque>
 #include <functional>
+#include <map>
 #include <string>
 #include <string_view>
 #include <unordered_map>
@@ -79,6 +82,11 @@ class Watches {
     std::string key = {};
   };
 
+  struct NotedPrefix {
+    Index unchanged_after = 0;  // no later entry has changed any of its keys
+    TimePoint last_watch = {};
+  };
+
   struct Client {
     Deadline deadline = {};
     WatchDone done = {};
@@ -95,6 +103,7 @@ class Watches {
                                      TextHash,
                                      std::equal_to<>>;
 
+  bool may_have_missed(const Watch& watch, Index last_applied, TimePoint now);
   bool has_changed(const KeyRange& range, Index after) const;
   void tell_all(Clients& clients, std::string_view key);
   void tell_late(Clients& clients, TimePoint now);
@@ -102,6 +111,7 @@ class Watches {
 
   std::deque<Change> changes_;  // all changes after the entry known_after_
   Index known_after_ = 0;
+  std::map<std::string, NotedPrefix, std::less<>> noted_;  // by prefix
   Clients of_keys_;
   Clients of_prefixes_;
   std::size_t waiting_ = 0;  // the number of clients in both maps
