@@ -25,12 +25,24 @@ using Kind = BenchRequest::Kind;
 // The stop signal that has come, or 0.
 std::atomic<int> stop_signal = 0;
 
+// When that signal has come.
+std::atomic<TimePoint> stopped_at = TimePoint::max();
+
+// A user who repeats the signal does not want to wait for the servers. But
+// timeout(1) sends each signal twice, so only a later one counts.
+void note_stop_signal(int number) {
+  constexpr std::chrono::milliseconds kEcho(250);
+  if (stop_signal.exchange(number) == 0) stopped_at = Clock::now();
+  if (Clock::now() - kEcho < stopped_at.load()) return;
+  std::signal(number, SIG_DFL);
+  std::raise(number);
+}
+
 // Lets a stop signal end only the load, so that the keys are still deleted. A
 // signal that is ignored, as under nohup, stays so.
 void defer_stop_signals() {
   for (const int signal : {SIGINT, SIGTERM, SIGHUP}) {
-    if (std::signal(signal, [](int number) { stop_signal = number; }) ==
-        SIG_IGN) {
+    if (std::signal(signal, note_stop_signal) == SIG_IGN) {
       std::signal(signal, SIG_IGN);
     }
   }
@@ -339,7 +351,9 @@ bool says_not_executed(const std::string& text) {
   return json && json->string("outcome") == "not_executed";
 }
 
-int run_bench(const BenchOptions& options, const BenchConnect& connect) {
+int run_bench(const BenchOptions& options,
+              const BenchConnect& connect,
+              const std::function<void()>& find_servers) {
   defer_stop_signals();
   // Load::prepare() stores a key for each connection.
   BenchKeys keys(
@@ -354,7 +368,9 @@ int run_bench(const BenchOptions& options, const BenchConnect& connect) {
     std::fprintf(stderr,
                  "deleting the keys that begin with %s\n",
                  keys.prefix().c_str());
-    if (const auto deleted = keys.delete_written(options, connect); !deleted) {
+    if (const auto deleted =
+            keys.delete_written(options, connect, find_servers);
+        !deleted) {
       std::fprintf(stderr,
                    "error: some of these keys may be left: %s\n",
                    deleted.error().message.c_str());

@@ -55,10 +55,17 @@ bool says_not_executed(const std::string& text);
 // Runs the load that `options` describes, over connections that `connect`
 // makes. For get and mixed it stores the keys first. It uses keys of its own,
 // and deletes them at the end: see bench_keys.h. A stop signal ends the load
-// early, and the process once the keys are deleted.
+// early, and the process once the keys are deleted. A second one ends it at
+// once.
+//
+// The leader may change meanwhile. So before each try to delete keys, this
+// calls `find_servers`, if there is one, after which `connect` may lead
+// elsewhere.
 //
 // Returns an exit status: that of the first failure when no request succeeded,
 // Outcome::kUnknown if keys may be left, and otherwise Outcome::kDone.
-int run_bench(const BenchOptions& options, const BenchConnect& connect);
+int run_bench(const BenchOptions& options,
+              const BenchConnect& connect,
+              const std::function<void()>& find_servers = {});
 
 }  // namespace raft

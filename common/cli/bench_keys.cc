@@ -14,8 +14,10 @@ namespace {
 // Sends deletes in rounds, with as many under way as the load had requests.
 class Deleter {
  public:
-  Deleter(const BenchOptions& options, const BenchConnect& connect)
-      : options_(options), connect_(connect) {}
+  Deleter(const BenchOptions& options,
+          const BenchConnect& connect,
+          const std::function<void()>& find_servers)
+      : options_(options), connect_(connect), find_servers_(find_servers) {}
 
   // Adds a key to the round, and runs the round if it is full.
   Result<void> add(std::string key) {
@@ -33,9 +35,10 @@ class Deleter {
   Result<void> run_round() {
     constexpr std::int64_t kFirstPauseMs = 50;
     constexpr std::int64_t kLongestPauseMs = 500;
-    const Deadline deadline = deadline_in_ms(options_.timeout_ms);
     Backoff pause(kFirstPauseMs, kLongestPauseMs);
     Result<void> result = attempt();
+    // A frozen leader uses up a whole timeout, so the retries get their own.
+    const Deadline deadline = deadline_in_ms(options_.timeout_ms);
     while (!result && pause.wait(deadline)) {
       connections_.clear();  // Their responses may still come.
       result = attempt();
@@ -46,6 +49,7 @@ class Deleter {
 
  private:
   Result<void> attempt() {
+    if (connections_.empty() && find_servers_) find_servers_();
     while (connections_.size() < round_.size()) {
       connections_.push_back(connect_());
     }
@@ -62,6 +66,7 @@ class Deleter {
 
   const BenchOptions& options_;
   const BenchConnect& connect_;
+  const std::function<void()>& find_servers_;
   std::vector<std::unique_ptr<BenchConnection>> connections_;
   std::vector<std::vector<BenchRequest>> round_;  // for each connection
 };
@@ -82,9 +87,11 @@ std::string BenchKeys::name_for(BenchRequest::Kind kind, std::uint64_t number) {
   return name_of(number);
 }
 
-Result<void> BenchKeys::delete_written(const BenchOptions& options,
-                                       const BenchConnect& connect) const {
-  Deleter deleter(options, connect);
+Result<void> BenchKeys::delete_written(
+    const BenchOptions& options,
+    const BenchConnect& connect,
+    const std::function<void()>& find_servers) const {
+  Deleter deleter(options, connect, find_servers);
   for (std::uint64_t number = 0; number < is_written_.size(); ++number) {
     if (!is_written_[number]) continue;
     if (auto added = deleter.add(name_of(number)); !added) return added;

@@ -6,6 +6,7 @@
 
 #include <atomic>
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -24,9 +25,10 @@ class BenchKeys {
 
   // Deletes the keys that were put, over new connections. After a failure, as
   // during an election, it tries again. Fails when it has made no progress for
-  // the timeout of `options`.
+  // the timeout of `options`. run_bench() explains `find_servers`.
   Result<void> delete_written(const BenchOptions& options,
-                              const BenchConnect& connect) const;
+                              const BenchConnect& connect,
+                              const std::function<void()>& find_servers) const;
 
   const std::string& prefix() const { return prefix_; }
 

@@ -168,11 +168,14 @@ class HttpBenchConnection : public BenchConnection {
 
 int run_http_bench(const BenchOptions& options,
                    const std::vector<std::string>& servers) {
-  Survey round(servers, Ask::kStatusAndReadiness);
-  // A node that is left out would distort the result, so each gets more time.
-  wait_for_round(round, options.timeout_ms, kStrangerWaitMs);
-  const std::vector<NodeStatus> nodes = round.nodes();
-  const auto choice = choose_among(nodes);
+  const auto survey = [&] {
+    Survey round(servers, Ask::kStatusAndReadiness);
+    // A node that is left out would distort the result, so each gets more time.
+    wait_for_round(round, options.timeout_ms, kStrangerWaitMs);
+    return round.nodes();
+  };
+  const std::vector<NodeStatus> nodes = survey();
+  auto choice = choose_among(nodes);
   if (!choice) {
     std::fprintf(stderr, "error: %s\n", choice.error().message.c_str());
     return exit_status(Outcome::kNotExecuted);
@@ -180,9 +183,12 @@ int run_http_bench(const BenchOptions& options,
   OneCluster cluster;
   for (const NodeStatus& node : nodes) cluster.learn_from(node);
   std::size_t next = 0;
-  return run_bench(options, [&] {
+  const BenchConnect connect = [&] {
     return std::make_unique<HttpBenchConnection>(
         *choice, cluster.copy(), next++, options.timeout_ms);
+  };
+  return run_bench(options, connect, [&] {
+    if (auto newer = choose_among(survey())) choice = std::move(newer);
   });
 }
 

@@ -18,6 +18,7 @@
 #include "tests/support/seeds.h"
 #include "tests/support/test.h"
 #include "tests/support/test_cluster.h"
+#include "tests/support/wait_until.h"
 
 namespace raft::story_client_command_line_test {
 
@@ -337,6 +338,27 @@ TEST(a_bench_leaves_the_store_as_it_was) {
   expect_failure(Outcome::kNotFoundOrMismatch, {"get", prefix + "0"});
   expect(printed("mine\n"), {"get", "bench-1"});
   if (RAFT_HAS_HTTP) expect(printed("bench-1\tmine\n"), {"list"});
+}
+
+// The first signal waits for the keys' deletion, which a frozen server
+// prevents.
+TEST(a_second_signal_ends_a_bench_at_once) {
+  cluster_.start();
+  expect(printed(""), {"put", "k", "v"});  // waits for a leader
+  ClientProgram bench(
+      RAFT_STAGE,
+      cluster_.client_address(1),
+      {"--timeout-ms=3600000", "bench", "--seconds=3600", "--keys=20"});
+  bench.program().wait_for_error("1 of 3600 s");
+  cluster_.node(1).pause();
+
+  wait_until("the end of the bench", [&] {
+    bench.program().send_signal(SIGTERM);
+    return !bench.program().wait_for_more_error(SIZE_MAX, deadline_in_ms(100));
+  });
+
+  CPPUNIT_ASSERT_EQUAL(SIGTERM, bench.program().finish().status.signal);
+  cluster_.node(1).resume();
 }
 
 // All stages share their ports, and not each port of a client's list is in use.

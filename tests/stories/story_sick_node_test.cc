@@ -60,6 +60,26 @@ struct Fixture : Test {
   NodeId follower_ = kNoNode;
 };
 
+// The bench has begun with the old leader, and must delete at the new one.
+TEST(a_bench_deletes_its_keys_although_its_leader_freezes) {
+  ClientProgram bench(RAFT_STAGE,
+                      cluster_.client_addresses(),
+                      {"--timeout-ms=5000",
+                       "bench",
+                       "--seconds=3600",
+                       "--keys=20",
+                       "--connections=2"});
+  bench.program().wait_for_error("1 of 3600 s");
+  cluster_.node(leader_).pause();
+  http_.leader_besides(leader_);
+
+  bench.program().send_signal(SIGTERM);
+  bench.program().finish();
+
+  CPPUNIT_ASSERT_EQUAL(printed("k\tv\n"), run({"list"}));
+  cluster_.node(leader_).resume();
+}
+
 TEST(a_frozen_server_is_asked_for_nothing_but_its_status) {
   const ScriptedServer frozen({[](ScriptedServer::Connection& connection) {
     while (receive_request(connection)) {
