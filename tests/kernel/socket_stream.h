@@ -5,6 +5,7 @@
 #include <functional>
 #include <string>
 
+#include "common/check.h"
 #include "common/net/socket/stream.h"
 #include "common/net/socket/tcp.h"
 #include "tests/kernel/kernel.h"
@@ -30,6 +31,9 @@ struct SocketStream : Stream {
     }
     return size;
   }
+
+  // No function of an exercise receives without waiting.
+  Result<bool> receive_now(std::string&) override { CHECK(false); }
 
   void set_silence_max(std::int64_t) override {}
   int descriptor() const override { return number; }
