@@ -45,6 +45,7 @@ std::optional<Reply> OneCluster::meet(
     auto connection = round_->take_connection(node.address);
     if (!connection || !has(node)) continue;
     connections.emplace(node.address, std::move(*connection));
+    unused_.push_back(node.address);
   }
   if (on_choice) on_choice(*choice);
   return std::nullopt;
@@ -65,6 +66,7 @@ std::vector<std::string> OneCluster::take_latecomers() {
 
 tl::expected<HttpConnection*, Reply> OneCluster::connection_to(
     const std::string& server, Connections& connections, const Line& line) {
+  std::erase(unused_, server);
   // A server that restarted has ended the connection: that is better noticed
   // before the request is sent than after, when its outcome is unknown.
   auto kept = connections.extract(server);
@@ -86,6 +88,12 @@ tl::expected<HttpConnection*, Reply> OneCluster::connection_to(
   return &connections.emplace(server, std::move(*connection)).first->second;
 }
 
+void OneCluster::close_unused(Connections& connections) {
+  for (const std::string& server : std::exchange(unused_, {})) {
+    connections.erase(server);
+  }
+}
+
 HttpRequest OneCluster::named(HttpRequest request) const {
   if (!known_) return request;
   request.headers.emplace_back("Raft-Cluster",
@@ -96,8 +104,8 @@ HttpRequest OneCluster::named(HttpRequest request) const {
 bool OneCluster::has(const NodeStatus& node) const {
   if (!known_) return true;
   if (!node.failure.empty() || node.is_of_other_cluster) return false;
-  // A node without a log can still become part of any cluster.
-  if (node.is_empty && !known_->log_origin.empty()) return false;
+  // A node whose log has no origin yet can still become part of any cluster.
+  if (node.log_origin.empty() && !known_->log_origin.empty()) return false;
   return are_of_one_cluster(*known_, node);
 }
 

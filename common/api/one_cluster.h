@@ -69,6 +69,10 @@ class OneCluster {
                                                      Connections& connections,
                                                      const Line& line);
 
+  // Closes those connections of the round that no request has used. Otherwise
+  // each client would take a place at every node.
+  void close_unused(Connections& connections);
+
   // Returns `request` with the cluster's id, if that is known. So a node can
   // refuse it even if a proxy spreads one connection over many nodes.
   HttpRequest named(HttpRequest request) const;
@@ -85,6 +89,7 @@ class OneCluster {
 
   std::shared_ptr<const NodeStatus> known_;  // a node of the cluster, or null
   std::shared_ptr<Survey> round_;  // while it waits for latecomers
+  std::vector<std::string> unused_;  // servers with a connection of the round
 };
 
 }  // namespace raft

@@ -106,8 +106,10 @@ class Lock {
       const bool is_due = end_ms_ - now_ms() <= ttl_ms_ * 3 / 4;
       if (is_stopped || (!is_due && client.is_connected())) continue;
       client.set_timeout(is_due ? ttl_ms_ / 2 : kLookMs);
-      // A conflict means that the lock is lost: it has another owner, or none.
-      if (set(client, owner_).error == "conflict") end_ms_ = 0;
+      // After a conflict, the lock has another owner, or none. And a cluster
+      // that has taken the place of ours may give it to anybody.
+      const std::string error = set(client, owner_).error;
+      if (error == "conflict" || error == "other_cluster") end_ms_ = 0;
       remember_servers(client);
     }
   }

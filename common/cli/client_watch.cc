@@ -28,17 +28,25 @@ std::int64_t wait_s_of(const ClientOptions& options) {
   return options.servers.size() == 1 ? kOnlyServerWaitS : kWaitS;
 }
 
+// Returns a timeout in which each server may take `wait_s`, and be late.
+std::int64_t timeout_ms_for(std::int64_t wait_s, const ClientOptions& options) {
+  return std::ssize(options.servers) * (wait_s + kLateS) * 1000;
+}
+
 // Passes each response to `on_reply`, until a read fails. Returns that failure.
 Reply poll_until_failure(Client& client,
                          const ClientOptions& options,
                          const std::function<void(Reply)>& on_reply) {
   const std::string& key = options.command[1];
   ReadAfter time{.wait_s = wait_s_of(options)};
+  // The first read does not wait for a change, so it shows an outage sooner.
+  client.set_timeout(timeout_ms_for(kOnlyServerWaitS, options));
   while (true) {
     Reply reply =
         options.prefix ? client.list(key, time) : client.get(key, time);
     if (reply.index == 0) return reply;
     time.changed_after = reply.index;
+    client.set_timeout(timeout_ms_for(time.wait_s, options));
     on_reply(std::move(reply));
   }
 }
@@ -49,8 +57,8 @@ bool is_wrong_set_up(const Reply& failed) {
   const auto says = [&](const char* text) {
     return failed.message.find(text) != std::string::npos;
   };
-  return failed.error == "other_cluster" || failed.error == kTwoClusters ||
-         says(" certificate") || says(kJsonLineError);
+  return failed.error == kTwoClusters || says(" certificate") ||
+         says(kJsonLineError);
 }
 
 void report_outage(const std::string& message) {
@@ -63,10 +71,7 @@ void report_outage(const std::string& message) {
 
 Reply watch(const ClientOptions& options,
             const std::function<void(const Reply&)>& show) {
-  const auto servers = static_cast<std::int64_t>(options.servers.size());
-  const std::int64_t silence_ms = (wait_s_of(options) + kLateS) * 1000;
-  Client client = with_lookout(Client(options.servers, servers * silence_ms),
-                               options.servers);
+  Client client = with_lookout(Client(options.servers), options.servers);
   std::optional<Reply> last;
   bool is_in_outage = false;
   const auto show_if_new = [&](Reply reply) {
@@ -83,6 +88,8 @@ Reply watch(const ClientOptions& options,
   while (true) {
     Reply failed = poll_until_failure(client, options, show_if_new);
     if (failed.outcome != Outcome::kNotExecuted) return failed;
+    // The watched cluster is gone, and its last value must not seem current.
+    if (failed.error == "other_cluster") return failed;
     if (!last && is_wrong_set_up(failed)) return failed;
     if (!std::exchange(is_in_outage, true)) report_outage(failed.message);
     pause.wait(Deadline::max());

@@ -188,6 +188,7 @@ Reply Client::attempt(const std::string& server,
             .error = "not_leader",
             .message = server + " says that the leader is " + leader_};
   }
+  cluster_.close_unused(connections_);
   if (answer) return reply_to(*answer);
   // An answer that comes late must not be taken for the next one.
   connections_.erase(server);

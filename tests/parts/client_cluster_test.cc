@@ -83,7 +83,7 @@ std::size_t requests(const ScriptedServer& server) {
 }
 
 // At random: 200 reads miss one of three servers once in 10^35 runs. Each
-// keeps its connection.
+// keeps its connection, apart from that of the opening round.
 TEST(reads_go_to_all_servers) {
   const ScriptedNode a({kAnswerAll});
   const ScriptedNode b({kAnswerAll});
@@ -96,7 +96,7 @@ TEST(reads_go_to_all_servers) {
 
   for (const ScriptedServer* server : {&a, &b, &c}) {
     CPPUNIT_ASSERT(requests(*server) > 0);
-    CPPUNIT_ASSERT_EQUAL(std::size_t{1}, server->connections());
+    CPPUNIT_ASSERT(server->connections() <= 2);
   }
 }
 

@@ -1,4 +1,5 @@
 // A client stays with one cluster, whatever is at its addresses now or later.
+#include <atomic>
 #include <optional>
 #include <string>
 #include <vector>
@@ -130,6 +131,28 @@ TEST(another_cluster_at_the_only_address_gets_no_request) {
 // Its next step may be to found a new cluster.
 TEST(a_node_that_has_lost_its_log_gets_no_request) {
   CPPUNIT_ASSERT(!moves({}, {.log_origin = "", .commit_index = 0}, kShortMs));
+}
+
+// A node that was just restored has entries, but no origin yet.
+TEST(a_node_whose_origin_is_still_open_gets_no_request) {
+  CPPUNIT_ASSERT(!moves({}, {.log_origin = ""}, kShortMs));
+}
+
+// Otherwise each idle client would take a place at every node.
+TEST(a_client_keeps_only_the_connection_that_it_has_used) {
+  std::atomic<int> open = 0;
+  const ScriptedServer::Script counting = [&](auto& connection) {
+    ++open;
+    playing({}).front()(connection);
+    --open;
+  };
+  const ScriptedServer one({counting});
+  const ScriptedServer other({counting});
+  Client client({one.address(), other.address()}, kLongMs);
+
+  wait_until("a request with only one connection", [&] {
+    return client.put("k", "v").outcome == Outcome::kDone && open == 1;
+  });
 }
 
 TEST(the_same_data_is_the_same_cluster_even_with_other_members) {

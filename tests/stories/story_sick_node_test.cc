@@ -1,6 +1,7 @@
 // The client's commands beside one sick node: a frozen one, one that is cut
 // off, or one of another cluster.
 #include <atomic>
+#include <filesystem>
 #include <string>
 #include <vector>
 
@@ -187,6 +188,32 @@ TEST(a_watch_outlasts_an_outage_that_is_longer_than_any_request) {
   cluster_.node(follower_).start();
 
   watch.program().wait_for_output("v\nlater\n");
+}
+
+// The new cluster would give the lock to anybody, and its keys are other ones.
+TEST(a_lock_and_a_watch_end_when_another_cluster_takes_the_addresses) {
+  const std::string leader = cluster_.client_address(leader_);
+  ClientProgram watch(RAFT_STAGE, leader, {"watch", "k"});
+  ClientProgram lock(RAFT_STAGE,
+                     leader,
+                     {"lock",
+                      "--ttl-s=3600",
+                      "l",
+                      "--",
+                      "sh",
+                      "-c",
+                      "echo held; exec sleep 3600"});
+  watch.program().wait_for_output("v\n");
+  lock.program().wait_for_output("held\n");
+
+  for (const NodeId id : {1U, 2U, 3U}) {
+    cluster_.node(id).kill();
+    std::filesystem::remove_all(cluster_.data_directory(id));
+  }
+  for (const NodeId id : {1U, 2U, 3U}) cluster_.node(id).start();
+
+  CPPUNIT_ASSERT_EQUAL(4, lock.program().wait().code);
+  CPPUNIT_ASSERT_EQUAL(3, watch.program().wait().code);
 }
 
 }  // namespace raft::story_sick_node_test
