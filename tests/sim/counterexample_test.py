@@ -59,7 +59,7 @@ class Stage7Test(StoryTest):
                                 r"file, when decoded, has no key \2\..* It has key \2 = ")
 
     def test_a_second_execution_shows_the_first_one_and_the_eviction(self):
-        story = self.search("expired_session_starts_anew", "--faults", "aimed")
+        story = self.search("first_write_ignores_the_floor", "--faults", "aimed")
 
         self.assertRegex(story, r"exactly once.* That is write (\d+) of (\w+), .*"
                                 r"evicts the session of \2\..* write \1 of \2, who had no session")

@@ -340,6 +340,7 @@ TEST(a_bench_leaves_the_store_as_it_was) {
   if (RAFT_HAS_HTTP) expect(printed("bench-1\tmine\n"), {"list"});
 }
 
+#if RAFT_HAS_RETRIES  // and so --timeout-ms
 // The first signal waits for the keys' deletion, which a frozen server
 // prevents.
 TEST(a_second_signal_ends_a_bench_at_once) {
@@ -360,6 +361,7 @@ TEST(a_second_signal_ends_a_bench_at_once) {
   CPPUNIT_ASSERT_EQUAL(SIGTERM, bench.program().finish().status.signal);
   cluster_.node(1).resume();
 }
+#endif
 
 // All stages share their ports, and not each port of a client's list is in use.
 TEST(a_server_of_the_other_protocol_is_named_as_the_cause) {
