@@ -24,8 +24,8 @@ class Ports:
     def __init__(self) -> None:
         self.sockets: list[socket.socket] = []
         # The base is a multiple of ten, like the default of 7000, and is below the kernel's
-        # ephemeral ports.
-        while not self.reserve(random.randrange(10_000, 32_000, 10)):
+        # ephemeral ports. The console listens on it, and browsers refuse the port 10080.
+        while not self.reserve(random.randrange(10_100, 32_000, 10)):
             self.release()
 
     def reserve(self, base: int) -> bool:
