@@ -10,7 +10,6 @@
 #include "disk/storage.h"
 #include "fields.h"
 #include "file_stand_ins.h"
-#include "node_start.h"
 #include "snapshots.h"
 
 // amalgamate.py removes the advice for the server's operator from error
@@ -73,7 +72,8 @@ Result<Disk> Disk::open(const std::string& directory, const LogOwner& owner) {
     disk.snapshots_ = std::make_unique<Snapshots>(disk.storage_->directory());
     disk.state_ = disk.storage_->take_state();
     disk.state_.cluster_id = owner.cluster_id;
-    if (!has_valid_members(disk.state_.log)) {
+    const Configuration& members = disk.state_.log.configuration();
+    if (!members.is_valid() || members.index > disk.state_.log.last_index()) {
       fail("the cluster in " + directory +
            " was founded with invalid members, such as a repeated id. Correct "
            "them with change_members(), in the release that founded it");

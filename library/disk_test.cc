@@ -8,7 +8,7 @@
 #include <sys/mman.h>
 
 #include "expect.h"
-#include "raft_disk.h"
+#include "raft_disk.cc"  // also for its checksum, and to forge directories
 
 using namespace raft;
 namespace fs = std::filesystem;
@@ -324,7 +324,7 @@ void test_invalid_founders_are_refused() {
   EXPECT(opens(3, {.members = valid}));
 }
 
-// Earlier releases stored whatever they were given.
+// A stored directory may have founders that open() would not accept.
 void test_stored_invalid_founders_are_refused() {
   const LogOwner twice{"twice", 1, {.members = {{.id = 1}, {.id = 1}}}};
   EXPECT(Storage::open(std::make_unique<PosixDirectory>("twice"), twice));

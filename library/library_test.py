@@ -11,8 +11,8 @@ import amalgamate
 # Each compiler's commands for raft_disk.cc. g++ runs disk_test.cc. clang++ only checks that both
 # sources compile as one unit, as in a unity build. $strict is the compiler with its warnings.
 DISK_COMMANDS = {
-    "g++": f"""$strict -fno-exceptions -c disk_test.cc
-               $strict -pthread disk_test.o raft_disk.cc raft.o -o disk_test
+    "g++": f"""echo '#include "raft_disk.h"' | $strict -fno-exceptions -fsyntax-only -xc++ -
+               $strict -pthread -Wno-subobject-linkage disk_test.cc raft.o -o disk_test
                ./disk_test '{amalgamate.HERE}/stored'""",
     "clang++": "$strict -fsyntax-only -include raft.cc raft_disk.cc"}
 
@@ -30,7 +30,7 @@ class LibraryTest(unittest.TestCase):
                     $strict -fno-exceptions -c raft.cc
                     $strict -fno-exceptions promise_test.cc raft.o -o promise_test
                     ./promise_test
-                    $strict -fno-exceptions -DWITH_FOUR_FILES node_start_test.cc raft.o -o start
+                    $strict -fno-exceptions node_start_test.cc raft.o -o start
                     ./start
                     {DISK_COMMANDS[compiler]}""", shell=True, cwd=directory, check=True)
 

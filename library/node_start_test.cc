@@ -1,5 +1,5 @@
-// Tests node_start.h through RaftNode's constructor. library_test.py builds it
-// with the four files, and released_test.py with the Bazel target's sources.
+// Tests RaftNode's constructor, with the defaults that a program may leave.
+// library_test.py builds it with the four files.
 #include <csignal>
 #include <cstdint>
 #include <sys/resource.h>
@@ -8,13 +8,7 @@
 #include <variant>
 
 #include "expect.h"
-
-#ifdef WITH_FOUR_FILES
 #include "raft.h"
-#else
-#include "stage8_membership/guard/guarded_node.h"
-#include "stage8_membership/raft/raft_node.h"
-#endif
 
 namespace {
 
@@ -73,47 +67,10 @@ void test_no_node_starts_with_invalid_members() {
   EXPECT(!start_aborts({}));
 }
 
-#ifndef WITH_FOUR_FILES  // They have no guard.
-// Returns the first vote request of a node with the default options.
-template <typename Node>
-auto first_request() {
-  const RaftLog log({}, {.members = {{.id = 1}, {.id = 2}}});
-  Node node(RaftOptions{.id = 1}, {.log = log});
-  while (true) {
-    node.tick();
-    const auto messages = node.take_output().messages;
-    if (!messages.empty()) return messages.front();
-  }
-}
-
-// Returns the origin of a new cluster of one node with the default options.
-template <typename Node>
-Origin first_origin() {
-  Node node(RaftOptions{.id = 1},
-            {.log = RaftLog({}, {.members = {{.id = 1}}})});
-  for (int ticks = 0; ticks < 100; ++ticks) {
-    node.tick();
-    if (node.take_output().write) node.written();
-  }
-  return node.origin();
-}
-
-template <typename Node>
-void test_the_guard_tells_clusters_and_processes_apart_by_default() {
-  EXPECT(first_origin<Node>() != first_origin<Node>());
-  EXPECT(first_request<Node>().guard.process !=
-         first_request<Node>().guard.process);
-}
-#endif
-
 }  // namespace
 
 int main() {
   test_the_same_options_give_each_start_other_request_ids();
   test_a_chosen_seed_makes_a_node_deterministic();
   test_no_node_starts_with_invalid_members();
-#ifndef WITH_FOUR_FILES
-  test_the_guard_tells_clusters_and_processes_apart_by_default<RaftNode>();
-  test_the_guard_tells_clusters_and_processes_apart_by_default<GuardedNode>();
-#endif
 }

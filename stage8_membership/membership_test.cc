@@ -33,9 +33,9 @@ struct Fixture : Test {
     const PersistentState founder{
         .log = RaftLog({}, {.members = members({1, 2, 3})})};
     for (const NodeId id : {1U, 2U, 3U})
-      nodes.try_emplace(id, RaftOptions{.id = id}, founder);
+      nodes.try_emplace(id, RaftOptions{.id = id, .seed = id}, founder);
     for (const NodeId id : {4U, 5U})
-      nodes.try_emplace(id, RaftOptions{.id = id});
+      nodes.try_emplace(id, RaftOptions{.id = id, .seed = id});
     hold_election(1);
   }
 

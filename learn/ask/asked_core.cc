@@ -55,6 +55,7 @@ RaftNode start(std::size_t servers, NodeId id, const Terms& log, Term term) {
                       .election_ticks_min = 2,
                       .election_ticks_max = 2,
                       .heartbeat_ticks = 1,
+                      .seed = id,
                       .message_bytes_max = 0};  // one entry a message
   for (NodeId i = 1; i <= servers; ++i) options.members.push_back(i);
   return RaftNode(std::move(options),

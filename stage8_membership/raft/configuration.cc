@@ -18,6 +18,11 @@ std::vector<NodeId> ids_of(const std::vector<NodeAddress>& members) {
   return ids;
 }
 
+bool Configuration::is_valid() const {
+  if (is_joint() && members.empty()) return false;
+  return has_valid_ids(members) && has_valid_ids(new_members);
+}
+
 std::vector<NodeAddress> Configuration::all() const {
   std::vector<NodeAddress> all = without(members, new_members);
   all.insert(all.end(), new_members.begin(), new_members.end());

@@ -1,6 +1,8 @@
 // When two processes run as one node, only the one at the member's address gets
 // votes, and the copy stops. Here process 30 is node 3 at its address. Process
 // 31 is a copy, or node 3 after a restart.
+#include <set>
+
 #include "tests/guard/guarded.h"
 #include "tests/support/test.h"
 
@@ -11,10 +13,24 @@ constexpr std::uint32_t kOther = 31;
 
 RaftNode node_with(NodeId id, std::uint32_t process) {
   GuardedOptions options = raft_options_of({.id = id});
+  options.cluster_number = 0;
   options.process = process;
   return RaftNode(options,
                   {.hard_state = {.current_term = kTerm},
                    .log = with_members(RaftLog(), founded_by(3))});
+}
+
+// A program that uses the guard as a library need not draw the numbers.
+TEST(default_options_tell_clusters_and_processes_apart) {
+  std::set<std::uint32_t> numbers;
+
+  for (int start = 0; start < 10; ++start) {
+    const GuardedOptions options = RaftOptions{.id = 1};
+    numbers.insert({options.cluster_number, options.process});
+  }
+
+  CPPUNIT_ASSERT(!numbers.contains(0));
+  CPPUNIT_ASSERT(numbers.size() > 10);
 }
 
 // The voter is node 2. Its leader has told it that process kKnown is node 3.

@@ -10,6 +10,7 @@
 #include "raft_guard.h"
 
 #include <algorithm>
+#include <random>
 #include <utility>
 
 namespace raft {
@@ -29,6 +30,11 @@ constexpr char kAdvice[] =
     "node with the --data-dir that it had in that cluster, or with a new one";
 
 }  // namespace
+
+std::uint32_t random_identity() {
+  std::random_device device;
+  return std::uniform_int_distribution<std::uint32_t>(1)(device);
+}
 
 Guard::Guard(const GuardedOptions& options)
     : options_(options),

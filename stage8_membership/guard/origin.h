@@ -1,2 +1,0 @@
-// Not a part of the lesson: this path stays for programs that use it.
-#include "../../operations/stage8_membership/guard/origin.h"

@@ -1,2 +1,0 @@
-// Forwards to library/bench.cc, because earlier releases documented this path.
-#include "../../library/bench.cc"
