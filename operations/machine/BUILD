@@ -34,9 +34,3 @@ test_program(
     deps = [":fake_process"],
     shard_count = 4,
 )
-
-# //common/machine offers these headers under their earlier include path.
-filegroup(
-    name = "headers",
-    srcs = glob(["*.h"]),
-)

@@ -111,8 +111,7 @@ bool is_json_greeting(std::string_view line) {
   // .NET may begin its output with a byte order mark.
   if (line.starts_with("\xEF\xBB\xBF")) line.remove_prefix(3);
   const auto object = JsonObject::parse(line);
-  return object &&
-         '"' + object->string("protocol").value_or("") + '"' == kJsonProtocol;
+  return object && object->string("protocol") == "raft-state-machine/1";
 }
 
 JsonProgram::JsonProgram(std::unique_ptr<LineChannel> channel,

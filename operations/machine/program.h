@@ -89,12 +89,6 @@ class UserProgram {
   virtual Response restore(const std::string& dump,
                            std::optional<Deadline> trial_end) = 0;
 
-  // Loads a dump like the overload above, but a trial has no time limit.
-  Response restore(const std::string& dump, bool is_trial) {
-    return restore(dump,
-                   is_trial ? std::optional(Deadline::max()) : std::nullopt);
-  }
-
   // Checks whether the program exits by itself, by watching it briefly without
   // sending a request. If it does, the failure's cause is kEarlier. Afterwards
   // the process is of no further use.

@@ -387,7 +387,7 @@ TEST(a_full_disk_costs_a_snapshot_and_no_write) {
   put("k", "w");
   CPPUNIT_ASSERT_EQUAL(std::uint64_t{0}, http_->number_at(1, "snapshot_index"));
   const std::string metrics = http_->ask(1, get_request("/metrics")).body;
-  const std::size_t line = metrics.find("\nraft_snapshot_failures{");
+  const std::size_t line = metrics.find("\nraft_snapshot_failures_total{");
   CPPUNIT_ASSERT(line != std::string::npos);
   CPPUNIT_ASSERT(metrics.substr(metrics.find("} ", line)).starts_with("} 1\n"));
 

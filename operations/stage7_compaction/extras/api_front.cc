@@ -69,8 +69,6 @@ void Front::set_metrics(const ServerStatus& status) const {
   set("other_cluster_calls_total",
       "RPCs to or from another cluster, as when an old one comes back.",
       server_.operations().other_clusters().calls());
-  // This metric keeps the former name of snapshot_failures_total working.
-  set("snapshot_failures", "No room on the disk.", status.snapshot.failures);
   set("backups_total", "Completed backups.", backups_);
 }
 

@@ -61,9 +61,6 @@ void Front::set_metrics(const ServerStatus& status) {
   set("other_cluster_calls_total",
       "RPCs to or from another cluster, as when an old one comes back.",
       server_.operations().other_clusters().calls());
-  set("snapshot_failures",
-      "Former name of raft_snapshot_failures_total.",
-      status.snapshot.failures);
   set("backups_total", "Completed backups.", backups_);
   const std::vector<NodeId>& unheard = status.operations.unheard;
   set("unheard_member",
