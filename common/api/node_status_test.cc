@@ -11,7 +11,7 @@ namespace raft::node_status_test {
 
 using namespace std::string_literals;
 
-// An older version does not report the origin of its log.
+// A server without a guard reports no origin of its log.
 TEST(a_node_without_an_origin_belongs_to_the_cluster_of_its_name) {
   const NodeStatus newer{.cluster_id = "c", .log_origin = "0-1"};
   const NodeStatus older{.cluster_id = "c"};

@@ -73,8 +73,8 @@ Reply reply_to(const HttpResponse& answer) {
       is_done ? Outcome::kDone : outcome_of(*json, Outcome::kUnknown));
 }
 
-// Released servers have no field with the reason alone, and these are the words
-// that all of them use.
+// A response has no field with the reason alone, so this removes the words that
+// the servers add to it.
 std::string without_claim_of_no_change(std::string message) {
   for (const char* claim :
        {"nothing was changed", "Nothing was changed", "changed nothing"}) {

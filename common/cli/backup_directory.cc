@@ -64,8 +64,8 @@ std::vector<fs::path> files_in(const BackupDirectory& directory,
     const std::string end = name.substr(std::min(name.size(), kDigits.size()));
     std::ranges::replace_if(
         name, [](char c) { return '0' <= c && c <= '9'; }, '0');
-    // Older clients put no log origin into the name, so also accept an empty
-    // suffix.
+    // The name of a stored backup may have no log origin, so also accept an
+    // empty suffix.
     const bool is_right = is_unfinished
                               ? end.ends_with(".part")
                               : end.empty() || end == suffix_of(directory);

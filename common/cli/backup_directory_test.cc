@@ -118,7 +118,7 @@ TEST(two_clusters_with_one_id_keep_their_own_backups) {
   CPPUNIT_ASSERT(left() == Texts({"a 3", "a 300"}));
 }
 
-// An older client put no log origin into the names of its backups.
+// The name of a stored backup may have no log origin.
 TEST(backups_of_an_older_client_are_also_rotated) {
   directory_.write("raft-kv-a-2020-01-01-030000", "a 1");
   directory_.write("raft-kv-a-2020-01-02-030000", "a 2");

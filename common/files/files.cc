@@ -412,8 +412,7 @@ PosixDirectory::PosixDirectory(const std::string& path) : path_(path) {
   }
   // A new, empty `lock` would tell the next process that nothing is lost.
   if (!has_lost_note(path)) {
-    // Earlier releases lock only the file, and only its lock reaches other
-    // machines over NFS.
+    // Only the lock of a file reaches other machines over NFS.
     lock_ = openat(directory_, kLockName, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
     if (lock_ < 0) refuse(errno);
   }

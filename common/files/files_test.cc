@@ -252,7 +252,7 @@ TEST(a_note_whose_file_is_missing_stays_lost_until_the_next_one) {
   CPPUNIT_ASSERT_EQUAL(std::string("next"), note_in(place_.path()));
 }
 
-// So a directory of an earlier release also opens on a full disk.
+// So a directory whose `lock` is empty also opens on a full disk.
 TEST(a_note_for_which_there_is_no_room_is_dropped) {
   PosixDirectory directory(place_.path());
   fate = Fate::kFull;
@@ -486,7 +486,7 @@ TEST(a_second_process_is_refused_without_the_file_lock_too_D_16) {
   check_fatal(open, "is in use by another process");
 }
 
-// Earlier releases lock only the file.
+// Over NFS, only the file's lock is seen.
 TEST(a_process_of_an_earlier_release_excludes_and_is_excluded_D_16) {
   const std::string lock = place_.write("lock", "");
   const int earlier = ::open(lock.c_str(), O_RDWR | O_CLOEXEC);

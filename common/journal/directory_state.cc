@@ -132,8 +132,8 @@ DirectoryVerdict judge_files(Directory& directory, FilePosition last) {
 }
 
 // Judges a log whose `last` file is later than the one in the directory's note.
-// Either a crash came before the note was updated, an earlier release wrote the
-// file, or the note is damaged.
+// Either a crash came before the note was updated, or the note is empty or
+// damaged.
 DirectoryVerdict judge_unnoted(Directory& directory,
                                std::uint64_t last,
                                FilePosition noted) {

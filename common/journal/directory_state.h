@@ -24,8 +24,8 @@
 // warning.
 //
 // Two losses look like a crash, and are not detected: an end of the log that
-// was overwritten with zeros, and, while the note is empty as earlier releases
-// left it, last files that are missing or cut between two records.
+// was overwritten with zeros, and, while the note is still empty, last files
+// that are missing or cut between two records.
 //
 // The reader of a file finds damage within it. A stage with snapshots also
 // checks that the log has its snapshot, which only the records' meaning tells.

@@ -119,8 +119,8 @@ MachineState MachineState::decode(std::string_view text) {
 }
 
 std::string MachineState::encode(std::uint64_t last) const {
-  // A cluster without a program writes nothing here, so that an older server
-  // can read its snapshot.
+  // A cluster without a program writes nothing here, so that its snapshot has
+  // only the keys.
   if (is_empty()) return "";
   std::string text;
   text.reserve(base_bytes + log_bytes + reply_bytes + 32 * replies.size() + 32);

@@ -95,7 +95,7 @@ TEST(the_snapshot_of_release_15384488_is_read_whole) {
   CPPUNIT_ASSERT(state.replies[7] == "=x" && state.replies[8] == "!why");
 }
 
-// The empty encoding lets an older server read the snapshot.
+// A cluster without a program adds nothing to its snapshots.
 TEST(a_snapshot_says_nothing_of_a_program_if_there_is_none) {
   CPPUNIT_ASSERT(MachineState().encode(9).empty());
 }

@@ -217,7 +217,7 @@ Result<StoredSnapshot> Salvage::result() {
     if (!command) store.skip(index);
     if (is_command && !command) note_missing("a write by a newer program");
 #if RAFT_HAS_MEMBERS
-    if (program && program->index == index) {  // an old release's state file
+    if (program && program->index == index) {  // the file `.program`
       store.restore(program->put_into(store));
     }
 #endif

@@ -71,7 +71,7 @@ FileHeader read_header(Directory& directory, std::uint64_t number) {
         header.base = base_in(record);
         break;
       case RecordType::kSyncMarker:
-        // The first release named no base. Its logs had all entries.
+        // A log that names no base has all entries.
         if (!header.base) header.base = EntryId{};
         break;
       default:

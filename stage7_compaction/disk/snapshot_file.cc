@@ -35,7 +35,7 @@ bool write_records(SnapshotWriter& writer,
   const auto add = [&](RecordType type, std::string_view payload) {
     append_record(writer.records(), writer.start(), type, payload);
   };
-  // The last one counts, also for older programs.
+  // The last identity is the snapshot's own.
   for (const std::string& former : snapshot.former_clusters) {
     add(RecordType::kIdentity, cluster_of(former));
   }

@@ -26,9 +26,9 @@ struct LogFiles {
 // What the first records of a log file say, up to its first sync marker.
 struct FileHeader {
   std::string identity = {};  // of the log's owner, see log_owner.h
-  std::string members = {};  // of its cluster; only older programs name them
+  std::string members = {};  // only in a log whose members were fixed
   std::optional<EntryId> base = {};  // of the log; nothing if damage hides it
-  // As of the base; older programs did not name it.
+  // As of the base; nothing in a log whose members were fixed.
   std::optional<Configuration> configuration = {};
   bool is_unfinished = false;  // they never came to be durable
 };

@@ -14,8 +14,8 @@ struct LogOwner {
   Configuration founding = {};  // without members if this node is to join
 };
 
-// What the records of a file say of its owner. The members are in the files of
-// older programs.
+// What the records of a file say of its owner. The members are only in files
+// that were written while they could not change.
 std::string identity_of(const LogOwner& owner);
 std::string members_of(const LogOwner& owner);
 

@@ -2,7 +2,7 @@
 //
 //   type         payload
 //   identity     text: the node and its cluster
-//   members      text: all nodes of the cluster; only older programs write it
+//   members      text: all nodes of a cluster with fixed members; only read
 //   configuration
 //                as an entry has it: who was in the cluster as of the base
 //   base         index (8), term (8): of the entry before the log's first
@@ -10,8 +10,8 @@
 //   hard state   term (8), vote in that term (8), and the log's origin: backup
 //                (4), number (4), is it final (1). For each member: id (8),
 //                and up to which entry it has stored the log (8). Then the
-//                cluster's founding (1), and its lowest format (4). Older
-//                programs end earlier, and ignore the rest.
+//                cluster's founding (1), and its lowest format (4). A stored
+//                record may end after any of these parts.
 //   state        a part of the state machine, in the file of a snapshot
 //   end          nothing: the last record of a snapshot
 #pragma once

@@ -108,7 +108,7 @@ TEST(interim_responses_are_skipped) {
           {interim, kClosed}});
 }
 
-// Older servers do that.
+// HTTP/1.0 servers do that.
 TEST(a_body_without_a_length_ends_with_the_connection) {
   expect({{with_head("", "abc"), "200 abc; "s + kClosed},
           {"HTTP/1.0 200 OK\n\nabc", "200 abc; "s + kClosed},

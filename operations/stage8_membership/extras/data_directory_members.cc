@@ -84,8 +84,9 @@ void use_stored_members(ServerOptions& options) {
     fatal("none of the members has its data in " + options.data_dir +
           "; nothing was changed. Give another --data-dir");
   }
-  // With --join, a node takes the members only from its log. But an older
-  // version's log lacks the founding members (index 0), and needs the options.
+  // With --join, a node takes the members only from its log. But a log that
+  // began with fixed members lacks the founders (index 0), and needs the
+  // options.
   options.join = latest->index > 0 || members != options.cluster.nodes;
   options.cluster.leader = members.front().id;
   options.cluster.nodes = std::move(members);

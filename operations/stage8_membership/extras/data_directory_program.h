@@ -1,5 +1,6 @@
-// An earlier release kept the state of a user's program (docs/own_machine.md)
-// in the hidden file `.program`. This code converts that file into a snapshot.
+// A stored directory may have the state of a user's program
+// (docs/own_machine.md) in the hidden file `.program`. This code converts that
+// file into a snapshot.
 #pragma once
 
 #include <functional>

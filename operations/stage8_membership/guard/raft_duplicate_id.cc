@@ -19,7 +19,7 @@ bool Guard::may_be_copy(const Letter& request,
   if (suspect != 0) return true;  // a probe; the rejection names this process
   const NodeId from = request.from;
   const std::uint32_t process = request.guard.process;
-  // Older versions send no number, and a new member's address may be unknown.
+  // 0 turns this check off, and a new member's address may be unknown.
   if (process == 0 || process == processes_[from] ||
       !node.log().configuration().contains(from)) {
     return false;

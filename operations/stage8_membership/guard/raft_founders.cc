@@ -92,7 +92,7 @@ bool Guard::awaits_founders(const RaftNode& node) const {
   if (founding_ == Founding::kFounded) {
     return informed_ && node.role() == Role::kLeader;
   }
-  // The first versions began their logs without an origin.
+  // A log that has committed entries, but no origin, began without a guard.
   return origin_ != Origin() || node.commit_index() == 0;
 }
 

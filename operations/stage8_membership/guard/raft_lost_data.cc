@@ -8,7 +8,7 @@
 
 namespace raft {
 
-// Merges in the leader's map of all members. Older versions send an empty map.
+// Merges in the leader's map of all members. A new leader may have none yet.
 void Guard::take_stored(std::map<NodeId, Index> stored) {
   if (stored.empty()) return;
   for (auto& [id, index] : stored) index = std::max(index, stored_by(id));
