@@ -23,7 +23,7 @@ from learn.levels.make import make_levels
 from learn.path import site
 from learn.web.builder import SERVER, Builder, Object, core_of, digest, files, llvm, mutant_of, run
 
-_CLUSTER = "book/live/live_cluster.cc learn/console/trace_merger.cc tests/sim/sim_trace_file.cc"
+_CLUSTER = "book/live/live_cluster.cc learn/console/trace_merger.cc tests/sim/run/sim_trace_file.cc"
 
 
 def _read(path: str | pathlib.Path) -> str:
@@ -96,6 +96,14 @@ def _make_ask(builder: Builder, out: pathlib.Path, rules: dict[str, str]) -> Non
         program.result()
 
 
+def _simulator() -> list[str]:
+    """Returns the sources of one simulated run. A page has no command line and no child processes,
+    and does not judge the run's history. trial.cc includes node_calls.cc."""
+    left_out = "_test|history_judge|node_calls|sim_(arguments|seeds|shrink)"
+    return [one for one in files("tests/sim/{parts,server,run}/*.cc")
+            if not re.search(left_out, one)]
+
+
 def _kit(builder: Builder, stage: str, work: pathlib.Path) -> dict[str, Object]:
     """Starts to compile the objects that a learner's function of this stage is linked with, and
     returns them by path. `work` has the sources that exercises.py has generated. As an
@@ -118,7 +126,7 @@ def _kit(builder: Builder, stage: str, work: pathlib.Path) -> dict[str, Object]:
             "-isystem", "book/write/linux", "-fno-access-control")
     if not suites:  # The stage has no other exercise that runs in a browser.
         return kit
-    # The simulator would miss calls that are inlined: see tests/sim/node_calls.h.
+    # The simulator would miss calls that are inlined: see tests/sim/run/node_calls.h.
     add("core", [*core_of(stage), "learn/practice/not_written_yet.cc"], *places,
         "-finline-hint-functions")
     if stage in wasm.PLAYABLE:
@@ -128,12 +136,7 @@ def _kit(builder: Builder, stage: str, work: pathlib.Path) -> dict[str, Object]:
     if has["log"]:
         add("live", files(_CLUSTER) + files(SERVER), uses_overlay=False)
         places.append("-fwasm-exceptions")  # The simulator's disks throw exceptions.
-        add("sim", ["tests/sim/sim_trace_file.cc"] + files(SERVER) + files(
-            "book/write/trial.cc tests/sim/{*_plan,invariants*,moment_finder,partition,sim}.cc",
-            "tests/sim/sim_{aimed,clients,clients_history,copy,end,faults,first_leaders}.cc",
-            "tests/sim/{message_words,old_messages,openings,sim_guests,store_model}.cc",
-            "tests/sim/sim_{minority,network,opening,options,probes,steps}.cc"),
-            *places, "-fno-access-control")
+        add("sim", ["book/write/trial.cc", *_simulator()], *places, "-fno-access-control")
     # The exercises of the last stages change functions that older suites are about.
     older = {"log": "hand_driven", "snapshots": "{raft_paper*_test,compactions}",
              "members": "changing_cluster"}
@@ -190,7 +193,7 @@ def _make_write(builder: Builder, out: pathlib.Path, work: pathlib.Path) -> None
     tables.write(work / "page")
     sources = files("book/{write,hunt}/{*.*,page/*} book/programs.py learn/web/*.py",
                     "book/live/playground/wasm.py learn/console/page/dom.js",
-                    "learn/bzl_tables.py tests/sim/mutants.bzl tools/stages.bzl")
+                    "learn/bzl_tables.py tests/sim/mutants/mutants.bzl tools/stages.bzl")
     cache_key = [digest(work, work.rglob("*")),
                  digest(ROOT, (ROOT / one for one in sources if "_test." not in one))]
     shutil.copytree(builder.cached("write", cache_key, make), out, dirs_exist_ok=True)

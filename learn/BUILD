@@ -18,7 +18,7 @@ filegroup(
     name = "bzl_tables",
     srcs = [
         ":bzl_tables_without_mutants",
-        "//tests/sim:mutants.bzl",
+        "//tests/sim/mutants:mutants.bzl",
     ],
     visibility = ["//:__subpackages__"],
 )

@@ -1,7 +1,7 @@
 """Gives Python the tables that Bazel reads: the stages, their files, and the mutants.
 
-tools/stages.bzl, tools/tree.bzl and tests/sim/mutants.bzl explain each name. They are also valid
-Python, and this module adds the types. All folders are relative to the root of the course.
+tools/stages.bzl, tools/tree.bzl and tests/sim/mutants/mutants.bzl explain each name. They are also
+valid Python, and this module adds the types. All folders are relative to the root of the course.
 """
 import dataclasses
 import functools
@@ -73,7 +73,7 @@ def include_path_of_copies(stage: str, root: pathlib.Path = ROOT) -> list[str]:
 
 @dataclasses.dataclass(frozen=True)
 class Mutant:
-    """A row of tests/sim/mutants.bzl."""
+    """A row of tests/sim/mutants/mutants.bzl."""
     name: str
     since: int
     until: int
@@ -134,7 +134,7 @@ def judged_in(stage: str) -> list[Mutant]:
 
 @functools.cache
 def _mutants_bzl() -> dict[str, Any]:
-    return definitions(ROOT / "tests/sim/mutants.bzl")
+    return definitions(ROOT / "tests/sim/mutants/mutants.bzl")
 
 
 def _number(stage: str) -> int:

@@ -104,7 +104,7 @@ class ChangeRaftTest(CourseByGitTest):
             said, r"fails an assertion of the code: \S*raft_replication.cc:\d+: CHECK failed")
 
     def test_a_vote_that_is_not_always_stored_is_refuted(self) -> None:
-        """Aimed faults (tests/sim/openings.h) expose an unstored vote sooner than random ones."""
+        """Aimed faults (sim/run/openings.h) expose an unstored vote sooner than random ones."""
         with self.patched():
             self.insert_before(
                 "raft/raft_node.cc", "  taken_hard_state_ = hard_state_;",

@@ -69,7 +69,7 @@ class RefreshTest(unittest.TestCase):
         said = self.run_command(sys.executable, "tools/stages.py", "refresh", status=1)
 
         checked = said.partition("The change removes")[0]
-        for files, line_has in ((r"tests/sim/mutants\.bzl", "raft_replication.cc"),
+        for files, line_has in ((r"tests/sim/mutants/mutants\.bzl", "raft_replication.cc"),
                                 (r"learn/practice/exercises/\S+", "RaftNode::"),
                                 (r"docs/change_raft/\S+", "@@ -"),
                                 (r"docs/paper\.md", SOURCE),

@@ -17,8 +17,9 @@ FORMATTER = "clang-format-14"  # the version of format_test.sh
 
 # Arguments of Python. The writers run one after the other, because two of them edit the chapters.
 WRITERS = ("tools/tests_page.py --write", "tools/line_links.py --write", "tools/clangd.py --write")
-CHECKS = ("tools/stages.py check", "tests/sim/mutants.py find", "-m learn.practice.quotations",
-          "tests/chapters.py --text", "tests/change_raft_patches.py")
+CHECKS = ("tools/stages.py check", "tests/sim/mutants/mutants.py find",
+          "-m learn.practice.quotations", "tests/chapters.py --text",
+          "tests/change_raft_patches.py")
 
 
 def changed_sources(git: Git, paths: list[str], since: str) -> list[str]:

@@ -6,7 +6,7 @@
 #include <cstdlib>
 #include <typeinfo>
 
-#include "tests/sim/sim.h"
+#include "tests/sim/run/sim.h"
 #include "tests/support/test.h"
 
 // Returns after how many calls the trace ends: 0 for never, below 0 for no
@@ -30,7 +30,7 @@ inline void signal(int, void (*)(int)) {}
 #define SIGABRT 0
 #define fopen(name, mode) open_tape()
 #include "learn/practice/trace_recorder.cc"
-#include "tests/sim/node_calls.cc"
+#include "tests/sim/run/node_calls.cc"
 
 extern "C" __attribute__((export_name("calls"))) unsigned calls_so_far() {
   return static_cast<unsigned>(raft::calls.count);

@@ -1,5 +1,5 @@
 // Which decisions a node logs at the default level, and the sentences that no
-// simulated run has. tests/sim/log_judge.h judges all others.
+// simulated run has. tests/sim/log_judge/log_judge.h judges all others.
 #include "common/decisions/decision_log.h"
 
 #include <string>

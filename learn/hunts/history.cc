@@ -14,7 +14,7 @@
 #include "learn/hunts/observer.h"
 #include "tests/chaos/linearizability.h"
 #include "tests/chaos/operations.h"
-#include "tests/sim/sim_random.h"
+#include "tests/sim/parts/sim_random.h"
 
 namespace raft::hunt {
 namespace {

@@ -19,7 +19,7 @@ the code under test, and fail on each core with a bug. A hunt has these fields:
               only the older task has. For a file with that phrase, the bug is optional
 
 The hints name functions and example tests of the hunt's file in tasks/, and of its header.
-The cores are defined in //tests/sim:mutants.bzl, or in STAGE_CORES. Never change a hunt's name,
+The cores are defined in //tests/sim/mutants:mutants.bzl, or in STAGE_CORES. Never change a hunt's name,
 because it names a file in learners' repositories.
 """
 

@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "learn/hunts/random_run.h"
-#include "tests/sim/sim_random.h"
+#include "tests/sim/parts/sim_random.h"
 
 namespace raft::hunt::random_run {
 namespace {

@@ -11,7 +11,7 @@
 #include <string>
 
 #include "learn/hunts/observer.h"
-#include "tests/sim/sim_random.h"
+#include "tests/sim/parts/sim_random.h"
 
 namespace raft::hunt {
 namespace {

@@ -13,7 +13,7 @@
 #include <optional>
 #include <string>
 
-#include "tests/sim/sim_random.h"
+#include "tests/sim/parts/sim_random.h"
 
 namespace raft::hunt {
 

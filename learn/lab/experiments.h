@@ -12,7 +12,7 @@ namespace raft {
 // The core that a run uses.
 struct Core {
   std::string mutant =
-      {};  // of tests/sim/mutants.bzl; empty: this stage's core
+      {};  // of tests/sim/mutants/mutants.bzl; empty: this stage's core
   std::string difference = {};  // what it does, for the reader
 };
 

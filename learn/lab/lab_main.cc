@@ -66,7 +66,7 @@ int compare(const Experiment& experiment, const std::string& self) {
                core.difference);
     if (!core.mutant.empty()) {
       print_line("    changed core: " + core.mutant +
-                 ", in tests/sim/mutants.bzl");
+                 ", in tests/sim/mutants/mutants.bzl");
     }
     print_line("");
     std::fflush(stdout);

@@ -1,6 +1,6 @@
 """Which stages have the laboratory: see //tests:suites.bzl."""
 
-load("//tests/sim:mutants.bzl", "MUTANTS")
+load("//tests/sim/mutants:mutants.bzl", "MUTANTS")
 load("//tools:cc.bzl", "combined_library", "each_stage", "raft_cc_binary", "raft_cc_library")
 
 # Copies of the laboratory, each with a core that lacks a rule.

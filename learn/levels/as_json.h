@@ -13,7 +13,7 @@
 #include "raft/raft_node.h"
 #include "store/kv_store.h"
 #if RAFT_HAS_LOG
-#include "tests/sim/sim_members.h"
+#include "tests/sim/server/sim_members.h"
 #endif
 
 namespace raft {

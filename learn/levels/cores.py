@@ -1,8 +1,8 @@
 """Compiles the cores of the levels (see README.md) to WebAssembly.
 
 A core is servers.cc linked with a stage's Raft code: either the correct code, or a mutant, which
-has one deliberate bug from tests/sim/mutants.bzl. The files that no mutant changes are compiled
-once for each stage, so each mutant costs only one more compilation and a link.
+has one deliberate bug from tests/sim/mutants/mutants.bzl. The files that no mutant changes are
+compiled once for each stage, so each mutant costs only one more compilation and a link.
 """
 import difflib
 import json

@@ -1,6 +1,6 @@
 // Wraps stage 2's RaftNode and KvStore in the part of the simulator's SimServer
 // interface that servers.cc uses. Stage 2 has no Replica, so the real SimServer
-// (tests/sim/sim_server.h) can't run it.
+// (tests/sim/server/sim_server.h) can't run it.
 #pragma once
 
 #include <map>

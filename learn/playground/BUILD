@@ -47,7 +47,7 @@ test_program(
     suites = [suite("language_test")],
     deps = [
         ":parts",
-        "//tests/sim:headers",
+        "//tests/sim/parts:headers",
     ],
 )
 

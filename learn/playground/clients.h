@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "learn/playground/writes.h"
-#include "tests/sim/sim_server.h"
+#include "tests/sim/server/sim_server.h"
 
 namespace raft::playground {
 

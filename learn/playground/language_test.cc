@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <set>
 
-#include "tests/sim/sim_random.h"
+#include "tests/sim/parts/sim_random.h"
 #include "tests/support/equal.h"
 #include "tests/support/seeds.h"
 #include "tests/support/test.h"

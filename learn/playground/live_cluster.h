@@ -18,9 +18,9 @@
 #include <vector>
 
 #include "learn/web/driver.h"
-#include "tests/sim/fault_plan.h"
-#include "tests/sim/sim_schedule.h"
-#include "tests/sim/sim_server.h"
+#include "tests/sim/parts/fault_plan.h"
+#include "tests/sim/parts/sim_schedule.h"
+#include "tests/sim/server/sim_server.h"
 
 namespace raft {
 

@@ -9,7 +9,7 @@
 
 #include "learn/playground/english.h"
 #include "learn/playground/traffic.h"
-#include "tests/sim/sim_server.h"
+#include "tests/sim/server/sim_server.h"
 
 namespace raft::playground {
 

@@ -10,7 +10,7 @@
 #include "learn/playground/english.h"
 #include "learn/playground/playground_fixture.h"
 #include "learn/playground/session_story.h"
-#include "tests/sim/sim_random.h"
+#include "tests/sim/parts/sim_random.h"
 #include "tests/support/equal.h"
 #include "tests/support/seeds.h"
 #include "tests/support/test.h"

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "learn/playground/votes.h"
-#include "tests/sim/fault_plan.h"
+#include "tests/sim/parts/fault_plan.h"
 
 namespace raft::playground {
 namespace {

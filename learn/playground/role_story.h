@@ -14,8 +14,8 @@
 #include <vector>
 
 #include "learn/playground/election.h"
-#include "tests/sim/sim_core.h"
-#include "tests/sim/sim_network.h"
+#include "tests/sim/parts/sim_network.h"
+#include "tests/sim/server/sim_core.h"
 
 namespace raft::playground {
 

@@ -10,7 +10,7 @@
 #include "common/stamp.h"
 #include "learn/playground/english.h"
 #include "learn/playground/report.h"
-#include "tests/sim/sim_server.h"
+#include "tests/sim/server/sim_server.h"
 
 namespace raft::playground {
 

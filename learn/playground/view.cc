@@ -1,7 +1,7 @@
 // Converts a simulated server's state to the playground's NodeView: see view.h.
 #include "learn/playground/view.h"
 
-#include "tests/sim/sim_members.h"
+#include "tests/sim/server/sim_members.h"
 
 namespace raft::playground {
 namespace {

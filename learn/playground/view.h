@@ -6,7 +6,7 @@
 #include <string>
 
 #include "learn/playground/report.h"
-#include "tests/sim/sim_server.h"
+#include "tests/sim/server/sim_server.h"
 
 namespace raft::playground {
 

@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-#include "tests/sim/sim_core.h"
+#include "tests/sim/server/sim_core.h"
 
 namespace raft::playground {
 

@@ -1,9 +1,9 @@
 """The known answers to an exercise: the course's functions with some code replaced.
 
 Most are mistakes that break one rule. They come from the exercise's folder wrong/, and from the
-mutants in tests/sim/mutants.bzl. The exercise's tests must catch them. Once the learner has passed,
-the closing question (questions.py) asks about one of them. The answers in the folder right/ must
-pass.
+mutants in tests/sim/mutants/mutants.bzl. The exercise's tests must catch them. Once the learner has
+passed, the closing question (questions.py) asks about one of them. The answers in the folder right/
+must pass.
 """
 from __future__ import annotations
 

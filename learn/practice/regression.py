@@ -19,7 +19,7 @@ from learn.practice.verdicts import (TRACE_VARIABLE, Checker, Failed, Verdict, f
 
 # The simulator runs this many seeds with all kinds of faults. It runs as many again with only the
 # faults that _FAULTS lists for the exercise's file, or else with all faults and further seeds.
-# tests/sim/sim_options.h describes the faults.
+# tests/sim/parts/sim_options.h describes the faults.
 _RUNS = 100
 _FAULTS = {
     "raft_replication.cc": "loss,duplication,delay,straying,cuts,crashes,old-logs,"

@@ -3,9 +3,10 @@
 // show. traces.py compares the trace of a learner's code with the course's.
 //
 // The tests don't know of the recorder: the linker routes their calls to it
-// (see tests/sim/node_calls.h). The environment variable PRACTICE_TRACE names
-// the file, and PRACTICE_CALLS the number of calls after which the trace ends.
-// The code detects fields with `requires`, so it compiles with each stage.
+// (see tests/sim/run/node_calls.h). The environment variable PRACTICE_TRACE
+// names the file, and PRACTICE_CALLS the number of calls after which the trace
+// ends. The code detects fields with `requires`, so it compiles with each
+// stage.
 //
 // It is compiled with -fno-access-control, to read private members such as
 // RaftNode::options_. Only one thread may call the nodes.
@@ -20,7 +21,7 @@
 #include "common/json_writer.h"
 #include "common/trace/message_fields.h"
 #include "common/trace/node_events.h"
-#include "tests/sim/node_calls.h"
+#include "tests/sim/run/node_calls.h"
 
 namespace raft {
 namespace {

@@ -5,7 +5,7 @@
 
 #include <utility>
 
-#include "tests/sim/sim_server.h"
+#include "tests/sim/server/sim_server.h"
 
 namespace raft {
 

@@ -8,7 +8,7 @@
 #include <string>
 
 #include "tests/parts/stored_log.h"
-#include "tests/sim/sim_disk.h"
+#include "tests/sim/parts/sim_disk.h"
 #include "tests/support/temporary_directory.h"
 
 namespace raft {

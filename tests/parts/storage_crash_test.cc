@@ -4,7 +4,7 @@
 #include <random>
 
 #include "tests/parts/stored_log.h"
-#include "tests/sim/sim_disk.h"
+#include "tests/sim/parts/sim_disk.h"
 #include "tests/support/seeds.h"
 #include "tests/support/test.h"
 

@@ -2,7 +2,7 @@
 // found, and the rest is cut off.
 #include "disk/log_record.h"
 #include "tests/parts/stored_log.h"
-#include "tests/sim/sim_disk.h"
+#include "tests/sim/parts/sim_disk.h"
 #include "tests/support/equal.h"
 #include "tests/support/test.h"
 

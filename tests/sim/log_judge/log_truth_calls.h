@@ -1,0 +1,16 @@
+// Tells a LogTruth of the calls that a replica makes. As in node_calls.h, the
+// linker brings these calls here, so this does not rely on the ObservedNode.
+//
+// Only one thread of a process may use this.
+#pragma once
+
+#include "tests/sim/log_judge/log_truth.h"
+#include "tests/sim/server/sim_server.h"
+
+namespace raft {
+
+// Until stop_telling_calls(). REQUIRES: the server runs as long.
+void tell_calls_of(const SimServer& server, LogTruth& truth);
+void stop_telling_calls();
+
+}  // namespace raft

@@ -1,0 +1,61 @@
+// Checks the guarantees of expiring keys (TTLs) and of watches, in the stages
+// that have them.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "replica/replica.h"
+#include "tests/sim/parts/sim_network.h"
+
+namespace raft {
+
+class SimServer;
+
+// A client waits for a change of the key.
+struct KeyWatch {
+  std::string key = {};
+  Index changed_after = 0;  // it knows all changes up to this entry
+};
+
+// Returns the event that starts a watch. `done` is called when it ends.
+Event event_of(const KeyWatch& watch, std::function<void()> done);
+
+// Checks these guarantees:
+//
+//   - a key with a ttl_s stays for so long after its last write was sent;
+//   - no time passes for it while nothing is committed;
+//   - a watch ends as soon as its server has applied a change of the key.
+//
+// `now` comes from a clock that is never behind any server's clock.
+class SimKeys {
+ public:
+  // A client sends a write, for the first time or again.
+  void note_sent(const std::string& command, Microseconds now);
+
+  // To be called after each run of a server, with all that is committed.
+  void check_run(const SimServer& server,
+                 const std::vector<Entry>& committed,
+                 Microseconds now);
+
+ private:
+  struct Key {
+    std::optional<std::string> value = {};
+    std::vector<Index> changes = {};  // the entries that changed the value
+    Microseconds stays_until = 0;
+  };
+
+  void apply(const SimServer& server, const Entry& entry, Microseconds now);
+
+  std::map<std::string, Microseconds> sent_;  // each command's first send
+  std::size_t applied_ = 0;
+  KvStore store_;  // the state after the first applied_ entries
+  std::map<std::string, Key> keys_;
+  Microseconds next_second_ = 0;  // no kSecond entry may commit earlier
+};
+
+}  // namespace raft
