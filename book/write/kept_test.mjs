@@ -1,15 +1,14 @@
-// Tests that a learner's code survives a full browser storage, a second tab, reformatting in
-// another editor, and renames in the course. Run it with `node --test`.
+// Tests that a learner's code survives a full browser storage, a second tab, and reformatting in
+// another editor. Run it with `node --test`.
 import assert from "node:assert/strict";
 import {beforeEach, test} from "node:test";
-import {withTodaysNames} from "./page/earlier.js";
 import {codeOf, decode, fileOfMine, kept, textsIn} from "./page/kept.js";
 
 // A "head" is a function's signature.
 const HEADS = ["void Node::handle(Id, const Vote& args)", "bool Node::is_new(Term term) const",
   "std::vector<Entry> Node::take(const std::map<Id, Entry>* all, Id)"];
 const EXERCISES = HEADS.map((head, i) => ({id: `6.${i}`, folder: "stage6", file: "node.cc",
-  functions: [head], earlier: [], around: "// Yours.\n#include \"head.h\"\n\nnamespace raft {\n\n"}));
+  functions: [head], around: "// Yours.\n#include \"head.h\"\n\nnamespace raft {\n\n"}));
 // Statements with braces that a naive parser would miscount.
 const PIECES = ["x(\"}{\");", "// It's }", "c = '{';", "n = 1'000;", "/* }\n } */", "if (x) {\n y();\n}",
   "s = R\"(})\";", "#define OPEN {", "f([] { return 1; });", "t = \"\\\"}\";"];
@@ -77,23 +76,4 @@ test("a file is read in its encoding", () => {
   assert.equal(decode(utf16("\uFEFFé").map((_, i, all) => all[i ^ 1])), "é");
   assert.equal(decode(Uint8Array.of(0xEF, 0xBB, 0xBF, 0xC3, 0xA9)), "é");
   assert.equal(decode(Uint8Array.of(0xE9)), "é");
-});
-
-test("a text for an earlier release is compiled with today's names", () => {
-  const earlier = {heads: {"bool Node::is_old(const Vote& args)": [
-    "bool Node::is_stale(const Vote& PARAMETER)", "const Vote& one = PARAMETER;"]},
-  calls: {is_late: "[&] { return late_; }"}, names: {"log_.end()": "log_.last_index()"}};
-  assert.equal(withTodaysNames("bool RaftNode::is_old(const Vote &v)\n{ return is_late() && log_.end(); }", {
-    ...earlier, heads: {"bool RaftNode::is_old(const Vote& args)": earlier.heads[
-      "bool Node::is_old(const Vote& args)"]}}),
-  "bool Node::is_stale(const Vote& v) {const Vote& one = v;\n return ([&] { return late_; })() && log_.last_index(); }");
-});
-
-test("a former member of Replica still reaches the replica", () => {
-  const earlier = {heads: {"void Replica::f()": ["void Extras::f()", ""]}, calls: {}, names: {},
-    ofReplica: ["node", "is_ready", "options_"]};
-  assert.equal(withTodaysNames("void Replica::f() { auto& node = this->node(); " +
-    "auto is_ready = [] {}; g(*this, is_ready(), options_, a.node()); }", earlier),
-  "void Extras::f() { auto& node = replica_.node(); " +
-    "auto is_ready = [] {}; g(replica_, is_ready(), replica_.options_, a.node()); }");
 });

@@ -288,11 +288,6 @@ def name_of(signature: str) -> str:
     return re.split(r"[\s:&*]+", before.strip())[-1]
 
 
-def parameters_of(signature: str) -> str:
-    """Returns `int a, bool b` for void f(int a, bool b)."""
-    return signature.partition("(")[2].rpartition(")")[0]
-
-
 def owner_of(signature: str) -> str:
     """Returns `RaftNode` for void RaftNode::handle(...), and "" for a free function."""
     match = re.search(r"(\w+)::~?\w+\(", signature)

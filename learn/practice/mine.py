@@ -21,7 +21,7 @@ import textwrap
 import time
 from collections.abc import Callable
 
-from learn.practice import contracts, earlier, functions, given, written
+from learn.practice import contracts, functions, given, signatures, written
 from learn.practice.course import Course, Exercise, Failure
 
 BUILD = ".build"  # the directory in mine/ for files that can be rebuilt; git ignores it
@@ -137,7 +137,7 @@ class Mine:
         keys = {functions.key_of(name) for name
                 in self.course.shipped(exercise.stage, exercise.file)}
         return [one.signature for one in written.courses_functions(
-            self.course, exercise, text) if earlier.today(one.key) not in keys]
+            self.course, exercise, text) if signatures.current_key(one) not in keys]
 
     def text_of(self, exercise: Exercise) -> str:
         """Returns the learner's functions for the exercise, with the helpers that they call."""

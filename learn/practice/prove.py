@@ -97,8 +97,8 @@ class Prover:
             try:
                 failed = self.failing(bodies, self.exercise.tests)
             except BuildError as error:
-                problems.append(f"{name}: does not compile. If a name has changed, add the old one "
-                                f"to learn/practice/earlier.py.\n{str(error)[:2000]}")
+                problems.append(f"{name}: does not compile: see "
+                                f"docs/authoring.md#released-solutions\n{str(error)[:2000]}")
                 continue
             other = None if failed else RegressionSuites(self.checker).run_suites()
             if other:

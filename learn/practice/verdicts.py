@@ -10,7 +10,7 @@ import pathlib
 import re
 from collections.abc import Collection
 
-from learn.practice import claims, earlier, faults, limits, written
+from learn.practice import claims, faults, functions, limits, signatures, written
 from learn.practice.course import Course, Exercise
 from learn.practice.kits import BuildError, Kit, Kits, Workbench
 from learn.practice.mine import Source
@@ -101,6 +101,7 @@ def compile_text(bench: Workbench, kits: Kits, exercise: Exercise, text: str,
                  source: pathlib.Path, result: pathlib.Path) -> str:
     """Compiles `text`, a version of the learner's file, into the object `result`. Errors name the
     file `source`. Returns the compiler's warnings."""
+    _require_current_signatures(text, source)
     result.parent.mkdir(parents=True, exist_ok=True)
     copy = result.with_suffix(".cc")
     name = str(source).replace("\\", "\\\\").replace('"', '\\"')
@@ -109,9 +110,7 @@ def compile_text(bench: Workbench, kits: Kits, exercise: Exercise, text: str,
     included = "".join(f"#if __has_include({one})\n#include {one}\n#endif\n"
                        for one in _INCLUDED.findall(text))
     head = f'#include "{written.head_name(exercise.file)}"\n{included}'
-    copy.write_bytes(f'{head}#line 1 "{name}"\n'.encode()
-                     + earlier.with_todays_names(text).encode(
-                         "utf-8", "surrogateescape"))
+    copy.write_bytes(f'{head}#line 1 "{name}"\n'.encode() + text.encode("utf-8", "surrogateescape"))
     bench.write_head(exercise.stage, exercise.file)
     warnings = bench.compile(kits, copy, result)
     # Only the course's functions stay visible to the linker, so that a learner's helper replaces
@@ -119,6 +118,19 @@ def compile_text(bench: Workbench, kits: Kits, exercise: Exercise, text: str,
     bench.hide_helpers(result, [*map(_symbol_prefix, bench.course.shipped(
         exercise.stage, exercise.file))])
     return warnings
+
+
+def _require_current_signatures(text: str, source: pathlib.Path) -> None:
+    """Raises BuildError if a function has an outdated signature. The compiler would take a free
+    function for an overload, and the tests would pass with the course's function."""
+    errors = []
+    for function in functions.find(text):
+        if not function.is_hidden and (current := signatures.correction_of(function)):
+            line = text.count("\n", 0, function.start) + 1
+            errors.append(f"{source}:{line}:1: error: this signature is outdated. Write {current}, "
+                          "and see the renames in CHANGELOG.md\n")
+    if errors:
+        raise BuildError("".join(errors))
 
 
 def _symbol_prefix(signature: str) -> str:

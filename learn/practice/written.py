@@ -7,7 +7,7 @@ import pathlib
 import re
 from collections.abc import Iterable
 
-from learn.practice import earlier, functions
+from learn.practice import functions, signatures
 from learn.practice.course import Course, Exercise
 
 
@@ -24,9 +24,9 @@ def find_in(text: str, exercise: Exercise) -> dict[str, functions.Function]:
 
 def find_named(text: str, names: Iterable[str]) -> dict[str, functions.Function]:
     """Returns the functions with these signatures that the text has, by signature. A function with
-    an earlier release's signature also counts, but the current one is preferred."""
+    an outdated signature also counts, but the current one is preferred."""
     written = [one for one in functions.find(text) if not one.is_hidden]
-    present = {earlier.today(one.key): one for one in written}
+    present = {signatures.current_key(one): one for one in written}
     present.update({one.key: one for one in written})
     keys = {name: functions.key_of(name) for name in names}
     return {name: present[key] for name, key in keys.items() if key in present}
@@ -37,10 +37,10 @@ def courses_functions(course: Course, exercise: Exercise,
     """Returns the text's course functions: those that the course's file has or had, and any other
     member of that file's classes, which the course may have renamed."""
     shipped = course.shipped(exercise.stage, exercise.file)
-    keys = {functions.key_of(name) for name in shipped} | earlier.GONE
+    keys = {functions.key_of(name) for name in shipped} | signatures.MOVED
     owners = {functions.owner_of(name) for name in shipped} - {""}
     return [one for one in functions.find(text) if not one.is_hidden and
-            (earlier.today(one.key) in keys
+            (signatures.current_key(one) in keys
              or functions.owner_of(one.signature) in owners)]
 
 

@@ -18,15 +18,14 @@ export const hasCompiler = () => Boolean(stored("compiler"));
 
 /**
  * Compiles a result of finishedIn(). Rejects on an error, or after stopCompiling(). `say` gets
- * progress messages. withTodaysNames() updates code of earlier releases.
+ * progress messages.
  */
 export async function programWith(texts, say) {
-  const loadJson = async (name) => (await fetch(`../write/${name}.json`)).json();
-  const [{build}, {withTodaysNames}, {kept}, exercises, earlier] = await Promise.all([
-    import("../write/checker.js"), import("../write/earlier.js"), import("../write/kept.js"),
-    loadJson("exercises"), loadJson("earlier")]);
+  const [{build}, {kept}, exercises] = await Promise.all([
+    import("../write/checker.js"), import("../write/kept.js"),
+    fetch("../write/exercises.json").then((response) => response.json())]);
   const works = exercises.filter(({id}) => texts.has(id))
-    .map((exercise) => ({exercise, text: withTodaysNames(texts.get(exercise.id), earlier)}));
+    .map((exercise) => ({exercise, text: texts.get(exercise.id)}));
   const {program, said: errors} = await build({works, program: "playground"}, (bytes) => {
     if (!bytes) kept.noteCompiler();  // It has loaded: sets hasCompiler().
     say(bytes ? `Loading the compiler: ${Math.round(bytes / 1e6)} of about 35 MB`
