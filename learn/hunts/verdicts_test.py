@@ -64,12 +64,11 @@ class VerdictsTest(unittest.TestCase):
                 self.expect(hunt.label, hunt.start, r"^(Not right yet|Bug 1 hides(?s:.*)Found: 0)")
                 self.expect(hunt.label, hunt.solution, r"Done\.$", is_done=True)
 
-    def test_the_solutions_of_each_release_are_still_done(self):
-        for release in released.RELEASES:
-            for hunt in HUNTS:
-                old = released.file_in(ROOT, release, str(hunt.task.relative_to(ROOT)))
-                if old is not None:
-                    self.expect(hunt.label, old, is_done=True)
+    def test_the_solutions_of_the_last_release_are_done(self):
+        for hunt in HUNTS:
+            old = released.file_in(ROOT, released.LAST_RELEASE, str(hunt.task.relative_to(ROOT)))
+            if old is not None:
+                self.expect(hunt.label, old, is_done=True)
 
     def test_an_added_bug_takes_more_than_the_earlier_solution(self):
         # The bug with the number `last` was added to the hunt after this release.

@@ -5,7 +5,7 @@
 
 1. The starting code compiles, and fails at least one of the exercise's tests.
 2. The course's functions pass all tests. So does each other answer that is known to be
-   right, and the solution of each earlier release.
+   right, and the solution of the last release.
 3. The closing question has exactly one right answer.
 4. The exercise's own tests catch each known mistake.
 5. In a terminal of 80x24, the failure of the starting code and of each known mistake is
@@ -43,30 +43,26 @@ Bodies = dict[str, str]  # of an exercise's functions, by signature
 
 
 def released_answers(course: Course, exercise: Exercise,
-                     earlier: dict[str, released.Solutions]) -> dict[str, Bodies]:
-    """Returns the earlier releases' solutions that differ from the current one, by a label.
-    `earlier` has the solutions of each release."""
+                     solutions: released.Solutions) -> dict[str, Bodies]:
+    """Returns the exercise's solution in `solutions`, by a label; {} if it is the current one, or
+    if the release lacks the exercise."""
     def code(bodies: Bodies) -> str:
         return functions.code_of("\n".join(map("".join, bodies.items())))
 
-    known = {code(course.bodies(exercise))}
-    found = {}
-    for release, solutions in earlier.items():
-        bodies = solutions.get(exercise.id, {})
-        if bodies and code(bodies) not in known:
-            known.add(code(bodies))
-            found[f"the solution of {release}"] = bodies
-    return found
+    bodies = solutions.get(exercise.id)
+    if not bodies or code(bodies) == code(course.bodies(exercise)):
+        return {}
+    return {"the released solution": bodies}
 
 
 class Prover:
     """Validates one exercise. `directory` has the stage's kits."""
 
     def __init__(self, course: Course, exercise: Exercise, directory: pathlib.Path,
-                 bench: Workbench, earlier: dict[str, released.Solutions]) -> None:
+                 bench: Workbench, solutions: released.Solutions) -> None:
         self.course = course
         self.exercise = exercise
-        self.released = released_answers(course, exercise, earlier)
+        self.released = released_answers(course, exercise, solutions)
         self.directory = directory
         self.checker = Checker(course, exercise, self._kits(exercise.id), bench)
 
@@ -82,7 +78,7 @@ class Prover:
         """Builds the bodies, runs the tests, and returns the message of each test that fails."""
         checker = self.checker
         text = mistakes.file_with(self.exercise, bodies)
-        # Prepare the text as a learner's file is prepared: it may come from an earlier release.
+        # Prepare the text as a learner's file is prepared: it may come from the last release.
         text = with_functions(self.course, self.exercise, text,
                               self.exercise.functions)
         programs = checker.build(text, checker.work / "mine.cc")
@@ -90,7 +86,7 @@ class Prover:
         return {test: failed.message for test, failed in results.items() if failed}
 
     def prove_released(self) -> list[str]:
-        """Checks that each released solution compiles, and passes the exercise's suites. Returns a
+        """Checks that the released solution compiles, and passes the exercise's suites. Returns a
         line for each failure."""
         problems = []
         for name, bodies in self.released.items():
@@ -171,10 +167,9 @@ def main() -> int:
     chosen = [one for one in course.exercises + course.whole_files
               if one.stage == directory.name
               and (not options.ids or one.id in options.ids)]
-    earlier = {release: released.solutions(course.root, release)
-               for release in released.RELEASES}
+    solutions = released.solutions(course.root, released.LAST_RELEASE)
     if options.released:
-        chosen = [one for one in chosen if released_answers(course, one, earlier)]
+        chosen = [one for one in chosen if released_answers(course, one, solutions)]
     failures = 0
     with tempfile.TemporaryDirectory() as scratch:
         bench = Workbench(course, pathlib.Path(scratch))
@@ -182,7 +177,7 @@ def main() -> int:
         for exercise in sorted(chosen, key=lambda one: one.file):
             began = time.monotonic()
             try:
-                prover = Prover(course, exercise, directory, bench, earlier)
+                prover = Prover(course, exercise, directory, bench, solutions)
                 if options.released:  # It compiles too little to gain from a precompiled header.
                     problems = prover.prove_released()
                 else:

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Tests that a check of an earlier release runs, fails, or reports that it is skipped."""
+"""Tests that a check of a release runs, fails, or reports that it is skipped."""
 import contextlib
 import io
 import pathlib
@@ -25,12 +25,11 @@ class ReleasedTest(unittest.TestCase):
     def git(self, *words):
         return subprocess.check_output(["git", *words], cwd=self.root, text=True)
 
-    def test_each_release_that_a_clone_lacks_is_reported_as_skipped(self):
-        for release in released.RELEASES:
-            with contextlib.redirect_stdout(io.StringIO()) as output:
-                self.assertEqual({}, released.solutions(self.root, release))
+    def test_a_release_that_a_clone_lacks_is_reported_as_skipped(self):
+        with contextlib.redirect_stdout(io.StringIO()) as output:
+            self.assertEqual({}, released.solutions(self.root, released.LAST_RELEASE))
 
-            self.assertRegex(output.getvalue(), f"(?m)^SKIPPED: .*{release}")
+        self.assertRegex(output.getvalue(), f"(?m)^SKIPPED: .*{released.LAST_RELEASE}")
 
     def test_a_file_that_the_release_never_had_is_no_skip(self):
         with contextlib.redirect_stdout(io.StringIO()) as output:

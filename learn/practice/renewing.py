@@ -2,7 +2,8 @@
 
 An exercise's task is a comment above its function. The comment and the function are each replaced
 only if they are still as a release wrote them, so nothing that the learner wrote is lost.
-released_starts.txt has the released texts' digests, by exercise. Regenerate it after a release:
+released_starts.txt has the digests of the texts that a stored file may have, by exercise. After a
+release, add those of its texts:
 
     python3 -m learn.practice.renewing
 """
@@ -22,12 +23,16 @@ _COMMENT = re.compile(r"(?:^//.*\n)+\Z", re.MULTILINE)
 
 def renew(mine: Mine) -> None:
     """Updates each untouched task and each untouched function in the learner's files."""
-    rows = (line.split() for line in _DIGESTS.read_text(encoding="ascii").splitlines())
-    digests = {number: set(rest) for number, *rest in rows}
+    digests = _read_digests()
     for exercise in mine.course.exercises:
         if exercise.id in digests and mine.text(exercise):
             mine.change(exercise, "is renewed",
                         functools.partial(_renewed, mine.course, exercise, digests[exercise.id]))
+
+
+def _read_digests() -> dict[str, set[str]]:
+    rows = (line.split() for line in _DIGESTS.read_text(encoding="ascii").splitlines())
+    return {number: set(rest) for number, *rest in rows}
 
 
 def _renewed(course: Course, exercise: Exercise, digests: set[str], source: Source) -> str:
@@ -61,20 +66,16 @@ def _digest(text: str) -> str:
 
 
 def main() -> None:
-    """Regenerates released_starts.txt."""
+    """Adds the digests of the last release's texts to released_starts.txt."""
     course = Course(pathlib.Path(__file__).resolve().parents[2])
-    if not all(released.can_check(course.root, release) for release in released.RELEASES):
-        raise SystemExit(f"{_DIGESTS.name} needs every release; nothing was changed")
-    # For each release, by exercise: the learner's file just after that exercise was first opened.
-    opened = [released.opened_files(course.root, release) for release in released.RELEASES]
-    lines = []
-    for exercise in course.exercises:
-        texts = [files[exercise.id] for files in opened if exercise.id in files]
-        digests = {_digest(part) for text in texts
-                   for function in written.find_in(text, exercise).values()
-                   for part in _parts_of(text, function)}
-        if digests:
-            lines.append(" ".join([exercise.id, *sorted(digests)]) + "\n")
+    if not released.can_check(course.root, released.LAST_RELEASE):
+        raise SystemExit(f"{_DIGESTS.name} needs the last release; nothing was changed")
+    digests = _read_digests()
+    for number, text in released.opened_files(course.root, released.LAST_RELEASE).items():
+        for function in written.find_in(text, course.get(number)).values():
+            digests.setdefault(number, set()).update(map(_digest, _parts_of(text, function)))
+    lines = [" ".join([one.id, *sorted(digests[one.id])]) + "\n"
+             for one in course.exercises if one.id in digests]
     _DIGESTS.write_text("".join(lines), encoding="ascii")
 
 

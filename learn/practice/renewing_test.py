@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
-"""A file of an earlier release gets today's task and starting code, and keeps what the
-learner wrote."""
+"""A stored file gets the current task and starting code, and keeps what the learner wrote."""
 import pathlib
 import tempfile
 import unittest
