@@ -247,10 +247,6 @@ class Practice:
             name = self.name_of(name) or name
             if name == self.route[0].id == "cluster" and self.terminal.is_interactive:
                 return which, name  # Even if it is done, the choice at its end is still open.
-            if which == "all":
-                # An update of the course may have put an unread chapter before that step. Then
-                # the learner continues at that chapter.
-                name = returning.place_for(self.mine, self.path, name)
             if name[0].isdigit() and which == "all" and not self.name_of(name):
                 which = name  # An exercise off the path, or a whole file.
             elif which in SUBJECTS and not self.terminal.is_interactive:
