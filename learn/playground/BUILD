@@ -103,10 +103,3 @@ python_test(
     ],
     tags = ["local", "thorough"] + needs_stage(8),  # The sandbox may have no terminals.
 )
-
-# Its label in earlier releases.
-test_suite(
-    name = "wasm_test",
-    tags = ["manual"],
-    tests = ["//book:wasm_test"],
-)
