@@ -8,7 +8,6 @@
   ./practice chapter-3       the first open step of a chapter
   ./practice 3               only the exercises of a stage, without its lessons
   ./practice 6.4             one step, by its name in the list. Each save is checked
-  ./practice evening         twelve central exercises; not the path's evening
   ./practice 3.all           all functions of a file
   ./practice again [6.4]     starts one over; by default one whose solution you saw
   ./practice hunt [1]        you write the tests: see ./practice hunt --help
@@ -245,6 +244,8 @@ class Practice:
         try:
             which, name = last.split()
             name = self.name_of(name) or name
+            if which == "evening":  # A stored line may have this selection, which no command has.
+                which = name.partition(".")[0]  # the exercises of that stage
             if name == self.route[0].id == "cluster" and self.terminal.is_interactive:
                 return which, name  # Even if it is done, the choice at its end is still open.
             if name[0].isdigit() and which == "all" and not self.name_of(name):
@@ -252,7 +253,7 @@ class Practice:
             elif which in SUBJECTS and not self.terminal.is_interactive:
                 which = "all"  # A script wants a verdict on an exercise.
             choices = {which: self.steps_of(which)}
-        except (OSError, ValueError, Failure):  # The file is missing, or from another release.
+        except (OSError, ValueError, Failure):  # The file is missing, or names nothing known.
             choices, name = {}, ""
         for which, chosen in {**choices, "all": self.steps_of("all")}.items():
             stops = [one.stop for one in chosen]

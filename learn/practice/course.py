@@ -59,7 +59,6 @@ class Exercise:
     start: Sequence[str] = ()         # the starting body of each function
     home: str = ""                    # the path of the course's file, unless it is STAGE/**/`file`
     is_drawn: bool = True             # whether a failure shows a diagram (drawing.py)
-    evening: bool = False             # whether `./practice evening` includes the exercise
     detour: str = ""                  # for an exercise on sockets: the page that teaches it
     plan: Sequence[str] = ()          # the last hint: the steps of the solution
     servers: Sequence[int] = ()       # with `detour`: the stages whose servers get the functions
@@ -127,7 +126,7 @@ class Course:
                     if re.fullmatch(r"\d+\.\d+", folder.name)]
         for folder in sorted(numbered, key=folders.numbers):
             if stage := stage_by_number.get(folder.name.split(".")[0]):
-                self.exercises.append(_exercise(folder, stage, folder.name in lists["EVENING"]))
+                self.exercises.append(_exercise(folder, stage))
         self.whole_files: list[Exercise] = []  # the exercises 0.all, 1.all and so on
         for name, file in lists["WHOLE_FILES"].items():
             if stage := stage_by_number.get(name.split(".")[0]):
@@ -167,13 +166,12 @@ class Course:
         raise Failure(f"there is no exercise {name}; `./practice list` shows all")
 
     def pick(self, text: str) -> list[Exercise]:
-        """Returns the exercises that `3.1-3.12`, `6.4`, `6`, `evening` or `all` selects."""
+        """Returns the exercises that `3.1-3.12`, `6.4`, `6` or `all` selects."""
         text = text.lower()
         first, dash, last = text.partition("-")
         if not dash:
             return [one for one in self.exercises
-                    if text in ("all", one.id, one.id.split(".")[0])
-                    or text == "evening" and one.evening] or [self.get(text)]
+                    if text in ("all", one.id, one.id.split(".")[0])] or [self.get(text)]
         ids = [one.id for one in self.exercises]
         places = [ids.index(self.get(end).id) for end in (first, last)
                   if not self.get(end).is_whole_file]
@@ -264,9 +262,9 @@ class Course:
                 "[[noreturn]] void not_written_yet();\n}\n")
 
 
-def _exercise(folder: pathlib.Path, stage: str, is_evening: bool) -> Exercise:
+def _exercise(folder: pathlib.Path, stage: str) -> Exercise:
     try:
-        return Exercise(**folders.read(folder), stage=stage, evening=is_evening)
+        return Exercise(**folders.read(folder), stage=stage)
     except ValueError as error:
         raise Failure(f"{folder} does not have the form of an exercise: {error}") from None
 

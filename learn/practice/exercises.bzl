@@ -17,9 +17,6 @@ WHOLE_FILES = {
     "8.all": "raft_membership.cc",
 }
 
-# The central exercises, which `./practice evening` goes through. An id is STAGE.NUMBER.
-EVENING = ["0.1", "2.2", "3.1", "3.2", "3.3", "3.6", "6.2", "6.3", "6.4", "6.5", "6.6", "6.9"]
-
 # The suites that each exercise's tests.md names. Bazel builds them, and can't read that file.
 # course_test.py fails if a suite is missing here.
 SUITES = {

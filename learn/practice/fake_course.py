@@ -46,7 +46,6 @@ int Node::third(int a) const {
 # Like exercises.bzl.
 TABLE = """\
 WHOLE_FILES = {"0.all": "node.cc"}
-EVENING = ["0.1"]
 """
 # Each exercise has its task, its starting code, and the list of its tests.
 EXERCISES = {

@@ -30,7 +30,7 @@ def verify(course: Course, mine: Mine, arguments: list[str],
         prog="./practice verify",
         description="Checks exercises. The exit status is 0 if all are done.")
     parser.add_argument("exercises", nargs="*", default=["all"], metavar="WHICH",
-                        help="6.4, 3.1-3.12, 6, evening, or all")
+                        help="6.4, 3.1-3.12, 6, or all")
     parser.add_argument("--junit", metavar="FILE",
                         help="also write the results as JUnit XML")
     options = parser.parse_args(arguments)
