@@ -14,7 +14,7 @@ export const KINDS = {
   replace: {name: "conflicting entries", levels: [3], read: "3#part-1", write: "3.3"},
   safe: {name: "safe entries", levels: [6], read: "6#part-4", write: "6.9"},
   count: {name: "the commit rule", levels: [11], read: "6#part-4", write: "3.6"},
-  arise: {name: "possible logs", levels: [5, 5, 9], read: "6#the-idea", write: "6.4"},
+  arise: {name: "possible logs", levels: [5, 5, 9], read: "6#an-election-heartbeats-candidates-and-votes", write: "6.4"},
   apart: {name: "network partitions", levels: [12], read: "6#part-2", write: "6.1"},
   commit: {name: "entries that can still commit", levels: [7], read: "6#part-4", write: "6.8"},
   execute: {name: "applied entries", levels: [8], read: "3#part-4", write: "3.8"},
