@@ -18,9 +18,6 @@ import stages  # noqa: E402
 import stages_html  # noqa: E402
 
 _STAGES = stages.find_stages()
-# Earlier releases had pages with these names. They redirect to the diffs of stages 1 to 8.
-_REDIRECTS = ("chapter-1b", "two-frozen", "chapter-3d", "chapter-4c", "chapter-5b", "chapter-6d",
-             "chapter-7e", "two-pre-votes")
 
 
 def _url_of(chapter: pathlib.Path) -> str:
@@ -49,8 +46,6 @@ def main(directory: str) -> None:
     for old, new in itertools.combinations(range(len(_STAGES)), 2):
         if is_whole_site and new - old > 1:
             _make(out / f"{old}-{new}.html", _STAGES[old], _STAGES[new], siblings)
-    for number, name in enumerate(_REDIRECTS, 1):
-        pages.write(out / f"{name}.html", "redirect.html", url=f"{number}.html")
 
 
 if __name__ == "__main__":

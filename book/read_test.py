@@ -318,20 +318,13 @@ class ReadTest(SiteTest):
         self.open(site.MAP)
         self.assertCountEqual([one.name for one in experiments], self.done())
 
-    def test_the_former_address_of_a_stages_extras_leads_to_the_same_heading(self):
-        place = "stage8_membership/EXTRAS.html#part-18-optional-leases-and-fencing-tokens"
-        self.browser.driver.get(self.site + place)
-        self.browser.wait_for(f"location.href === {json.dumps(f'{self.site}operations/{place}')}")
-        self.says(":target", "Leases and fencing tokens")
-
-    def test_old_links_and_progress_lead_to_the_step_that_has_taken_their_place(self):
+    def test_stored_progress_counts_for_the_step_that_has_taken_its_place(self):
+        self.open(site.MAP)
         moved = [(name, step) for step in site.path() for name in step.formerly]
-        for name, step in (next(one for one in moved if one[1].kind == kind) for kind in ("read", "mission")):
-            self.open(f"{site.MAP}#{name}")
-            self.browser.wait_for(f"location.href === {json.dumps(self.site + site.address(step))}")
+        for name, _ in (next(one for one in moved if one[1].kind == kind) for kind in ("read", "mission")):
             self.browser.value(f"localStorage['path {name}'] = 'passed'")
         self.open(site.MAP)
-        # The old progress counts for the reading, but not for the mission, which has to be won.
+        # The stored progress counts for the reading, but not for the mission, which has to be won.
         self.assertEqual([moved[0][1].id], self.done())
 
     def test_the_map_unfolds_only_the_chapter_of_the_next_step_or_of_its_address(self):

@@ -3,19 +3,11 @@
 // ".stretch" begins a step, and a ".stop", which holds the "Next" link, ends it.
 import {chooseWay, follow, isFinished, onWay, stayAt} from "./path.js";
 import {markEntries} from "./progress.js";
-import {STEPS} from "./steps.js";
 
 // The chosen option of each question. The browser's history keeps them, so they survive a reload,
 // but a later visit asks again.
 const answers = history.state?.answers ?? {};
 const keepAnswers = () => history.replaceState({answers}, "");
-
-// A link of an earlier release may name a step that has another name now, or another page.
-function followOldLink() {
-  const name = location.hash.replace(/^#(after-)?/, "");
-  if (document.getElementById(location.hash.slice(1)) || !Object.hasOwn(STEPS, name)) return;
-  location.replace(new URL(`../${STEPS[name]}`, import.meta.url));
-}
 
 // Marks the end of the step that the URL points into, so that book.css can hide the other steps.
 // Returns the element that the URL names, if any.
@@ -145,10 +137,8 @@ for (const one of document.querySelectorAll("ol + details, a[data-from]")) {
   runs = [];
 }
 addEventListener("hashchange", () => {
-  followOldLink();
   keepAnswers();
   document.getElementById("menu").open = false;
   showStep()?.scrollIntoView();  // Hiding other steps has moved the target.
 });
-followOldLink();
 showStep();

@@ -12,11 +12,8 @@ import {leaveScene, titleOfScene} from "./scenes.js";
 import {cluster} from "./state.js";
 import {card, welcome} from "./welcome.js";
 
-/** Returns the scene's title in the URL, or "". Titles of earlier releases are translated. */
-export const sceneInAddress = () => (new URLSearchParams(location.search).get("scene") || "")
-  .replace("A copy", "A replica").replace("whose answer", "whose response")
-  .replace("replica forgets", "replica misses a write").replace("replica is repaired", "replica restarts")
-  .replace("A snapshot for a follower", "A follower falls far behind").replace(/^Figure 8:.*/, "Figure 8");
+/** Returns the scene's title in the URL, or "". */
+export const sceneInAddress = () => new URLSearchParams(location.search).get("scene") || "";
 
 /**
  * Puts a scene or a moment into the URL. The history state "ours" marks a URL that this page has
