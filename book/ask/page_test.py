@@ -3,7 +3,7 @@
 directory.
 
 A URL's fragment is either logs and a question, "#S1:1,2,-S2:1,-Who-can-lead?", with the term of
-each entry; or a quiz question, "#quiz-LEVEL-SEED" or "#quiz-KIND"."""
+each entry; or a quiz question, "#quiz-LEVEL-SEED-EDITION" or "#quiz-KIND"."""
 import pathlib
 import sys
 import unittest
@@ -81,7 +81,7 @@ class AskPageTest(headless.PageTest):
 
     def test_what_the_quiz_calls_right_is_right(self):
         for level in (1, 6):  # Level 1 asks for servers, and level 6 for entries.
-            self.open(f"ask/#quiz-{level}-1")
+            self.open(f"ask/#quiz-{level}-1-3")
             self.answer()
             # A choice's `word` is its name: "S1", or "2/3" for entry 2 of term 3.
             right = self.browser.value(
@@ -93,18 +93,24 @@ class AskPageTest(headless.PageTest):
             self.assertIn("Right", self.answer())
 
     def test_a_link_keeps_its_question_and_marks_say_what_was_wrong(self):
-        # Like the links of earlier releases, this one names no edition (version) of the generator.
-        self.open("ask/#quiz-13-1810248858")
+        self.open("ask/#quiz-13-5-3")
         self.browser.wait_for("document.querySelectorAll('#buttons button').length === 6")
         self.browser.click("#buttons button", 5)
         self.wait_for("✗ Wrong choice: Entry 5 .* cannot have been committed")
 
-        self.open("ask/#quiz-1-1")
+        self.open("ask/#quiz-1-1-3")
         self.answer()
         self.wait_for("✗ You missed this: S. gets")
 
+    def test_a_link_of_another_edition_says_so_and_leads_to_a_new_question(self):
+        for link in "ask/#quiz-13-5", "ask/#quiz-13-5-2":
+            self.open(link)
+            self.wait_for("^This link is from another edition")
+            self.browser.click("#quizzes")
+            self.answer()
+
     def test_a_leaders_ring_does_not_hide_its_mark(self):
-        self.open("ask/#quiz-12-1570018671")
+        self.open("ask/#quiz-12-1-3")
         ring = "getComputedStyle(document.querySelector('#drawn button.leader')).boxShadow"
         self.browser.wait_for("document.querySelector('#drawn button.leader')")
         before = self.browser.value(ring)

@@ -8,9 +8,9 @@ import {addressOf, drawLogs} from "./drawing.js";
 import {KINDS, kindOf, recordAnswer, levelOf, score, showResults} from "./kinds.js";
 import {countAnswer} from "./on_path.js";
 
-// An edition is a version of the question generator: see learn/ask/quiz.h. Seeds below SEED_MIN
-// belong to the first edition, and a link that names no edition is older than the third.
-const SEED_MIN = 1_000_001_000, SEED_COUNT = 1e9, EDITION = 3, UNNAMED_EDITION = 2;
+// A link names the edition (version) of the generator, because another edition makes another
+// question from the same seed.
+const EDITION = 3, SEED_MAX = 1e9;
 
 // Returns whether the choices are words or numbers, and not servers or entries to click in the
 // logs.
@@ -31,14 +31,18 @@ function drawHeading({question, choices, chapter, hint}, kind) {
 
 /** Asks a question of this level. @type {(level?: number, seed?: number, edition?: number) => Promise<void>} */
 export async function quiz(level = levelOf("lead"), seed = 0, edition = 0) {
-  const name = seed ? `quiz ${level} ${seed} ${edition || UNNAMED_EDITION}`
-    : `quiz ${level} ${SEED_MIN + Math.floor(SEED_COUNT * Math.random())} ${EDITION}`;
+  if (seed && edition !== EDITION) {
+    show({error: "This link is from another edition of the quiz",
+      why: "Press “Raft asks you” for a new question."});
+    return;
+  }
+  const name = `quiz ${level} ${seed || 1 + Math.floor(SEED_MAX * Math.random())}`;
   const question = await ask(name), {logs, choices} = question, chosen = new Set(), kind = kindOf(level);
   if (question.error) {
     show(question);
     return;
   }
-  history.replaceState(null, "", `?#${name.replaceAll(" ", "-")}`);
+  history.replaceState(null, "", `?#${name.replaceAll(" ", "-")}-${EDITION}`);
   $("told").hidden = true;
   drawHeading(question, kind);
   const askNext = async (next) => {

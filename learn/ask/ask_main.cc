@@ -27,9 +27,7 @@ const std::vector<OptionSpec> kOptions = {
     {"exam QUESTIONS", "Questions on each sheet, up to 100.", RAFT_STAGE},
     {"answers", "Prints the answers to these sheets.", RAFT_STAGE},
     {"seed N",
-     "The first sheet's number (5000001). Lower numbers reprint the sheets of "
-     "earlier "
-     "releases, whose answers are easier to guess.",
+     "The first sheet's number, from 5000001 to 8000000 (5000001).",
      RAFT_STAGE},
     {"students N", "Number of sheets, up to 500 (1).", RAFT_STAGE},
     {"help", "Prints this help.", RAFT_STAGE}};
@@ -43,15 +41,12 @@ Result<std::string> run(const Options& options) {
                      kAbout + what_can_be_asked());
   }
   if (options.has("quiz")) {
-    // Seeds up to kFirstEditionSeeds would give the questions of the first
-    // release.
-    const unsigned seed =
-        kFirstEditionSeeds + 1 + std::random_device()() % kFirstEditionSeeds;
-    if (hold_quiz(seed, std::cin, std::cout)) return "";
+    if (hold_quiz(std::random_device()(), std::cin, std::cout)) return "";
     return failure("the quiz has ended early");
   }
   const auto count = options.number("exam", 0, 1, 100);
-  const auto seed = options.number("seed", kFirstSheet, 1, kLastSheet);
+  const auto seed =
+      options.number("seed", kFirstSheet, kFirstSheet, kLastSheet);
   const auto students = options.number("students", 1, 1, 500);
   for (const auto& one : {count, seed, students}) {
     if (!one) return tl::make_unexpected(one.error());

@@ -16,12 +16,11 @@ namespace raft::ask_quiz_test {
 constexpr unsigned kArise = 5, kSafe = 6, kMembers = 10, kPartitions = 12,
                    kCommitIndex = 13;
 
-// Returns the correct choices of the levels 1 to `levels`, each level ended by
-// "|".
-std::string right_answers(unsigned levels, unsigned seed, unsigned edition) {
+// Returns the correct choices of all levels, each level ended by "|".
+std::string right_answers(unsigned seed) {
   std::string all;
-  for (unsigned level = 1; level <= levels; ++level) {
-    const Quiz asked = quiz(level, seed, edition);
+  for (unsigned level = 1; level <= kLevels; ++level) {
+    const Quiz asked = quiz(level, seed);
     CPPUNIT_ASSERT(judge(asked, asked.right).is_right);
     CPPUNIT_ASSERT(!judge(asked, {"none"}).is_right);
     for (const std::string& choice : asked.right) all += choice + " ";
@@ -34,7 +33,7 @@ TEST(a_terminal_quiz_asks_again_after_a_typo_and_counts_the_right_answers) {
   // hold_quiz() asks the levels 1, 4, 6, 11 and 8, and returns false if the
   // input ends early. The first four get right answers, and the last a wrong
   // one.
-  const unsigned seed = kFirstEditionSeeds + 1;
+  const unsigned seed = 1;
   std::string typed = "\nS9\n";
   for (const unsigned level : {1U, 4U, 6U, 11U}) {
     const Choices right = quiz(level, seed).right;
@@ -52,41 +51,28 @@ TEST(a_terminal_quiz_asks_again_after_a_typo_and_counts_the_right_answers) {
   CPPUNIT_ASSERT(output.str().ends_with("4 of 5 were right.\n"));
 }
 
-// A link, or a sheet that is reprinted years later, must have the same
-// question.
-TEST(a_seed_asks_the_same_forever) {
-  CPPUNIT_ASSERT_EQUAL(
-      std::string("S2 S3 | S1 S3 S4 S5 | 2/2 | S3 | No | 1/1 2/1 3/2 | "
-                  "1/1 2/1 3/3 4/3 4/4 5/4 | 1/1 2/1 | No | S2 S3 S4 | "),
-      right_answers(kFirstEditionLevels, 42, kEdition));
-  CPPUNIT_ASSERT_EQUAL(
-      std::string(
-          "| S3 S4 S5 | 1/1 2/1 | S1 S2 | Yes | 1/1 2/3 3/3 4/4 | "
-          "1/1 2/1 3/3 3/4 4/3 | 1/1 2/2 | Yes | S1 S2 S3 S5 | | | 3 | "),
-      right_answers(kLevels, kFirstEditionSeeds + 42, 2));
+// A link, or a sheet that is reprinted, must have the same question.
+TEST(a_seed_determines_its_questions) {
   CPPUNIT_ASSERT_EQUAL(
       std::string("S1 S2 S3 | S1 S4 | 3/2 4/2 4/3 | S2 S4 | Yes | | 1/1 2/3 "
                   "3/4 4/4 | 1/1 2/1 3/2 4/3 5/3 | Yes | S1 S3 S4 | | | 1 | "),
-      right_answers(kLevels, kFirstEditionSeeds + 42, 3));
+      right_answers(1'000'001'041));
 }
 
-// The two sheets of this test begin with the same seed.
-TEST(a_sheet_has_the_edition_of_its_number) {
-  for (const auto& [sheet, edition] :
-       {std::pair(1'000'001U, 2U), {kFirstSheet, 3U}}) {
+TEST(a_sheets_number_determines_its_seed) {
+  for (const auto& [sheet, seed] :
+       {std::pair(5'000'001U, 1'000'001'000U), {5'027'001U, 1'027'001'000U}}) {
     const std::string page =
         text_of(Exam{.questions = 1, .seed = sheet, .has_answers = true});
-    CPPUNIT_ASSERT(page.find(quiz(1, 1'000'001'000, edition).answer.text()) !=
-                   std::string::npos);
+    CPPUNIT_ASSERT(page.find(quiz(1, seed).answer.text()) != std::string::npos);
   }
 }
 
 // A randomly chosen old leader often can't have won its term, and the quiz must
 // avoid such questions. Each current leader, in `leads`, is a choice.
 TEST(a_question_on_partitions_can_arise_and_has_choices) {
-  for (unsigned seed = 1; seed <= 40; ++seed) {
-    const Quiz asked =
-        quiz(kPartitions, kFirstEditionSeeds + seed, seed % 8 > 0 ? 2 : 3);
+  for (unsigned seed = 1; seed <= 10; ++seed) {
+    const Quiz asked = quiz(kPartitions, seed);
     CPPUNIT_ASSERT(asked.answer.answer.ends_with("can commit a new entry."));
     CPPUNIT_ASSERT_EQUAL(asked.answer.asked.leads.size(), asked.choices.size());
   }
@@ -94,15 +80,14 @@ TEST(a_question_on_partitions_can_arise_and_has_choices) {
 
 TEST(no_log_is_empty_while_the_members_change) {
   for (unsigned seed = 1; seed <= 20; ++seed) {
-    for (const Terms& log :
-         quiz(kMembers, kFirstEditionSeeds + seed).answer.asked.logs)
+    for (const Terms& log : quiz(kMembers, seed).answer.asked.logs)
       CPPUNIT_ASSERT(!log.empty());
   }
 }
 
 TEST(each_mistake_has_its_reason) {
   for (const unsigned level : {3U, 4U, kSafe, 11U}) {
-    const Quiz asked = quiz(level, kFirstEditionSeeds + 1);
+    const Quiz asked = quiz(level, 1);
 
     const Verdict none = judge(asked, {}), all = judge(asked, asked.choices);
 
@@ -115,7 +100,7 @@ TEST(each_mistake_has_its_reason) {
 }
 
 TEST(a_wrong_commit_index_is_told_which_entries_make_it_wrong) {
-  const Quiz asked = quiz(kCommitIndex, 1'810'248'858, 2);
+  const Quiz asked = quiz(kCommitIndex, 5);
   const auto mistakes_of = [&](const std::string& index) {
     const Verdict verdict = judge(asked, {index});
     std::string all;
@@ -160,8 +145,7 @@ TEST(no_rule_of_thumb_wins_more_than_three_questions_of_five) {
        {std::pair(kArise, 50U), {kSafe, 20U}}) {
     std::map<std::string, unsigned> wins;
     for (unsigned seed = 1; seed <= questions; ++seed) {
-      for (const std::string& rule :
-           winners_of(quiz(level, kFirstEditionSeeds + seed)))
+      for (const std::string& rule : winners_of(quiz(level, seed)))
         ++wins[rule];
     }
     for (const auto& [rule, count] : wins)

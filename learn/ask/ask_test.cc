@@ -240,7 +240,6 @@ TEST(people_ask_in_their_own_words) {
       {"Is S1's 3rd entry safe?", "Is entry 3 of term 4 safe?"},
       {"Can S5 lose entry 2?", "Can entry 2 of term 3 be lost?"},
       {"Can S1 win the next election?", "Can S1 lead next?"},
-      // Links of earlier releases have these words.
       {"Can entry 3 of term 4 be executed already?",
        "Could entry 3 of term 4 already have been applied?"},
       {"Can the client of entry 3 of term 4 be answered already?",

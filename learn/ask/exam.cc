@@ -24,16 +24,15 @@ constexpr const char* kSheet =
     "<span>Name: ____________________</span></h1>\n<p>Each row is the log of a "
     "server. A box shows an entry's term, and the number above it the index: "
     "\"entry 2 of term 3\" has index 2. Messages may be lost, and servers may "
-    "crash. Tick all that apply";
+    "crash. Tick all that apply, possibly none.</p>\n";
 
 // The order of the levels on a sheet. A short sheet has only the first few.
 constexpr unsigned kLevelsInOrder[kLevels] = {
     1, 4, 3, 5, 6, 11, 7, 12, 8, 10, 13, 2, 9};
 constexpr unsigned kSheetsPerReport = 10;  // of progress, to the listener
-// The third edition reuses the seeds of the second, whose sheets have numbers
-// that are lower by this much.
-constexpr unsigned kThirdEditionOffset = 4'000'000;
-constexpr unsigned kSeedsPerSheet = 1000;
+// The seeds of kFirstSheet begin at kFirstSeed. A printed sheet's answers can
+// be printed again only while these numbers stay the same.
+constexpr unsigned kFirstSeed = 1'000'001'000, kSeedsPerSheet = 1000;
 
 // Returns the question's logs as an HTML table.
 std::string table_of(const Question& question) {
@@ -81,21 +80,11 @@ std::string text_of(const Exam& exam, const ProgressListener& listener) {
   std::string text = kHead;
   for (unsigned i = 0; i < exam.students; ++i) {
     const unsigned sheet = exam.seed + i;
-    const bool is_first_edition = sheet <= kFirstEditionSeeds / kSeedsPerSheet;
-    const bool is_current = sheet >= kFirstSheet;
-    const unsigned seed =
-        kSeedsPerSheet * (is_current ? sheet - kThirdEditionOffset : sheet);
+    const unsigned seed = kFirstSeed + kSeedsPerSheet * (sheet - kFirstSheet);
     text += "<section><h1>Raft, sheet " + std::to_string(sheet);
-    if (exam.has_answers)
-      text += ": answers</h1>\n";
-    else
-      text += kSheet + std::string(is_first_edition ? "" : ", possibly none") +
-              ".</p>\n";
+    text += exam.has_answers ? ": answers</h1>\n" : kSheet;
     for (unsigned number = 0; number < exam.questions; ++number) {
-      const unsigned level =
-          is_first_edition ? 1 + number * kFirstEditionLevels / exam.questions
-                           : kLevelsInOrder[number % kLevels];
-      const Quiz one = quiz(level, seed + number, is_current ? kEdition : 2);
+      const Quiz one = quiz(kLevelsInOrder[number % kLevels], seed + number);
       text += "<div><b>" + std::to_string(number + 1) + ". " + one.question +
               "</b>\n<i>" + one.hint + "</i>" + text_of(one, exam.has_answers) +
               "</div>\n";

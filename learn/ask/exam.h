@@ -9,8 +9,7 @@
 
 namespace raft {
 
-// A sheet's number seeds its questions. Numbers below kFirstSheet reprint the
-// sheets of earlier releases, which generated other questions: see quiz.h.
+// A sheet's number seeds its questions.
 constexpr unsigned kFirstSheet = 5'000'001, kLastSheet = 8'000'000;
 
 struct Exam {
@@ -21,6 +20,7 @@ struct Exam {
 };
 
 // Returns the HTML. `listener` gets a message after every ten sheets.
+// REQUIRES: the seed is in [kFirstSheet, kLastSheet].
 std::string text_of(const Exam& exam, const ProgressListener& listener = {});
 
 }  // namespace raft

@@ -80,14 +80,14 @@ std::string quiz_page(const std::string& text) {
   const std::size_t colon = text.find(':');
   const bool is_answered = colon != std::string::npos;
   std::istringstream numbers(text.substr(0, colon).substr(5));
-  unsigned level = 0, seed = 0, edition = kEdition;
-  numbers >> level >> seed >> edition;
+  unsigned level = 0, seed = 0;
+  numbers >> level >> seed;
   // The page first asks for a question, and then has it graded. So this caches
   // the latest one.
   static std::optional<std::string> latest;
   static Quiz quiz;
   if (std::exchange(latest, numbers.str()) != numbers.str())
-    quiz = raft::quiz(std::clamp(level, 1U, kLevels), seed, edition);
+    quiz = raft::quiz(std::clamp(level, 1U, kLevels), seed);
   JsonWriter json;
   if (!is_answered) {
     add(json, quiz.answer.asked, quiz.question);

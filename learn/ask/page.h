@@ -24,7 +24,7 @@ namespace raft {
 //                      [{term, leader, text, logs}]
 //
 // "quiz 3 42" gets the quiz question of level 3 (a type of question) and seed
-// 42. An optional third number selects an earlier edition of the generator:
+// 42:
 //
 //   logs, question, and the conditions
 //   chapter, hint

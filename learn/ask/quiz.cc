@@ -1,5 +1,5 @@
-// Generates and grades the questions of the quiz's current edition: see quiz.h.
-// It prefers questions that defeat the rules of thumb (rules_of_thumb.h).
+// Generates and grades the questions of the quiz: see quiz.h. It prefers
+// questions that defeat the rules of thumb (rules_of_thumb.h).
 #include "learn/ask/quiz.h"
 
 #include <algorithm>
@@ -7,7 +7,6 @@
 #include <random>
 #include <set>
 
-#include "learn/ask/earlier_editions.h"
 #include "learn/ask/election.h"
 #include "learn/ask/quiz_kinds.h"
 #include "learn/ask/rules_of_thumb.h"
@@ -157,9 +156,7 @@ bool is_claimed(const Answer& part, const Quiz& quiz, const Choices& chosen) {
 
 }  // namespace
 
-Quiz quiz(unsigned level, unsigned seed, unsigned edition) {
-  if (edition < kEdition || seed <= kFirstEditionSeeds)
-    return earlier_quiz(level, seed);
+Quiz quiz(unsigned level, unsigned seed) {
   // The C++ standard specifies mt19937's output, but not that of its
   // distributions. So the quiz uses %, and is the same on every platform.
   std::mt19937 random(seed * kLevels + level);

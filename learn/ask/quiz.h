@@ -12,14 +12,6 @@ namespace raft {
 
 constexpr unsigned kLevels = 13;
 
-// A link or a printed sheet must keep its question forever. So any change to
-// the generator makes a new edition, and earlier_editions.h keeps the old ones.
-constexpr unsigned kEdition = 3;
-
-// Seeds up to kFirstEditionSeeds always belong to the first edition, which has
-// only kFirstEditionLevels levels.
-constexpr unsigned kFirstEditionLevels = 10, kFirstEditionSeeds = 1'000'000'999;
-
 // A choice is a server ("S1"), an entry ("2/3" is entry 2 of term 3), "Yes",
 // "No", or a commit index ("2").
 using Choices = std::vector<std::string>;
@@ -34,9 +26,11 @@ struct Quiz {
   Choices right = {};  // the correct choices; may be empty
 };
 
-// Returns a question. The same arguments always give the same one.
+// Returns a question. The same arguments always give the same one, so links and
+// printed sheets hold only a seed. A change to the questions needs a new
+// EDITION in book/ask/quiz.js, and an entry in the changelog.
 // REQUIRES: the level is in [1, kLevels].
-Quiz quiz(unsigned level, unsigned seed, unsigned edition = kEdition);
+Quiz quiz(unsigned level, unsigned seed);
 
 struct Verdict {
   bool is_right = false;

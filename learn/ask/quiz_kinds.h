@@ -1,6 +1,6 @@
-// The kinds of questions in the quiz, and the steps with which all editions
-// generate one. Links and printed sheets depend on the exact order in which
-// these functions use random numbers.
+// The kinds of questions in the quiz, and the steps that generate one. Links
+// and printed sheets depend on the exact order in which these functions use
+// random numbers.
 #pragma once
 
 #include <random>

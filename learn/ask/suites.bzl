@@ -10,7 +10,6 @@ def ask_suites():
         srcs = [
             "ask.cc",
             "asked_core.cc",
-            "earlier_editions.cc",
             "election.cc",
             "exam.cc",
             "history.cc",

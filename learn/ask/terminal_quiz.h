@@ -8,8 +8,7 @@
 namespace raft {
 
 // Asks the questions, and explains each answer. Returns false if the input ends
-// before the last answer. REQUIRES: seed > kFirstEditionSeeds, because the
-// first edition lacks some of the questions.
+// before the last answer.
 bool hold_quiz(unsigned seed, std::istream& input, std::ostream& output);
 
 }  // namespace raft
