@@ -1,5 +1,5 @@
-// Encodes a game as a link, and saves the player's progress in localStorage. Later releases must
-// still read both formats.
+// Encodes a game as a link, and saves the player's progress in localStorage. Every later
+// release must read that progress.
 //
 // A link ends with a level's id, "#amnesia", or with a game: "#amnesia/t1.t3.d12-3k9f". Each move
 // is the letter of its verb and the rest of its text (see game.js). The last four characters are a

@@ -8,6 +8,9 @@ export const isSameEntry = (a, b) => a?.term === b?.term && a?.x === b?.x;
 /** Whether the node's log has an entry that writes the value `x`. */
 export const holds = (node, x) => node.log.some((entry) => entry.x === x);
 
+const areLogsEqual = (nodes) => nodes.every(({log}) => log.length === nodes[0].log.length &&
+  log.every((entry, i) => isSameEntry(entry, nodes[0].log[i])));
+
 // Finds a leader that lacks one of the values, although its term is not before the value's commit.
 /** @param {State} s */
 function lacking(s, values) {
@@ -25,14 +28,11 @@ export const GOALS = {
     const node = s.move.verb === "run" && savedIn(s.past).length && s.nodes.find(({x}) => !x);
     return node && {id: node.id};
   },
-  stuck: (s) => s.move.verb === "run" && !savedIn(s.past).length && {},
   unapplied: (s) => s.move.verb === "run" && savedIn(s.past).length && s.nodes.every(({x}) => !x) &&
     {ids: s.nodes.filter(({role}) => role !== "down").map(({id}) => id)},
   stale: (s) => s.past.calls.find(({reads, status, outdated, x}) => reads && status === "done" && outdated.includes(x)),
   replaced: (s) => s.nodes[0].role === "follower" && s.nodes.find(({role}) => role === "leader"),
-  repaired: (s) => s.nodes.every(({log}) => log.length === s.nodes[0].log.length &&
-    log.every((entry, i) => isSameEntry(entry, s.nodes[0].log[i]))) && {snapshot: s.nodes[0].snapshot},
-  kept: (s) => GOALS.repaired(s) && holds(s.nodes[0], "1") && {},
+  kept: (s) => areLogsEqual(s.nodes) && holds(s.nodes[0], "1") && {},
   installed: (s) => s.move.packet && s.nodes.find(({x, snapshot}, i) => x === "2" && snapshot > s.before.nodes[i].snapshot),
   leaders(s) {
     const term = s.past.leaders.findIndex((ids) => ids?.length > 1);

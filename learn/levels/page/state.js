@@ -4,7 +4,7 @@
 /**
  * @typedef {object} State  The game after `count` moves.
  * @property {any} level  An element of levels.json: see ../README.md. replay.js adds `isFixed` for
- *   the run on the correct code, and editionOf() adds `isEarlier`.
+ *   the run on the correct code.
  * @property {any} servers  The result of serversOf() in servers.js.
  * @property {Node[]} nodes  Node N is nodes[N - 1].
  * @property {Packet[]} flight  The messages that wait for the player.

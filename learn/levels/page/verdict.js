@@ -8,7 +8,6 @@ import {unbroken} from "./words.js";
 // The guarantee that each goal breaks. Goals that are reached on correct code have none.
 const GUARANTEES = {
   behind: "Every node gets every saved write.",
-  stuck: "A majority keeps serving.",
   unapplied: "A majority keeps serving.",
   stale: "A read never goes back in time.",
   leaders: "A term has at most one leader.",

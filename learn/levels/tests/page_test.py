@@ -38,10 +38,8 @@ def level_of(link):
 LEVELS = {one["id"]: one for one in json.loads((PAGE / "levels.json").read_bytes())
           if is_built(one)}
 SOLUTIONS = {name: one["solution"].split(", ") for name, one in LEVELS.items() if "solution" in one}
-RELEASED_LINKS = (PAGE / "released_links.txt").read_text().split()
-# A winning link for each level: for its newest edition, and for its first.
-LINKS = {level_of(link): link for link in RELEASED_LINKS}
-FIRST_LINKS = {level_of(link): link for link in reversed(RELEASED_LINKS)}
+# A winning link for each level.
+LINKS = {level_of(link): link for link in (PAGE / "released_links.txt").read_text().split()}
 SIZES = (390, 844), (1366, 768)
 MEASURES = (pathlib.Path(__file__).parent / "measures.js").read_text(encoding="utf-8")
 
@@ -237,14 +235,9 @@ class LevelsPageTest(headless.PageTest):
             self.says("Dead end since move 2")
         self.browser.errors()
 
-    def test_a_link_of_an_earlier_edition_still_wins_and_leads_to_the_present_one(self):
-        self.visit(FIRST_LINKS["repair"])
-        self.says("All logs are equal", "board")
-        for _ in range(4):
-            self.browser.click("#undo")
-        self.play("heartbeat 3", "deliver 3 1", "deliver 1 3", "deliver 3 1")
-        self.says("Solved, in an earlier edition")
-        self.browser.click("#onward")
+    def test_a_link_of_another_edition_says_so_and_opens_the_present_one(self):
+        self.visit("#repair/h3.d31.d13.d31-m1ku")
+        self.says("This link is from another edition")
         self.says("Rescue it", "task")
         self.assertEqual(0, self.marks())
 

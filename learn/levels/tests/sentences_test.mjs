@@ -5,12 +5,12 @@ import assert from "node:assert/strict";
 import {it} from "node:test";
 import {damageAfter} from "./damage.js";
 import {reportOf, winText} from "./effects.js";
-import {coreOf, correctCoreOf, editionOf, listed, movesFrom, pathTo, play, playAll, playText, textsTo} from "./game.js";
+import {coreOf, correctCoreOf, listed, movesFrom, pathTo, play, playAll, playText, textsTo} from "./game.js";
 import {IS_NIGHTLY, LEVELS, generateWins, open, startOn, playRandomly} from "./games.mjs";
 import {NEEDS, REFUSALS, reasonsWith} from "./obstacle_claims.mjs";
 import {deadEndOf, isFinalLoss, reasonOf, refusalOf} from "./obstacles.js";
 import {replay} from "./replay.js";
-import {adviserOf, beginSearch, shortestWin, usefulMoves} from "./search.js";
+import {adviserOf, usefulMoves} from "./search.js";
 import {capital, messageText} from "./words.js";
 
 const ids = (text) => text.match(/\d/g).map(Number);
@@ -174,11 +174,10 @@ const CLAIMS = {
   // Wins, and the damage that follows them.
   "Client A heard “saved”, but node # will never get x = 1.": ({s}, id) =>
     callOf(s, "A").status === "done" && !["run", "run"].reduce(playText, s).nodes[id - 1].x,
-  "Four of five nodes are up, but none of them leads, and client A waits forever.": ({s}) =>
-    s.nodes.filter(({role}) => role === "follower").length === 4 && callOf(playText(s, "run"), "A").status === "waits",
   "Client A heard “saved”, but the followers will never learn that x = 1 is committed.": ({s}) =>
     callOf(s, "A").status === "done" && playText(s, "run").nodes.every(({role, commit}) => role === "down" || !commit),
-  "All logs are equal, and each has x = 1.": (step) => CLAIMS["All logs are equal."](step) && has(step.s.nodes[0], 1),
+  "All logs are equal, and each has x = 1.": ({s}) =>
+    new Set(s.nodes.map(({log}) => JSON.stringify(log))).size === 1 && has(s.nodes[0], 1),
   "Node # has x = 2 from the leader’s snapshot.": ({now, m}, id) => now.id === id && now.x === "2" && m.kind === "snapshot",
   "Node # deletes x = 1 from its log.": ({s, before}, id) => has(before.nodes[id - 1], 1) && !has(s.nodes[id - 1], 1),
   "Node # had committed and applied x = 1. Now the write is lost: client C reads no value.": ({s}, id) =>
@@ -188,8 +187,6 @@ const CLAIMS = {
   "Client C read no value at node #, after a client had learned that x has one.": ({s}, id) =>
     isStale(s, id, null, (calls) => calls.some(({status, x}) => status === "done" && x)),
   "Node # leads term #, and node 1 is a follower.": ({s}, id, term) => ledTerm(s, id, term) && s.nodes[0].role === "follower",
-  "All logs are equal.": ({s}) => new Set(s.nodes.map(({log}) => JSON.stringify(log))).size === 1,
-  "All nodes have the same entries, in their logs or in their snapshots.": (step) => CLAIMS["All logs are equal."](step),
   "Nodes # and # were both elected in term #.": ({s}, a, b, term) => a !== b && ledTerm(s, a, term) && ledTerm(s, b, term),
   "x = # was saved, but node # leads without it.": ({s}, x, id) => s.nodes[id - 1].role === "leader" &&
     !has(s.nodes[id - 1], x) && callOf(s, "AB"[x - 1]).status === "done",
@@ -349,14 +346,6 @@ for (const level of LEVELS.filter(({id}) => id === "figure-8")) {
     const {told, harm} = damageAfter(playAll(await startOn(level), listed(level.solution)));
     assert.ok(told[0].sentences.includes("Node 2 deletes x = 1 from its log."));
     assert.match(harm, /the write is lost/);
-  });
-}
-
-for (const level of LEVELS.filter(({earlier}) => earlier)) {
-  it(`${level.id}: in a win of its first edition`, async () => {
-    const first = editionOf(level, 1), won = shortestWin(beginSearch(first, await open(coreOf(first))));
-    checkGame(won);
-    check([winText(won.won)], won);
   });
 }
 
