@@ -26,6 +26,7 @@ from learn.levels.cores import LEVELS, build
 from learn.levels.make import make_page
 from learn.web.builder import Builder
 
+_PORT = 6999
 _WON = os.environ.get("LEVELS_WON")
 
 
@@ -33,11 +34,6 @@ def is_in_container() -> bool:
     """Whether this runs in tools/setup.sh's container. There $RAFT_BAZEL, the command with which a
     learner starts Bazel, is like "docker exec -it NAME bazel"."""
     return " exec " in os.environ.get("RAFT_BAZEL", "")
-
-
-def default_port() -> int:
-    """Returns 6999, or the console's port in an older container that publishes no other."""
-    return 7000 if is_in_container() and "RAFT_PORT_6999" not in os.environ else 6999
 
 
 def address_of(port: int) -> str:
@@ -76,7 +72,7 @@ class Handler(http.server.SimpleHTTPRequestHandler):
 
 def main(out: pathlib.Path) -> None:
     parser = argparse.ArgumentParser(prog="./play levels", description="Builds the levels, and opens them.")
-    parser.add_argument("--port", type=int, default=default_port(),
+    parser.add_argument("--port", type=int, default=_PORT,
                         help="of the page; the browser keeps your progress for each port (default: %(default)s)")
     parser.add_argument("--no-open", action="store_true", help="only print the address")
     parser.add_argument("numbers", type=int, nargs="*", metavar="LEVEL", help="play only these, by their numbers")
