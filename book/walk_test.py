@@ -131,7 +131,7 @@ class WalkTest(SiteTest):
         self.browser.driver.get(self.site)
         self.next_of(site.path()[0]).click()
         self.says("#title", "One lost message")
-        # Stores progress as the levels do, and as an earlier release of the editor did.
+        # Stores a level's win, and an exercise's record that has no text.
         self.browser.value("localStorage['raft-levels'] = JSON.stringify({'lost-message': {best: 3}})")
         self.browser.value("localStorage['write 6.9'] = JSON.stringify({isDone: true})")
         self.browser.driver.get(self.site)

@@ -15,8 +15,8 @@ the code under test, and fail on each core with a bug. A hunt has these fields:
     settles   True if the tests use Cluster::settle(). They must then also pass if leaders
               announce their commits at once
     bugs      the faulty cores on which the tests must fail, each with its own hints
-    added     the bugs that were added after the hunt's release. Each maps to a phrase that
-              only the older task has. For a file with that phrase, the bug is optional
+    added     the bugs that the task in a learner's stored file may not mention. Each maps to a
+              phrase that only such a task has. For a file with that phrase, the bug is optional
 
 The hints name functions and example tests of the hunt's file in tasks/, and of its header.
 The cores are defined in //tests/sim/mutants:mutants.bzl, or in STAGE_CORES. Never change a hunt's name,

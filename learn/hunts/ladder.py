@@ -43,7 +43,7 @@ class Hunt:
     right: dict[str, str]  # for each other correct core, how it differs from the course's
     bugs: list[Bug]
     settles: bool  # see hunts.bzl
-    # for each bug added after a release, a phrase that only the older task has
+    # for each bug that a stored task may not mention, a phrase that only such a task has
     added: dict[str, str]
 
     @property

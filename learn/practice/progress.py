@@ -115,7 +115,7 @@ class Progress:
 
 def _done_note(written: str) -> str:
     """Returns the note "done DIGEST" for this code. No release may change its result."""
-    # The first releases split || into two tokens, and their digests must stay valid.
+    # The digests in stored files treat || as two tokens.
     words = ["| |" if token.text == "||" else token.text
              for token in functions.tokens(written)]
     digest = hashlib.sha256(" ".join(words).encode("utf-8", "replace")).hexdigest()

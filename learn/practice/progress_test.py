@@ -52,9 +52,9 @@ class ProgressTest(unittest.TestCase):
         self.save(WRITTEN.replace("a + mine", "a - mine"))
         self.assertEqual([False, False, False], self.done_flags())
 
-    def test_what_was_done_in_an_earlier_release_is_done(self):
+    def test_a_stored_digest_stays_valid(self):
         self.save(WRITTEN.replace("a + mine()", 'a || mine() == *"||"'))
-        # An earlier release stored this digest for that code. It must not change.
+        # Learners' files have this digest for that code, so it must not change.
         (self.mine.path / "progress.txt").write_text("0.1 done 43a58433efdc\n")
         self.assertEqual([True, False, False], self.done_flags())
 

@@ -22,7 +22,7 @@ const some = (random, max, make) => Array.from({length: 1 + random(max)}, make);
 const runOf = (random) =>
   some(random, 12, () => some(random, 5, () => PIECES[random(PIECES.length)]).join(""));
 
-test("a released link has the same lines for good", () => {
+test("a link of version 1 has these lines", () => {
   assert.deepEqual(linesIn(PLACE, "#v1/cluster+3/nominate+1/cut+1%3B+wait+1s+%23+why%3F/lrqb"),
     ["cluster 3", "nominate 1", "cut 1; wait 1s # why?"]);
 });

@@ -68,8 +68,8 @@ export class Attack {
    */
   async #run(program) {
     const {level} = this, request = ++this.#latestRequest;
-    // The candidates are the last win, the last game (all that an earlier release stored), and the
-    // level's solution.
+    // The candidates are the last win, the last game (stored progress may have no separate win),
+    // and the level's solution.
     const games = [lastWinOf(level), progressOf(level).moves, listed(level.solution)];
     const run = await inThread("attacker.js", {level, games, program}, TIME_LIMIT_MS);
     if (request !== this.#latestRequest) return null;

@@ -1,5 +1,5 @@
 // Writes a run of the playground, its lines of commands, as the fragment of a URL, and reads it
-// back. Later releases must still read this format:
+// back. People share these links, so another format needs another version than v1:
 //
 //   ?stage=6#v1/cluster+3/nominate+1/0gjc
 //
