@@ -146,15 +146,17 @@ class Mine:
     def texts_of(self, exercise: Exercise) -> list[str]:
         """Returns each text whose hash may be on record (progress.py) as having passed.
 
-        The first is text_of(). For a whole file, the second has all course functions that the
-        learner has written: the course's file may have had other functions when the hash was
-        recorded.
+        The first is text_of(). The course's file may have had other functions when the hash of a
+        whole file was recorded. So for such a file, the second has all course functions that the
+        learner has written, and the third also the free functions that the course's file lacks.
         """
         texts = [self.text_of(exercise)]
         if exercise.is_whole_file:
             text = self.text(exercise)
             present = written.courses_functions(self.course, exercise, text)
-            texts.append(written.written_for(self.course, exercise, text, present))
+            visible = [one for one in functions.find(text) if not one.is_hidden]
+            texts += [written.written_for(self.course, exercise, text, selected)
+                      for selected in (present, visible)]
         return texts
 
     def line_of(self, exercise: Exercise) -> int:

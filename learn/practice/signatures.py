@@ -18,15 +18,14 @@ _CURRENT = {
         "EntryId Progress::previous_entry(const RaftLog& log) const",
     "void RaftNode::receive(const InstallSnapshot& args)":
         "void RaftNode::store_chunk(const InstallSnapshot& args)",
+    "bool RaftNode::change_members(std::vector<NodeAddress> members)":
+        "bool RaftNode::change_members(const std::vector<NodeAddress>& members, "
+        "bool have_moved)",
     "bool RaftNode::must_ignore(const RequestVote& args) const":
         "bool RaftNode::must_reject(const RequestVote& args) const",
     "void Replica::count_seconds()": "void Extras::count_seconds()",
 }
 _CURRENT_BY_KEY = {functions.key_of(outdated): current for outdated, current in _CURRENT.items()}
-
-# The keys of free functions that a stored whole file may have, and that the course defines in a
-# header. As helpers, they would change the file's digest, and clash with those definitions.
-MOVED = {functions.key_of("bool is_result(const Message& message)")}
 
 
 def correction_of(function: functions.Function) -> str | None:

@@ -19,6 +19,7 @@ STORED = {
     "7.6": "bool RaftNode::needs_snapshot(const Progress& one) const { return true; }\n\n"
            "EntryId RaftNode::previous_entry(const Progress& one) const { return {}; }",
     "7.9": "void RaftNode::receive(const InstallSnapshot& chunk) { use(chunk); }",
+    "8.4": "bool RaftNode::change_members(std::vector<NodeAddress> all) { return true; }",
     "8.9": "bool RaftNode::must_ignore(const RequestVote& args) const { return true; }",
     "8.14": "void Replica::count_seconds() { count(); }",
 }
@@ -49,8 +50,10 @@ class SignaturesTest(unittest.TestCase):
 
                 self.assertEqual(State.DONE, self.progress.state(exercise))
 
-    def test_a_whole_file_keeps_its_tick_with_a_function_that_has_moved_to_a_header(self):
-        code = "bool is_result(const Message& message) { return true; }"
+    def test_a_whole_file_keeps_its_tick_with_free_functions_that_the_course_lacks(self):
+        code = ("std::string method_of(const Message& message) { return {}; }\n"
+                "bool is_result(const Message& message) { return true; }\n"
+                "JsonWriter fields_of(const Message& message) { return {}; }")
         exercise = self.store("5.all", code)
 
         self.progress.mark_done(exercise, code)

@@ -37,7 +37,7 @@ def courses_functions(course: Course, exercise: Exercise,
     """Returns the text's course functions: those that the course's file has or had, and any other
     member of that file's classes, which the course may have renamed."""
     shipped = course.shipped(exercise.stage, exercise.file)
-    keys = {functions.key_of(name) for name in shipped} | signatures.MOVED
+    keys = {functions.key_of(name) for name in shipped}
     owners = {functions.owner_of(name) for name in shipped} - {""}
     return [one for one in functions.find(text) if not one.is_hidden and
             (signatures.current_key(one) in keys
@@ -50,7 +50,8 @@ def written_for(course: Course, exercise: Exercise, text: str,
     they call, directly or indirectly."""
     wanted = list(selected or find_in(text, exercise).values())
     count = len(wanted)
-    course_starts = {function.start for function in courses_functions(course, exercise, text)}
+    course_starts = {function.start
+                     for function in wanted + courses_functions(course, exercise, text)}
     unused_helpers = {functions.name_of(function.signature): function
                       for function in functions.find(text) if function.start not in course_starts}
     for function in wanted:  # The loop appends to the list that it iterates over.
