@@ -2,7 +2,7 @@
 
 The examiner is the conformance test for a learner's own node: see docs/own_node.md. pack.py packs
 it into one file, and the examiner's option --new writes a node to start from. prove.py validates
-the exercises. Scripts that have moved to learn/ have left a forwarding script in tools/.
+the exercises.
 """
 import pathlib
 import subprocess
@@ -30,18 +30,16 @@ class ReleasedCommandsTest(unittest.TestCase):
         self.assertIn("<svg", (self.directory / "timeline.html").read_text("utf-8"))
 
     def test_prove_starts(self):
-        for script in "learn/practice/prove.py", "tools/practice/prove.py":
-            self.assertIn("usage: prove.py", self.run_script(ROOT / script, "--help"))
+        self.assertIn("usage: prove.py", self.run_script(ROOT / "learn/practice/prove.py", "--help"))
 
     def test_practice_starts(self):
         self.assertIn("./practice hunt", subprocess.check_output(
             [ROOT / "practice", "--help"], cwd=self.directory, text=True))
 
     def test_pack_makes_an_examiner(self):
-        for folder in "learn", "tools":
-            self.run_script(ROOT / folder / "own_node/pack.py", f"{folder}.pyz")
-            self.run_script(f"{folder}.pyz", "--new", f"{folder}_node.py")
-            self.assertIn("request_vote", (self.directory / f"{folder}_node.py").read_text("utf-8"))
+        self.run_script(ROOT / "learn/own_node/pack.py", "raft-exam.pyz")
+        self.run_script("raft-exam.pyz", "--new", "my_node.py")
+        self.assertIn("request_vote", (self.directory / "my_node.py").read_text("utf-8"))
 
     def test_the_examiner_starts_on_python_3_8(self):
         if subprocess.run("python3.8 -V", shell=True, capture_output=True, check=False).returncode:

@@ -10,9 +10,6 @@ import stages_parts
 from learn.bzl_tables import copies_of_stages, is_course_file
 from stages_git import Git
 
-# This file maps old names to today's, so it has them on purpose.
-TRANSLATIONS = "learn/practice/earlier.py"
-
 # More matches than this are only counted. Such a name, as `tick`, usually has other meanings too.
 LINES_MAX = 60
 
@@ -40,10 +37,9 @@ def removed(before: list[str], after: list[str]) -> list[str]:
 
 def lines_with(git: Git, text: str) -> list[str]:
     """Returns the course's lines that have the text, as FILE:NUMBER:LINE."""
-    left_out = [TRANSLATIONS, *copies_of_stages(git.root)]
     found = git("grep", "--untracked", "--no-recurse-submodules", "--no-color", "--no-column", "-I",
                 "--null", "--line-number", "--word-regexp", "--fixed-strings", "-e", text,
-                "--", *(f":!{path}" for path in left_out),
+                "--", *(f":!{path}" for path in copies_of_stages(git.root)),
                 statuses=(0, 1))  # 1 means that nothing matches.
     matches = [line.split("\0") for line in found.split("\n")[:-1]]
     return [":".join(fields) for fields in matches if is_course_file(fields[0])]

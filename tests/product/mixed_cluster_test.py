@@ -19,7 +19,7 @@ from course_by_git import TREE, CourseByGitTest, run
 
 sys.path.insert(0, str(TREE))
 from learn import processes  # noqa: E402 (The path comes first.)
-from learn.practice.released import RELEASES  # noqa: E402
+from learn.practice.released import LAST_RELEASE  # noqa: E402
 from tests.playground.server import DEADLINE_SECONDS, Server, wait_until  # noqa: E402
 
 STAGES = {7: "stage7_compaction", 8: "stage8_membership"}
@@ -131,7 +131,7 @@ class MixedClusterTest(CourseByGitTest):
         cls.workspace.mkdir()
         archive = cls.scratch / "release.tar"
         # A shallow clone fails here, because it lacks the release: run git fetch --unshallow.
-        run("git", "-c", "safe.directory=*", "archive", f"--output={archive}", RELEASES[-1],
+        run("git", "-c", "safe.directory=*", "archive", f"--output={archive}", LAST_RELEASE,
             cwd=TREE)
         run("tar", "--extract", f"--file={archive}", cwd=cls.workspace)
         # The release's build uses this machine's Bazel options, such as its cache.
