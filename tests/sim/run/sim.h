@@ -29,12 +29,12 @@
 #include "tests/sim/run/partition.h"
 #include "tests/sim/run/sim_clients.h"
 #include "tests/sim/run/sim_guests.h"
+#include "tests/sim/run/sim_keys.h"
 #include "tests/sim/run/sim_probes.h"
 #include "tests/sim/run/sim_trace.h"
 #include "tests/sim/run/sim_trace_file.h"
 #include "tests/sim/run/sim_witness.h"
 #include "tests/sim/run/transit.h"
-#include "tests/sim/server/sim_keys.h"
 #include "tests/sim/server/sim_server.h"
 
 namespace raft {

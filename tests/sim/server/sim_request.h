@@ -26,6 +26,12 @@ struct ClientRequest {
   std::optional<std::size_t> guest = {};  // also client 0: see sim_guests.h
 };
 
+// A client waits for a change of the key.
+struct KeyWatch {
+  std::string key = {};
+  Index changed_after = 0;  // it knows all changes up to this entry
+};
+
 // Of an operator: other members or, if there are none, another leader.
 struct OperatorRequest {
   std::set<NodeId> members = {};

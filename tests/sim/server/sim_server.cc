@@ -17,6 +17,20 @@ constexpr std::chrono::milliseconds kRequestTimeout(300);
 // After so many reads, a client wants a backup, too.
 constexpr std::uint64_t kReadsABackup = 8;
 
+// Returns the event that starts a watch. `done` is called when it ends.
+#if RAFT_HAS_TTL
+Event event_of(const KeyWatch& watch, std::function<void()> done) {
+  return Watch{.range = {.key = watch.key},
+               .changed_after = watch.changed_after,
+               .wait_s = 1,
+               .done = [done = std::move(done)](WatchEnd) { done(); }};
+}
+#else
+Event event_of(const KeyWatch&, std::function<void()>) {
+  return {};
+}
+#endif
+
 AnswerStatus status_of(WriteStatus status) {
   switch (status) {
     case WriteStatus::kApplied:

@@ -21,8 +21,8 @@
 
 #include "common/store/state_machine.h"
 #include "tests/sim/parts/sim_disk.h"
+#include "tests/sim/parts/sim_network.h"
 #include "tests/sim/server/sim_core.h"
-#include "tests/sim/server/sim_keys.h"
 #include "tests/sim/server/sim_request.h"
 #include "tests/sim/server/sim_snapshots.h"
 

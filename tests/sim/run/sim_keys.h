@@ -3,27 +3,15 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "replica/replica.h"
 #include "tests/sim/parts/sim_network.h"
+#include "tests/sim/server/sim_server.h"
 
 namespace raft {
-
-class SimServer;
-
-// A client waits for a change of the key.
-struct KeyWatch {
-  std::string key = {};
-  Index changed_after = 0;  // it knows all changes up to this entry
-};
-
-// Returns the event that starts a watch. `done` is called when it ends.
-Event event_of(const KeyWatch& watch, std::function<void()> done);
 
 // Checks these guarantees:
 //

@@ -1,8 +1,7 @@
 // Checks TTLs and watches. In a stage without them, the functions do nothing.
-#include "tests/sim/server/sim_keys.h"
+#include "tests/sim/run/sim_keys.h"
 
 #include <algorithm>
-#include <utility>
 
 #include "tests/sim/parts/fault_plan.h"
 #include "tests/sim/run/invariants_require.h"
@@ -18,13 +17,6 @@ namespace {
 constexpr Microseconds kShortSecond = 1'000'000 - kSimTick;
 
 }  // namespace
-
-Event event_of(const KeyWatch& watch, std::function<void()> done) {
-  return Watch{.range = {.key = watch.key},
-               .changed_after = watch.changed_after,
-               .wait_s = 1,
-               .done = [done = std::move(done)](WatchEnd) { done(); }};
-}
 
 void SimKeys::note_sent(const std::string& command, Microseconds now) {
   sent_.emplace(command, now);
@@ -79,10 +71,6 @@ void SimKeys::apply(const SimServer& server,
 }
 
 #else
-
-Event event_of(const KeyWatch&, std::function<void()>) {
-  return {};
-}
 
 void SimKeys::note_sent(const std::string&, Microseconds) {}
 
