@@ -1,9 +1,10 @@
 # A simulated cluster under a seed, with its invariants. Each stage compiles it: see ../suites.bzl.
-load("//tools:cc.bzl", "shared_sources")
+load("//tests/sim:sources.bzl", "library_sources")
 load("//tools:tree.bzl", "package_files")
 
 package(default_visibility = ["//:__subpackages__"])
 
 package_files()
 
-shared_sources()
+# ./practice also links node_calls.cc into the tests of the core.
+library_sources(without = ["node_calls.cc"])

@@ -1,12 +1,12 @@
 # The program sim, which tells the story of a failing run. Each stage compiles it: see ../suites.bzl.
-load("//tools:cc.bzl", "shared_sources")
+load("//tests/sim:sources.bzl", "library_sources")
 load("//tools:tree.bzl", "package_files")
 
 package(default_visibility = ["//:__subpackages__"])
 
 package_files()
 
-shared_sources()
+library_sources()
 
 exports_files([
     "counterexample_test.py",
