@@ -8,11 +8,12 @@
 #include "tests/sim/run/sim_arguments.h"
 
 int main(int argc, char** argv) {
-  const raft::SimArguments arguments = raft::parse_sim_arguments(argc, argv);
-  if (!arguments.error.empty()) {
-    std::fprintf(stderr, "error: %s\n", arguments.error.c_str());
+  const auto parsed = raft::parse_sim_arguments({argv + 1, argv + argc});
+  if (!parsed) {
+    std::fprintf(stderr, "error: %s\n", parsed.error().message.c_str());
     return 2;
   }
+  const raft::SimArguments& arguments = *parsed;
   if (arguments.wants_help || arguments.seeds == 0) {
     std::puts(
         "Usage: log_judge --seeds N [--seed FIRST] [--faults timed|aimed] "

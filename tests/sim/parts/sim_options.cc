@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "common/check.h"
 #include "common/number.h"
 
 namespace raft {
@@ -158,21 +159,8 @@ std::string set_option(SimOptions& options,
   if (name == "--only") return set_only(options, value);
   if (name == "--faults") return set_faults(options, value);
   if (name == "--events") return set_events(options, value);
-  if (name.starts_with("--crash-at-")) return set_crash(options, name, value);
-  const auto number = number_in(value);
-  if (!number) return name + " takes a number";
-  if (name == "--seed") {
-    options.seed = *number;
-  } else if (name == "--nodes" && 1 <= *number && *number <= 9) {
-    options.nodes = *number;
-  } else if (name == "--clients" && *number <= 9) {
-    options.clients = *number;
-  } else if (name == "--chaos-ms" && 1 <= *number && *number <= 600'000) {
-    options.chaos_ms = *number;
-  } else {
-    return "there is no " + name + " " + value + "; see --help";
-  }
-  return "";
+  CHECK(name.starts_with("--crash-at-"));
+  return set_crash(options, name, value);
 }
 
 }  // namespace raft

@@ -124,8 +124,8 @@ struct SimOptions {
 // 2-4".
 std::string text_of(const SimOptions& options);
 
-// Takes one option and its value, --only for all but --without; why not, or an
-// empty text.
+// Takes the value of --faults, --only, --without, --events, --crash-at-change
+// or --crash-at-message. Returns what is wrong with it, or an empty text.
 std::string set_option(SimOptions& options,
                        const std::string& name,
                        const std::string& value);

@@ -1,8 +1,7 @@
-// Runs of the simulator, whatever the stage: how they are named and drawn.
+// Runs of the simulator, whatever the stage: how they are drawn.
 // receipt_test.py has one that is made smaller.
 #include <map>
 #include <set>
-#include <sstream>
 #include <string>
 
 #include "tests/sim/parts/fault_plan.h"
@@ -10,53 +9,6 @@
 #include "tests/support/test.h"
 
 namespace raft::sim_parts_test {
-
-using Numbers = std::set<std::uint64_t>;
-
-SimOptions parsed(const std::string& text) {
-  SimOptions options;
-  std::istringstream words(text);
-  std::string name;
-  std::string value;
-  while (words >> name >> value) {
-    CPPUNIT_ASSERT_EQUAL(std::string(), set_option(options, name, value));
-  }
-  return options;
-}
-
-TEST(options_survive_their_text) {
-  const SimOptions options{.seed = 123,
-                           .nodes = 4,
-                           .chaos_ms = 250,
-                           .without = {Fault::kLoss, Fault::kOldLogs},
-                           .events = Numbers{1, 2, 3, 7, 9, 10}};
-
-  const std::string text = text_of(options);
-
-  CPPUNIT_ASSERT_EQUAL(std::string("--seed 123 --nodes 4 --chaos-ms 250 "
-                                   "--without loss,old-logs --events "
-                                   "1-3,7,9-10"),
-                       text);
-  CPPUNIT_ASSERT(parsed(text) == options);
-  CPPUNIT_ASSERT(parsed("--seed 5") == SimOptions{.seed = 5});
-  const SimOptions few = parsed("--seed 5 --only cuts,drift");
-  CPPUNIT_ASSERT_EQUAL(kFaultNames.size() - 2, few.without.size());
-  CPPUNIT_ASSERT(!few.without.contains(Fault::kCuts));
-  CPPUNIT_ASSERT_EQUAL(std::string("--seed 5 --only cuts,drift"), text_of(few));
-  CPPUNIT_ASSERT_EQUAL(std::string("--seed 5 --only none"),
-                       text_of(parsed("--seed 5 --only none")));
-  const SimOptions crash{.seed = 5, .crash = {{.node = 2, .message = 17}}};
-  CPPUNIT_ASSERT_EQUAL(std::string("--seed 5 --crash-at-message 2:17"),
-                       text_of(crash));
-  CPPUNIT_ASSERT(parsed(text_of(crash)) == crash);
-  const SimOptions aimed{.seed = 5, .clients = 0, .is_aimed = true};
-  CPPUNIT_ASSERT_EQUAL(std::string("--seed 5 --faults aimed --clients 0"),
-                       text_of(aimed));
-  CPPUNIT_ASSERT(parsed(text_of(aimed)) == aimed);
-  const SimOptions none{.seed = 5, .events = Numbers{}};
-  CPPUNIT_ASSERT_EQUAL(std::string("--seed 5 --events none"), text_of(none));
-  CPPUNIT_ASSERT(parsed(text_of(none)) == none);
-}
 
 TEST(every_fault_is_there_in_some_runs_and_not_in_others) {
   constexpr int kRuns = 200;

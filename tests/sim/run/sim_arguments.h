@@ -3,7 +3,9 @@
 
 #include <cstdint>
 #include <string>
+#include <vector>
 
+#include "common/result.h"
 #include "tests/sim/parts/sim_options.h"
 
 namespace raft {
@@ -18,11 +20,12 @@ struct SimArguments {
   bool shrinks = true;
   std::uint64_t shrink_seconds = 0;  // 0: no limit
   bool wants_help = false;
-  std::string error = {};  // why the arguments are invalid, or empty
 };
 
-SimArguments parse_sim_arguments(int argc, char** argv);
+// `words` lacks the program's name. An error says what is wrong with them.
+Result<SimArguments> parse_sim_arguments(const std::vector<std::string>& words);
 
-void print_sim_usage();
+// The text of `sim --help`.
+std::string sim_help();
 
 }  // namespace raft

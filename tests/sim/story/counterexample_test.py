@@ -11,11 +11,11 @@ import unittest
 
 
 class StoryTest(unittest.TestCase):
-    def search(self, mutant, *options, status=1):
+    def search(self, mutant, *options, seeds=500, status=1):
         """Returns the output as one line. It does not shrink, so no time limit has an effect."""
         program = f"{STAGE}/mutant_{mutant}_sim" if mutant else f"{STAGE}/sim"
         done = subprocess.run(
-            [program, "--guarantees-only", "--no-shrink", "--seeds", "500", *options],
+            [program, "--guarantees-only", "--no-shrink", "--seeds", str(seeds), *options],
             stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
         self.assertEqual(status, done.returncode, done.stdout)
         return " ".join(done.stdout.split())
@@ -65,13 +65,13 @@ class Stage7Test(StoryTest):
                                 r"evicts the session of \2\..* write \1 of \2, who had no session")
 
     def test_a_pass_notes_a_departure_from_a_rule(self):
-        said = self.search("match_index_falls", "--seeds", "25", status=0)
+        said = self.search("match_index_falls", seeds=25, status=0)
 
         self.assertRegex(said, "No guarantee was violated.* Note: your code departs from a rule")
         self.assertRegex(said, r"after AppendEntriesResult\(term \d+, success")
 
     def test_the_unchanged_stage_passes_without_a_doubt(self):
-        said = self.search(None, "--seeds", "50", status=0)
+        said = self.search(None, seeds=50, status=0)
 
         self.assertNotRegex(said, "Note:|less available")
 

@@ -163,14 +163,15 @@ int run_search(const Arguments& arguments) {
 }  // namespace
 
 int main(int argc, char** argv) {
-  const Arguments arguments = raft::parse_sim_arguments(argc, argv);
-  if (!arguments.error.empty()) {
-    std::fprintf(stderr, "error: %s\n", arguments.error.c_str());
+  const auto parsed = raft::parse_sim_arguments({argv + 1, argv + argc});
+  if (!parsed) {
+    std::fprintf(stderr, "error: %s\n", parsed.error().message.c_str());
     return 2;
   }
+  const Arguments& arguments = *parsed;
   if (arguments.wants_help) {
-    raft::print_sim_usage();
-    return 0;
+    std::fputs(raft::sim_help().c_str(), stdout);
+    return raft::end_output(0);
   }
   if (arguments.is_traced || !arguments.trace_file.empty()) {
     return raft::end_output(run_traced(arguments));
