@@ -25,7 +25,8 @@ std::string form_of(const std::string& sentence) {
 }
 
 bool tells(const std::string& sentence, const TrueDecision& decision) {
-  if (sentence == decision.action) return decision.reasons.contains("");
+  if (sentence == decision.action)
+    return decision.exemption != Exemption::kNone;
   const std::string beginning = decision.action + ": ";
   return sentence.starts_with(beginning) &&
          decision.reasons.contains(sentence.substr(beginning.size()));
@@ -39,6 +40,7 @@ class ProcessJudge {
                const LogForger& forger,
                LogVerdict& verdict)
       : id_(id),
+        replica_(replica),
         truth_(replica),
         debug_log_(id, "data", /*is_debugging=*/true),
         default_log_(id, "data", /*is_debugging=*/false),
@@ -47,9 +49,10 @@ class ProcessJudge {
     replica.set_observer(recorder_);
   }
 
-  LogTruth& truth() { return truth_; }
+  void begin_iteration() { tell_calls_of(replica_, truth_); }
 
   void judge_iteration(TimePoint now) {
+    stop_telling_calls();
     may_hold_back_ =
         truth_.leaderless_terms_max() > DecisionLog::kElectionsLoggedMax;
     const Decisions decisions = recorder_.take_decisions();
@@ -142,6 +145,7 @@ class ProcessJudge {
   }
 
   const NodeId id_;
+  const Replica& replica_;
   LogTruth truth_;
   DecisionRecorder recorder_{/*records_writes=*/true};
   DecisionLog debug_log_;
@@ -168,11 +172,10 @@ class RunJudge final : public SimWitness {
   }
 
   void before_run(const SimServer& server) override {
-    tell_calls_of(server, processes_.at(&server).truth());
+    processes_.at(&server).begin_iteration();
   }
 
   void after_run(const SimServer& server) override {
-    stop_telling_calls();
     const TimePoint now(std::chrono::microseconds(sim_.now()));
     processes_.at(&server).judge_iteration(now);
   }
@@ -206,6 +209,17 @@ LogVerdict judge_logs(SimOptions options,
       fault = "seed " + std::to_string(options.seed) + ": " + fault;
     }
   }
+  return verdict;
+}
+
+LogVerdict judge_replica(Replica& replica,
+                         const std::function<void()>& drive,
+                         const LogForger& forger) {
+  LogVerdict verdict;
+  ProcessJudge judge(replica.node().options_.id, replica, forger, verdict);
+  judge.begin_iteration();
+  drive();
+  judge.judge_iteration(TimePoint());
   return verdict;
 }
 

@@ -2,6 +2,7 @@
 // judge that says so refuses false sentences which the tests plant.
 #include "tests/sim/log_judge/log_judge.h"
 
+#include "tests/parts/driven_replica.h"
 #include "tests/support/expect_part.h"
 #include "tests/support/test.h"
 
@@ -56,14 +57,50 @@ TEST(the_log_is_true_under_timed_and_aimed_faults) {
 }
 
 #if RAFT_HAS_MEMBERS
-// In this run, a majority comes back with old disks. Then a guard refuses the
-// leader's requests until its node campaigns.
+// Node 2 commits entry 1, of term 1. Then a leader of term 2 has another entry
+// 1, as if a majority had come back with old disks. So node 2's guard refuses
+// that leader's heartbeats, and node 2 campaigns.
+LogVerdict judge_campaign_against_refused_leader(const LogForger& forger = {}) {
+  const AppendEntries first_entry{
+      .term = 1,
+      .leader_id = 1,
+      .entries = {{.term = 1, .index = 1, .type = EntryType::kNoOp}},
+      .leader_commit = 1};
+  const AppendEntries heartbeat{
+      .term = 2, .leader_id = 1, .prev_log_index = 1, .prev_log_term = 2};
+  DrivenReplica follower(2);
+  const auto drive = [&] {
+    follower.hear(first_entry);
+    BOUNDED_WHILE (follower.node().leader() != kNoNode) {
+      follower.hear(heartbeat);
+      follower.run_after(1);
+    }
+  };
+  return judge_replica(follower.replica(), drive, forger);
+}
+
 TEST(a_campaign_needs_no_reason_if_the_guard_has_refused_the_leader) {
-  const LogVerdict verdict = judge_logs({.seed = 20822495}, 1);
+  const LogVerdict verdict = judge_campaign_against_refused_leader();
 
   if (!verdict.faults.empty()) CPPUNIT_FAIL(verdict.faults.front());
   CPPUNIT_ASSERT(
       verdict.true_forms.contains("node # asks for pre-votes for term #"));
+}
+
+TEST(a_leader_that_the_guard_has_refused_was_not_silent) {
+  const std::string blame =
+      ": it has not heard from the leader, node 1, for an election timeout";
+
+  const LogVerdict verdict =
+      judge_campaign_against_refused_leader([&](Lines& lines, bool) {
+        for (DecisionLog::Line& line : lines) {
+          if (line.text.ends_with("pre-votes for term 2")) line.text += blame;
+        }
+      });
+
+  CPPUNIT_ASSERT(!verdict.faults.empty());
+  CPPUNIT_ASSERT_EQUAL("false: node 2 asks for pre-votes for term 2" + blame,
+                       verdict.faults.front());
 }
 #endif
 

@@ -67,9 +67,9 @@ LogTruth::LogTruth(const Replica& replica)
   std::string state =
       last == 0 ? "an empty log" : "a log up to " + entry_name(last);
   if (RAFT_HAS_ELECTIONS && term_ > 0) state += ", in " + term_name(term_);
-  add(TrueDecision::kOther,
-      "starts with " + state + "; its data directory is data/node-" +
-          std::to_string(node_.options_.id));
+  add_fact(TrueDecision::kOther,
+           "starts with " + state + "; its data directory is data/node-" +
+               std::to_string(node_.options_.id));
 #if RAFT_HAS_MEMBERS
   const Configuration& first = node_.log().configuration();
   if (first.index == 0) configuration_ = first;
@@ -111,9 +111,9 @@ void LogTruth::after(const NodeCall& call) {
   find_transfers();
   find_wait(call);
   if (node_.commit_index_ != before_.commit_index) {
-    add(TrueDecision::kWrite,
-        "knows that the log is committed up to " +
-            entry_name(node_.commit_index_));
+    add_fact(TrueDecision::kWrite,
+             "knows that the log is committed up to " +
+                 entry_name(node_.commit_index_));
   }
   if (call.output != nullptr) find_applied(call.output->committed);
 }
@@ -143,12 +143,18 @@ std::vector<TrueDecision> LogTruth::take_decisions() {
 
 void LogTruth::add(TrueDecision::Kind kind,
                    const std::string& action,
-                   Reasons reasons) {
+                   Reasons reasons,
+                   Exemption exemption) {
   decisions_.push_back({.kind = kind,
                         .action = node_name(node_.options_.id) + " " + action,
                         .reasons = std::move(reasons),
+                        .exemption = exemption,
                         .term = term_,
                         .leaderless_terms = leaderless_terms_});
+}
+
+void LogTruth::add_fact(TrueDecision::Kind kind, const std::string& action) {
+  add(kind, action, {}, Exemption::kPlainFact);
 }
 
 // Returns the messages that the call has queued.
@@ -183,7 +189,8 @@ void LogTruth::find_entries(const NodeCall& call) {
     break;
   }
   if (first_new > log.last_index()) return;
-  add(TrueDecision::kWrite,
+  add_fact(
+      TrueDecision::kWrite,
       "appends " + range_name(first_new, log.last_index()) + " to its log");
 }
 

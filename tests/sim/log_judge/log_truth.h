@@ -16,6 +16,15 @@
 
 namespace raft {
 
+// Why a sentence may end after its action, without a reason.
+enum class Exemption {
+  kNone,
+  kPlainFact,  // such as a start or a commit
+  // The node campaigns because its guard has kept a leader's requests from
+  // Raft. That is no reason of Raft's, so the sentence gives none.
+  kGuardHasRefusedLeader,
+};
+
 // One thing that the node has done.
 struct TrueDecision {
   enum Kind {
@@ -26,7 +35,8 @@ struct TrueDecision {
   };
   Kind kind = kOther;
   std::string action = {};  // the sentence up to its ": "
-  std::set<std::string> reasons = {};  // all that hold; "" if it needs none
+  std::set<std::string> reasons = {};  // all that hold
+  Exemption exemption = Exemption::kNone;
   Term term = 0;
   // Its term is the n-th in a row in which the node knows of no leader.
   int leaderless_terms = 0;
@@ -80,7 +90,9 @@ class LogTruth {
 
   void add(TrueDecision::Kind kind,
            const std::string& action,
-           Reasons reasons = {""});
+           Reasons reasons,
+           Exemption exemption = Exemption::kNone);
+  void add_fact(TrueDecision::Kind kind, const std::string& action);
   std::vector<Message> sent_messages() const;
 
   // log_truth.cc: the log and the store.
@@ -94,8 +106,10 @@ class LogTruth {
   // log_truth_elections.cc
   bool lacks_quorum_after_tick() const;
   void find_elections(const NodeCall& call);
+  void add_campaign(const NodeCall& call, const std::string& action);
   void find_step_down(const NodeCall& call, bool asks_for_pre_votes);
   void find_vote(const Envelope& request, bool is_granted);
+  bool has_guard_refused_leader() const;
   Reasons reasons_to_campaign(const NodeCall& call) const;
   Reasons reasons_to_refuse(const Envelope& request) const;
 

@@ -23,9 +23,9 @@ CallFilter filter;
 
 }  // namespace
 
-void tell_calls_of(const SimServer& server, LogTruth& truth) {
-  filter.node = &server.node();
-  filter.store = &server.kv_store();
+void tell_calls_of(const Replica& replica, LogTruth& truth) {
+  filter.node = &replica.node();
+  filter.store = &replica.store();
   filter.truth = &truth;
   node_tracer = &filter;
 }

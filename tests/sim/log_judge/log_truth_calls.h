@@ -5,12 +5,11 @@
 #pragma once
 
 #include "tests/sim/log_judge/log_truth.h"
-#include "tests/sim/server/sim_server.h"
 
 namespace raft {
 
-// Until stop_telling_calls(). REQUIRES: the server runs as long.
-void tell_calls_of(const SimServer& server, LogTruth& truth);
+// Until stop_telling_calls(). REQUIRES: the replica lives as long.
+void tell_calls_of(const Replica& replica, LogTruth& truth);
 void stop_telling_calls();
 
 }  // namespace raft

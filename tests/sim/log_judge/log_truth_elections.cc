@@ -96,15 +96,11 @@ void LogTruth::find_elections(const NodeCall& call) {
   leaderless_terms_max_ = std::max(leaderless_terms_max_, leaderless_terms_);
 
   if (is_new_term && node_.role_ != Role::kFollower) {
-    add(TrueDecision::kElection,
-        "becomes a candidate in " + term_name(term_) + " and votes for itself",
-        reasons_to_campaign(call));
-    campaigned_at_ = ticks_;
+    add_campaign(
+        call,
+        "becomes a candidate in " + term_name(term_) + " and votes for itself");
   } else if (asks_for_pre_votes) {
-    add(TrueDecision::kElection,
-        "asks for pre-votes for " + term_name(term_ + 1),
-        reasons_to_campaign(call));
-    campaigned_at_ = ticks_;
+    add_campaign(call, "asks for pre-votes for " + term_name(term_ + 1));
     pre_votes_ = {node_.options_.id};
   }
   if (is_new_term || node_.leader_ != kNoNode) pre_votes_.clear();
@@ -121,10 +117,20 @@ void LogTruth::find_elections(const NodeCall& call) {
   }
 }
 
+void LogTruth::add_campaign(const NodeCall& call, const std::string& action) {
+  const bool has_timed_out = call.is_tick && before_.role != Role::kLeader;
+  add(TrueDecision::kElection,
+      action,
+      reasons_to_campaign(call),
+      has_timed_out && has_guard_refused_leader()
+          ? Exemption::kGuardHasRefusedLeader
+          : Exemption::kNone);
+  campaigned_at_ = ticks_;
+}
+
 void LogTruth::find_step_down(const NodeCall& call, bool asks_for_pre_votes) {
   if (node_.role_ != Role::kFollower || before_.role == Role::kFollower) return;
   Reasons reasons = call.is_tick ? reasons_to_campaign(call) : Reasons();
-  reasons.erase("");  // Only a campaign may lack a reason.
   if (call.received != nullptr) {
     const std::string sender = node_name(call.received->from);
     const Term term = term_in(call.received->message);
@@ -155,6 +161,18 @@ void LogTruth::find_step_down(const NodeCall& call, bool asks_for_pre_votes) {
   }
 }
 
+// True if a current leader has sent requests within the last election timeout,
+// but none of them has reached Raft.
+bool LogTruth::has_guard_refused_leader() const {
+#if RAFT_HAS_OPERATIONS
+  const int timeout = node_.options_.election_ticks_min;
+  return ticks_ - leader_heard_at_ >= timeout &&
+         ticks_ - guard_heard_leader_at_ < timeout;
+#else
+  return false;
+#endif
+}
+
 LogTruth::Reasons LogTruth::reasons_to_campaign(const NodeCall& call) const {
 #if RAFT_HAS_MEMBERS
   if (call.received &&
@@ -168,17 +186,12 @@ LogTruth::Reasons LogTruth::reasons_to_campaign(const NodeCall& call) const {
   if (!call.is_tick || before_.role == Role::kLeader) return {};
   Reasons reasons;
   const int timeout = node_.options_.election_ticks_min;
-  if (ticks_ - leader_heard_at_ >= timeout) {
+  if (ticks_ - leader_heard_at_ >= timeout && !has_guard_refused_leader()) {
     reasons.insert(
         before_.leader == kNoNode
             ? "it has heard from no current leader for an election timeout"
             : "it has not heard from the leader, " + node_name(before_.leader) +
                   ", for an election timeout");
-#if RAFT_HAS_OPERATIONS
-    // A leader has sent requests, but the guard has kept them from Raft.
-    // That is no reason of Raft's, so the sentence gives none.
-    if (ticks_ - guard_heard_leader_at_ < timeout) reasons = {""};
-#endif
   }
   if (ticks_ - campaigned_at_ < timeout) return reasons;
   const Term term = before_.ballot.current_term;
