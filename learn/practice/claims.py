@@ -115,20 +115,21 @@ def message(failure: str) -> str:
     return text if is_wrong_answer(failure) else crashes.explained(text)
 
 
-def finding(failure: str, subject: str = "") -> str:
-    """Describes the failure for the learner. For a comparison, shows its message, its `subject`
-    (see assertions.py) and both values. For a condition, shows its message, and the condition too
-    unless the message is a sentence, which ends with a full stop."""
+def finding(failure: str) -> str:
+    """Describes the failure for the learner. For a comparison, shows its message, its subject
+    (see tests/support/subject.h) and both values. For a condition, shows its message, and the
+    condition too unless the message is a sentence, which ends with a full stop."""
     if not is_wrong_answer(failure):
         return message(failure)
     message_lines, parts = [], {}
-    for line in message(failure).split("\n")[1:]:  # The first line is like "assertion failed".
+    heading, *details = message(failure).split("\n")
+    for line in details:
         if part := _PART.fullmatch(line):
             parts[part[1]] = part[2]
         else:
             message_lines.append(line.removeprefix("- "))
     lines = [" ".join(["It fails here:", *message_lines])]
-    if subject:
+    if subject := heading.partition("equality assertion failed: ")[2]:
         lines.append(f"The test checks:  {subject}")
     if "Actual" in parts:
         lines += [f"The test expects: {parts.get('Expected') or '(nothing)'}",

@@ -2,7 +2,7 @@
 """Tests how claims.py parses a failed test's output, and how it turns names into sentences."""
 import unittest
 
-from learn.practice import assertions, claims
+from learn.practice import claims
 
 ENDED = ("raft::a_test::one_vote: its process ended by a signal: "
          "Segmentation fault")
@@ -41,21 +41,14 @@ class ClaimsTest(unittest.TestCase):
             self.assertEqual(f"It fails here:{found}", claims.finding(
                 f"a_test.cc:3:Assertion\nTest name: a\nassertion failed\n{failure}"))
 
-    def test_each_line_of_a_comparison_has_the_expression_that_it_checks(self):
-        source = """void ask() { ASSERT_EQUAL(1, sent.size()); }
-            TEST(a) {
-              CPPUNIT_ASSERT_EQUAL(kNoNode, node.leader_id());  // ASSERT_EQUAL(a, b)
-              CPPUNIT_ASSERT_EQUAL_MESSAGE("a, (b", size / 2 + 1, quorum(
-                  {1, 2}, ")")
-                  .size());
-              ASSERT_EQUAL(std::map<int, int>{{1, 2}}, votes);
-              CPPUNIT_ASSERT_LESS(kMax, count);
-              CPPUNIT_ASSERT(a);
-            }"""
+    def test_a_finding_has_the_subject_of_a_comparison(self):
+        failure = ("a_test.cc:3:Assertion\nTest name: a\n"
+                   "equality assertion failed: node.role() == Role::kLeader\n"
+                   "- Expected: kLeader\n- Actual  : kFollower")
 
-        self.assertEqual({1: "sent.size(), in ask()", 3: "node.leader_id() == kNoNode",
-                          **dict.fromkeys([4, 5, 6], 'quorum({1, 2}, ")").size()'),
-                          7: "votes", 8: "count"}, assertions.subjects_in(source))
+        self.assertEqual("It fails here:\nThe test checks:  node.role() == Role::kLeader\n"
+                         "The test expects: kLeader\nBut it finds:     kFollower",
+                         claims.finding(failure))
 
     def test_a_claim_is_written_as_the_paper_writes(self):
         for name, claim in [("an_older_terms_entry", "an older term's entry"),

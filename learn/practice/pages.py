@@ -6,7 +6,7 @@ import itertools
 import pathlib
 import shlex
 
-from learn.practice import assertions, claims, contracts, crashes, drawing, functions, questions
+from learn.practice import claims, contracts, crashes, drawing, functions, questions
 from learn.practice.course import BLANK, Course, Exercise
 from learn.practice.mine import Mine
 from learn.practice.progress import Progress
@@ -272,8 +272,7 @@ class Pages:
 
     def finding(self, exercise: Exercise, failed: Failed) -> str:
         """Says what the test has checked and found, or why it has crashed."""
-        subject = assertions.subject_of(self.course.root, failed.message)
-        return self._with_short_path(exercise, claims.finding(failed.message, subject))
+        return self._with_short_path(exercise, claims.finding(failed.message))
 
     def _story(self, exercise: Exercise, failed: Failed, source: claims.Source | None) -> str:
         """Returns the paragraph that explains the failure: the test's *story* from tests.md, or

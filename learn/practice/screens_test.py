@@ -9,7 +9,7 @@ import tempfile
 import unittest
 from unittest import mock
 
-from learn.practice import assertions, claims, mistakes, paging, questions
+from learn.practice import claims, mistakes, paging, questions
 from learn.practice.course import Course
 from learn.practice.screen_check import ScreenCheck
 from learn.practice.terminal import Terminal
@@ -17,11 +17,9 @@ from learn.practice.verdicts import Failed, Verdict
 
 COURSE = Course(pathlib.Path(__file__).resolve().parents[2])
 SEED = int(os.environ.get("SEED", 1))
-# The made-up finding names a real comparison, so that the screen shows its subject.
-HEADER = "tests/paper/follower.h"
-FINDING = f"""\
-{HEADER}:{min(assertions.subjects_in((COURSE.root / HEADER).read_text("utf-8")))}:Assertion
-equality assertion failed
+FINDING = """\
+tests/paper/follower.h:42:Assertion
+equality assertion failed: messages_of(done.output).size(), in step()
 - Expected: 1
 - Actual  : 2
 - A message that names the case, and says what has happened in it. It takes two rows of the screen.

@@ -6,11 +6,12 @@
 //   log.lines();  // {"Warning w"}
 #pragma once
 
-#include <cppunit/TestAssert.h>
 #include <iostream>
 #include <sstream>
 #include <string>
 #include <vector>
+
+#include "tests/support/subject.h"
 
 namespace raft {
 

@@ -1,6 +1,6 @@
 #include "tests/support/client_program.h"
 
-#include <cppunit/TestAssert.h>
+#include "tests/support/subject.h"
 
 namespace raft {
 namespace {

@@ -1,14 +1,18 @@
 // ASSERT_EQUAL(expected, actual) is CPPUNIT_ASSERT_EQUAL for all that has an
 // operator==. A failure shows both values, with the names of their fields.
+//
+// A failure also names its subject (subject.h), unless the macro can't tell its
+// two arguments apart. So put an argument such as Log{1, 2} in parentheses.
 #pragma once
 
-#include <cppunit/TestAssert.h>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <type_traits>
 #include <utility>
 #include <variant>
+
+#include "tests/support/subject.h"
 
 namespace raft::equal {
 
@@ -97,15 +101,22 @@ std::string shown(const T& value) {
 
 template <class Expected, class Actual>
 void check(const CppUnit::SourceLine& place,
+           const Subject& subject,
            const Expected& expected,
            const Actual& actual) {
   if (expected == actual) return;
   const std::string wanted = shown(expected);
   std::string found = shown(actual);
   if (found == wanted) found += ", with another difference";
-  CppUnit::assertEquals(wanted, found, place, "");
+  assert_equal(wanted, found, place, subject, "");
 }
 
 }  // namespace raft::equal
 
-#define ASSERT_EQUAL(...) raft::equal::check(CPPUNIT_SOURCELINE(), __VA_ARGS__)
+// A comma between braces gives the macro further arguments.
+#define ASSERT_EQUAL(expected, actual, ...)                            \
+  raft::equal::check(                                                  \
+      CPPUNIT_SOURCELINE(),                                            \
+      {#expected, sizeof(#__VA_ARGS__) == 1 ? #actual : "", __func__}, \
+      expected,                                                        \
+      actual __VA_OPT__(, ) __VA_ARGS__)

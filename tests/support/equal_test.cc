@@ -1,4 +1,4 @@
-// What a failed ASSERT_EQUAL says.
+// What a failed comparison says: both values, and its subject.
 #include "tests/support/equal.h"
 
 #include <cppunit/Exception.h>
@@ -26,6 +26,54 @@ std::string failure_of(const auto& expected, const auto& actual) {
     return failure.message().details();
   }
   return "none";
+}
+
+std::string heading_of_failure(const auto& act) {
+  try {
+    act();
+  } catch (const CppUnit::Exception& failure) {
+    return failure.message().shortDescription();
+  }
+  return "none";
+}
+
+void expect_one(int number) {
+  ASSERT_EQUAL(1, number);
+}
+
+#define EXPECT_HEADING(ending, assertion)                     \
+  CPPUNIT_ASSERT_EQUAL("equality assertion failed"s + ending, \
+                       heading_of_failure([&] { assertion; }))
+
+TEST(each_comparison_names_the_actual_expression_but_not_the_expected_one) {
+  const int size = 5;
+
+  EXPECT_HEADING(": size", ASSERT_EQUAL(size / 2 + 1, size));
+  EXPECT_HEADING(": size", CPPUNIT_ASSERT_EQUAL(size / 2 + 1, size));
+  EXPECT_HEADING(": size", CPPUNIT_ASSERT_EQUAL_MESSAGE("a, (b", 3, size));
+}
+
+TEST(a_subject_has_the_name_of_an_expected_constant) {
+  constexpr int kMax = 3;
+  const int keys = 3;
+  const Entry entry;
+
+  EXPECT_HEADING(": entry.type == Kind::kNoOp",
+                 ASSERT_EQUAL(Kind::kNoOp, entry.type));
+  EXPECT_HEADING(": entry.term == kMax", ASSERT_EQUAL(kMax, entry.term));
+  EXPECT_HEADING(": entry.term", ASSERT_EQUAL(kMax / 2, entry.term));
+  EXPECT_HEADING(": entry.term", ASSERT_EQUAL(keys, entry.term));
+}
+
+TEST(a_subject_in_a_helper_names_that_helper) {
+  EXPECT_HEADING(": number, in expect_one()", expect_one(2));
+}
+
+TEST(a_comma_between_braces_hides_the_subject_unless_it_is_in_parentheses) {
+  const std::vector<int> votes;
+
+  EXPECT_HEADING("", ASSERT_EQUAL(std::vector{1, 2}, votes));
+  EXPECT_HEADING(": votes", ASSERT_EQUAL((std::vector{1, 2}), votes));
 }
 
 TEST(equal_values_of_two_types_pass) {

@@ -1,10 +1,10 @@
 #include "tests/support/http_cluster.h"
 
-#include <cppunit/TestAssert.h>
 #include <utility>
 
 #include "common/deadline.h"
 #include "tests/support/response_summary.h"
+#include "tests/support/subject.h"
 #include "tests/support/wait_until.h"
 
 namespace raft {

@@ -20,6 +20,12 @@ struct Asserter {
   [[noreturn]] static void fail(const std::string& detail,
                                 SourceLine place,
                                 const std::string& message = "");
+  // For tests/support/subject.h. Only book/write/suite.h defines it.
+  [[noreturn]] static void failNotEqual(const std::string& expected,
+                                        const std::string& actual,
+                                        SourceLine place,
+                                        const std::string& message,
+                                        const std::string& heading);
 };
 
 template <class T>
