@@ -8,6 +8,7 @@ package_files()
 _DATA = glob(["*.py"]) + [
     "//learn/playground:sources",
     "//learn/timeline:sources",
+    "//tests/support:servers",
 ] + [
     "//%s:%s" % (stage, program)
     for stage in ["stage3_log_repl", "stage6_election", "stage8_membership"]

@@ -11,8 +11,8 @@ from collections.abc import Callable
 
 from learn.playground.engine import Engine
 from tests.playground.real_cluster import RealCluster
-from tests.playground.server import wait_until
 from tests.playground.simulation import Step, program_of, text_of
+from tests.support.servers import wait_until
 
 _TIMEOUT_FACTORS = (1, 2, 4, 8)  # for the first attempt, and for each retry
 # Rounds of heartbeats to wait for: one takes a follower's state to the leader, and the next takes

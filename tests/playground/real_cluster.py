@@ -11,8 +11,8 @@ import shutil
 import tempfile
 
 from tests.playground.disk import read_disk
-from tests.playground.server import Json, Server
 from tests.playground.simulation import Row, program_of
+from tests.support.servers import Json, Server
 
 NODES_MAX = 6
 

@@ -20,7 +20,7 @@ from course_by_git import TREE, CourseByGitTest, run
 sys.path.insert(0, str(TREE))
 from learn import processes  # noqa: E402 (The path comes first.)
 from learn.practice.released import LAST_RELEASE  # noqa: E402
-from tests.playground.server import DEADLINE_SECONDS, Server, wait_until  # noqa: E402
+from tests.support.servers import DEADLINE_SECONDS, Server, wait_until  # noqa: E402
 
 STAGES = {7: "stage7_compaction", 8: "stage8_membership"}
 NODES = (1, 2, 3)
