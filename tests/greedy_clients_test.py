@@ -19,10 +19,14 @@ import resource
 import selectors
 import socket
 import subprocess
+import sys
 import tempfile
 import time
 import unittest
 from http.client import HTTPConnection
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
+from tests.support.servers import Server, wait_for, write_cluster_file  # noqa: E402
 
 MIB = 1 << 20
 BOUND_BYTES = 768 * MIB  # for 1,000 connections
@@ -57,7 +61,7 @@ class Lines:
                 line("cas", key="medium", expected="no", value="v"), line("cas", key="k", expected="no", value="v")]
 
     def __init__(self, node):
-        with socket.create_connection(node.address, 600) as connection:
+        with socket.create_connection(node.client_address, 600) as connection:
             self.file = connection.makefile("rwb")  # keeps the connection open
 
     def ask(self, request):
@@ -89,7 +93,7 @@ class Http:
                 http("PUT", "/v1/kv/large", session, value=LARGE[:9])]
 
     def __init__(self, node):
-        self.connection = HTTPConnection(*node.address, timeout=600)
+        self.connection = HTTPConnection(*node.client_address, timeout=600)
         self.has_leases = node.stage == "stage8_membership"
 
     def ask(self, method, target, **fields):
@@ -156,25 +160,22 @@ def drive(clients):
                     selector.modify(key.fileobj, key.data.events(), key.data)
 
 
-class Node:
+class Node(Server):
     def __init__(self, stage, directory):
-        with socket.create_server(("127.0.0.1", 0)) as one, socket.create_server(("127.0.0.1", 0)) as two:
-            self.address, self.peer = one.getsockname(), two.getsockname()
+        super().__init__(int(stage[len("stage")]), 1, directory)
         self.stage, self.directory = stage, directory
-        options = ["--base-port", str(self.address[1] - 1)]
+        options = []
         if stage != "stage0_kv":
-            (directory / "cluster").write_text(json.dumps({"cluster_id": "greedy", "nodes": [
-                {"id": 1, "client": "%s:%d" % self.address, "peer": "%s:%d" % self.peer}]}))
-            options = ["--id=1", f"--cluster={directory}/cluster", f"--data-dir={directory}"]
+            write_cluster_file(directory / "cluster", "greedy", [self])
+            options.append(f"--cluster={directory}/cluster")
         if stage == "stage8_membership":
             options.append(f"--snapshot-log-bytes={8 * MIB}")
-        self.process = subprocess.Popen([f"{stage}/server", "--log-level=none", *options],
-                                        stdout=subprocess.PIPE)
-        self.process.stdout.readline()
+        self.start([f"{stage}/server", "--log-level=none", *options], is_traced=False)
 
     def client(self, *words, value=None):
         limit = [] if self.stage == "stage0_kv" else ["--timeout-ms=30000"]
-        return subprocess.run([f"{self.stage}/client", "--server=%s:%d" % self.address, *limit, *words],
+        return subprocess.run([f"{self.stage}/client", "--server", self.member["client"],
+                               *limit, *words],
                               input=value, text=True, stdout=subprocess.PIPE, check=True).stdout
 
     def large_value(self):
@@ -193,10 +194,6 @@ class Node:
         log = 0 if self.stage == "stage8_membership" else sum(
             file.stat().st_size for file in self.directory.glob("*/*.log"))
         return int(status.split(field + ":")[1].split()[0]) * 1024 - log
-
-    def close(self):
-        self.process.kill()
-        self.process.communicate()
 
 
 def mix_of(protocol, node, count, seed):
@@ -219,10 +216,11 @@ def mix_of(protocol, node, count, seed):
     for _ in range(count):
         if count > 1 and rng.random() < unfinished_share:
             is_peer = node.stage == "stage8_membership" and rng.random() < 0.5
-            yield Greedy(node.peer if is_peer else node.address, [protocol.unfinished], False)
+            yield Greedy(node.peer_address if is_peer else node.client_address,
+                         [protocol.unfinished], False)
         else:
             requests = rng.choices(kinds, k=2000 if count == 1 else pipeline_depth)
-            yield Greedy(node.address, requests, rng.random() < reader_share)
+            yield Greedy(node.client_address, requests, rng.random() < reader_share)
 
 
 class GreedyClientsTest(unittest.TestCase):
@@ -246,7 +244,7 @@ class GreedyClientsTest(unittest.TestCase):
         node.client("put", "large", "--file=-", value=LARGE)
         node.client("put", "medium", MEDIUM)
         if protocol is Http:  # Make a large conflict response the session's stored result.
-            with socket.create_connection(node.address) as first:
+            with socket.create_connection(node.client_address) as first:
                 first.sendall(Http.requests[-2])
                 first.recv(1)
         honest = self.enterContext(contextlib.closing(protocol(node)))
@@ -267,10 +265,8 @@ class GreedyClientsTest(unittest.TestCase):
         print(f"seed {seed}, {node.stage}, {count} clients: {peak // MIB} MiB at the peak, "
               f"{longest:.2f} s for the honest client", flush=True)
         self.assertLess(peak, BOUND_BYTES)
-        end = time.monotonic() + 60
-        while node.memory("VmRSS") - before > IDLE_BYTES:
-            self.assertLess(time.monotonic(), end, f"{(node.memory('VmRSS') - before) // MIB} MiB stay")
-            time.sleep(0.2)
+        wait_for(lambda: f"the release of {(node.memory('VmRSS') - before) // MIB} MiB",
+                 lambda: node.memory("VmRSS") - before <= IDLE_BYTES, seconds=60)
 
     def setUp(self):
         files = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
@@ -290,16 +286,14 @@ class GreedyClientsTest(unittest.TestCase):
             before = node.memory("RssAnon")
             with contextlib.ExitStack() as crowd:
                 for number in range(1000):
-                    client = crowd.enter_context(socket.create_connection(node.address))
+                    client = crowd.enter_context(socket.create_connection(node.client_address))
                     client.sendall(http("PUT", "/v1/kv/k", value="v" * 15_000)[:-1])
                     if number % 40 == 39:
                         response = honest.ask("PUT", f"/v1/kv/{number}", value="v" * 4000)
                         self.assertTrue(response["ok"])
                 taken = node.memory("RssAnon") - before
-            end = time.monotonic() + 60
-            while node.memory("RssAnon") - before > taken / 2:
-                self.assertLess(time.monotonic(), end, f"most of {taken // MIB} MiB stay")
-                time.sleep(0.2)
+            wait_for(f"the release of half of {taken // MIB} MiB",
+                     lambda: node.memory("RssAnon") - before <= taken / 2, seconds=60)
 
     def test_a_node_stays_within_its_bound_and_serves_others(self):
         for seed in [int(os.environ["SEED"])] if "SEED" in os.environ else range(1, PURE_MIXES + 3):

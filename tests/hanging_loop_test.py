@@ -3,11 +3,17 @@
 import contextlib
 import http.client
 import os
-import subprocess
+import pathlib
+import sys
 import tempfile
 import unittest
 
-from logging_test import PATIENCE_S, Ports, for_each_stage_with, wait_until, what_has
+from logging_test import for_each_stage_with
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
+from learn.bzl_tables import what_has  # noqa: E402
+from learn.ports import Ports  # noqa: E402
+from tests.support.servers import DEADLINE_SECONDS, Process, wait_for  # noqa: E402
 
 HANGS = "event loop hangs"
 
@@ -26,17 +32,13 @@ class Cluster(contextlib.ExitStack):
             self.start(node, [f"{stage}/server", "--log-level", log_level, *options])
 
     def start(self, node, command):
-        path = f"{self.directory}/pipe{node}"
+        path = pathlib.Path(self.directory, f"pipe{node}")
         os.mkfifo(path)
         self.pipes[node] = os.open(path, os.O_RDWR | os.O_NONBLOCK)
         self.callback(os.close, self.pipes[node])
-        with open(path, "wb") as log:
-            process = subprocess.Popen(
-                [*command, "--nodes", "2", "--id", str(node), "--data-dir", self.directory,
-                 "--base-port", str(self.ports.base), "--request-timeout-ms", "1000"],
-                stdout=log, stderr=log)
-        self.callback(process.wait)
-        self.callback(process.kill)
+        self.enter_context(Process(
+            [*command, "--nodes", "2", "--id", str(node), "--data-dir", self.directory,
+             "--base-port", str(self.ports.base), "--request-timeout-ms", "1000"], log=path))
 
     def fill_pipe(self, node):
         with contextlib.suppress(BlockingIOError):
@@ -47,7 +49,8 @@ class Cluster(contextlib.ExitStack):
         os.read(self.pipes[node], 1 << 20)
 
     def send(self, node, path, method="GET", body=None):
-        connection = http.client.HTTPConnection("127.0.0.1", self.ports.base + node, PATIENCE_S)
+        connection = http.client.HTTPConnection("127.0.0.1", self.ports.base + node,
+                                                DEADLINE_SECONDS)
         connection.request(method, path, body)
         return contextlib.closing(connection)
 
@@ -64,11 +67,11 @@ class Cluster(contextlib.ExitStack):
         return self.ask(1, "/v1/kv/k", "PUT", '{"value": "v"}')
 
     def wait_for(self, node, path, text):
-        wait_until(lambda: f"{text!r} in {self.ask(node, path)}",
-                   lambda: text in self.ask(node, path))
+        wait_for(lambda: f"{text!r} in {self.ask(node, path)}",
+                 lambda: text in self.ask(node, path))
 
     def wait_until_ready(self):
-        wait_until(self.put, lambda: self.put().startswith("200 "))
+        wait_for(lambda: f"a put: {self.put()}", lambda: self.put().startswith("200 "))
         for node in 1, 2:
             self.wait_for(node, "/readyz", "200 ")
 
@@ -88,7 +91,7 @@ class HangingLoopTest(unittest.TestCase):
                 self.assertRegex(cluster.ask(2, "/v1/kv/k"), f"^503 .*{HANGS}")
 
             cluster.empty_pipe(2)
-            wait_until(lambda: "recovery", lambda: HANGS not in cluster.ask(2, "/readyz"))
+            wait_for("recovery", lambda: HANGS not in cluster.ask(2, "/readyz"))
 
     @for_each_stage_with("members")
     def test_each_check_and_each_failed_request_of_a_leader_has_the_same_reason(self, stage):

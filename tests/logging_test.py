@@ -18,21 +18,7 @@ ROOT = pathlib.Path(__file__).resolve().parents[1]
 sys.path.append(str(ROOT))
 from learn.bzl_tables import STAGES, stages_with, what_has  # noqa: E402
 from learn.ports import Ports  # noqa: E402
-
-PATIENCE_S = 120
-
-
-def wait_until(what, condition):
-    end = time.monotonic() + PATIENCE_S
-    while not (result := condition()):
-        assert time.monotonic() < end, f"no {what()} within {PATIENCE_S} s"
-        time.sleep(0.05)
-    return result
-
-
-def kill_group(process):
-    if process.returncode is None:  # Otherwise the test has waited for its end.
-        os.killpg(process.pid, signal.SIGKILL)
+from tests.support.servers import DEADLINE_SECONDS, Process, wait_for  # noqa: E402
 
 
 class Cluster(contextlib.ExitStack):
@@ -52,20 +38,18 @@ class Cluster(contextlib.ExitStack):
 
     def start(self, command, **options):
         """All processes print into one file."""
-        with open(self.directory / "log", "a", encoding="utf-8") as log:
-            process = subprocess.Popen(
-                command, stdout=log, stderr=log, start_new_session=True,
-                env={"TMPDIR": str(self.directory)}, **{"cwd": self.directory, **options})
-        self.callback(process.wait)
-        self.callback(kill_group, process)
-        return process
+        return self.enter_context(Process(
+            command, self.directory / "log", env={"TMPDIR": str(self.directory)},
+            **{"cwd": self.directory, **options}))
 
     def log(self):
-        return (self.directory / "log").read_text(encoding="utf-8")
+        return self.launcher.output()
 
     def wait_for(self, pattern):
-        return wait_until(lambda: f"{pattern!r} in\n{self.log()}",
-                          lambda: re.search(pattern, self.log(), re.MULTILINE))
+        return self.launcher.wait_for_output(pattern)
+
+    def wait_until(self, condition):
+        return wait_for(lambda: f"a condition, with the log\n{self.log()}", condition)
 
     def client(self, node, *words):
         return subprocess.run(
@@ -76,15 +60,15 @@ class Cluster(contextlib.ExitStack):
         return json.loads(self.client(node, "status").stdout or "{}")
 
     def leader(self):
-        return wait_until(self.log, lambda: next(
+        return self.wait_until(lambda: next(
             (node for node in self.alive if self.status(node).get("role") == "leader"), None))
 
     def put(self, key, value):
-        wait_until(self.log, lambda: self.client(
+        self.wait_until(lambda: self.client(
             self.leader() if self.has["peers"] else 1, "put", key, value).returncode == 0)
 
     def wait_for_value(self, node, key, value):
-        wait_until(self.log, lambda: self.client(node, "get", key).stdout == value + "\n")
+        self.wait_until(lambda: self.client(node, "get", key).stdout == value + "\n")
 
     def set_faults(self, node, **faults):
         connection = http.client.HTTPConnection("127.0.0.1", self.ports.base + node)
@@ -98,7 +82,7 @@ class Cluster(contextlib.ExitStack):
     def pause(self, node):
         os.kill(self.pid(node), signal.SIGSTOP)
         threads = pathlib.Path(f"/proc/{self.pid(node)}/task")
-        wait_until(self.log, lambda: all(
+        self.wait_until(lambda: all(
             ") T " in stat.read_text() for stat in threads.glob("*/stat")))
 
     def kill(self, node, how=signal.SIGKILL):
@@ -113,12 +97,11 @@ def start_again_beside_an_old_node_4(cluster, *options):
     join = [*cluster.server, "--id", "4", "--join"]
     node_4 = cluster.start(join)
     add_member = cluster.wait_for(":client -- .*(add-member.*)")[1].split()
-    wait_until(cluster.log, lambda: cluster.client(1, *add_member).returncode == 0)
+    cluster.wait_until(lambda: cluster.client(1, *add_member).returncode == 0)
     cluster.put("color", "blue")
     cluster.wait_for_value(4, "color", "blue")
     for process in (cluster.launcher, node_4):
-        process.terminate()
-        process.wait()
+        process.stop()
     cluster.start([*cluster.server, *options])
     cluster.put("color", "green")  # Nodes that have committed nothing would follow node 4.
     cluster.start(join)
@@ -184,8 +167,8 @@ class LoggingTest(unittest.TestCase):
 
             words = cluster.wait_for(r"node 3 serves clients.*\n.*:client -- (.*)")[1].split()
 
-            subprocess.run([f"{stage}/client", "--timeout-ms", str(PATIENCE_S * 1000), *words],
-                           stdout=subprocess.DEVNULL, check=True)
+            subprocess.run([f"{stage}/client", "--timeout-ms", str(DEADLINE_SECONDS * 1000),
+                            *words], stdout=subprocess.DEVNULL, check=True)
 
     @for_each_stage_with("log")
     def test_a_follower_that_has_lost_its_entries_is_named_with_the_remedy(self, stage):
@@ -251,7 +234,7 @@ class LoggingTest(unittest.TestCase):
             (node,) = cluster.alive
             term = cluster.status(node)["term"]
 
-            wait_until(cluster.log, lambda: cluster.status(node)["term"] > term + 10)
+            cluster.wait_until(lambda: cluster.status(node)["term"] > term + 10)
 
             logged = re.findall(r"becomes a candidate in term (\d+)", cluster.log())
             self.assertLessEqual(max(map(int, logged)), term + 3)

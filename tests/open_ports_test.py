@@ -16,6 +16,7 @@ import unittest
 ROOT = pathlib.Path(__file__).resolve().parents[1]
 sys.path.append(str(ROOT))
 from learn.bzl_tables import stages_with, what_has  # noqa: E402
+from tests.support.servers import Process  # noqa: E402
 
 NAMESPACES = ["unshare", "--map-root-user", "--net", "--mount"]
 NETWORK = "ip link set lo up; ip address add 10.9.0.1/24 dev lo"
@@ -23,7 +24,6 @@ NETWORK = "ip link set lo up; ip address add 10.9.0.1/24 dev lo"
 HOSTS = "127.0.0.1 localhost\n127.0.1.1 debian\n10.9.0.1 kv localhost.example\n"
 STAGES = stages_with("peers")
 TLS = ["--tls-cert=../node.pem", "--tls-key=../node.key", "--tls-ca=../node.pem"]
-PATIENCE_S = 120
 
 
 class OpenPortsTest(unittest.TestCase):
@@ -48,17 +48,13 @@ class OpenPortsTest(unittest.TestCase):
         """Runs a server until it serves or exits. Returns its error, or "" if it has served."""
         directory = self.home / str(next(self.numbers))
         directory.mkdir()
-        with subprocess.Popen(
-                [pathlib.Path(stage, "server").absolute(), "--trace=trace", *options],
-                cwd=directory, env={"TMPDIR": str(directory)}, text=True,
-                stdout=subprocess.PIPE, stderr=subprocess.STDOUT) as server:
-            lines = []
-            for line in server.stdout:
-                lines.append(line)
-                if "Try, in another terminal" in line:
-                    server.send_signal(signal.SIGINT)
-                    server.communicate(timeout=PATIENCE_S)
-                    return ""
+        with Process([pathlib.Path(stage, "server").absolute(), "--trace=trace", *options],
+                     log=directory.with_suffix(".log"), cwd=directory,
+                     env={"TMPDIR": str(directory)}) as server:
+            if server.prints_before_exit("Try, in another terminal"):
+                server.stop(signal.SIGINT)
+                return ""
+        lines = server.output().splitlines()
         self.assertEqual((1, []), (server.returncode, list(directory.iterdir())), lines)
         return lines[-1]
 

@@ -3,10 +3,13 @@
 import os
 import pathlib
 import subprocess
+import sys
 import tempfile
 import unittest
 
-from logging_test import PATIENCE_S, Ports
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
+from learn.ports import Ports  # noqa: E402
+from tests.support.servers import DEADLINE_SECONDS  # noqa: E402
 
 STAGE = "stage3_log_repl"
 USERS_FILES = ["node-1.log", f"raft-data/{STAGE}/node-1/00000001.log"]
@@ -40,7 +43,7 @@ class FinishTest(unittest.TestCase):
         shell = subprocess.run(
             ["bash", "-c", SCRIPT, "bash", os.path.abspath("learn/shell.sh"), STAGE], cwd=home,
             env={**os.environ, "BASE_PORT": str(ports.base)}, stdout=subprocess.PIPE, text=True,
-            timeout=PATIENCE_S)
+            timeout=DEADLINE_SECONDS)
 
         self.assertEqual("3 jobs\nonly the user's job\n", shell.stdout)
         self.assertEqual(["bazel-bin", "node-1.log", "raft-data"], sorted(os.listdir(home)))

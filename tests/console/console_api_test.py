@@ -17,6 +17,7 @@ import urllib.parse
 import urllib.request
 
 import console_process
+from tests.support.servers import Process  # console_process has put the course on the path.
 
 
 def has_applied_entry(events):
@@ -336,9 +337,8 @@ class LauncherTest(unittest.TestCase):
                 self.skipTest("this stage has no data directory")
             data = words[words.index("--data-dir") + 1]
             console.ask("POST", "/api/nodes/3/kill")
-            node = subprocess.Popen([f"{console.stage}/server", *words[1:]], stdout=subprocess.PIPE)
-            self.addCleanup(node.communicate)
-            self.addCleanup(node.kill)
+            node = self.enterContext(
+                Process([f"{console.stage}/server", *words[1:]], stdout=subprocess.PIPE))
             self.assertIn(b"serves clients", node.stdout.readline())
 
             self.assertEqual(console.ask("POST", "/api/cluster", {"nodes": 2})[0], 409)

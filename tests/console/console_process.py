@@ -4,16 +4,15 @@ from __future__ import annotations
 import http.client
 import json
 import os
-import re
+import pathlib
 import signal
-import subprocess
 import tempfile
 import sys
-import time
 from typing import Any, Callable
 
 sys.path.append(os.path.join(os.path.dirname(os.path.realpath(__file__)), "../.."))
 from learn.ports import Ports  # noqa: E402
+from tests.support.servers import Process, wait_for  # noqa: E402
 
 # The stages whose servers are in the test's working directory.
 STAGES = sorted(name for name in os.listdir(".")
@@ -30,21 +29,14 @@ class Console:
         self.ports = Ports()
         self.base = self.ports.base
         self.temporary = tempfile.TemporaryDirectory()  # for the data that the cluster keeps
-        self.process = subprocess.Popen(
+        self.process = Process(
             [os.path.join(stage, self.server), "--console", "--base-port",
              str(self.base), *options],
-            stdout=subprocess.PIPE, stdin=subprocess.DEVNULL, text=True,
+            log=pathlib.Path(self.temporary.name, "stdout"), stderr=None,
             env={**os.environ, "TMPDIR": self.temporary.name})
-        self.output: list[str] = []
-        assert self.process.stdout
-        for line in self.process.stdout:
-            self.output.append(line.rstrip("\n"))
-            if line.startswith("http://"):
-                break
-        self.address = self.output[-1]
-        found = re.fullmatch(r"http://127\.0\.0\.1:(\d+)/#(\w+)", self.address)
-        assert found, self.output
-        self.port, self.token = int(found[1]), found[2]
+        found = self.process.prints_before_exit(r"^(http://127\.0\.0\.1:(\d+)/#(\w+))\n")
+        assert found, self.process.output()
+        self.address, self.port, self.token = found[1], int(found[2]), found[3]
         self.host = f"127.0.0.1:{self.port}"
 
     def __enter__(self) -> Console:
@@ -56,11 +48,7 @@ class Console:
 
     def stop(self) -> int:
         """Stops the cluster as Ctrl-C does, and returns the server's exit status."""
-        if self.process.poll() is None:
-            self.process.send_signal(signal.SIGINT)
-        status = self.process.wait(DEADLINE_S)
-        assert self.process.stdout
-        self.process.stdout.close()
+        status = self.process.stop(signal.SIGINT, DEADLINE_S)
         self.ports.release()
         return status
 
@@ -99,9 +87,4 @@ class Console:
     def wait_for(self, what: str,
                  is_true: Callable[[list[dict[str, Any]]], object]) -> None:
         """Waits until is_true(events) holds. `what` names the condition if the wait times out."""
-        end = time.monotonic() + DEADLINE_S
-        while time.monotonic() < end:
-            if is_true(self.events()):
-                return
-            time.sleep(0.1)
-        raise AssertionError(f"no {what} within {DEADLINE_S} s")
+        wait_for(what, lambda: is_true(self.events()), DEADLINE_S)

@@ -11,7 +11,6 @@ from learn import processes
 from tests.playground.comparison import Comparison, Difference, compare, simulate
 from tests.playground.real_cluster import RealCluster
 from tests.playground.scripts import random_script
-from tests.support import servers
 
 # Each script's name, with its stage and its commands (docs/playground.md). README.md says why a
 # node restarts before it is nominated, and after it has lost.
@@ -66,7 +65,7 @@ class AgreementTest(unittest.TestCase):
             comparison = Comparison(real)
             comparison.play(start)
 
-            with mock.patch.object(servers, "DEADLINE_SECONDS", 0), \
+            with mock.patch("tests.playground.comparison.DEADLINE_SECONDS", 0), \
                     self.assertRaisesRegex(Difference, '"get x" is .*, but a simulated'):
                 comparison.play(read)
 

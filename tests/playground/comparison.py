@@ -14,6 +14,7 @@ from tests.playground.real_cluster import RealCluster
 from tests.playground.simulation import Step, program_of, text_of
 from tests.support.servers import wait_until
 
+DEADLINE_SECONDS = 30  # for the real servers to agree with a step of the simulation
 _TIMEOUT_FACTORS = (1, 2, 4, 8)  # for the first attempt, and for each retry
 # Rounds of heartbeats to wait for: one takes a follower's state to the leader, and the next takes
 # the result to the other followers.
@@ -162,7 +163,7 @@ class Comparison:
             last = latest
             return not last
 
-        if not wait_until(is_over):
+        if not wait_until(is_over, DEADLINE_SECONDS):
             raise Difference(f"{last}, after: {script}")
 
     def _heartbeats(self, step: Step, leader: int) -> collections.Counter[int]:

@@ -5,14 +5,13 @@ It never waits for their effects; comparison.py does. README.md explains the two
 import concurrent.futures
 import contextlib
 import dataclasses
-import json
 import pathlib
 import shutil
 import tempfile
 
 from tests.playground.disk import read_disk
 from tests.playground.simulation import Row, program_of
-from tests.support.servers import Json, Server
+from tests.support.servers import Json, Server, write_cluster_file
 
 NODES_MAX = 6
 
@@ -126,8 +125,8 @@ class RealCluster(contextlib.ExitStack):
     def _create_cluster(self, size: int) -> None:
         self._founders = size
         nodes = list(range(1, size + 1))
-        (self._directory / "cluster.json").write_text(json.dumps(
-            {"cluster_id": "playground", "nodes": [self.servers[id].member for id in nodes]}))
+        write_cluster_file(self._directory / "cluster.json", "playground",
+                           (self.servers[id] for id in nodes))
         self._restart(nodes)
 
     def _kill(self, nodes: list[int]) -> None:

@@ -6,6 +6,7 @@ without the lock. The client forks a supervisor process, whose child is the comm
 print each change, and end when its reader does.
 """
 import array
+import contextlib
 import fcntl
 import json
 import os
@@ -22,7 +23,7 @@ import time
 import unittest
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2]))
-from learn.ports import reserve_port  # noqa: E402 (The path comes first.)
+from tests.support.servers import Server, wait_for, write_cluster_file  # noqa: E402
 
 CLIENT = pathlib.Path("stage8_membership/client").absolute()
 SERVER = pathlib.Path("stage8_membership/server").absolute()
@@ -31,13 +32,6 @@ DEADLINE_S = 40
 # A shell script that prints its pid, and then the name of each signal that it gets.
 JOB = """for s in HUP INT QUIT USR1 TERM; do trap "echo $s" $s; done
 echo $$; i=0; while [ $i -lt 15 ]; do sleep 0.1; i=$((i + 1)); done"""
-
-
-def wait_until(is_true):
-    end = time.monotonic() + DEADLINE_S
-    while not is_true():
-        assert time.monotonic() < end, "nothing happens"
-        time.sleep(0.02)
 
 
 def children_of(pid):
@@ -55,12 +49,11 @@ class LockTest(unittest.TestCase):
         directory = tempfile.TemporaryDirectory()
         self.addCleanup(directory.cleanup)
         self.directory = pathlib.Path(directory.name)
-        addresses = ["%s:%d" % self.enterContext(reserve_port()).getsockname() for _ in range(2)]
-        (self.directory / "cluster").write_text(json.dumps({
-            "cluster_id": "lock",
-            "nodes": [{"id": 1, "client": addresses[0], "peer": addresses[1]}]}))
-        self.server = self.start([SERVER, "--id", "1", "--cluster", "cluster",
-                                  "--data-dir", "data", "--log-level", "none"])
+        node = self.enterContext(contextlib.closing(Server(8, 1, self.directory)))
+        write_cluster_file(self.directory / "cluster", "lock", [node])
+        node.start([SERVER, "--cluster", self.directory / "cluster", "--log-level", "none"],
+                   is_traced=False)
+        self.server = node.process
         self.client = [CLIENT, "--cluster", self.directory / "cluster"]
         subprocess.run([*self.client, "put", "a", "b"], check=True)
 
@@ -131,7 +124,7 @@ class LockTest(unittest.TestCase):
     def test_a_command_ends_in_time_when_nobody_reads_its_output(self):
         job = self.lock("flock", "file", "sh", "-c", "echo ready; yes >&2; true")
         self.assertEqual("ready\n", job.stdout.readline())
-        wait_until(lambda: is_full(job.stderr))
+        wait_for("a full pipe", lambda: is_full(job.stderr), DEADLINE_S)
         subprocess.run([*self.client, "delete", "l"], check=True)
         subprocess.run(["flock", "-w", str(DEADLINE_S), "file", "true"],
                        cwd=self.directory, check=True)

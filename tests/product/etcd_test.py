@@ -7,6 +7,7 @@ processes.
 import asyncio
 import base64
 import concurrent.futures
+import contextlib
 import http.client
 import json
 import os
@@ -19,19 +20,21 @@ import ssl
 import subprocess
 import sys
 import tempfile
-import time
 import unittest
 import unittest.mock
 import urllib.error
 import urllib.request
 
 TREE = pathlib.Path(__file__).resolve().parents[2]
-sys.path[:0] = [str(TREE / "examples"), str(TREE / "tests/console")]
-import console_process  # noqa: E402 (The path comes first.)
+sys.path[:0] = [str(TREE / "examples"), str(TREE)]
+from learn.ports import Ports  # noqa: E402 (The path comes first.)
+from tests.support.servers import Process, wait_for  # noqa: E402
 try:
     import etcd  # noqa: E402
 except ModuleNotFoundError as missing:  # ./check installs it in CI only.
     sys.exit(print(f"SKIPPED: {missing}"))
+
+DEADLINE_S = 60
 
 
 def text(word):
@@ -250,7 +253,7 @@ class WatchTest(StoredKeys, unittest.IsolatedAsyncioTestCase):
         return await self.next_of(results)
 
     async def next_of(self, results):
-        return etcd.as_etcd(await asyncio.wait_for(anext(results), console_process.DEADLINE_S))
+        return etcd.as_etcd(await asyncio.wait_for(anext(results), DEADLINE_S))
 
     async def test_a_watch_that_sees_few_states_gets_every_event_or_is_canceled(self):
         rng, endings = random.Random(1), set()
@@ -333,7 +336,7 @@ class WatchTest(StoredKeys, unittest.IsolatedAsyncioTestCase):
         service.read = unittest.mock.AsyncMock(return_value=self.stored())
 
         async with service.turn:
-            await asyncio.wait_for(service.show_to_watches(), console_process.DEADLINE_S)
+            await asyncio.wait_for(service.show_to_watches(), DEADLINE_S)
 
         service.read.assert_awaited_once()
         self.assertTrue(all(watch.has_news.is_set() for watch in service.watches))
@@ -381,7 +384,7 @@ class Service(unittest.TestCase):
 
     @classmethod
     def setUpClass(cls):
-        ports = console_process.Ports()
+        ports = Ports()
         cls.addClassCleanup(ports.release)
         cls.folder = tempfile.mkdtemp()
         cls.addClassCleanup(shutil.rmtree, cls.folder)
@@ -403,26 +406,21 @@ class Service(unittest.TestCase):
 
     @classmethod
     def start(cls, name, *command):
-        with open(f"{cls.folder}/{name}", "w") as log:
-            output = log if name == "store" else cls.output or log
-            process = subprocess.Popen(command, stdout=output, stderr=log,
-                                       env={**os.environ, "TMPDIR": cls.folder})
-        cls.addClassCleanup(process.wait)
-        cls.addClassCleanup(process.terminate)
+        stdout = {"stdout": cls.output} if cls.output and name != "store" else {}
+        process = cls.enterClassContext(Process(
+            command, pathlib.Path(cls.folder, name), env={**os.environ, "TMPDIR": cls.folder},
+            **stdout))
+        cls.addClassCleanup(process.stop)
         return process
 
     @classmethod
     def wait_for(cls, condition):
-        """Returns the condition's first true result."""
-        end = time.monotonic() + console_process.DEADLINE_S
-        while time.monotonic() < end:
-            try:
-                if result := condition():
-                    return result
-            except OSError:
-                pass
-            time.sleep(0.1)
-        raise AssertionError("this takes too long")
+        """Returns the condition's first true result. Its requests may fail until then."""
+        def result():
+            with contextlib.suppress(OSError):
+                return condition()
+
+        return wait_for("a response", result, DEADLINE_S)
 
     @classmethod
     def open(cls, service, path, request, **headers):
@@ -602,7 +600,7 @@ class FailingOutputTest(Service):
         self.addCleanup(self.processes[1].stdout.close)
         self.put_long_keys(self.services[1])
         self.processes[1].terminate()
-        self.assertEqual(0, self.processes[1].wait(timeout=console_process.DEADLINE_S))
+        self.assertEqual(0, self.processes[1].wait(timeout=DEADLINE_S))
 
 
 class FirstVersionTest(Service):

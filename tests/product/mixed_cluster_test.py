@@ -8,7 +8,6 @@ stages 7 and 8, with the old build in the majority and then with the new one.
 """
 import contextlib
 import http.client
-import json
 import pathlib
 import shutil
 import sys
@@ -20,7 +19,8 @@ from course_by_git import TREE, CourseByGitTest, run
 sys.path.insert(0, str(TREE))
 from learn import processes  # noqa: E402 (The path comes first.)
 from learn.practice.released import LAST_RELEASE  # noqa: E402
-from tests.support.servers import DEADLINE_SECONDS, Server, wait_until  # noqa: E402
+from tests.support.servers import (  # noqa: E402
+    DEADLINE_SECONDS, Server, wait_for, write_cluster_file)
 
 STAGES = {7: "stage7_compaction", 8: "stage8_membership"}
 NODES = (1, 2, 3)
@@ -40,8 +40,7 @@ class MixedCluster(contextlib.ExitStack):
         self.write_cluster_file("mixed")
 
     def write_cluster_file(self, cluster_id):
-        self.file.write_text(json.dumps(
-            {"cluster_id": cluster_id, "nodes": [one.member for one in self.servers.values()]}))
+        write_cluster_file(self.file, cluster_id, self.servers.values())
 
     def start(self, nodes=NODES, options=()):
         for node in nodes:
@@ -61,10 +60,9 @@ class MixedCluster(contextlib.ExitStack):
             shutil.rmtree(self.servers[node].data)
 
     def wait_for(self, what, condition):
-        if not wait_until(condition):
-            raise AssertionError(f"waited {DEADLINE_SECONDS} s for {what}" + "".join(
-                f"\n--- node {node}, {self.programs[node]}:\n{server.output()}"
-                for node, server in self.servers.items()))
+        wait_for(lambda: what + "".join(
+            f"\n--- node {node}, {self.programs[node]}:\n{server.output()}"
+            for node, server in self.servers.items()), condition)
 
     def leader(self):
         """The status of a node that leads; empty if none does."""

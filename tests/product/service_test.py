@@ -16,12 +16,12 @@ import socket
 import subprocess
 import sys
 import tempfile
-import time
 import unittest
 import urllib.request
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2]))
 from learn.ports import reserve_port  # noqa: E402 (The path comes first.)
+from tests.support.servers import Process, wait_for  # noqa: E402
 
 SERVER = pathlib.Path("stage8_membership/server").absolute()
 CLIENT = pathlib.Path("stage8_membership/client").absolute()
@@ -57,27 +57,20 @@ class ServiceTest(unittest.TestCase):
 
     def start(self, launcher=SYSTEMD, **environment):
         """Starts the server, with self.journal as its stderr. launcher=[] is without systemd."""
-        with open(self.journal, "w") as journal:
-            file = os.fstat(journal.fileno())
-            server = subprocess.Popen(
-                [*launcher, SERVER, "--config", self.directory / "server.conf"],
-                env={**os.environ, **environment,
-                     "JOURNAL_STREAM": f"{file.st_dev}:{file.st_ino}"},
-                stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL,
-                stderr=journal)
-        self.addCleanup(server.wait)
-        self.addCleanup(server.kill)
-        return server
+        self.journal.write_text("")
+        file = self.journal.stat()
+        return self.enterContext(Process(
+            [*launcher, SERVER, "--config", self.directory / "server.conf"], self.journal,
+            env={**os.environ, **environment, "JOURNAL_STREAM": f"{file.st_dev}:{file.st_ino}"},
+            stdout=subprocess.DEVNULL))
 
     def wait_until_ready(self, server):
-        deadline = time.monotonic() + START_S
-        while True:
+        def is_ready():
             self.assertIsNone(server.poll(), self.journal.read_text())
-            self.assertLess(time.monotonic(), deadline)
-            try:
+            with contextlib.suppress(OSError):
                 return self.get("/readyz")
-            except OSError:
-                time.sleep(0.02)
+
+        wait_for("a ready server", is_ready, START_S)
 
     def get(self, path):
         with urllib.request.urlopen(f"http://{self.address}{path}") as answer:
@@ -89,8 +82,7 @@ class ServiceTest(unittest.TestCase):
             stdin=subprocess.DEVNULL, stdout=subprocess.PIPE).stdout
 
     def stop(self, server):
-        server.terminate()
-        self.assertEqual(0, server.wait())
+        self.assertEqual(0, server.stop())
 
     def test_the_version_is_the_stage_for_scripts_and_more_for_people(self):
         def git(*arguments):
@@ -285,10 +277,7 @@ class ServiceTest(unittest.TestCase):
         [seen] = (file for file in system.iterdir() if file.suffix != ".part")
         before = int(seen.read_text())
         self.client("put", "k", "v")
-        deadline = time.monotonic() + START_S
-        while int(seen.read_text() or 0) <= before:
-            self.assertLess(time.monotonic(), deadline)
-            time.sleep(0.02)
+        wait_for("a later mark", lambda: int(seen.read_text() or 0) > before, START_S)
         self.stop(server)
 
         for data, found in ("empty", "none"), ("old", "an older copy"):

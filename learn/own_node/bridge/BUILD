@@ -15,6 +15,7 @@ python_test(
         "//learn:bzl_tables",
         "//stage6_election:client",
         "//stage6_election:own_server",
-    ] + code_in(["learn", "tests/console"]),
+        "//tests/support:servers",
+    ] + code_in(["learn"]),
     tags = needs_stage(6),
 )

@@ -6,12 +6,12 @@ import shutil
 import subprocess
 import sys
 import tempfile
-import time
 import unittest
 
 TREE = pathlib.Path(__file__).resolve().parents[3]
-sys.path.insert(0, str(TREE / "tests/console"))
-import console_process  # noqa: E402 (The path comes first.)
+sys.path.insert(0, str(TREE))
+from learn.ports import Ports  # noqa: E402 (The path comes first.)
+from tests.support.servers import Process, wait_for  # noqa: E402
 
 DEADLINE_S = 60
 
@@ -44,31 +44,28 @@ if signal.sigtimedwait([signal.SIGTERM], 30) and os.path.isdir(sys.argv[-1]):
 
 class OwnServerTest(unittest.TestCase):
     def setUp(self) -> None:
-        self.ports = console_process.Ports()
+        self.ports = Ports()
         self.addCleanup(self.ports.release)
         directory = tempfile.TemporaryDirectory()
         self.addCleanup(directory.cleanup)
         self.directory = pathlib.Path(directory.name)
         self.log = self.directory / "log"
 
-    def start(self, node: str, program: pathlib.Path) -> subprocess.Popen:
+    def start(self, node: str, program: pathlib.Path) -> Process:
         """Starts three nodes. `program` replaces the Raft code of `node`, an id or "all". With
         "relay", it is a TCP relay in front of each node's peer port instead."""
-        with open(self.log, "w", encoding="utf-8") as log:
-            server = subprocess.Popen(
-                [os.path.abspath("stage6_election/own_server"), "--nodes=3",
-                 f"--base-port={self.ports.base}"], cwd=self.directory, stdout=log, stderr=log,
-                env={**os.environ, "TMPDIR": str(self.directory), "RAFT_OWN_NODE": node,
-                     "RAFT_OWN_PROGRAM": f"{sys.executable} {program}"})
-        self.addCleanup(server.wait)
-        self.addCleanup(server.terminate)
+        self.log.write_text("")
+        server = self.enterContext(Process(
+            [os.path.abspath("stage6_election/own_server"), "--nodes=3",
+             f"--base-port={self.ports.base}"], self.log, cwd=self.directory,
+            env={**os.environ, "TMPDIR": str(self.directory), "RAFT_OWN_NODE": node,
+                 "RAFT_OWN_PROGRAM": f"{sys.executable} {program}"}))
+        self.addCleanup(server.stop)
         return server
 
     def wait_for_log(self, text: str) -> None:
-        deadline = time.monotonic() + DEADLINE_S
-        while text not in self.log.read_text():
-            self.assertLess(time.monotonic(), deadline, self.log.read_text())
-            time.sleep(0.1)
+        wait_for(lambda: f"{text!r} in\n{self.log.read_text()}",
+                 lambda: text in self.log.read_text(), DEADLINE_S)
 
     def ask(self, *words: str, timeout_ms: int = 60_000) -> str:
         """Runs the stage's client, and returns its output."""
@@ -86,8 +83,7 @@ class OwnServerTest(unittest.TestCase):
     def test_nodes_talk_through_relays_and_only_through_them(self) -> None:
         server = self.start("relay", TREE / "learn/own_node/solutions/relay.py")
         self.ask("put", "greeting", "hello")
-        server.terminate()
-        self.assertEqual(0, server.wait(DEADLINE_S))
+        self.assertEqual(0, server.stop(seconds=DEADLINE_S))
 
         program = self.directory / "no_relay.py"
         program.write_text("import sys; print('ports', *sys.argv[1:])", encoding="utf-8")
@@ -115,8 +111,7 @@ class OwnServerTest(unittest.TestCase):
         program.write_text("import sys, time; print('I hang', file=sys.stderr); time.sleep(99)")
         server = self.start("1", program)
         self.wait_for_log("I hang")
-        server.terminate()
-        self.assertEqual(0, server.wait(9))  # After 10 s, the launcher would kill the node.
+        self.assertEqual(0, server.stop(seconds=9))  # After 10 s, the launcher would kill the node.
 
     def test_a_program_without_the_mark_ends_with_its_node(self) -> None:
         # Every program lacks the mark for a moment while it starts. The launcher waits for a
@@ -126,8 +121,7 @@ class OwnServerTest(unittest.TestCase):
         for node in "1", "relay":
             server = self.start(node, program)
             self.wait_for_log("1 | I have no mark")
-            server.terminate()
-            self.assertEqual(0, server.wait(DEADLINE_S))
+            self.assertEqual(0, server.stop(seconds=DEADLINE_S))
 
 
 class PlayTest(unittest.TestCase):
