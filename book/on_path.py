@@ -24,7 +24,7 @@ TESTS_OF_STAGES = _TOCTREE % ("", "../stage*/TESTS")  # The menu folds them into
 # Pages that the table in docs/README.md leaves out, by their group.
 _UNLISTED = {
     "Networks": ["common/net/README"],
-    "Testing": ["tests/*", "tests/playground/README"],
+    "Testing": ["tests/*", "tests/playground/README", "tests/sim/README"],
     "Reference": [
         "operations/own_program", "operations/memory_budget", "operations/*/EXTRAS",
         "book/scenes", "learn/levels/README", "learn/practice/exercises/README", "common/README",

@@ -70,9 +70,9 @@ class RegressionSuites:
             for kit in simulators:
                 program = self._link(core, kit)
                 only = _FAULTS.get(self.exercise.file)
-                second_options = ("--only", only) if only else ("--seed", f"{_RUNS + 1}")
-                runs = [pool.submit(self._simulate, program, kit, *options)
-                        for options in ((), second_options)]
+                first_seed, options = (1, ["--only", only]) if only else (_RUNS + 1, [])
+                runs = [pool.submit(self._simulate, program, kit, 1),
+                        pool.submit(self._simulate, program, kit, first_seed, *options)]
             try:
                 failed = self._run_tests(core, kits, on_progress)
                 for run in runs:
@@ -162,15 +162,15 @@ class RegressionSuites:
                     return failed
         return None
 
-    def _simulate(self, program: pathlib.Path, kit: Kit, *options: str
+    def _simulate(self, program: pathlib.Path, kit: Kit, first_seed: int, *options: str
                   ) -> Failed | None:
         """Runs the simulator. Returns the failure of the first seed that has one, or None."""
         # One process runs all seeds, so it needs the time of all. An endless loop still ends soon,
         # because the simulator limits each seed's time itself.
         limits_of_all_seeds = dataclasses.replace(_LIMITS, cpu_seconds=_RUNS * _LIMITS.cpu_seconds)
         # --no-shrink saves the time for minimizing a failing run.
-        done = limits.run([str(program), *options, "--seeds", str(_RUNS),
-                           "--no-shrink"], limits_of_all_seeds,
+        done = limits.run([str(program), *options, "--seed", str(first_seed),
+                           "--seeds", str(_RUNS), "--no-shrink"], limits_of_all_seeds,
                           is_wanted=lambda: not self._is_decided)
         if done.status == 0 or self._is_decided:
             return None

@@ -86,7 +86,9 @@ TEST(new_connections_do_not_starve_the_open_ones) {
     if (++accepted < 2000) server.a_client_connects();
   }));
 
-  CPPUNIT_ASSERT_LESSEQUAL(1024, accepted);
+  CPPUNIT_ASSERT_MESSAGE("One call accepts " + std::to_string(accepted) +
+                             " connections, which is more than 1024.",
+                         accepted <= 1024);
 }
 
 // accept() fails with EMFILE, and would do so again and again.

@@ -48,7 +48,7 @@ TEST(E_09_an_old_leader_learns_the_new_term) {
   CPPUNIT_ASSERT(!result_in(refusal).success);
   CPPUNIT_ASSERT_EQUAL(Term{3}, result_in(refusal).term);
   ASSERT_EQUAL(Role::kFollower, cluster.role(1));
-  ASSERT_EQUAL(HardState{3, kNoNode}, cluster.stored(1));
+  ASSERT_EQUAL((HardState{3, kNoNode}), cluster.stored(1));
 }
 
 // Node 1 has no leader, so it must start an election within one timeout.
@@ -69,7 +69,7 @@ TEST(E_10_only_a_vote_or_a_leader_restarts_the_timeout) {
             {.from = 3,
              .to = 1,
              .message = AppendEntries{.term = term - 1, .leader_id = 3}});
-        ASSERT_EQUAL(HardState{term, kNoNode}, cluster.stored(1));
+        ASSERT_EQUAL((HardState{term, kNoNode}), cluster.stored(1));
       }
       cluster.tick(1);
     }

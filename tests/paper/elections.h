@@ -17,6 +17,7 @@
 
 #include "tests/paper/bounded_while.h"
 #include "tests/paper/hand_driven.h"
+#include "tests/support/subject.h"
 
 namespace raft {
 

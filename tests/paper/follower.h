@@ -7,6 +7,7 @@
 
 #include "tests/paper/nodes.h"
 #include "tests/support/logs.h"
+#include "tests/support/subject.h"
 
 namespace raft {
 

@@ -84,7 +84,7 @@ TEST(a_leader_applies_each_committed_entry_once_in_order_5_3) {
   success(leader, 3, 3);
   const Output second = next_output(leader);
   const auto entries = entries_in(leader.log());
-  ASSERT_EQUAL(std::vector{entries[0], entries[1]}, first.committed);
+  ASSERT_EQUAL((std::vector{entries[0], entries[1]}), first.committed);
   ASSERT_EQUAL(std::vector{entries[2]}, second.committed);
   CPPUNIT_ASSERT(next_output(leader).committed.empty());
 }

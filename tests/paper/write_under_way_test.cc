@@ -153,7 +153,7 @@ TEST(new_term_and_its_first_entry_are_in_one_write_fig_2) {
 
   const Output output = node.take_output();
 
-  ASSERT_EQUAL(HardState{2, kNoNode}, written_state(output));
+  ASSERT_EQUAL((HardState{2, kNoNode}), written_state(output));
   ASSERT_EQUAL(entries, written_entries(output));
 }
 

@@ -107,7 +107,7 @@ TEST(a_repeat_of_a_failure_has_the_first_result_8) {
   const Command removal = as("c", 1, remove("k"));
   const ApplyResult absent = replica.apply(removal, 2);
   ASSERT_EQUAL(
-      ApplyResult{.status = ApplyStatus::kNotFound, .index = 1, .term = 2},
+      (ApplyResult{.status = ApplyStatus::kNotFound, .index = 1, .term = 2}),
       absent);
   replica.apply(put("k", "v"));
   ASSERT_EQUAL(absent, replica.apply(removal, 7));
@@ -115,10 +115,10 @@ TEST(a_repeat_of_a_failure_has_the_first_result_8) {
 
   const Command mismatch = as("c", 2, cas("k", "x", "w"));
   const ApplyResult conflict = replica.apply(mismatch, 2);
-  ASSERT_EQUAL(ApplyResult{.status = ApplyStatus::kConflict,
-                           .value = "v",
-                           .index = 4,
-                           .term = 2},
+  ASSERT_EQUAL((ApplyResult{.status = ApplyStatus::kConflict,
+                            .value = "v",
+                            .index = 4,
+                            .term = 2}),
                conflict);
   replica.apply(put("k", "x"));
   ASSERT_EQUAL(conflict, replica.apply(mismatch, 7));

@@ -28,7 +28,7 @@ RaftLog forgetful_log_of(std::vector<Term> terms, Index first) {
 
 TEST(last_forgotten_entry_is_the_base) {
   const RaftLog log = forgetful_log_of({1, 2, 2, 3, 3}, 4);
-  ASSERT_EQUAL(EntryId{.index = 3, .term = 2}, log.base());
+  ASSERT_EQUAL((EntryId{.index = 3, .term = 2}), log.base());
   CPPUNIT_ASSERT_EQUAL(Index{4}, log.first_index());
   CPPUNIT_ASSERT_EQUAL(Index{5}, log.last_index());
   ASSERT_EQUAL(entries_of(4, {3, 3}), entries_in(log));
@@ -36,7 +36,7 @@ TEST(last_forgotten_entry_is_the_base) {
 
 TEST(log_that_forgets_all_ends_with_its_base) {
   const RaftLog log = forgetful_log_of({1, 2, 3}, 4);
-  ASSERT_EQUAL(EntryId{.index = 3, .term = 3}, log.base());
+  ASSERT_EQUAL((EntryId{.index = 3, .term = 3}), log.base());
   CPPUNIT_ASSERT_EQUAL(Index{3}, log.last_index());
   CPPUNIT_ASSERT_EQUAL(Term{3}, log.last_term());
   CPPUNIT_ASSERT(log.is_up_to_date(3, 3));

@@ -180,9 +180,9 @@ TEST(what_the_snapshot_replaces_is_deleted_7) {
   storage->compact({.base = {4, 2}}, {}, batch(5, 6, 2, 500));
   take_snapshot(*storage, {10, 2});
   storage->compact({.base = {10, 2}}, {}, {});
-  ASSERT_EQUAL(
-      std::vector<std::string>{"00000000000000000010.snapshot", "00000004.log"},
-      names_on(disk_));
+  ASSERT_EQUAL((std::vector<std::string>{"00000000000000000010.snapshot",
+                                         "00000004.log"}),
+               names_on(disk_));
   CPPUNIT_ASSERT_EQUAL(std::size_t{kFileBytes},
                        disk_.contents().at("00000004.log").size());
 }
