@@ -90,6 +90,10 @@ class Prover:
         line for each failure."""
         problems = []
         for name, bodies in self.released.items():
+            written = {functions.key_of(signature) for signature in bodies}
+            problems += [f"{name}: lacks {signature}, so it would lose its tick"
+                         for signature in self.exercise.functions
+                         if functions.key_of(signature) not in written]
             try:
                 failed = self.failing(bodies, self.exercise.tests)
             except BuildError as error:

@@ -59,7 +59,6 @@ class Client {
   Reply attempt(const std::string& server,
                 const HttpRequest& request,
                 Deadline deadline);
-  HttpRequest with_stamp(HttpRequest request);
   void begin_session();
   const std::string& next_server();
 
