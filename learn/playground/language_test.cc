@@ -242,20 +242,10 @@ TEST(a_line_has_commands_and_a_comment) {
                commands_in("  kill \t1, 2;; put  a b ; # restart 1; heal\n"));
   ASSERT_EQUAL(Texts(), commands_in(" ; "));
   ASSERT_EQUAL(Texts({"get ??"}), commands_in("get ü"));
+  ASSERT_EQUAL(Texts({"kill??1"}), commands_in("kill\u00a01"));
 }
 
-// A web page or a terminal adds these to text that is copied from it.
-TEST(a_pasted_command_may_have_colour_codes_and_any_kind_of_space) {
-  for (const char* line : {"kill\u00a01",
-                           "kill\u20091\u3000",
-                           "\ufeffkill\u200b 1",
-                           "\x1b[1;32mkill\x1b[m 1\x1b[K",
-                           "kill 1\x1b[0"}) {
-    ASSERT_EQUAL(Texts({"kill 1"}), commands_in(line));
-  }
-}
-
-TEST(another_character_outside_ascii_is_refused_with_its_place) {
+TEST(a_character_outside_ascii_is_refused_with_its_place) {
   const auto parsed = parse(commands_in("cut 1–3").at(0), 6);
 
   ASSERT_EQUAL(

@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::size_t kNameBytesMax = 12;  // so that a table stays readable
 constexpr std::uint64_t kTimeMsMax = 60'000;
-constexpr std::string_view kControlSequence = "\x1b[";
+constexpr std::string_view kSeparators = ",\t\r\n";
 
 // Parses a number from 1 to `max`. Returns 0 for any other text.
 std::uint64_t number_in(std::string_view text, std::uint64_t max) {
@@ -28,44 +28,16 @@ bool is_name_character(unsigned char letter) {
   return std::isalnum(letter) != 0 || letter == '-' || letter == '_';
 }
 
-// Returns the first character, with all its bytes, or a terminal's whole
-// control sequence, such as ESC [ 1 ; 3 2 m. REQUIRES: `text` is not empty.
-std::string_view first_symbol(std::string_view text) {
-  if (text.starts_with(kControlSequence)) {
-    const std::size_t last =
-        text.find_first_not_of("0123456789;:?", kControlSequence.size());
-    return last == text.npos ? text : text.substr(0, last + 1);
-  }
-  std::size_t size = 1;
-  // In UTF-8, each further byte of a character begins with the bits 10.
-  while (size < text.size() && (text[size] & 0xc0) == 0x80) ++size;
-  return text.substr(0, size);
-}
-
-bool is_separator(std::string_view symbol) {
-  constexpr std::string_view kSeparators[] = {
-      ",", "\t", "\r", "\n", "\u00a0", "\u202f", "\u205f", "\u3000"};
-  return std::ranges::count(kSeparators, symbol) > 0 ||
-         (symbol >= "\u2000" && symbol <= "\u200a");
-}
-
-bool is_invisible(std::string_view symbol) {
-  return symbol.starts_with(kControlSequence) || symbol == "\ufeff" ||
-         (symbol >= "\u200b" && symbol <= "\u200d");
-}
-
 }  // namespace
 
 std::string as_ascii(std::string_view text) {
   std::string ascii;
-  while (!text.empty()) {
-    const std::string_view symbol = first_symbol(text);
-    text.remove_prefix(symbol.size());
-    if (is_separator(symbol)) {
+  for (const char byte : text) {
+    if (kSeparators.find(byte) != std::string_view::npos) {
       ascii += ' ';
-    } else if (symbol.size() == 1 && symbol >= " " && symbol <= "~") {
-      ascii += symbol;
-    } else if (!is_invisible(symbol)) {
+    } else if (byte >= ' ' && byte <= '~') {
+      ascii += byte;
+    } else if (!ascii.ends_with(kNotAscii)) {
       ascii += kNotAscii;
     }
   }

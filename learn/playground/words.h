@@ -18,9 +18,8 @@ std::vector<std::string> split(std::string_view text, char separator);
 
 inline constexpr std::string_view kNotAscii = "??";
 
-// Turns typed or pasted UTF-8 into printable ASCII. A comma and each kind of
-// space become a space. Colour codes and characters without a width are
-// dropped. kNotAscii replaces any other character.
+// Turns a text into printable ASCII. A comma, a tab and a line break become a
+// space. kNotAscii replaces each run of other bytes.
 std::string as_ascii(std::string_view text);
 
 class Words {

@@ -37,7 +37,7 @@ function freePlay() {
   tag("p", "These nodes run the stage's real code. Their network, disks and clocks are " +
     "simulated, so the same commands always have the same result.", "", $("words"));
   tag("p", `Click a node or a link, or type a command. ${stage.hasElections
-    ? "No election begins until you say so. Try: nominate\u00a01"
+    ? "No election begins until you say so. Try: nominate 1"
     : "Node 1 always leads. Try: put color red"}`, "", $("words"));
   tag("p", "", "", $("hints")).append(button("Start over", startOver));
   return {begin: (screen) => screen.play([]), firstLines: ["cluster 3"]};
