@@ -51,6 +51,14 @@ TEST(a_field_is_read_by_its_type) {
   CPPUNIT_ASSERT_EQUAL("v"s, **object->string_or_null("s"));
 }
 
+// An editor may put the mark before a request's file, and .NET before a
+// program's output. Within a string, it is a character like any other.
+TEST(a_byte_order_mark_before_the_text_is_dropped) {
+  const auto object = JsonObject::parse("\uFEFF{\"a\":\"\uFEFFb\"}");
+
+  CPPUNIT_ASSERT_EQUAL("\uFEFFb"s, object.value().string("a").value());
+}
+
 // Whoever forgot a field hears which one, from each getter.
 TEST(a_missing_field_is_named) {
   const auto object = JsonObject::parse("{}");
@@ -292,9 +300,6 @@ TEST(only_one_whole_object_is_accepted) {
       {"}", "not JSON: unexpected byte '}' in value"},
       {"{\"k\" 1}", "not JSON: expected ':' after member name"},
       {"{k:1}", "not JSON: unexpected byte 'k' in value"},
-      {"\xEF\xBB\xBF{}",
-       "not JSON: begins with a byte order mark, which editors don't show; "
-       "leave it out"},
   };
   for (const auto& [text, expected] : texts) {
     CPPUNIT_ASSERT_EQUAL_MESSAGE(text, expected, complaint_about(text));
@@ -319,7 +324,7 @@ TEST(extensions_of_json_are_refused) {
 TEST(text_that_is_not_utf_8_is_refused_by_its_place) {
   for (const char* bad : {"\x80", "\xC3(", "\xED\xA0\x80", "\xFF"}) {
     const std::string text = "{\"k\":\"\xC3\xA9" + std::string(bad);
-    CPPUNIT_ASSERT_EQUAL("not valid UTF-8 at byte 8"s, complaint_about(text));
+    CPPUNIT_ASSERT_EQUAL("not UTF-8 at byte 8"s, complaint_about(text));
   }
 }
 

@@ -7,6 +7,7 @@
 #include <Poco/Exception.h>
 #include <Poco/JSON/Handler.h>
 #include <Poco/JSON/Parser.h>
+#include <Poco/UTF8String.h>
 
 #include "common/json.h"
 #include "common/number.h"
@@ -123,16 +124,14 @@ JsonTree tree_of(std::string_view text, std::size_t values_max) {
   const std::unique_ptr<Poco::JSON::Parser, decltype(reset)> in_use(&parser,
                                                                     reset);
   builder->begin(values_max);
-  parser.parse(std::string(text));
+  std::string json(text);
+  Poco::UTF8::removeBOM(json);
+  parser.parse(json);
   return builder->take_tree();
 }
 
 // Explains the parser's `error` in `text`.
 std::string why_not_json(std::string_view text, const Poco::Exception& error) {
-  if (text.starts_with("\xEF\xBB\xBF")) {
-    return "not JSON: begins with a byte order mark, which editors don't show; "
-           "leave it out";
-  }
   const auto start = text.find_first_not_of(" \t\r\n");
   if (start == std::string_view::npos) return "empty, not JSON";
   const bool is_scalar =
@@ -148,7 +147,7 @@ Result<JsonTree> parse_json_tree(std::string_view text,
                                  std::size_t values_max) {
   // Poco's parser rejects such text too, but gives a misleading reason.
   if (const auto at = first_bad_utf8(text)) {
-    return failure("not valid UTF-8 at byte " + std::to_string(*at));
+    return failure("not UTF-8 at byte " + std::to_string(*at));
   }
   try {
     JsonTree tree = tree_of(text, values_max);

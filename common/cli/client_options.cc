@@ -309,8 +309,8 @@ Result<std::string> read_value(const std::string& file) {
   // A server would count the bytes of the request, and not those of the file.
   if (const auto at = first_bad_utf8(*value)) {
     return failure("cannot read a value from " +
-                   (file == "-" ? "stdin" : file) +
-                   ": not valid UTF-8 at byte " + std::to_string(*at));
+                   (file == "-" ? "stdin" : file) + ": not UTF-8 at byte " +
+                   std::to_string(*at));
   }
   return value;
 }

@@ -3,10 +3,10 @@
 
 #include <algorithm>
 #include <charconv>
-#include <cstring>
 #include <string_view>
 
 #include <Poco/UTF8Encoding.h>
+#include <Poco/UTF8String.h>
 
 #include "common/files/text_file.h"
 
@@ -220,19 +220,15 @@ std::optional<Result<std::vector<std::string>>> CommandReader::next() {
   first_line_ = lines_read_ + 1;
   do {
     const bool is_continuation = !exact.is_whole();
-    const auto read = next_line_(is_continuation);
+    auto read = next_line_(is_continuation);
     if (!read) return tl::make_unexpected(read.error());
     if (read->empty() && !is_continuation) return std::nullopt;
     if (read->empty()) break;
     ++lines_read_;
+    const auto checked = check_utf8(*read);
+    if (!checked) return tl::make_unexpected(checked.error());
+    if (!is_continuation) Poco::UTF8::removeBOM(*read);
     std::string_view line = *read;
-    if (line.find('\0') != std::string_view::npos) {
-      return failure(
-          "a NUL is in the line. If the file is UTF-16, save it as UTF-8");
-    }
-    if (!is_continuation && line.starts_with(kByteOrderMark)) {
-      line.remove_prefix(std::strlen(kByteOrderMark));
-    }
     const bool has_newline = line.ends_with('\n');
     if (has_newline) line.remove_suffix(1);
     const bool has_return = line.ends_with('\r');

@@ -34,7 +34,8 @@ class CommandReader {
 
   // Reads one whole command, and no line after it. Returns its words, which are
   // none for a blank line or a comment, or nothing at the end of the input.
-  // Fails if the command is malformed, or if the input ends within it.
+  // Fails if the command is malformed or not UTF-8, or if the input ends within
+  // it.
   std::optional<Result<std::vector<std::string>>> next();
 
   // The line on which the last command began, counted from 1.

@@ -5,16 +5,14 @@
 #include <cstdio>
 #include <cstring>
 #include <memory>
-#include <optional>
-#include <string_view>
+#include <sstream>
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include <Poco/TextConverter.h>
-#include <Poco/UTF16Encoding.h>
-#include <Poco/UTF8Encoding.h>
+#include <Poco/UTF8String.h>
 
 #include "common/files/file_error.h"
+#include "common/json.h"
 
 namespace raft {
 namespace {
@@ -35,36 +33,6 @@ Result<std::string> read_all(std::FILE& in,
   return text;
 }
 
-// Not std::ifstream, which does not say why it fails.
-Result<std::string> read_file(const std::string& file, std::size_t bytes_max) {
-  const std::unique_ptr<std::FILE, int (*)(std::FILE*)> in(
-      std::fopen(file.c_str(), "re"), &std::fclose);
-  if (!in) return failure(file + ": " + file_error(file, errno));
-  return read_all(*in, file, bytes_max);
-}
-
-using ByteOrder = Poco::UTF16Encoding::ByteOrderType;
-
-// That of UTF-16, by its mark; nothing for any other text.
-std::optional<ByteOrder> byte_order_in(std::string_view text) {
-  if (text.starts_with("\xFF\xFE")) {
-    return ByteOrder::LITTLE_ENDIAN_BYTE_ORDER;
-  }
-  if (text.starts_with("\xFE\xFF")) return ByteOrder::BIG_ENDIAN_BYTE_ORDER;
-  return std::nullopt;
-}
-
-// Nothing for a text that is no UTF-16.
-std::optional<std::string> utf8_of(const std::string& utf16, ByteOrder order) {
-  const Poco::UTF16Encoding from(order);
-  const Poco::UTF8Encoding to;
-  std::string text;
-  if (Poco::TextConverter(from, to).convert(utf16, text) > 0) {
-    return std::nullopt;
-  }
-  return text;
-}
-
 }  // namespace
 
 bool is_stdout(const std::string& path) {
@@ -75,25 +43,40 @@ bool is_stdout(const std::string& path) {
          named.st_dev == out.st_dev && named.st_ino == out.st_ino;
 }
 
+// Not std::ifstream, which does not say why it fails.
+Result<std::string> read_file(const std::string& file, std::size_t bytes_max) {
+  const std::unique_ptr<std::FILE, int (*)(std::FILE*)> in(
+      std::fopen(file.c_str(), "re"), &std::fclose);
+  if (!in) return failure(file + ": " + file_error(file, errno));
+  return read_all(*in, file, bytes_max);
+}
+
 Result<std::string> read_file_or_stdin(const std::string& file,
                                        std::size_t bytes_max) {
   if (file == "-") return read_all(*stdin, "stdin", bytes_max);
   return read_file(file, bytes_max);
 }
 
+Result<void> check_utf8(std::string_view text) {
+  if (first_bad_utf8(text)) return failure("not UTF-8: save it as UTF-8");
+  if (text.find('\0') == std::string_view::npos) return {};
+  return failure(
+      "not UTF-8 text: it has a NUL byte, as in UTF-16 or after a power cut");
+}
+
 Result<std::string> read_text_file(const std::string& file) {
-  auto read = read_file(file, SIZE_MAX);
-  if (!read) return read;
-  std::string& text = *read;
-  if (const auto order = byte_order_in(text)) {
-    const auto decoded = utf8_of(text.substr(2), *order);
-    if (!decoded) return failure(file + ": is damaged UTF-16");
-    text = *decoded;
+  auto text = read_file(file, SIZE_MAX);
+  if (!text) return text;
+  Poco::UTF8::removeBOM(*text);
+  std::istringstream lines(*text);
+  std::string line;
+  for (std::size_t number = 1; std::getline(lines, line); ++number) {
+    if (const auto checked = check_utf8(line); !checked) {
+      return failure(file + ", line " + std::to_string(number) + ": " +
+                     checked.error().message);
+    }
   }
-  if (text.starts_with(kByteOrderMark)) {
-    text.erase(0, std::strlen(kByteOrderMark));
-  }
-  return read;
+  return text;
 }
 
 }  // namespace raft

@@ -152,11 +152,6 @@ Result<std::map<std::string, std::string>> read_config(
   if (!text) {
     return failure("cannot read the file of --config, " + text.error().message);
   }
-  if (text->find('\0') != std::string::npos) {
-    return failure(file +
-                   " contains NUL bytes, as after a power cut, or in UTF-16 "
-                   "without a byte order mark: rewrite it as UTF-8");
-  }
   // Browsers copy blanks as no-break spaces, which look the same.
   std::istringstream lines(
       with_lone_backslashes_marked(Poco::replace(*text, "\xC2\xA0", " ")));

@@ -1,6 +1,5 @@
 #include "operations/machine/json_program.h"
 
-#include <algorithm>
 #include <cmath>
 #include <cstdio>
 #include <filesystem>
@@ -32,28 +31,6 @@ Response content_of(const std::string& path) {
   std::ifstream file(path, std::ios::binary);
   if (file.read(content.data(), std::ssize(content)) && !error) return content;
   return failed(ProgramFailure::kDeclined, "the program did not write " + path);
-}
-
-// The fast path for the usual response, which has only an id and a result
-// without escapes. A JSON parser would cost more than all other work on a
-// command. Returns nothing for any other line.
-std::optional<std::pair<std::uint64_t, std::string_view>> usual_response_in(
-    std::string_view line) {
-  const auto skip = [&](std::string_view text) {
-    if (line.starts_with(' ')) line.remove_prefix(1);
-    if (!line.starts_with(text)) return false;
-    line.remove_prefix(text.size());
-    return true;
-  };
-  if (!skip("{\"id\":") || !skip("")) return std::nullopt;
-  const std::string_view digits = line.substr(0, line.find(','));
-  const auto id = number_in(digits);
-  if (!id || !skip(digits) || !skip(",") || !skip("\"result\":") ||
-      !skip("\"") ||
-      line.substr(std::min(line.find_first_of("\"\\"), line.size())) != "\"}") {
-    return std::nullopt;
-  }
-  return std::pair(*id, line.substr(0, line.size() - 2));
 }
 
 // Some JSON libraries write each number as 1.0, or an id as "1".
@@ -108,8 +85,6 @@ bool resembles_response(std::string_view line) {
 }  // namespace
 
 bool is_json_greeting(std::string_view line) {
-  // .NET may begin its output with a byte order mark.
-  if (line.starts_with("\xEF\xBB\xBF")) line.remove_prefix(3);
   const auto object = JsonObject::parse(line);
   return object && object->string("protocol") == "raft-state-machine/1";
 }
@@ -250,17 +225,6 @@ Response JsonProgram::response_to(std::uint64_t id, Wait wait) {
 // the line responds to no pending request from `first_id` on.
 Result<void> JsonProgram::take_response(std::string_view line,
                                         std::uint64_t first_id) {
-  const auto add = [&](std::uint64_t id, Response response) -> Result<void> {
-    const bool is_pending = first_id <= id && id <= last_id_;
-    if (is_pending && responses_.emplace(id, std::move(response)).second) {
-      return {};
-    }
-    return failure("the request has the id " + std::to_string(first_id) +
-                   ", not " + std::to_string(id));
-  };
-  if (const auto usual = usual_response_in(line)) {
-    return add(usual->first, std::string(usual->second));
-  }
   const auto object = JsonObject::parse(line);
   if (!object) {
     return failure("it must be one JSON object on a line of its own (" +
@@ -270,7 +234,12 @@ Result<void> JsonProgram::take_response(std::string_view line,
   if (!id) return tl::make_unexpected(id.error());
   auto response = response_in(*object, line);
   if (!response) return tl::make_unexpected(response.error());
-  return add(*id, std::move(*response));
+  const bool is_pending = first_id <= *id && *id <= last_id_;
+  if (is_pending && responses_.emplace(*id, std::move(*response)).second) {
+    return {};
+  }
+  return failure("the request has the id " + std::to_string(first_id) +
+                 ", not " + std::to_string(*id));
 }
 
 }  // namespace raft

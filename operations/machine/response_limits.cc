@@ -25,7 +25,7 @@ bool is_too_long(std::string_view response) {
 std::optional<std::string> why_undeliverable(std::string_view response) {
   if (const auto at = first_bad_utf8(response)) {
     return "the program's response " + excerpt(response) +
-           " is not valid UTF-8 at byte " + std::to_string(*at);
+           " is not UTF-8 at byte " + std::to_string(*at);
   }
   if (is_too_long(response)) {
     return "the program's response is too long: it has " +

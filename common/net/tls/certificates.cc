@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "common/check.h"
+#include "common/files/text_file.h"
 #include "common/net/tls/client_names.h"
 
 namespace raft {
@@ -49,10 +50,14 @@ std::unique_ptr<T, FreeCertificate> read_pem(
   return std::unique_ptr<T, FreeCertificate>(result);
 }
 
-// Returns a hint for an error message if `text` looks like DER or PKCS #12.
+// Returns a hint for an error message if `text` looks like DER or PKCS #12, or
+// is not UTF-8.
 std::string if_binary(const std::string& text) {
-  return text.starts_with("0\x82") ? "; it is binary, and openssl converts it"
-                                   : "";
+  if (text.starts_with("0\x82")) {
+    return "; it is binary, and openssl converts it";
+  }
+  const auto checked = check_utf8(text);
+  return checked ? "" : "; it is " + checked.error().message;
 }
 
 }  // namespace

@@ -1,6 +1,7 @@
 #include "common/net/tls/tls_context.h"
 
 #include <algorithm>
+#include <cstdint>
 #include <openssl/err.h>
 #include <openssl/ssl.h>
 #include <vector>
@@ -65,7 +66,8 @@ Result<TlsTexts> read_tls_files(const TlsOptions& options) {
   TlsTexts texts;
   for (std::size_t i = 0; i < files.size(); ++i) {
     if (files[i].empty()) continue;
-    const auto text = read_text_file(files[i]);
+    // The text between the blocks of a PEM file may have any encoding.
+    const auto text = read_file(files[i], SIZE_MAX);
     if (!text) return failure("cannot read " + text.error().message);
     texts[i] = *text;
   }

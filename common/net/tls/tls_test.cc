@@ -669,6 +669,10 @@ TEST(a_file_that_can_not_be_used_is_named) {
   for (const auto& [error, certificate, own_key, authority] : std::vector<Case>{
            {"ca has no certificate in PEM", leaf, key, ""},
            {"node has no certificate in PEM", "", key, ca},
+           {"node has no certificate in PEM; it is not UTF-8: save it as UTF-8",
+            "\xFF\xFE-\0-\0"s,
+            key,
+            ca},
            {"node has no certificate in PEM; it is binary, and openssl "
             "converts "
             "it",
@@ -712,7 +716,7 @@ TEST(a_certificate_may_stand_behind_its_authority) {
 }
 
 // PEM files may be concatenated without a newline, and may have a byte order
-// mark, CRLF, UTF-16, or other text between the blocks.
+// mark, CRLF, or other text between the blocks, in any encoding.
 TEST(untidy_pem_files_are_accepted) {
   const std::string before = TestAuthority("old").pem();
   const std::string ca = authority_.pem();
@@ -722,13 +726,12 @@ TEST(untidy_pem_files_are_accepted) {
   const auto to_crlf = [](const std::string& text) {
     return Poco::replace(text, "\n"s, "\r\n"s);
   };
-  std::string wide = "\xFF\xFE";
-  for (const char c : to_crlf(ca)) wide += {c, '\0'};
 
   for (const std::string& text : {without_end(before) + ca,
                                   without_end(before) + "\xEF\xBB\xBF" + ca,
                                   to_crlf(before + ca),
-                                  wide,
+                                  "\xEF\xBB\xBF" + ca,
+                                  "Caf\xE9\n" + ca,
                                   "Subject: CN = old\n" + before + "\n # \n" +
                                       without_end(kOtherKey) + ca}) {
     use(Poco::replace(node_, "-----\n-----"s, "----------"s),
