@@ -70,10 +70,10 @@ test("without a store, the text is there as long as the page", () => {
   assert.ok(kept.isSafe() && store.get("write 6.4").includes("forbidden"));
 });
 
-test("a file is read in its encoding", () => {
-  const utf16 = (text) => new Uint8Array(new Uint16Array([...text].map((one) => one.charCodeAt(0))).buffer);
-  assert.equal(decode(utf16("\uFEFFé")), "é");
-  assert.equal(decode(utf16("\uFEFFé").map((_, i, all) => all[i ^ 1])), "é");
-  assert.equal(decode(Uint8Array.of(0xEF, 0xBB, 0xBF, 0xC3, 0xA9)), "é");
-  assert.equal(decode(Uint8Array.of(0xE9)), "é");
+test("a file is UTF-8, with or without a byte order mark", () => {
+  assert.equal(decode(Buffer.from("é")), "é");
+  assert.equal(decode(Buffer.from("\uFEFFé")), "é");
+  for (const [text, encoding] of [["\uFEFFa", "utf16le"], ["a", "utf16le"], ["é", "latin1"]]) {
+    assert.equal(decode(Buffer.from(text, encoding)), null);
+  }
 });

@@ -97,7 +97,9 @@ export class Workbench {
       {download: task.file, href: URL.createObjectURL(new Blob([this.fileText()]))});
     $("load").onclick = () => $("file").click();
     $("file").onchange = async () => {
-      this.takeFile(decode(new Uint8Array(await $("file").files[0].arrayBuffer())));
+      const [file] = $("file").files, text = decode(await file.arrayBuffer());
+      if (text === null) say(`${file.name} is not UTF-8. Save it as UTF-8, and open it again.`);
+      else this.takeFile(text);
       $("file").value = "";  // The same file can be opened again.
     };
     $("anew").onclick = () => this.replace(task.start);  // "Start over"
