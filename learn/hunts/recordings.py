@@ -10,11 +10,11 @@ Times are whole numbers from a single clock. "-" is an absent key, and "?" marks
 response. Each key is absent at first. The operations on one key form a history, and a store is
 linearizable if the history of each key is.
 """
-import codecs
 import dataclasses
 import pathlib
 
 from learn.practice.course import Failure
+from learn.practice.mine import text_in
 
 ABSENT = "-"
 OPERATIONS_MAX = 12  # per key, because a learner's checker may try every order
@@ -39,9 +39,7 @@ def text_of(operations: list[Operation]) -> str:
 
 def histories_in(path: pathlib.Path) -> list[list[Operation]]:
     """Reads a recording, and returns a history for each key. Raises Failure for an invalid line."""
-    data = path.read_bytes()
-    is_utf16 = data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
-    text = data.decode("utf-16" if is_utf16 else "utf-8-sig", "replace")
+    text = text_in(path.read_bytes(), path)
     histories: dict[str, list[Operation]] = {}
     for number, line in enumerate(text.splitlines(), 1):
         if not line.strip() or line.lstrip().startswith("#"):

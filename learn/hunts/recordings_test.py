@@ -37,8 +37,13 @@ class RecordingsTest(unittest.TestCase):
             text = "# A note.\n" + recordings.text_of(sum(histories, []))
             text = text.replace("\n", rng.choice(["\n", "\r\n", " \n\n"]))
             text = text.replace(" put ", rng.choice([" put ", "\tPUT  "]))
-            encoding = rng.choice(["utf-8", "utf-8-sig", "utf-16"])
+            encoding = rng.choice(["utf-8", "utf-8-sig"])
             self.assertEqual(histories, self.read(text, encoding), f"seed {seed}")
+
+    def test_a_file_that_is_not_utf_8_is_refused(self):
+        for encoding in "utf-16", "utf-16-le", "cp1252":
+            with self.assertRaisesRegex(Failure, "run.txt: line 1 is not UTF-8"):
+                self.read("k put é 0 1\n", encoding)
 
     def test_a_damaged_file_is_read_or_refused_with_its_line(self):
         for seed in range(500):
@@ -49,7 +54,7 @@ class RecordingsTest(unittest.TestCase):
             try:
                 lines = recordings.for_the_exam({"run": self.file}).splitlines()
             except Failure as failure:
-                self.assertRegex(str(failure), r"run\.txt:\d+: ", f"seed {seed}")
+                self.assertRegex(str(failure), r"run\.txt:(\d+:| line \d+) ", f"seed {seed}")
                 continue
             for line in lines[1:-1]:
                 self.assertRegex(line, r"^([01] \S+ \d+ \d+ ?)+$", f"seed {seed}")

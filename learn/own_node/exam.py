@@ -24,6 +24,7 @@ if sys.version_info < (3, 8):
 if not __package__:  # The script was started by its path, from the learner's directory.
     sys.path[0] = str(pathlib.Path(__file__).resolve().parents[2])
 
+from learn import utf8
 from learn.junit import Verdicts
 from learn.own_node.program import split
 from learn.own_node.raft.examiner import examine
@@ -108,7 +109,7 @@ def main(words: List[str]) -> int:
 def events_of(file: pathlib.Path) -> List[Fields]:
     """Reads a saved failure, which has one JSON object on each line."""
     try:
-        return [json.loads(line) for line in file.read_text("utf-8-sig").splitlines() if line]
+        return [json.loads(line) for line in utf8.decode(file.read_bytes()).splitlines() if line]
     except ValueError as error:
         print(f"{file} is not a file of events: {error}", file=sys.stderr)
         return []

@@ -18,7 +18,7 @@ sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2]))
 from learn.bzl_tables import ROOT, course_glob  # noqa: E402
 
-SOURCES = ["__init__.py", "junit.py", "processes.py", "own_node/__init__.py",
+SOURCES = ["__init__.py", "junit.py", "processes.py", "utf8.py", "own_node/__init__.py",
            "own_node/exam.py", "own_node/program.py", "own_node/verdict.py",
            "own_node/raft/*.py", "own_node/wire/*.py", "own_node/starters/vote.*"]  # in learn/
 MAIN = """import runpy

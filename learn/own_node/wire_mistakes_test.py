@@ -47,6 +47,7 @@ def lose_slot(step, before, pattern):
 MISTAKES = {
     "server": [
         ("listening", '.encode() + b"\\n")', ".encode())"),
+        ("listening", '.encode() + b"\\n")', '.encode("utf-16") + b"\\n")', "not UTF-8"),
         ("end_of_stream", "\nwhile True:", "\nif True:"),
         ("framing", "lines.readline(LINE_BYTES_MAX + 1)", "connection.recv(999)"),
         ("partial_read", "lines.readline(", 'connection.makefile("rb").readline('),

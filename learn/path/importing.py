@@ -10,6 +10,7 @@ import json
 import pathlib
 import re
 
+from learn import utf8
 from learn.hunts import ladder
 from learn.path.steps import Step
 from learn.practice import functions, written
@@ -42,7 +43,7 @@ def read(file: pathlib.Path) -> Saved:
         raise Failure(f'cannot read {file}: {error.strerror}. Press "Save my progress" on the web '
                       "site, move the file into the course's folder, and name it there") from None
     try:
-        match len(data) <= _BYTES_MAX and json.loads(data):
+        match len(data) <= _BYTES_MAX and json.loads(utf8.decode(data)):
             case {"levels": list(levels), "steps": list(steps), "written": dict(works),
                   "next": str(following)}:
                 texts = {name: work["text"] for name, work in works.items()}
@@ -50,6 +51,8 @@ def read(file: pathlib.Path) -> Saved:
                 "".join([*levels, *steps, *texts.values()]).encode()
                 done = {name for name, work in works.items() if work["isDone"] is True}
                 return Saved(set(levels), set(steps), texts, done, following)
+    except utf8.NotUtf8 as error:
+        raise Failure(f"{file}: {error}; nothing was imported. Save the file as UTF-8") from None
     except (ValueError, TypeError, KeyError, RecursionError):
         pass
     raise Failure(f"{file} is damaged, or is not from the course's web site; nothing was "

@@ -119,6 +119,13 @@ class ImportingTest(unittest.TestCase):
                 self.run_import(data)
             self.assertEqual(before, self.files())
 
+    def test_a_file_is_utf_8_with_or_without_a_byte_order_mark(self):
+        text = json.dumps(EMPTY | {"levels": ["twice"]})
+        for encoding in "utf-16", "utf-16-le":
+            with self.assertRaisesRegex(Failure, "not UTF-8; nothing was imported"):
+                self.run_import(text.encode(encoding))
+        self.assertIn("done: 1.", self.run_import(text.encode("utf-8-sig")))
+
     def test_a_missing_file_says_where_it_comes_from(self):
         for words in ["missing.json"], ["."], []:
             with self.assertRaisesRegex(Failure, "web site"):

@@ -81,7 +81,7 @@ class LessonTest(unittest.TestCase):
             return pressed if pressed in offered else ""
 
         with (contextlib.redirect_stdout(io.StringIO()) as shown,
-              mock.patch("sys.stdin", io.StringIO(typed))):
+              mock.patch("sys.stdin", io.TextIOWrapper(io.BytesIO(typed.encode())))):
             terminal = Terminal()
             terminal.is_ascii = False
             terminal.key, terminal.drop_keys = key, lambda: None

@@ -35,7 +35,7 @@ class OpeningTest(unittest.TestCase):
         waiting = list(keys)
         with (contextlib.redirect_stdout(io.StringIO()) as shown,
               mock.patch.object(opening.building, "build", build),
-              mock.patch("sys.stdin", io.StringIO(typed))):
+              mock.patch("sys.stdin", io.TextIOWrapper(io.BytesIO(typed.encode())))):
             terminal = Terminal()
             terminal.is_ascii, terminal.key = False, lambda *_: waiting.pop(0)
             terminal.show = mock.Mock(wraps=terminal.show)

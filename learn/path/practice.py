@@ -108,7 +108,7 @@ class Practice:
         if len(rest) > arguments_max:
             raise Failure(f"one exercise at a time, not {' '.join(words)}")
         if command == "list":
-            return self.show(self.walk(self.path).listed())
+            return self.show(self.walk(self.path).listed() + self.mine.refusals())
         if command == "again":
             command = self.again(rest).id
         if not command:

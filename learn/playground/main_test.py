@@ -17,7 +17,7 @@ from learn.playground import building
 from learn.playground.engine import Engine
 from learn.playground.screen import Screen
 from learn.practice import given_kits, kits, mistakes, play
-from learn.practice.course import Course
+from learn.practice.course import Course, Failure
 from learn.practice.mine import Mine
 from learn.practice.progress import Progress, State
 from learn.practice.terminal import Terminal
@@ -74,6 +74,23 @@ class PlaygroundTest(unittest.TestCase):
     def said(self, line):
         """Runs the line, and returns what the screen prints, with all white space collapsed."""
         return " ".join(self.shown(line).split())
+
+    def run_script(self, data):
+        self.start()
+        with (mock.patch("sys.stdin", io.TextIOWrapper(io.BytesIO(data))),
+              contextlib.redirect_stdout(io.StringIO()) as text):
+            self.screen.interact()
+        return text.getvalue()
+
+    def test_a_script_may_have_a_byte_order_mark_and_windows_line_ends(self):
+        script = "cluster 3\n\nnominate 1  # é\n"
+        self.assertEqual(self.run_script(script.encode()),
+                         self.run_script(script.replace("\n", "\r\n").encode("utf-8-sig")))
+
+    def test_a_script_that_is_not_utf_8_is_refused(self):
+        for encoding in "utf-16", "utf-16-le", "cp1252":
+            with self.subTest(encoding), self.assertRaisesRegex(Failure, "not UTF-8"):
+                self.run_script("cluster 3  # é\n".encode(encoding))
 
     def test_the_manuals_example_is_what_the_playground_shows(self):
         manual = (ROOT / "docs/playground.md").read_text(encoding="utf-8")

@@ -10,9 +10,11 @@ import shutil
 import sys
 from collections.abc import Collection
 
+from learn import utf8
 from learn.playground import prompt, transcript
 from learn.playground.engine import Cluster, Engine, Report, Verdict
 from learn.playground.table import Table
+from learn.practice.course import Failure
 from learn.practice.terminal import Terminal
 
 
@@ -127,10 +129,13 @@ class Screen:
         self._rows_to_erase = len(temporary) if self._terminal.can_clear else 0
 
     def _read_line(self) -> str:
-        """Returns the next line, or "quit" at the end of the input."""
+        """Returns the next line, or "quit" at the end of the input. Raises Failure if a script is
+        not UTF-8."""
         if not self._terminal.is_interactive:
-            # An editor may have begun a script's file with a byte order mark.
-            return (sys.stdin.readline() or "quit").removeprefix("\ufeff")
+            try:
+                return utf8.decode(sys.stdin.buffer.readline() or b"quit")
+            except utf8.NotUtf8:
+                raise Failure("the script on stdin is not UTF-8; save it as UTF-8") from None
         line = prompt.read_line(self._terminal, self._redraw)
         if self._terminal.can_clear:
             columns = shutil.get_terminal_size().columns

@@ -109,7 +109,7 @@ class ScriptsTest(unittest.TestCase):
         builds.submit("after the search", lambda: None).result()  # Builds run one after the other.
         if not playground.shows_harm(builds, exercise):
             return None
-        with (mock.patch("sys.stdin", io.StringIO("\n" * 20)),
+        with (mock.patch("sys.stdin", io.TextIOWrapper(io.BytesIO(b"\n" * 20))),
               contextlib.redirect_stdout(io.StringIO()) as text):
             playground.watch(builds, exercise)
         return text.getvalue()

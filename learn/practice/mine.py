@@ -21,6 +21,7 @@ import textwrap
 import time
 from collections.abc import Callable
 
+from learn import utf8
 from learn.practice import contracts, functions, given, signatures, written
 from learn.practice.course import Course, Exercise, Failure
 
@@ -35,6 +36,14 @@ _GIT = ["git", "-c", "core.hooksPath=/dev/null", "-c", "commit.gpgSign=false",
         "-c", "safe.directory=*", "-c", "gc.autoDetach=false"]
 
 
+def text_in(data: bytes, path: pathlib.Path) -> str:
+    """Decodes the content of a learner's file. Raises Failure unless it is UTF-8."""
+    try:
+        return utf8.decode(data)
+    except utf8.NotUtf8 as error:
+        raise Failure(f"{path}: {error}; save the file as UTF-8") from None
+
+
 @dataclasses.dataclass(frozen=True)
 class Source:
     """The text of a learner's file, and the details of its encoding that a rewrite must keep."""
@@ -45,11 +54,8 @@ class Source:
     @staticmethod
     def read(path: pathlib.Path) -> "Source":
         data = path.read_bytes()
-        if data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
-            raise Failure(f"{path} is saved as UTF-16, which the compiler can't "
-                          "read; save it as UTF-8")
+        text = text_in(data, path)
         mark = codecs.BOM_UTF8 if data.startswith(codecs.BOM_UTF8) else b""
-        text = data[len(mark):].decode("utf-8", "surrogateescape")
         return Source(text, mark, "\r\n" if "\r\n" in text else "\n")
 
 
@@ -129,6 +135,18 @@ class Mine:
             return Source.read(self.file(exercise)).text
         except (OSError, Failure):
             return ""
+
+    def refusals(self) -> list[str]:
+        """Returns a message for each file of code that is not UTF-8, and so counts as empty."""
+        messages = []
+        for file in sorted(self.path.glob("[!.]*/**/[!.]*.cc")):
+            try:
+                Source.read(file)
+            except Failure as failure:
+                messages.append(str(failure))
+            except OSError:
+                pass  # Opening its exercise reports that.
+        return messages
 
     def renamed(self, exercise: Exercise) -> list[str]:
         """Returns the signatures in the learner's file that look like the course's functions, but
@@ -227,7 +245,7 @@ class Mine:
                 raise Failure("mine/ can't be committed, so your function stays as "
                               "it is")
             try:
-                saved = source.mark + text.encode("utf-8", "surrogateescape")
+                saved = source.mark + text.encode()
                 write_atomically(path, saved, lambda: stamp(path) == before)
                 return True
             except SavedMeanwhile:

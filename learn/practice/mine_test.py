@@ -78,7 +78,6 @@ class MineTest(unittest.TestCase):
             "Windows": WRITTEN.replace("\n", "\r\n").encode(),
             "a byte-order mark": codecs.BOM_UTF8 + WRITTEN.encode(),
             "no newline at the end": WRITTEN.rstrip().encode(),
-            "Latin-1": WRITTEN.encode("latin-1"),
             "empty": b"",
             "only a comment": b"// nothing yet",
             "no namespace": b'#include "course/node_head.h"\nint x;\n',
@@ -103,12 +102,16 @@ class MineTest(unittest.TestCase):
         self.assertFalse(self.mine.open(self.exercises[1]))
         self.assertEqual(data, self.file.read_bytes())
 
-    def test_utf_16_is_refused_by_name(self):
-        self.save(WRITTEN.encode("utf-16"))
-        before = self.file.read_bytes()
-        with self.assertRaisesRegex(Failure, "UTF-16"):
-            self.mine.open(self.exercises[0])
-        self.assertEqual(before, self.file.read_bytes())
+    def test_a_file_that_is_not_utf_8_is_refused_with_its_line_and_stays_as_it_is(self):
+        for encoding, line in ("utf-16", 1), ("utf-16-le", 4), ("cp1252", 4):
+            self.save(WRITTEN.encode(encoding))
+            message = f"{self.file}: line {line} is not UTF-8; save the file as UTF-8"
+            for change in self.mine.open, self.mine.start_over:
+                with self.assertRaises(Failure) as refused:
+                    change(self.exercises[1])
+                self.assertEqual(message, str(refused.exception))
+            self.assertEqual([message], self.mine.refusals())
+            self.assertEqual(WRITTEN.encode(encoding), self.file.read_bytes())
 
     def test_starting_over_keeps_the_former_function_in_git(self):
         self.save(WRITTEN.encode())

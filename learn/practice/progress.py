@@ -20,7 +20,7 @@ from collections.abc import Callable
 
 from learn.practice import functions
 from learn.practice.course import Exercise
-from learn.practice.mine import Mine, write_atomically
+from learn.practice.mine import Mine, text_in, write_atomically
 
 FILE = "progress.txt"
 _UNJUDGED = "done unjudged"
@@ -100,10 +100,10 @@ class Progress:
             write_atomically(self.path, "".join(lines).encode())
 
     def _read(self) -> dict[str, set[str]]:
-        """Returns the notes by id."""
+        """Returns the notes by id. Raises Failure if the file is not UTF-8."""
         notes: dict[str, set[str]] = collections.defaultdict(set)
         try:
-            text = self.path.read_text(encoding="utf-8", errors="replace")
+            text = text_in(self.path.read_bytes(), self.path)
         except FileNotFoundError:
             return notes
         for line in text.splitlines():

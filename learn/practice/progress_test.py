@@ -8,6 +8,7 @@ import tempfile
 import unittest
 
 from learn.practice import fake_course, mine
+from learn.practice.course import Failure
 from learn.practice.progress import Progress, State
 
 WRITTEN = """\
@@ -83,6 +84,18 @@ class ProgressTest(unittest.TestCase):
         for exercise in self.first, self.second:
             self.mark_done(exercise)
         self.assertIsNone(self.progress.next_open(chosen, self.third))
+
+    def test_a_byte_order_mark_and_windows_line_ends_lose_no_note(self):
+        self.progress.path.write_bytes("a done unjudged\r\nb done unjudged\r\n".encode("utf-8-sig"))
+        self.assertEqual([True, True], [*map(self.progress.is_step_done, "ab")])
+
+    def test_notes_that_are_not_utf_8_are_refused_and_not_overwritten(self):
+        for encoding in "utf-16", "utf-16-le":
+            saved = "a done unjudged\n".encode(encoding)
+            self.progress.path.write_bytes(saved)
+            with self.assertRaisesRegex(Failure, "progress.txt: line 1 is not UTF-8"):
+                self.progress.mark_step_done("b")
+            self.assertEqual(saved, self.progress.path.read_bytes())
 
     def test_a_file_that_can_not_be_read_stops_no_page(self):
         # A page is a screen of ./practice, which needs these two results.

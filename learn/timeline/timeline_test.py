@@ -96,6 +96,16 @@ class TimelineTest(unittest.TestCase):
         self.assertIn("steps 4 to 6 of 15 are shown", out)
         self.assertEqual(6, len(out.splitlines()))
 
+    def test_a_trace_is_utf_8_with_or_without_a_byte_order_mark(self):
+        self.write(*ELECTION)
+        clean, trace = self.run_on("--text"), self.scratch / "t"
+        text = trace.read_text("utf-8").replace("\n", "\r\n")
+        trace.write_bytes(text.encode("utf-8-sig"))
+        self.assertEqual(clean, self.run_on("--text"))
+        for encoding in "utf-16", "utf-16-le":
+            trace.write_bytes(text.encode(encoding))
+            self.assertIn("line 1 is not UTF-8", self.run_on(status=1)[0])
+
     def test_only_the_owner_may_read_the_page(self):
         self.write(*ELECTION)
         self.addCleanup(os.umask, os.umask(0))

@@ -18,6 +18,8 @@ import bisect
 import collections
 import json
 
+from learn import utf8
+
 NEEDED = ("event", "node", "clock")
 NUMBERS = ("node", "clock", "time_us", "to", "from", "sent")
 # What a message's two ends tell apart, and what is not its contents.
@@ -73,11 +75,20 @@ def refuse_constant(name):
     raise ValueError(f"{name} is not JSON")
 
 
+def why_not_json(line):
+    try:
+        utf8.decode(line)
+    except utf8.NotUtf8:
+        return "is not UTF-8"
+    return "is not JSON"
+
+
 def event_of(line, where):
     try:
-        fields = json.loads(line, parse_constant=refuse_constant)
+        # A command in a trace may be binary.
+        fields = json.loads(line.decode("utf-8-sig", "replace"), parse_constant=refuse_constant)
     except (ValueError, RecursionError):
-        raise BadTrace(f"{where} is not JSON") from None
+        raise BadTrace(f"{where} {why_not_json(line)}") from None
     if not isinstance(fields, dict):
         raise BadTrace(f"{where} is not a JSON object")
     for name in NEEDED:
@@ -101,8 +112,7 @@ def read(path, notes):
         if not line.strip():
             continue
         try:
-            events.append(event_of(line.decode("utf-8", "replace"),
-                                   f"{path}: line {number}"))
+            events.append(event_of(line, f"{path}: line {number}"))
         except BadTrace:
             # Whoever wrote it was killed, or is writing now.
             if number < len(lines) or not events:

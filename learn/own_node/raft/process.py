@@ -11,6 +11,7 @@ import threading
 import time
 from typing import List
 
+from learn import utf8
 from learn.own_node.program import Child, read_lines
 from learn.own_node.verdict import NoAnswer
 
@@ -82,7 +83,10 @@ class Process(Child):
                     time.sleep(POLL_S)
                     rest = b"".join(self.lines.queue).decode("utf-8", "replace").strip()
                     raise NoAnswer(f"{self.how_it_ended()}. It says: {answer} {rest}")
-        return answer
+        try:
+            return utf8.decode(line).strip()
+        except utf8.NotUtf8:
+            raise NoAnswer("its output is not UTF-8") from None
 
     def describe_silence(self, timeout_s: float) -> str:
         """Explains a missing response. Closing stdin makes a program flush its buffered output."""

@@ -14,6 +14,7 @@ import struct
 import time
 from typing import Callable, Deque, List, NoReturn
 
+from learn import utf8
 from learn.own_node.program import LINE_BYTES_MAX
 from learn.own_node.verdict import Fields, Mistake, plain
 from learn.own_node.wire.process import MIB, POLL_S, Program, Skip
@@ -46,10 +47,18 @@ def found(value: str) -> Fields:
     return {"ok": True, "value": value}
 
 
+def text_of(line: bytes) -> str:
+    """Decodes a line of the program. Raises Mistake unless it is UTF-8."""
+    try:
+        return utf8.decode(line)
+    except utf8.NotUtf8:
+        raise Mistake(f"this line is not UTF-8: {show(line)}") from None
+
+
 def compare(line: bytes, *allowed: Fields) -> None:
     """Raises Mistake unless the line has all fields of one `allowed` object. It may have more."""
     with contextlib.suppress(ValueError, AttributeError, RecursionError):
-        fields = json.loads(line)
+        fields = json.loads(text_of(line))
         if any(all(fields.get(name) == wanted[name] for name in wanted) for wanted in allowed):
             return
     raise Mistake(f"expected {show(line_of(allowed[0]))}\n    but got  {show(line)}"

@@ -13,7 +13,7 @@ from typing import Callable, Dict, List, Optional, Sequence, Tuple
 
 from learn.own_node.program import IS_LINUX
 from learn.own_node.verdict import Fields, Mistake
-from learn.own_node.wire.connection import OK, Connection, compare, found, line_of, show
+from learn.own_node.wire.connection import OK, Connection, compare, found, line_of, show, text_of
 from learn.own_node.wire.process import START_S, WALL_LIMIT_S, TimingMistake
 from learn.own_node.wire.step import Step
 
@@ -135,7 +135,7 @@ class ScriptedServer(Step):
         call.took_s, self.timers = time.monotonic() - self.told_at, []
         printed = lines.get()
         self.trace.record(printed or "its output ends", "out", "<-")
-        call.outcome = printed.decode("utf-8-sig", "replace").strip()
+        call.outcome = text_of(printed).strip()
         if call.outcome not in (UNKNOWN, NOT_EXECUTED):
             if not printed or not call.tries:
                 raise Mistake("expected the server's response to this request on stdout")
