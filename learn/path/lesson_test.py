@@ -83,7 +83,6 @@ class LessonTest(unittest.TestCase):
         with (contextlib.redirect_stdout(io.StringIO()) as shown,
               mock.patch("sys.stdin", io.TextIOWrapper(io.BytesIO(typed.encode())))):
             terminal = Terminal()
-            terminal.is_ascii = False
             terminal.key, terminal.drop_keys = key, lambda: None
             Lesson(terminal, self.progress, builds, dataclasses.replace(STEP, stretch=stretch),
                    work=home, nearby=list).run(["A step"])

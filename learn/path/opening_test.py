@@ -37,7 +37,7 @@ class OpeningTest(unittest.TestCase):
               mock.patch.object(opening.building, "build", build),
               mock.patch("sys.stdin", io.TextIOWrapper(io.BytesIO(typed.encode())))):
             terminal = Terminal()
-            terminal.is_ascii, terminal.key = False, lambda *_: waiting.pop(0)
+            terminal.key = lambda *_: waiting.pop(0)
             terminal.show = mock.Mock(wraps=terminal.show)
             result = opening.Opening(terminal, self.progress, mock.Mock(), STEP).run()
         for (lines,), _ in terminal.show.call_args_list:

@@ -36,7 +36,7 @@ class Window(Terminal):
     def __init__(self, keys):
         super().__init__()
         self.is_interactive = self.can_clear = True
-        self.has_colours = self.is_ascii = False
+        self.has_colours = False
         self.screens, self._written, self._keys = [], [], keys
 
     def write(self, text):

@@ -50,7 +50,7 @@ class PlaygroundTest(unittest.TestCase):
         self.mine = Mine(pathlib.Path(self.enterContext(tempfile.TemporaryDirectory())), COURSE)
         self.output = self.mine.build / "output.txt"
         self.terminal = Terminal()
-        self.terminal.is_ascii = self.terminal.has_colours = self.terminal.can_clear = False
+        self.terminal.has_colours = self.terminal.can_clear = False
 
     def start(self, number="", body=""):
         """Starts an engine in which `body` is the learner's function of exercise `number`."""

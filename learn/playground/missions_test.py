@@ -334,7 +334,7 @@ class MissionsTest(unittest.TestCase):
 
     def test_each_screen_fits_80_by_24_and_shows_the_goal_until_it_is_met(self):
         terminal = Terminal()
-        terminal.is_ascii = terminal.has_colours = terminal.can_clear = False
+        terminal.has_colours = terminal.can_clear = False
         for name, mission in MISSIONS.items():
             wins = []
             with self.subTest(name), self.engine(mission.stage) as engine:

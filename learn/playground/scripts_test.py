@@ -38,7 +38,7 @@ class ScriptsTest(unittest.TestCase):
         self.mine = Mine(pathlib.Path(self.enterContext(tempfile.TemporaryDirectory())), COURSE)
         self.bench = kits.Workbench(COURSE, self.mine.build)
         self.terminal = Terminal()
-        self.terminal.is_ascii = self.terminal.has_colours = self.terminal.can_clear = False
+        self.terminal.has_colours = self.terminal.can_clear = False
 
     def save(self, exercise, mistake):
         """Writes the learner's file, with this known mistake."""

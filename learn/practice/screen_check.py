@@ -29,7 +29,7 @@ class _Window(Terminal):
     def __init__(self) -> None:
         super().__init__()
         self.is_interactive = self.can_clear = True
-        self.has_colours = self.is_ascii = False
+        self.has_colours = False
         self.place = "an evening, step 10 of 20"
         self.visible: list[str] = []
 

@@ -30,11 +30,6 @@ TERM_COLOURS = [(153, 68), (223, 172), (157, 71), (183, 134), (187, 142), (159, 
 for _term, (_pale, _ink) in enumerate(TERM_COLOURS):
     _COLOURS |= {f"filling{_term}": f"38;5;16;48;5;{_pale}", f"edge{_term}": f"38;5;{_pale}",
                  f"ink{_term}": f"38;5;{_ink}"}
-# Replacements for a terminal that can't show Unicode.
-_ASCII = str.maketrans({"\u2502": "|", "\u2500": "-", "\u25c0": "<", "\u25b6": ">",
-                        "\u25a0": "*", "\u2717": "x", "\u2713": "+", "\u2026": "~",
-                        "\u2013": "-", "\u00b7": "-", "\u00a7": "section ",
-                        "\u2590": "[", "\u258c": "]", "\u2192": ">"})
 LEAVING = ("n", "b", "q")  # The keys that leave a step: next, back and quit.
 _ARROW_OR_FUNCTION_KEY = re.compile(r"\x1b[\[O][\d;]*[A-Za-z~]")
 _COLOUR_CODE = re.compile(r"\x1b\[[\d;]*m")
@@ -51,7 +46,6 @@ class Terminal:
         self.can_clear = self.is_interactive and is_smart  # Whether show() clears the screen.
         self.has_colours = (sys.stdout.isatty() and is_smart
                             and not os.environ.get("NO_COLOR"))
-        self.is_ascii = "utf" not in (sys.stdout.encoding or "").lower()
         self.has_changed = False  # The page must be redrawn, as after a resize.
         self.place = ""           # such as "step 3 of 10"; added to each page's first line
         # Returns a line of news from the background, or "". Each screen shows it near its keys.
@@ -166,7 +160,7 @@ class Terminal:
     def rows(self, lines: Iterable[str]) -> int:
         """Returns how many rows the lines take, when the window wraps the long ones."""
         columns = shutil.get_terminal_size().columns
-        shown = (_COLOUR_CODE.sub("", self._as_written(line)).expandtabs() for line in lines)
+        shown = (_COLOUR_CODE.sub("", line).expandtabs() for line in lines)
         return sum(max(1, math.ceil(len(line) / columns)) for line in shown)
 
     def with_place(self, title: str) -> str:
@@ -187,8 +181,5 @@ class Terminal:
     def write(self, text: str) -> None:
         """Writes the text in one piece, because a page that arrives in pieces flickers over ssh."""
         self._status = ""
-        sys.stdout.write(self._as_written(text))
+        sys.stdout.write(text)
         sys.stdout.flush()
-
-    def _as_written(self, text: str) -> str:
-        return text.translate(_ASCII) if self.is_ascii else text
