@@ -1,8 +1,5 @@
-"""Runs the manual's `python3` commands with old Pythons of conda-forge, in a copy of the course.
-
-They work with 3.9. With an older Python, they work or name the version that they need. For that,
-even 3.6 must be able to parse a program's own file, so such a file has no `:=`, and no `with`
-whose items are in parentheses.
+"""Runs the manual's `python3` commands with conda-forge's Python 3.9, the oldest that
+docs/install.md names, in a copy of the course.
 """
 import os
 import pathlib
@@ -61,42 +58,24 @@ class OldPythonsTest(unittest.TestCase):
         self.succeed("git", "-c", "user.name=x", "-c", "user.email=x", "commit", "--message=x")
         self.succeed("git", "reset", "--hard")
 
-    def attempt(self, *command):
-        return subprocess.run(command, cwd=self.root, env={**os.environ, "HOME": str(self.home)},
+    def succeed(self, *command):
+        done = subprocess.run(command, cwd=self.root, env={**os.environ, "HOME": str(self.home)},
                               input="", stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
                               encoding="utf-8", check=False)
-
-    def succeed(self, *command):
-        done = self.attempt(*command)
         self.assertEqual(0, done.returncode, done.stdout)
         return done.stdout
 
-    def install_python(self, version):
-        self.succeed("micromamba", "create", "-y", "-p", self.home / version,
-                     "--override-channels", "-c", "conda-forge", f"python={version}")
-        return self.home / version / "bin/python3"
-
     def test_the_commands_work_with_3_9(self):
-        python = self.install_python("3.9")
+        self.succeed("micromamba", "create", "-y", "-p", self.home / "old", "--override-channels",
+                     "-c", "conda-forge", "python=3.9")
+        python = self.home / "old/bin/python3"
         for command in COMMANDS:
             with self.subTest(command):
                 self.succeed(python, *command.split())
-        self.assertIn("needs Python 3.10", self.attempt(python, "-m", RENEWING).stdout)
 
         source = self.root / "stage3_log_repl/raft/raft_replication.cc"
         source.write_bytes(b"// New.\n" + source.read_bytes())
         self.assertIn("Nothing stale", self.succeed(python, "tools/stages.py", "cascade", "3"))
-
-    def test_an_older_python_gets_a_sentence(self):
-        # These Pythons can't pack the examiner, but a learner may download it.
-        self.succeed(sys.executable, "learn/own_node/pack.py", "../raft-exam.pyz")
-        for version in "3.6", "3.8":
-            python = self.install_python(version)
-            for command in COMMANDS:
-                with self.subTest(command, version=version):
-                    done = self.attempt(python, *command.split())
-                    if done.returncode != 0:
-                        self.assertRegex(done.stdout, r"^This needs Python 3\.[89] or later\.\n$")
 
     def test_each_program_that_a_page_runs_is_among_the_commands(self):
         lines = self.succeed("git", "grep", "-h", "python3 ", "--", "*.md")

@@ -3,7 +3,3 @@
 In an exercise, the learner writes a few functions of a stage, in the directory mine/. The course
 supplies the rest of the program. exercises/README.md describes an exercise's files.
 """
-import sys
-
-if sys.version_info < (3, 9):
-    sys.exit("This needs Python 3.9 or later.")

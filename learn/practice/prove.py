@@ -26,8 +26,6 @@ import tempfile
 import time
 from collections.abc import Iterable
 
-if sys.version_info < (3, 9):
-    sys.exit("This needs Python 3.9 or later.")
 if not __package__:  # It was started by its path.
     sys.path[0] = str(pathlib.Path(__file__).resolve().parents[2])
 

@@ -6,9 +6,6 @@ import argparse
 import socket
 import sys
 
-if sys.version_info < (3, 8):
-    sys.exit("This needs Python 3.8 or later.")
-
 UNANSWERED_PAYMENT = 2
 
 

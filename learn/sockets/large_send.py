@@ -1,9 +1,5 @@
 """Passes 100 MB to one non-blocking send, while the peer reads nothing. Detour 1 asks about it."""
 import socket
-import sys
-
-if sys.version_info < (3, 8):
-    sys.exit("This needs Python 3.8 or later.")
 
 MESSAGE_BYTES = 100_000_000
 

@@ -1,10 +1,6 @@
 """Sends 1,000 bytes one by one, and counts the packets that carry them. Detour 4 asks about it."""
 import socket
 import struct
-import sys
-
-if sys.version_info < (3, 8):
-    sys.exit("This needs Python 3.8 or later.")
 
 SENDS = 1000
 DATA_SEGS_OUT_OFFSET = 156  # of the field tcpi_data_segs_out, in Linux's struct tcp_info
