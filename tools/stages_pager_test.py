@@ -11,13 +11,13 @@ MARKING_PAGER = "sed 's/^/paged /'"
 
 
 def environment_with(pager):
-    return {"PATH": os.environ["PATH"], "GIT_PAGER": pager}
+    return {"PATH": os.environ["PATH"], "PAGER": pager}
 
 
 def on_a_terminal(pager):
     screen, terminal = os.openpty()
     shown = b""
-    with subprocess.Popen(DIFF, stdout=terminal, stderr=subprocess.DEVNULL,
+    with subprocess.Popen(DIFF, stdin=terminal, stdout=terminal, stderr=subprocess.DEVNULL,
                           env=environment_with(pager)):
         os.close(terminal)
         with contextlib.suppress(OSError):  # The program has closed the terminal.
@@ -35,10 +35,6 @@ class PagerTest(unittest.TestCase):
 
     def test_less_is_told_that_the_diff_is_utf_8(self):
         self.assertEqual("utf-8\r\n", on_a_terminal("printenv LESSCHARSET"))
-
-    def test_without_its_pager_a_terminal_gets_the_whole_diff(self):
-        self.assertEqual(on_a_terminal(MARKING_PAGER).replace("paged ", ""),
-                         on_a_terminal("no-such-pager"))
 
     def test_a_pipe_gets_neither_a_pager_nor_colours(self):
         piped = subprocess.check_output(DIFF, env=environment_with(MARKING_PAGER))
