@@ -67,7 +67,7 @@ class OldPythonsTest(unittest.TestCase):
 
     def test_the_commands_work_with_3_9(self):
         self.succeed("micromamba", "create", "-y", "-p", self.home / "old", "--override-channels",
-                     "-c", "conda-forge", "python=3.9")
+                     "-c", "conda-forge", "python=3.9", "markdown-it-py")
         python = self.home / "old/bin/python3"
         for command in COMMANDS:
             with self.subTest(command):
