@@ -1,5 +1,6 @@
 load("@rules_cc//cc:defs.bzl", "cc_library")
 load("//tools:cc.bzl", "string_of")
+load("//tools:python.bzl", "python_test")
 load("//tools:tree.bzl", "course_glob", "package_files")
 
 package_files()
@@ -9,8 +10,16 @@ exports_files(["shell.sh"])
 # The modules that the Python packages below this folder share.
 filegroup(
     name = "sources",
-    srcs = course_glob(["*.py"]) + [":bzl_tables"],
+    srcs = course_glob(
+        ["*.py"],
+        exclude = ["*_test.py"],
+    ) + [":bzl_tables"],
     visibility = ["//:__subpackages__"],
+)
+
+python_test(
+    name = "markdown_test",
+    data = [":sources"],
 )
 
 # bzl_tables.py, with the files that it reads.

@@ -1,7 +1,6 @@
 """Tests the examiner in wire/: correct programs pass each step of docs/own_network.md, and the
 command behaves as that page says. wire_mistakes_test.py shows that each step can fail."""
 import pathlib
-import re
 import subprocess
 import sys
 import tempfile
@@ -9,12 +8,13 @@ import unittest
 import unittest.mock
 import xml.etree.ElementTree as xml
 
+from learn import markdown
 from learn.own_node import exam, pack
 from learn.own_node.solved import PAGE, SOLUTIONS, reports, source_of
 from learn.own_node.wire import fuzz
 from learn.own_node.wire.verdicts import KINDS, Examiner
 
-FIRST_SERVER = re.findall(r"```python\n(.*?)```", PAGE, re.DOTALL)[0]
+FIRST_SERVER = markdown.fences(PAGE, "python")[0].text
 
 
 class CorrectProgramsTest(unittest.TestCase):

@@ -15,6 +15,7 @@ import subprocess
 import textwrap
 from collections.abc import Callable
 
+from learn import markdown
 from learn.path import commands, lesson_text, reading, runs, sources
 from learn.path.predictions import SHELL, Prediction
 from learn.path.scroll import Scroll, StepLeft
@@ -68,11 +69,12 @@ class Lesson:
         text = "\n".join(self.passages)
         self.scroll = Scroll(terminal, step.page, self._view)
         self.scroll.actions["l list"] = lambda: self.scroll.say(nearby())
-        if pictures := [(self.folder / one["picture"]).resolve().as_uri()
-                        for one in rendering.PICTURE.finditer(text)]:
+        if pictures := [(self.folder / file).resolve().as_uri()
+                        for block in markdown.parse(text) for file in markdown.pictures(block)]:
             self.scroll.actions["p pictures"] = lambda: self._open(pictures)
         if paper := reading.PAPER.search(text):
-            addresses = re.findall(r"\]\((http\S+)\)", paper[0])
+            addresses = [target for target in markdown.links(markdown.parse(paper[0])[0])
+                         if target.startswith("http")]
             self.scroll.actions["o open the paper"] = lambda: self._open(addresses)
 
     def offer_to_put_off(self) -> None:
@@ -115,8 +117,8 @@ class Lesson:
             self.scroll.end_screen()  # The answer stays visible until the next key.
         self.scroll.show(self._blocks(self.passages[-1]))
 
-    def _blocks(self, markdown: str) -> list[Block]:
-        return list(rendering.blocks(markdown, self.terminal, self.folder))
+    def _blocks(self, text: str) -> list[Block]:
+        return list(rendering.blocks(text, self.terminal, self.folder))
 
     def _show(self, lines: list[str]) -> None:
         self.scroll.show([Block(lines)])

@@ -2,20 +2,19 @@
 import pathlib
 import re
 
+from learn import markdown
 from learn.path import reading, sources
 from learn.path.steps import Step
 
-# The parts of a chapter that are only for a reader of its README: the link to its tests, commands
-# that need another shell, and the function that a learner on the path has just written.
-_LEFT_OUT = re.compile("|".join([
-    r"^\| Tests \| .*\n",
-    r"^## Run it in 60 seconds\n(?:(?!##).*\n)*",
-    r"^```diff\n--- stage1_client/\S+\n-Reply Client::call\([^`]*```\n"]), re.MULTILINE)
+# The parts of a chapter that are only for a reader of its README: the link to its tests, and
+# commands that need another shell.
+_LEFT_OUT = re.compile(r"^\| Tests \| .*\n|^## Run it in 60 seconds\n(?:(?!##).*\n)*", re.MULTILINE)
+# The diff of the function that a learner on the path has just written.
+_JUST_WRITTEN = re.compile(r"--- stage1_client/\S+\n-Reply Client::call\(")
 # A page tells its reader which command or link comes next. In ./practice a key does that, so these
 # substitutions rewrite or delete such sentences.
 _WITH_KEYS = {
     re.compile(r"(?ms)^Next: .*"): "",
-    re.compile(r"```sh\n./practice break .*\n```"): "",
     re.compile(r"(it yourself:\*\*)\s+`./practice "): r"\1 press `n` for `",
     re.compile(r"(?<=`)\./practice (?=hunt \d`)"): "",
     re.compile(r"the\s+number\s+after\s+its\s+name\s+is\s+the\s+line"):
@@ -35,9 +34,11 @@ def text_of(step: Step, root: pathlib.Path) -> str:
         return step.stretch.text
     file, _, section = step.page.partition("#")
     text = (root / file).read_text(encoding="utf-8", errors="replace")
-    heading = re.search(f"(?mi)^#+ {section.replace('-', ' ')}", text)
+    headings = [block for block in markdown.parse(text) if block.level]
+    start = next((one.start for one in headings if markdown.anchor(one) == section), 0)
     # A project's page is a manual: its first section says what it is about.
-    return text[heading.start() if heading else 0:].partition("\n## ")[0]
+    end = next((one.start for one in headings if one.level == 2 and one.start > start), None)
+    return "\n".join(text.split("\n")[start:end])
 
 
 def passages_of(step: Step, root: pathlib.Path) -> list[str]:
@@ -51,13 +52,17 @@ def passages_of(step: Step, root: pathlib.Path) -> list[str]:
     return [_adapted("\n".join(passage) + "\n", step.page) for passage in [*passages, lines[at:]]]
 
 
-def _adapted(markdown: str, page: str) -> str:
+def _adapted(text: str, page: str) -> str:
     def from_root(name: re.Match[str]) -> str:
         """A learner's shell is in the course's directory, and not in that of the page."""
         path = sources.path_of(name["target"], page)
         return path if f"/{path}".endswith(f"/{name[0]}") else name[0]
 
-    markdown = _LEFT_OUT.sub("", markdown)
+    def unless_left_out(block: markdown.Block) -> str:
+        is_left_out = reading.starts_experiment(block) or _JUST_WRITTEN.match(block.text)
+        return "" if is_left_out else block.source
+
+    text = markdown.rewritten(_LEFT_OUT.sub("", text), unless_left_out)
     for sentence, with_key in _WITH_KEYS.items():
-        markdown = sentence.sub(with_key, markdown)
-    return _LINKED_NAME.sub(from_root, markdown)
+        text = sentence.sub(with_key, text)
+    return _LINKED_NAME.sub(from_root, text)

@@ -10,6 +10,7 @@ import tempfile
 import unittest
 from unittest import mock
 
+from learn import markdown
 from learn.path import cards, commands, lesson_text, site
 from learn.path.lesson import Lesson
 from learn.practice import rendering
@@ -87,8 +88,8 @@ class ScreensTest(unittest.TestCase):
 
     def test_no_screen_ends_with_a_heading(self):
         for step in LESSONS.values():
-            headings = [rendering.wrapped(one, Window({}))[-1]
-                        for one in re.findall(r"(?m)^##+ (.*)", step.stretch.text)]
+            headings = [rendering.wrapped(block.text, Window({}))[-1]
+                        for block in markdown.parse(step.stretch.text) if block.level > 1]
             screens = self.take(step)
             self.assertIn("\n\n", screens[0].text, "The step's title is alone.")
             for screen in screens:
@@ -97,10 +98,10 @@ class ScreensTest(unittest.TestCase):
     def test_no_picture_and_no_row_of_a_table_is_cut(self):
         for step in LESSONS.values():
             texts = [screen.text for screen in self.take(step)]
-            markdown = "\n".join(lesson_text.passages_of(step, ROOT))
-            for picture in rendering.PICTURE.finditer(markdown):
-                lines, = rendering.paragraphs(picture[0], Window({}), (ROOT / step.page).parent)
-                self.assertTrue(any("\n".join(lines) in text for text in texts), picture[0])
+            page = "\n".join(lesson_text.passages_of(step, ROOT))
+            for block in filter(markdown.pictures, markdown.parse(page)):
+                lines, = rendering.paragraphs(block.source, Window({}), (ROOT / step.page).parent)
+                self.assertTrue(any("\n".join(lines) in text for text in texts), block.source)
         for screen in self.take(LESSONS["test-kinds"]):  # Its table is taller than the window.
             self.assertEqual(screen.text.count("- Kind:"), screen.text.count("  Where:"))
 

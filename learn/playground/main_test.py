@@ -13,6 +13,7 @@ import tempfile
 import unittest
 from unittest import mock
 
+from learn import markdown
 from learn.playground import building
 from learn.playground.engine import Engine
 from learn.playground.screen import Screen
@@ -94,7 +95,7 @@ class PlaygroundTest(unittest.TestCase):
 
     def test_the_manuals_example_is_what_the_playground_shows(self):
         manual = (ROOT / "docs/playground.md").read_text(encoding="utf-8")
-        example = re.search(r"```text\n(.*?)```", manual, re.DOTALL)[1]
+        example = markdown.fences(manual, "text")[0].text
         self.start()
         self.shown("cluster 3")
 

@@ -17,13 +17,11 @@ import dataclasses
 import re
 from collections.abc import Iterator
 
+from learn import markdown
 from learn.playground import transcript
 from learn.playground.engine import Cluster, Engine, Report
 from learn.playground.table import Table
 from learn.practice.course import Failure
-
-# Matches a recording in Markdown.
-BLOCK = r"```playground \d\n> .*\n(?:(?!```).*\n)*```"
 
 _WIDTH = 77  # so that a recording still fits 80 columns when it is indented
 _WORDS = r"\S+(?: \S+)*"
@@ -49,9 +47,15 @@ class Recording:
 
 def find(text: str) -> Iterator[Recording]:
     """Yields the recordings in the Markdown of a page."""
-    for block in re.finditer(f"(?m)^{BLOCK}$", text):
-        fence, *lines, _ = block[0].split("\n")
-        yield Recording(text.count("\n", 0, block.start()) + 1, int(fence[-1]), lines)
+    for block in markdown.parse(text):
+        if recorded := of_block(block):
+            yield recorded
+
+
+def of_block(block: markdown.Block) -> Recording | None:
+    """Returns the recording that the block is, if it is one."""
+    fence = re.fullmatch(r"playground (\d)", block.info)
+    return Recording(block.start + 1, int(fence[1]), block.lines) if fence else None
 
 
 @dataclasses.dataclass(frozen=True)

@@ -107,14 +107,15 @@ class CourseTest(unittest.TestCase):
                     Course(root, root / "exercises.bzl")
 
     def test_a_number_at_the_start_of_a_line_stays_in_the_task(self):
-        with tempfile.TemporaryDirectory() as folder:
-            root = fake_course.make(pathlib.Path(folder)).root
-            path = root / "exercises/0.1/task.md"
-            path.write_text(re.sub(r"(?m)^# .*\n+", r"\g<0>See Figure\n2. ", path.read_text()))
+        for number in 1, 2:  # Only the first begins a list, by Markdown's rules.
+            with tempfile.TemporaryDirectory() as folder:
+                root = fake_course.make(pathlib.Path(folder)).root
+                path = root / "exercises/0.1/task.md"
+                path.write_text(path.read_text().replace("# One\n", f"# One\nSee Fig.\n{number}. "))
 
-            task = Course(root, root / "exercises.bzl").exercises[0].task
+                task = Course(root, root / "exercises.bzl").exercises[0].task
 
-        self.assertRegex(task, r"^See Figure 2\. \w")
+            self.assertEqual(f"See Fig. {number}. Add one.", task)
 
     def test_a_failed_comparison_shows_its_values(self):
         for test in {test for exercise in COURSE.exercises for test in exercise.tests}:
