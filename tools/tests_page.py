@@ -13,6 +13,7 @@ EXTRAS.md, links to the source of each suite that it names, and of each suite th
 the block of commands below it runs. README.md links to TESTS.md once.
 """
 import argparse
+import itertools
 import pathlib
 import re
 import sys
@@ -22,6 +23,7 @@ from collections.abc import Iterator
 sys.dont_write_bytecode = True
 import stages  # noqa: E402
 import stages_parts  # noqa: E402
+from learn import markdown  # noqa: E402
 from suites import Suite, suites_of  # noqa: E402
 
 PAGE = "TESTS.md"
@@ -49,10 +51,7 @@ TABLE = "\n## {title}\n\n| Suite | What it proves | Part |\n|---|---|---|\n"
 
 # The stage's own suite, in its BUILD.
 OWN_SUITE = re.compile(r'^raft_cc_test\(\s*name = "(\w+)"', re.MULTILINE)
-# A "**The test.**" paragraph, and the block of commands below it, if there is one.
-TEST_PARAGRAPH = re.compile(
-    r"^(?P<prose>\*\*The tests?\.\*\*.*(?:\n(?!```).+)*)"
-    r"(?P<commands>\n+```(?s:.*?)\n```)?", re.MULTILINE)
+TEST_OPENINGS = ("**The test.**", "**The tests.**")
 # A link to a suite's source, such as [`x_test`](../tests/x_test.cc).
 SOURCE_LINK = re.compile(r"\[(`\w+`)\]\((?:\.\./)+[\w/]+_test\.cc\)")
 # A parenthesized list of such links at the end of a paragraph.
@@ -105,11 +104,18 @@ def page_of(stage: pathlib.Path, suites: list[Suite]) -> str:
 # --- A chapter's links ------------------------------------------------------
 
 
-def with_source_links(paragraph: re.Match[str], suites: dict[str, Suite], top: str) -> str:
+def test_paragraphs(text: str) -> dict[int, tuple[str, str]]:
+    """Returns each "**The test.**" paragraph by its line, with the commands below it, or ""."""
+    blocks = markdown.parse(text)
+    return {block.start: (block.source, below.text if below and below.kind == "fence" else "")
+            for block, below in itertools.zip_longest(blocks, blocks[1:])
+            if block.source.startswith(TEST_OPENINGS)}
+
+
+def with_source_links(prose: str, commands: str, suites: dict[str, Suite], top: str) -> str:
     """Links the suites that the prose names in place, and lists the others at its end.
     Removes the old links first, so that links follow a changed command or a moved source."""
-    commands = paragraph["commands"] or ""
-    prose = SOURCE_LINK.sub(r"\1", SOURCE_LIST.sub("", paragraph["prose"]))
+    prose = SOURCE_LINK.sub(r"\1", SOURCE_LIST.sub("", prose))
     others = [link(suites[name], top)
               for name in dict.fromkeys(re.findall(r"//stage\w+:(\w+)", commands))
               if name in suites and f"`{name}`" not in prose]
@@ -118,14 +124,16 @@ def with_source_links(paragraph: re.Match[str], suites: dict[str, Suite], top: s
     if others:
         sentence = prose.rstrip(".:")
         prose = sentence + "\n(" + ",\n".join(others) + ")" + prose[len(sentence):]
-    return prose + commands
+    return prose
 
 
 def with_links(path: pathlib.Path, text: str, suites: list[Suite]) -> str:
     """Returns the text of README.md or EXTRAS.md, with all links that can be derived."""
     by_name = {suite.name: suite for suite in suites}
     top = "../" * len(path.parent.relative_to(stages.ROOT).parts)
-    text = TEST_PARAGRAPH.sub(lambda match: with_source_links(match, by_name, top), text)
+    linked = {line: with_source_links(prose, commands, by_name, top)
+              for line, (prose, commands) in test_paragraphs(text).items()}
+    text = markdown.rewritten(text, lambda block: linked.get(block.start, block.source))
     if path.name == "README.md" and f"]({PAGE})" not in text:
         text = SUMMARY_TABLE.sub(lambda table: table[0] + PAGE_ROW, text, count=1)
     return text
@@ -135,12 +143,12 @@ def link_problems(path: pathlib.Path, text: str, suites: list[Suite]) -> Iterato
     """Yields a message for each mistake in a page's links that --write can't correct."""
     where = path.relative_to(stages.ROOT)
     names = {suite.name for suite in suites}
-    for paragraph in TEST_PARAGRAPH.finditer(text):
-        opening = paragraph["prose"].partition("\n")[0]
-        for name in re.findall(rf"//{path.parent.name}:(\w+_test)\b", paragraph[0]):
+    for prose, commands in test_paragraphs(text).values():
+        opening = prose.partition("\n")[0]
+        for name in re.findall(rf"//{path.parent.name}:(\w+_test)\b", f"{prose}\n{commands}"):
             if name not in names:
                 yield f'{where}: "{opening}" runs {name}, which is no suite of this stage'
-        if not ANY_TEST_LINK.search(paragraph["prose"]):
+        if not ANY_TEST_LINK.search(prose):
             yield (f'{where}: "{opening}" links to no test: name a suite of this '
                    "stage in it, or run one in a block below it")
     count = text.count(f"]({PAGE})")

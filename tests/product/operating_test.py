@@ -20,11 +20,13 @@ import tempfile
 import time
 import unittest
 
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2]))
+from learn import markdown  # noqa: E402
+
 PAGE = pathlib.Path("docs/operating.md").absolute()
 PACKAGE = pathlib.Path("packaging/raft-kv.deb").absolute()
 TAR = pathlib.Path("packaging/raft-kv.tar.gz").absolute()
 
-BLOCK = re.compile(r"^```sh\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 PLACE = re.compile(r"\bon (each|any|machine) ?(?:machine|(\d))", re.IGNORECASE)
 PRINTS = re.compile(r"# prints (.*)")
 
@@ -307,10 +309,10 @@ END
         if "10.0.0.11" not in section:
             network = self.machines[1].address[:-1]
             section = section.replace("10.0.0.", network)
-        end = 0
-        for block in BLOCK.finditer(section):
-            before, end = section[end:block.start()], block.end()
-            commands = block[1]
+        lines, end = section.split("\n"), 0
+        for block in markdown.fences(section, "sh"):
+            before, end = " ".join(lines[end:block.start]), block.end
+            commands = block.text
             if commands.startswith(SKIPPED_COMMAND):
                 continue
             places = PLACE.findall(" ".join(before.split()))
