@@ -6,7 +6,8 @@ import re
 
 from book import cards, markup
 from book.map import map_html
-from learn.path import site, table
+from learn import markdown
+from learn.path import reading, site, table
 from learn.path.predictions import QUESTION_OPENING
 from learn.path.steps import Step
 
@@ -45,7 +46,8 @@ def with_steps(name: str, page: str) -> str:
             if step.stretch.is_last:  # The site's "Next" link replaces that of the Markdown.
                 text = text.rpartition("\nNext: ")[0]
             # Drops the command of an experiment, because that is the next step and shows it itself.
-            text = re.sub(r"```sh\n\./practice break \S+\n```", "", text)
+            text = markdown.rewritten(
+                text, lambda block: "" if reading.starts_experiment(block) else block.source)
             if diagram := _DIAGRAMS.get(step.id):
                 text = text.replace(QUESTION_OPENING, f'<div id="{diagram}"></div>'
                                     f"{markup.script_html(diagram, top)}\n\n{QUESTION_OPENING}", 1)

@@ -148,8 +148,8 @@ class PlaygroundTest(Visitor):
 
     def test_a_page_loads_no_engine_for_a_step_that_it_hides(self):
         step = next(one for one in site.path()
-                    if one.stretch and "```playground" not in one.stretch.text
-                    and "```playground" in (site.COURSE.root / one.page).read_text("utf-8"))
+                    if one.stretch and not any(recording.find(one.stretch.text))
+                    and any(recording.find((site.COURSE.root / one.page).read_text("utf-8"))))
         self.open(site.address(step), "a.next")
         self.browser.driver.execute_async_script(
             "requestAnimationFrame(() => setTimeout(arguments[0]))")

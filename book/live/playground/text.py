@@ -11,13 +11,14 @@ import json
 import re
 
 from book.live.playground import wasm
+from learn import markdown
 from learn.path import predictions
 from learn.path.predictions import SHELL, Prediction
 from learn.playground import recording
 from learn.playground.recording import Recording
 
 # The commands that begin and end a run on real processes, each with its output.
-_SET_UP = re.compile(rf"^\$ (source {SHELL} .*|finish)\n(?:(?!\$ |```).*\n)*", re.MULTILINE)
+_SET_UP = re.compile(rf"^\$ (source {SHELL} .*|finish)\n(?:(?!\$ ).*\n)*", re.MULTILINE)
 _HEAD = ('\n<link rel="stylesheet" href="{top}playground/playground.css">\n'
          '<script type="module" src="{top}playground/in_text.js"></script>\n')
 
@@ -56,11 +57,19 @@ def _run_of(block: Recording, questions: list[Prediction]) -> str:
 
 def _without_set_up(question: str, top: str) -> str:
     """Moves the matches of _SET_UP from a question's run into a folded note below the run."""
-    typed = " and ".join(f"`{line}`" for line in dict.fromkeys(_SET_UP.findall(question)))
-    if not typed:
+    run = markdown.fences(question, "console")
+    set_up = dict.fromkeys(line for block in run for line in _SET_UP.findall(block.text))
+    if not set_up:
         return question
-    # After the run's last fence come the reasons why each option is right or wrong.
-    run, fence, reasons = _SET_UP.sub("", question).rpartition("```\n")
-    return (f'{run}{fence}\n<details class="aside"><summary>Show the set-up</summary>\n\n'
+    typed = " and ".join(f"`{line}`" for line in set_up)
+    note = ('\n\n<details class="aside"><summary>Show the set-up</summary>\n\n'
             f"The run has also typed {typed}. Its shell functions are in [{SHELL}]({top}{SHELL})."
-            f"\n\n</details>\n{reasons}")
+            "\n\n</details>")
+
+    def rewrite(block: markdown.Block) -> str:
+        if block not in run:
+            return block.source
+        shown = f"```{block.info}\n{_SET_UP.sub('', block.text)}```"
+        return shown + note if block == run[-1] else shown
+
+    return markdown.rewritten(question, rewrite)
