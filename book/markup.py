@@ -6,18 +6,18 @@ finished step as committed.
 """
 import functools
 import json
-import re
 from collections.abc import Iterable
 
 from markupsafe import Markup
 
+from learn import markdown
 from learn.path import site
 from learn.path.steps import Step, duration
 
 
 def text_html(text: str) -> Markup:
-    """Escapes a text, and turns its `backticks` into <code>."""
-    return Markup(re.sub(r"`([^`]+)`", r"<code>\1</code>", str(Markup.escape(text))))
+    """Escapes a text, and turns its `backticks` into <code>, and its URLs into links."""
+    return Markup(markdown.html_of_sentence(text))
 
 
 @functools.cache

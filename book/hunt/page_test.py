@@ -6,6 +6,7 @@ import sys
 import unittest
 
 import headless
+from markupsafe import Markup
 from selenium.webdriver.support.wait import WebDriverWait
 
 from book.hunt.visitor import Visitor
@@ -79,7 +80,8 @@ class PageTest(unittest.TestCase):
             self.browser.click(selector)
         self.browser.click(SOLUTION + " summary")
 
-        self.assertEqual(self.hunt["hints"][:1] + self.hunt["bugs"][2]["hints"], self.browser.value(HINTS))
+        hints = self.hunt["hints"][:1] + self.hunt["bugs"][2]["hints"]
+        self.assertEqual([Markup(hint).striptags() for hint in hints], self.browser.value(HINTS))
         self.assertTrue(self.visitor.sees(SOLUTION + " pre"))
 
     def test_the_saved_file_is_the_terminals(self):

@@ -6,8 +6,11 @@ hidden bugs. A core is a variant of the code under test.
 """
 import json
 import pathlib
+import re
 from typing import Any, NamedTuple
 
+from book.markup import text_html
+from learn import markdown
 from learn.hunts import ladder, sentences
 from learn.path import site
 
@@ -33,6 +36,15 @@ KITS = {
 }
 # The hunts that run in a browser, in the course's order.
 _HUNTS = [ladder.get(step.name) for step in site.path() if step.kind == "hunt" and step.in_browser]
+# Recognizes code in a comment: text in backticks, a call, a name with an underscore, or kConstant.
+_CODE = re.compile(r"`[^`]+`|(\b\w+\([^()]*\)|\b[\w.]+_\w+(?:\.\w+)*(?:\([^()]*\))?|\bk[A-Z]\w+)")
+
+
+def _task_html(hunt: ladder.Hunt) -> str:
+    """Renders the opening comment of the learner's file, without its title."""
+    comment = re.sub("(?m)^// ?", "", hunt.start.partition("\n#")[0]).partition("\n\n")[2]
+    marked = _CODE.sub(lambda code: f"`{code[1]}`" if code[1] else code[0], comment)
+    return markdown.html_of_paragraphs(marked)
 
 
 def _exported(hunt: ladder.Hunt) -> dict[str, Any]:
@@ -42,14 +54,17 @@ def _exported(hunt: ladder.Hunt) -> dict[str, Any]:
     `right` maps each correct core besides the course's own to a phrase on how it differs. With
     `settles`, the tests must also pass if leaders announce each commit at once. `subject` is a
     verdict's word for the code under test, "core" or "store". A bug's `place` is where its rule is
-    stated, such as "§5.2"."""
+    stated, such as "§5.2". The `task` and all `hints` are HTML."""
     header = ladder.HERE / KITS[hunt.stage].header
     return {"id": hunt.exercise.id, "label": hunt.label, "title": hunt.title,
             "file": hunt.task.name, "start": hunt.start, "solution": hunt.solution,
-            "hints": hunt.hints, "right": hunt.right, "settles": hunt.settles,
+            "task": _task_html(hunt), "hints": [*map(text_html, hunt.hints)],
+            "right": hunt.right, "settles": hunt.settles,
             "folder": hunt.exercise.stage, "kit": f"hunt/{hunt.stage}",
             "header": {"name": header.name, "text": header.read_text(encoding="utf-8")},
-            "subject": hunt.subject, "bugs": [{**vars(bug), "place": bug.place} for bug in hunt.bugs]}
+            "subject": hunt.subject,
+            "bugs": [{**vars(bug), "place": bug.place, "hints": [*map(text_html, bug.hints)]}
+                     for bug in hunt.bugs]}
 
 
 def mutants(stage: str) -> list[str]:

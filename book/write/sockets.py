@@ -6,6 +6,7 @@ import pathlib
 import re
 from typing import Any
 
+from book.markup import text_html
 from learn.practice.course import Course
 
 # The socket exercises that run in a page. The others need Poco, protobuf or an event loop.
@@ -34,4 +35,4 @@ def calls(root: pathlib.Path) -> dict[str, list[str]]:
 
 def shown(course: Course) -> dict[str, Any]:
     """Returns the further fields of a socket exercise in exercises.json."""
-    return {"calls": calls(course.root), "notes": NOTES}
+    return {"calls": calls(course.root), "notes": [*map(text_html, NOTES)]}

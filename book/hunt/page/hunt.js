@@ -1,7 +1,7 @@
 // The page of a hunt, in which a learner writes tests that find hidden bugs: hunt.html?hunt=1.
 import {$, button} from "./dom.js";
 import {Judge} from "./hunt_judge.js";
-import {drawComment, drawVerdict} from "./hunt_words.js";
+import {drawVerdict} from "./hunt_words.js";
 import {kept} from "./kept.js";
 import {diagnosticsOf} from "./verdict.js";
 import {Workbench, compile, loadJson} from "./workbench.js";
@@ -60,7 +60,7 @@ class HuntPage extends Workbench {
 const page = new HuntPage(hunt);
 // The file's opening comment is the task. The page shows it beside the editor, and folds it inside.
 const [opening] = hunt.start.match(/^(\/\/.*\n)*/);
-drawComment($("words"), opening);
+$("words").innerHTML = hunt.task;
 if (page.latest.startsWith(opening)) page.editor.fold("//".length, opening.length - 1);
 page.offer(`All that a test can call: ${hunt.header.name}`, hunt.header.text);
 $("run").before(Object.assign(button("Add a test", () => page.addTest()), {id: "add"}));

@@ -1,19 +1,18 @@
-// Draws the texts of a hunt's page: the task, and a verdict of hunt_judge.js.
+// Draws a verdict of hunt_judge.js. It quotes the learner's tests, so it is never parsed as HTML.
 import {tag} from "./dom.js";
-import {list, offerHints, prose} from "./prose.js";
+import {link, offerHints} from "./prose.js";
 
-// Recognizes code in a comment: text in backticks, a call, a name with an underscore, or kConstant.
-const CODE = /`[^`]+`|(\b\w+\([^()]*\)|\b[\w.]+_\w+(?:\.\w+)*(?:\([^()]*\))?|\bk[A-Z]\w+)/g;
+const PAPER = "https://raft.github.io/raft.pdf";
+// Matches a URL, or the citation in a sentence such as "Read §5.2."
+const LINK = /(https:\/\/\S*\w|(?<=Read )(?:§|Fig).*(?=\.$))/;
 
-/** Draws a file's opening comment, without its title. An indented paragraph becomes a list. */
-export function drawComment(box, comment) {
-  const marked = comment.replace(/^\/\/ ?/gm, "")
-    .replace(CODE, (all, name) => name ? `\`${name}\`` : all);
-  for (const text of marked.split("\n\n").slice(1)) {
-    if (!text.startsWith(" ")) prose("p", text, "", box);
-    else list(/^ +-/.test(text) ? "ul" : "ol", text.split(/^ +(?:-|\d\.) /m).slice(1), box);
-  }
-}
+/** Splits a text into strings and links. URLs and citations of the paper become links. */
+const linked = (text) => text.split(LINK).map((words, i) =>
+  i % 2 ? link(words, words.startsWith("https:") ? words : PAPER) : words);
+
+/** Splits a sentence of the judge, who puts the tests' names into backticks. */
+const marked = (sentence) => sentence.split(/`([^`]+)`/).flatMap((words, i) =>
+  i % 2 ? tag("code", words) : linked(words));
 
 /**
  * Draws one part of a verdict, and returns it. Indented lines are output, unless they are a URL.
@@ -22,7 +21,7 @@ function drawPart(box, {kind, text}) {
   const part = tag("div", "", `part ${kind}`, box);
   for (const block of text.match(/(?:^ {2}(?!https:).*\n?)+|.+\n?(?: {2}https:.*)?/gm)) {
     if (block.startsWith("  ")) tag("pre", block, "", part);
-    else prose("p", block, "", part);
+    else tag("p", "", "", part).append(...marked(block));
   }
   return part;
 }

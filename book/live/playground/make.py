@@ -8,6 +8,7 @@ from typing import Any
 
 from book import pages
 from book.live.playground import wasm
+from book.markup import text_html
 from learn.bzl_tables import ROOT, STAGES, what_has
 from learn.path import site
 from learn.playground import missions, scripts
@@ -39,7 +40,7 @@ def make_page(out: pathlib.Path) -> None:
             one.id: [{"title": script.title, "text": script.text, "lines": script.lines}
                      for script in scripts.load(site.COURSE.root, one.id)]
             for one in site.COURSE.exercises}},
-        **{f"mission-{name}": dataclasses.asdict(known[name]) | {
+        **{f"mission-{name}": dataclasses.asdict(known[name]) | _prose_of(known[name]) | {
             "opening": known[name].opening, "place": site.place(step),
             "next": site.next_of(step.id), "names": _names_in(known[name])}
            for name, step in steps.items()}}
@@ -55,6 +56,13 @@ def make_playground(builder: Builder, out: pathlib.Path) -> None:
         programs += wasm.build(builder, stage, out)
     for program in programs:
         program.result()  # Waits for the build, and raises its error.
+
+
+def _prose_of(mission: missions.Mission) -> dict[str, list[str]]:
+    """Returns the mission's hints, and the paragraphs of each of its texts, as HTML."""
+    texts = {name: getattr(mission, name).split("\n\n")
+             for name in ("task", "goal", "rules", "lesson")} | {"hints": mission.hints}
+    return {name: [*map(text_html, paragraphs)] for name, paragraphs in texts.items()}
 
 
 def _names_in(mission: missions.Mission) -> dict[str, list[str]]:

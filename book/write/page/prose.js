@@ -1,23 +1,12 @@
-// Turns the course's sentences, lists and hints into DOM elements. Text is never parsed as HTML.
+// Turns the course's sentences, lists and hints into DOM elements. The site's build has rendered
+// them as HTML. Never pass a learner's code or its output here: a shared link can carry them.
 import {$, button, tag} from "./dom.js";
-
-const PAPER = "https://raft.github.io/raft.pdf";
-// Matches a URL, or the citation in a sentence such as "Read §5.2."
-const LINK = /(https:\/\/\S*\w|(?<=Read )(?:§|Fig).*(?=\.$))/;
 
 export const link = (words, href) => Object.assign(tag("a", words), {href, target: "_blank"});
 
-/** Splits a text into strings and links. URLs and citations of the paper become links. */
-const linked = (text) => text.split(LINK).map((words, i) =>
-  i % 2 ? link(words, words.startsWith("https:") ? words : PAPER) : words);
-
-/** Returns a new element `name` with a text in which code stands in backticks. */
-export function prose(name, text, className = "", parent = undefined) {
-  const element = tag(name, "", className, parent);
-  element.append(...text.split(/`([^`]+)`/).flatMap((words, i) =>
-    i % 2 ? tag("code", words) : linked(words)));
-  return element;
-}
+/** Returns a new element `name` with this content. */
+export const prose = (name, html, className = "", parent = undefined) =>
+  Object.assign(tag(name, "", className, parent), {innerHTML: html});
 
 /** Returns a list of sentences. `name` is "ul" or "ol". */
 export function list(name, items, parent = undefined) {

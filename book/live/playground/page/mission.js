@@ -8,13 +8,9 @@ const counted = (moves) => `${moves} move${moves === 1 ? "" : "s"}`;
 // The moves in a friend's challenge, "?mission=NAME&beat=MOVES", or 0 without one.
 const toBeat = Number(new URLSearchParams(location.search).get("beat")?.match(/^\d{1,3}$/) ?? 0);
 
-function drawText(text, box, className = "") {
-  return text.split("\n\n").map((words) => {
-    const paragraph = tag("p", "", className, box);
-    paragraph.append(...words.split("`").map((part, i) => i % 2 ? tag("code", part) : part));
-    return paragraph;
-  });
-}
+// Each paragraph is HTML from make.py.
+const drawText = (paragraphs, box, className = "") =>
+  paragraphs.map((html) => Object.assign(tag("p", "", className, box), {innerHTML: html}));
 
 export class Mission {
   firstLines = [];
@@ -34,8 +30,8 @@ export class Mission {
     $("dare").textContent = `A friend has won this mission in ${counted(toBeat)}. Can you?`;
     drawText(mission.task, $("words"));
     const early = hasElections ? "" : " that is not Raft yet: its leader is fixed";
-    drawText(`You command a simulated cluster${early}. Click a node or a link to see what you ` +
-      "can do with it, or type `help`.", $("words"));
+    drawText([`You command a simulated cluster${early}. Click a node or a link to see what you ` +
+      "can do with it, or type <code>help</code>."], $("words"));
     drawText(mission.goal, $("goal"))[0].prepend(tag("b", "Goal: "));
     drawText(mission.rules, $("goal"))[0].prepend(tag("b", "Rules: "));
     this.hints = tag("div", "", "", $("hints"));
@@ -115,7 +111,7 @@ export class Mission {
   #hint() {
     const {hints} = this.mission;
     if (this.#hintsGiven === hints.length) return this.#solve();
-    drawText(hints[this.#hintsGiven++], this.hints, "hint")[0].scrollIntoView({block: "nearest"});
+    drawText([hints[this.#hintsGiven++]], this.hints, "hint")[0].scrollIntoView({block: "nearest"});
     this.hintButton.textContent =
       this.#hintsGiven < hints.length ? "Another hint" : "Show a solution";
     return undefined;
