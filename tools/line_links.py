@@ -23,9 +23,6 @@ import pathlib
 import re
 import sys
 
-if sys.version_info < (3, 9):
-    sys.exit("This needs Python 3.9 or later.")
-
 # The tools leave no __pycache__ in the tree.
 sys.dont_write_bytecode = True
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))

@@ -16,9 +16,6 @@ import sys
 from collections.abc import Iterator
 from typing import NamedTuple
 
-if sys.version_info < (3, 9):
-    sys.exit("This needs Python 3.9 or later.")
-
 # The tools leave no __pycache__ in the tree.
 sys.dont_write_bytecode = True
 import stages_parts  # noqa: E402

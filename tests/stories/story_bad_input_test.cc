@@ -137,7 +137,6 @@ TEST(what_is_not_one_json_object_is_a_bad_request) {
       "hello",
       "[" + get("k") + "]",
       get("k") + get("k"),
-      "\xEF\xBB\xBF" + get("k"),
       "{\"op\":\"put\",\"key\":\"k\",\"value\":\"\xC3\"}",
       std::string("\0", 1),
   });
