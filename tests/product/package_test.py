@@ -99,7 +99,8 @@ class PackageTest(unittest.TestCase):
              "daemon-reload"],
             (self.home / "calls").read_text().splitlines())
 
-    def complaint_of_upgrade(self, settings, hosts=("10.0.0.1",), pid=42, options="--listen"):
+    def complaint_of_upgrade(self, settings, hosts=("10.0.0.1",), pid=42, options="--listen",
+                             encoding="utf-8"):
         """Runs preinst beside a server that listens at `hosts`. Returns "" if the upgrade goes on.
 
         The installed server's --help lists `options`.
@@ -110,7 +111,7 @@ class PackageTest(unittest.TestCase):
         self.write_script("bin/ss", f"echo '{sockets}'")
         self.write_script("bin/systemctl", f"echo {pid}")
         self.write_script("bin/raft-server", f"echo {options}")
-        (self.home / "server.conf").write_text(f"id = 1\n{settings}\n")
+        (self.home / "server.conf").write_text(f"id = 1\n{settings}\n", encoding)
         script = self.write_script("preinst", (TREE / "packaging/preinst").read_text()
                                    .replace("/etc/raft-kv", str(self.home)))
         done = subprocess.run([script, "upgrade", "0.9.0"], check=False, text=True,
@@ -133,6 +134,13 @@ class PackageTest(unittest.TestCase):
                 f"tls-client-auth\ntls-{role}-names = a", ["127.0.0.1"]))
         self.assertIn("tls-optional", self.complaint_of_upgrade(
             "insecure\ntls-client-names = a\ntls-optional"))
+
+    def test_an_upgrade_stops_before_the_new_server_would_refuse_an_encoding(self):
+        settings = "insecure  # für alle"
+        for encoding in "latin-1", "utf-16":
+            self.assertIn("not UTF-8", self.complaint_of_upgrade(settings, encoding=encoding))
+        for encoding in "utf-8", "utf-8-sig":
+            self.assertEqual("", self.complaint_of_upgrade(settings, encoding=encoding))
 
     def test_an_upgrade_goes_on_if_access_stays_as_it_is(self):
         for settings in ("insecure", " insecure  # behind a firewall", "insecure\r",
