@@ -27,7 +27,8 @@ FIRST_WITH = {
     "rpcs": 5,
     "elections": 6,
     "snapshots": 7,
-    "operations": 7,  # a folder in operations/, with features for operators
+    "operations": 8,  # a folder in operations/, with features for operators
+    "guard": 8,  # against operators' mistakes; also backups, restores and salvage
     "ttl": 8,  # keys with a ttl, and clients that wait for a change: locks
     "members": 8,  # that change, and what protects a cluster meanwhile
     "pre_vote": 8,  # before an election; who hears its leader refuses (diss. §9.6)
@@ -54,7 +55,7 @@ def defines_of(stage):
         for what, is_so in what_has(stage).items()
     ]
 
-# What the stages with "operations" have alike. Each compiles these files as its own.
+# A stage with "operations" also compiles these files as its own.
 SHARED_OPERATIONS = "operations/shared"
 
 def operations_folder(stage):

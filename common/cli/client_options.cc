@@ -24,8 +24,9 @@ const std::vector<OptionSpec>& specs() {
   static const std::string kTimeoutHelp =
       "Timeout for the whole command, in milliseconds; bench: for each "
       "request (10000).";
-  static const std::string kBackupHelp =
-      " A backup may take longer while its bytes arrive.";
+  static const std::string kBackupAdvice =
+      "For a backup, stop the nodes, start that stage's server with their "
+      "--data-dir, and use its client";
   static const std::vector<OptionSpec> table = {
       OptionSpec("server HOST:PORT", "The server.", "stage0_kv")
           .from(
@@ -57,18 +58,21 @@ const std::vector<OptionSpec>& specs() {
       {"file FILE",
        "With put and cas: read the new value from FILE; - is stdin.",
        "stage0_kv"},
-      {"output FILE",
-       "With snapshot: save a backup in FILE; - is stdout. In a directory, it "
-       "gets a timestamped name.",
-       "stage7_compaction"},
-      {"keep N",
-       "With snapshot and a directory in --output: after saving, delete all "
-       "but the cluster's latest N backups there.",
-       "stage7_compaction"},
-      {"stale",
-       "With snapshot: save one server's whole log, even without a quorum. Of "
-       "several servers, use the most up-to-date.",
-       "stage7_compaction"},
+      OptionSpec("output FILE",
+                 "With snapshot: save a backup in FILE; - is stdout. In a "
+                 "directory, it gets a timestamped name.",
+                 "stage8_membership")
+          .advise("stage7_compaction", kBackupAdvice),
+      OptionSpec("keep N",
+                 "With snapshot and a directory in --output: after saving, "
+                 "delete all but the cluster's latest N backups there.",
+                 "stage8_membership")
+          .advise("stage7_compaction", kBackupAdvice),
+      OptionSpec("stale",
+                 "With snapshot: save one server's whole log, even without a "
+                 "quorum. Of several servers, use the most up-to-date.",
+                 "stage8_membership")
+          .advise("stage7_compaction", kBackupAdvice),
       {"prefix",
        "With watch: all keys that begin with K.",
        "stage8_membership"},
@@ -78,13 +82,12 @@ const std::vector<OptionSpec>& specs() {
        "(10).",
        "stage8_membership"},
       OptionSpec("timeout-ms N", kTimeoutHelp, "stage1_client")
-          .from("stage7_compaction", kTimeoutHelp + kBackupHelp)
           .from("stage8_membership",
                 kTimeoutHelp +
                     " Membership changes, leadership transfers and waiting "
                     "for a lock have none by default; the locked COMMAND and "
-                    "a watch never have one." +
-                    kBackupHelp),
+                    "a watch never have one. A backup may take longer while "
+                    "its bytes arrive."),
       {"tls-ca FILE",
        "The servers' certificate authority (PEM); turns on TLS. This and the "
        "next two default to $RAFT_TLS_CA, $RAFT_TLS_CERT and $RAFT_TLS_KEY.",

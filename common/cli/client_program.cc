@@ -42,7 +42,9 @@ Reply run(Client& client,
   if (words[0] == "ask") return client.ask(line_of(words));
   if (words[0] == "status" && options.table) return all_nodes(options);
   if (words[0] == "status") return client.status();
-  if (words[0] == "snapshot") return snapshot(client, options);
+  if (words[0] == "snapshot") {
+    return snapshot ? snapshot(client, options) : client.snapshot();
+  }
   if (words[0] == "members") return list_members(client, options);
   if (words[0] == "watch" || words[0] == "lock") {
     return {.outcome = Outcome::kBadRequest,

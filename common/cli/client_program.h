@@ -14,7 +14,7 @@ namespace raft {
 using ClientCommand = std::function<Reply(Client&, const ClientOptions&)>;
 
 // The body of a client's main(). Returns the exit status. A stage with
-// snapshots passes its command `snapshot`, because only the stage can read
+// backups passes its own command `snapshot`, because only the stage can read
 // their files.
 int run_client(const std::string& stage,
                int argc,

@@ -23,9 +23,10 @@ const std::vector<CommandSpec>& all_commands() {
        1},
       {{"status", "print the server's status", "stage0_kv"}, 0, {"table"}},
       {{"bench", "measure throughput and latency", "stage0_kv"}},
-      {{"snapshot [--output FILE]",
-        "take a snapshot, and save it as a backup",
-        "stage7_compaction"},
+      {OptionSpec(
+           "snapshot", "make a server take a snapshot", "stage7_compaction")
+           .from("stage8_membership",
+                 "take a snapshot; with --output, save it as a backup"),
        0,
        {"keep", "output", "stale"}},
       {{"watch K",
@@ -87,6 +88,7 @@ std::vector<CommandSpec> client_commands(const std::string& stage) {
   std::erase_if(commands, [&](const CommandSpec& command) {
     return !command.is_in(stage);
   });
+  for (CommandSpec& command : commands) command.help = command.help_in(stage);
   return commands;
 }
 

@@ -17,7 +17,7 @@ struct CommandSpec : OptionSpec {
   std::size_t arguments_more = 0;  // how many further arguments are allowed
 };
 
-// The commands that a client of `stage` has.
+// The commands that a client of `stage` has, each with its help for that stage.
 std::vector<CommandSpec> client_commands(const std::string& stage);
 
 // Lists the commands that take `option`, as in "put, cas and lock". Returns ""

@@ -12,18 +12,18 @@
 #include <vector>
 
 #include "raft/raft_node.h"
-#if RAFT_HAS_OPERATIONS
+#if RAFT_HAS_GUARD
 #include "guard/guarded_node.h"
 #endif
 
 // An #if would take an unknown macro for false, but this fails to compile.
 static_assert(RAFT_HAS_LOG || RAFT_HAS_SESSIONS || RAFT_HAS_ELECTIONS ||
-              RAFT_HAS_SNAPSHOTS || RAFT_HAS_OPERATIONS || RAFT_HAS_MEMBERS ||
+              RAFT_HAS_SNAPSHOTS || RAFT_HAS_GUARD || RAFT_HAS_MEMBERS ||
               RAFT_HAS_PRE_VOTE);
 
 namespace raft {
 
-#if RAFT_HAS_OPERATIONS
+#if RAFT_HAS_GUARD
 using StageNode = GuardedNode;
 using StageEnvelope = Letter;
 #else
@@ -153,7 +153,7 @@ class ObservedNode : public StageNode {
     return found;
   }
 
-#if RAFT_HAS_OPERATIONS
+#if RAFT_HAS_GUARD
   // The same for the guard's own messages.
   template <typename Type>
   const Type* sent_by_guard() const {
@@ -171,7 +171,7 @@ class ObservedNode : public StageNode {
 #if RAFT_HAS_ELECTIONS
     outbox_at_once_before_ = outbox_at_once_.size();
 #endif
-#if RAFT_HAS_OPERATIONS
+#if RAFT_HAS_GUARD
     guards_answers_before_ = answers_.size();
 #endif
     observer_->before_input(*this, input);
@@ -197,7 +197,7 @@ class ObservedNode : public StageNode {
 #if RAFT_HAS_ELECTIONS
   std::size_t outbox_at_once_before_ = 0;
 #endif
-#if RAFT_HAS_OPERATIONS
+#if RAFT_HAS_GUARD
   std::size_t guards_answers_before_ = 0;
 #endif
 };

@@ -26,7 +26,7 @@ bool yields_to_leader([[maybe_unused]] const RequestVote& request) {
 // Returns kNone if there is no guard, or if it has let the request pass.
 // guard/raft_guard.h explains its checks, and raft_duplicate_id.cc its probes.
 Votes::Obstacle why_guard_refuses([[maybe_unused]] const ObservedNode& node) {
-#if RAFT_HAS_MEMBERS
+#if RAFT_HAS_GUARD
   if (!node.sent_by_guard<RequestVoteResult>()) return Votes::kNone;
   switch (node.guard().last_refusal()) {
     case Guard::Refusal::kOtherCluster:
@@ -40,9 +40,6 @@ Votes::Obstacle why_guard_refuses([[maybe_unused]] const ObservedNode& node) {
     case Guard::Refusal::kSendersDataLost:
       return Votes::kCandidatesDataLost;
   }
-#elif RAFT_HAS_OPERATIONS
-  // The guard has only this check.
-  if (node.sent_by_guard<RequestVoteResult>()) return Votes::kOtherOrigin;
 #endif
   return Votes::kNone;
 }
@@ -54,7 +51,7 @@ void VoteWatcher::before(const ObservedNode& node, const NodeInput& input) {
   request_.reset();
   const auto* request = input.message<RequestVote>();
   if (request == nullptr) return;
-#if RAFT_HAS_MEMBERS
+#if RAFT_HAS_GUARD
   // A guard's probe has the form of a RequestVote, but asks for no vote.
   if (input.envelope->guard.suspect != 0) return;
 #endif

@@ -24,14 +24,6 @@
 namespace raft {
 namespace {
 
-std::string help_in(const std::string& stage, const OptionSpec& spec) {
-  std::string help = spec.help;
-  for (const auto& [since, text] : spec.later_help) {
-    if (since <= stage_number(stage)) help = text;
-  }
-  return help;
-}
-
 Poco::Util::Option poco_option(const OptionSpec& spec,
                                const std::string& help = "") {
   Poco::Util::Option option(spec.name, "", help);
@@ -54,7 +46,10 @@ std::string why_unknown(const std::vector<OptionSpec>& specs,
     return "there is no option --" + name + "; --help lists them";
   }
   if (!spec->is_in(stage)) {
-    return stage + " has no option --" + name + "; " + spec->since + " adds it";
+    const auto advice = spec->advice.find(stage_number(stage));
+    return stage + " has no option --" + name + "; " + spec->since +
+           " adds it" +
+           (advice == spec->advice.end() ? "" : ". " + advice->second);
   }
   return "";
 }
@@ -191,6 +186,14 @@ Result<std::map<std::string, std::string>> read_config(
 
 }  // namespace
 
+std::string OptionSpec::help_in(const std::string& stage) const {
+  std::string text = help;
+  for (const auto& [first, later] : later_help) {
+    if (first <= stage_number(stage)) text = later;
+  }
+  return text;
+}
+
 std::string if_a_word(const std::string& option) {
   return ". If " + option + " is a key or a value, write -- before it";
 }
@@ -300,7 +303,7 @@ std::string help_text(const std::vector<OptionSpec>& specs,
   Poco::Util::OptionSet set;
   for (const OptionSpec& spec : specs) {
     if (!spec.is_in(stage)) continue;
-    set.addOption(poco_option(spec, help_in(stage, spec)));
+    set.addOption(poco_option(spec, spec.help_in(stage)));
   }
   Poco::Util::HelpFormatter formatter(set);
   formatter.setUnixStyle(true);

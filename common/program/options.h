@@ -38,11 +38,20 @@ struct OptionSpec {
     return std::move(*this);
   }
 
+  // The same option, whose refusal in `stage` ends with `text`.
+  OptionSpec advise(const std::string& stage, std::string text) && {
+    advice[stage_number(stage)] = std::move(text);
+    return std::move(*this);
+  }
+
+  std::string help_in(const std::string& stage) const;
+
   std::string name;
   std::string argument;  // a FILE or a DIR is never empty
   std::string help;  // one sentence, with the default if there is one
   std::string since;  // the stage that brings it
   std::map<int, std::string> later_help;  // by the number of its first stage
+  std::map<int, std::string> advice;  // by the number of its stage
 };
 
 // The options that the user gave.

@@ -11,12 +11,9 @@
 #include "common/journal/directory_state.h"
 #include "common/journal/record_file.h"
 #include "common/logging.h"
-#include "data_directory_owner.h"
+#include "common/server/stored_cluster.h"
 #include "disk/log_record.h"
-
-#if RAFT_HAS_MEMBERS
 #include "extras/data_directory_program.h"
-#endif
 
 namespace raft {
 namespace {
@@ -194,12 +191,10 @@ bool Salvage::has_log_after(EntryId last) const {
 Result<StoredSnapshot> Salvage::result() {
   KvStore store;
   store.restore(std::move(found_.snapshot));
-#if RAFT_HAS_MEMBERS
   const auto program = read_program_file(
       directory_, found_.cluster_id, found_.last.index, [this](Index index) {
         return log_.contains(index) ? log_.at(index).command : "";
       });
-#endif
   for (const auto& [index, entry] : log_) {
     EntryId& last = found_.last;
     if (index <= last.index) continue;
@@ -216,11 +211,9 @@ Result<StoredSnapshot> Salvage::result() {
     if (command) store.apply(*command, index, entry.term);
     if (!command) store.skip(index);
     if (is_command && !command) note_missing("a write by a newer program");
-#if RAFT_HAS_MEMBERS
     if (program && program->index == index) {  // the file `.program`
       store.restore(program->put_into(store));
     }
-#endif
     last = {.index = index, .term = entry.term};
   }
   if (found_.last.index == 0) {
@@ -234,12 +227,10 @@ Result<StoredSnapshot> Salvage::result() {
   found_.checksum = crc32(found_.cluster_id + " " + keys + " " +
                           std::to_string(found_.last.index));
   if (!missing_.empty()) {
-#if RAFT_HAS_MEMBERS
     found_.is_damaged = true;
     if (!std::exchange(found_.snapshot.others_commands, "").empty()) {
       note_missing("the state of the user's program");
     }
-#endif
     log_warning(directory_ + " is damaged. Missing: " + missing_ +
                 ". Keys that were written there are missing, or have an "
                 "earlier value");

@@ -1,5 +1,5 @@
 // Startup steps for operators, on top of disk/data_directory.h: restoring a
-// backup, and checking the data directories. Each stage has its own source.
+// backup, and checking the data directories.
 #pragma once
 
 #include <memory>

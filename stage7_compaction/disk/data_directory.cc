@@ -8,9 +8,10 @@
 #include "common/check.h"
 #include "common/files/files.h"
 #include "common/program/service.h"
-#include "operations/shared/data_directory_owner.h"
+#include "common/server/stored_cluster.h"
 
 namespace raft {
+namespace {
 
 std::string path_of(const ServerOptions& options, NodeId id) {
   return options.data_dir + "/node-" + std::to_string(id);
@@ -23,6 +24,17 @@ LogOwner owner_of(const ServerOptions& options, NodeId id) {
   }
   return owner;
 }
+
+// The owner that the log in `directory` must have.
+LogOwner owner_in(Directory& directory,
+                  const ServerOptions& options,
+                  NodeId id) {
+  LogOwner owner = owner_of(options, id);
+  owner.cluster_id = cluster_id_for(directory, owner.cluster_id);
+  return owner;
+}
+
+}  // namespace
 
 std::unique_ptr<Storage> open_storage(const ServerOptions& options) {
   const NodeId id = *options.id;

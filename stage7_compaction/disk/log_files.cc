@@ -24,8 +24,7 @@ Result<std::vector<std::uint64_t>> list_logs(Directory& directory) {
 }
 
 // Fails without the snapshot after which the log begins, and when there is a
-// snapshot, or a part of one, but no log: that one was lost, or the restoring
-// of a backup was interrupted.
+// snapshot, or a part of one, but no log: that one was lost.
 Result<void> check_snapshot(Directory& directory, const LogFiles& log) {
   const std::string expected = snapshot_name(log.base.index);
   const std::vector<std::string> names = directory.list();
@@ -35,9 +34,7 @@ Result<void> check_snapshot(Directory& directory, const LogFiles& log) {
   if (log.first == log.end && has_any) {
     return failure("the data directory " + directory.path() +
                    " has a snapshot, but no log that begins after it" +
-                   for_operator("; nothing was changed. If a --restore was "
-                                "interrupted, delete the directory, and "
-                                "restore again. Otherwise replace the node"));
+                   for_operator("; nothing was changed. Replace the node"));
   }
   if (log.base.index == 0 || std::ranges::binary_search(names, expected)) {
     return {};
@@ -45,28 +42,15 @@ Result<void> check_snapshot(Directory& directory, const LogFiles& log) {
   return failure("the data directory " + directory.path() + " lacks " +
                  expected + ", which its log depends on" +
                  for_operator("; nothing was changed. Restore the file, or "
-                              "replace the node" +
-                              advice_on_last_copy(directory.path())));
+                              "replace the node"));
 }
 
 }  // namespace
-
-std::string advice_on_last_copy(const std::string& directory) {
-  return for_operator(". If no other node has the data, --restore " +
-                      directory +
-                      " starts a new cluster from the readable data");
-}
 
 FileHeader read_header(Directory& directory, std::uint64_t number) {
   FileHeader header;
   const auto take = [&](const Record& record) {
     switch (record.type) {
-      case RecordType::kIdentity:
-        header.identity = record.payload;
-        break;
-      case RecordType::kMembers:
-        header.members = record.payload;
-        break;
       case RecordType::kBase:
         header.base = base_in(record);
         break;
@@ -85,8 +69,7 @@ FileHeader read_header(Directory& directory, std::uint64_t number) {
 Result<LogFiles> find_log_files(Directory& directory) {
   const auto logs = list_logs(directory);
   if (!logs) return tl::make_unexpected(logs.error());
-  const auto whole =
-      check_directory(directory, advice_on_last_copy(directory.path()));
+  const auto whole = check_directory(directory, /*advice=*/"");
   if (!whole) return tl::make_unexpected(whole.error());
   LogFiles found;
   auto last = logs->end();

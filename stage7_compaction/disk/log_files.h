@@ -7,7 +7,6 @@
 
 #include <cstdint>
 #include <optional>
-#include <string>
 
 #include "common/files/files.h"
 #include "common/result.h"
@@ -24,8 +23,6 @@ struct LogFiles {
 
 // What the first records of a log file say, up to its first sync marker.
 struct FileHeader {
-  std::string identity = {};  // of the log's owner, see log_owner.h
-  std::string members = {};  // of its cluster
   std::optional<EntryId> base = {};  // of the log; nothing if damage hides it
   bool is_unfinished = false;  // they never came to be durable
 };
@@ -35,9 +32,6 @@ FileHeader read_header(Directory& directory, std::uint64_t number);
 // Fails when a file is missing or truncated, or when there is one that the
 // directory of a node never has. Changes nothing.
 Result<LogFiles> find_log_files(Directory& directory);
-
-// To the end of an error about a damaged file: salvage() reads the others.
-std::string advice_on_last_copy(const std::string& directory);
 
 // Deletes what the snapshot has replaced, and snapshots that never counted.
 // REQUIRES: the log's files are durable.

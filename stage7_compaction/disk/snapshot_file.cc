@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "common/journal/record_file.h"
 #include "store/kv_snapshot.h"
 
 namespace raft {
@@ -15,12 +16,20 @@ constexpr char kUnfinishedName[] = "taken.part";
 // No index or term gets so large: others must come after it.
 constexpr std::uint64_t kNumberMax = std::uint64_t{1} << 55;
 
-// Of the first record in a snapshot: in a backup it names no node.
+// Of the first record in a snapshot. It names no node, so all can use the file.
 constexpr std::string_view kCluster = "cluster ";
 
 std::string cluster_of(const std::string& cluster_id) {
   return std::string(kCluster) + cluster_id;
 }
+
+// All that the file of a snapshot says.
+struct StoredSnapshot {
+  std::string cluster_id = {};
+  std::string members = {};  // the text of members_of()
+  EntryId last = {};  // the last entry that the snapshot replaces
+  KvSnapshot snapshot = {};
+};
 
 struct SnapshotWriter : RecordWriter {
   explicit SnapshotWriter(Directory& directory)
@@ -51,8 +60,7 @@ bool write_records(SnapshotWriter& writer,
   return is_written && writer.flush();
 }
 
-}  // namespace
-
+// Adds what a record of a snapshot says. False if it belongs into none.
 bool take_record(const Record& record, StoredSnapshot& stored) {
   switch (record.type) {
     case RecordType::kIdentity:
@@ -79,9 +87,9 @@ bool take_record(const Record& record, StoredSnapshot& stored) {
   }
 }
 
-Result<StoredSnapshot> decode(RecordReader& reader,
-                              const std::string& path,
-                              RecordType last) {
+// Reads the records of the snapshot file `path`. Fails, naming file and offset,
+// when the file is damaged.
+Result<StoredSnapshot> decode(RecordReader& reader, const std::string& path) {
   StoredSnapshot stored;
   std::uint64_t offset = 0;
   bool has_base = false;  // after which the store follows, and nothing else
@@ -89,13 +97,15 @@ Result<StoredSnapshot> decode(RecordReader& reader,
     const bool is_of_store =
         record->type == RecordType::kState || record->type == RecordType::kEnd;
     if (is_of_store != has_base || !take_record(*record, stored)) break;
-    if (record->type == last) return stored;
+    if (record->type == RecordType::kEnd) return stored;
     has_base |= record->type == RecordType::kBase;
     offset = reader.offset();
   }
   return failure(path + " is damaged at offset " + std::to_string(offset) +
                  ", or is not a snapshot");
 }
+
+}  // namespace
 
 Result<std::uint64_t> write_snapshot(Directory& directory,
                                      const LogOwner& owner,

@@ -16,7 +16,6 @@
 #include <string>
 
 #include "common/files/files.h"
-#include "common/journal/record_file.h"
 #include "common/result.h"
 #include "log_owner.h"
 #include "log_record.h"
@@ -25,15 +24,6 @@
 #include "store/kv_store.h"
 
 namespace raft {
-
-// All that the file of a snapshot says.
-struct StoredSnapshot {
-  std::string cluster_id = {};
-  std::string members = {};  // the text of members_of()
-  EntryId last = {};  // the last entry that the snapshot replaces
-  KvSnapshot snapshot = {};
-  std::uint32_t checksum = 0;  // of a backup's whole file
-};
 
 // Stores a snapshot that was taken after the entry `last`, and returns the size
 // of its file in bytes. Fails, and leaves nothing behind, when the disk has no
@@ -50,15 +40,6 @@ Result<std::uint64_t> write_snapshot(Directory& directory,
 Result<KvSnapshot> read_snapshot(Directory& directory,
                                  const LogOwner& owner,
                                  EntryId last);
-
-// Adds what a record of a snapshot says. False if it belongs into none.
-bool take_record(const Record& record, StoredSnapshot& stored);
-
-// Reads the records of the snapshot file `path`, and stops after the first one
-// of the type `last`. Fails, naming file and offset, when the file is damaged.
-Result<StoredSnapshot> decode(RecordReader& reader,
-                              const std::string& path,
-                              RecordType last = RecordType::kEnd);
 
 // Reads the data of a chunk, `bytes_max` at most, and notes whether the file
 // ends after it. False if there is no such snapshot.

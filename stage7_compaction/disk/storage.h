@@ -41,14 +41,6 @@ class Storage : public Journal {
       const LogOwner& owner,
       std::uint64_t file_bytes = 16 * 1024 * 1024);
 
-  // Founds a log that begins after the snapshot `base`, for a cluster that is
-  // restored from the backup with the checksum `backup`. REQUIRES: the snapshot
-  // is stored, and there is no log in `directory`.
-  static void found(std::unique_ptr<Directory> directory,
-                    const LogOwner& owner,
-                    EntryId base,
-                    std::uint32_t backup);
-
   // Moves out what was recovered. To be called once.
   PersistentState take_state() { return std::move(state_); }
 
@@ -64,10 +56,6 @@ class Storage : public Journal {
   // one sync. REQUIRES: no entry is of a later term than the last hard state.
   void append(const std::optional<HardState>& hard_state,
               const std::vector<Entry>& entries);
-
-  // The guard's memory, which is stored with the next hard state.
-  void remember(const GuardMemory& memory) { memory_ = memory; }
-  const GuardMemory& memory() const { return memory_; }
 
   // Stores a chunk of the leader's snapshot, durable before this returns. With
   // the last one the file gets its name.
@@ -106,7 +94,7 @@ class Storage : public Journal {
   const LogFiles files_;  // in which it was
   EntryId base_;  // of the log
   HardState hard_state_;  // the last one that was stored
-  GuardMemory memory_;  // stands behind it
+  const std::string origin_;  // see log_record.h
 };
 
 }  // namespace raft

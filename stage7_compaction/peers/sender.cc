@@ -50,14 +50,10 @@ void drop_newer_entries(Message& request, const Message& late) {
 
 }  // namespace
 
-Sender::Sender(SenderOptions options,
-               Trace& trace,
-               Faults& faults,
-               OtherClusters& other_clusters)
+Sender::Sender(SenderOptions options, Trace& trace, Faults& faults)
     : options_(std::move(options)),
       trace_(trace),
       faults_(faults),
-      other_clusters_(other_clusters),
       client_(options_.to.peer, kServiceName),
       thread_([this] { run(); }) {}
 
@@ -65,7 +61,7 @@ Sender::~Sender() {
   stop();
 }
 
-void Sender::send(Letter request) {
+void Sender::send(Envelope request) {
   const auto replaced = waiting_.put(std::move(request));
   if (replaced) trace_drop(*replaced, kNotSent);
 }
@@ -83,8 +79,8 @@ void Sender::stop() {
 
 void Sender::run() {
   std::optional<Backoff> backoff;
-  std::optional<Letter> acked;  // the last request, if it got a result
-  std::optional<Letter> late;  // the same, if its call timed out
+  std::optional<Envelope> acked;  // the last request, if it got a result
+  std::optional<Envelope> late;  // the same, if its call timed out
   while (auto request = waiting_.take()) {
     if (acked) drop_acked_entries(request->message, acked->message);
     if (late) drop_newer_entries(request->message, late->message);
@@ -103,7 +99,6 @@ void Sender::run() {
     if (!result) {
       // The request is given up: a newer one will say more.
       trace_drop(*request, sent_clock_);
-      other_clusters_.note_error(request->to, result.error().message);
       if (!may_be_storing(*request)) log_unreachable(result.error().message);
       if (!backoff) backoff.emplace(kFirstRetryMs, kLongestRetryMs);
       if (has_timed_out()) late = std::move(request);
@@ -123,7 +118,7 @@ bool Sender::inject_delay() {
   return delay_ms == 0 || !stopping_.tryWait(delay_ms);
 }
 
-Result<Letter> Sender::attempt(const Letter& request) {
+Result<Envelope> Sender::attempt(const Envelope& request) {
   sent_clock_ = kNotSent;
   deadline_ = deadline_for(request.message);
   return call(request);
@@ -133,20 +128,17 @@ Result<Letter> Sender::attempt(const Letter& request) {
 // call, and the candidate asks only once. So the sender repeats the call while
 // the vote can still count. One long call would hold up all newer requests if
 // its connection had silently died.
-bool Sender::must_ask_again(const Letter& request, Deadline election_end) {
+bool Sender::must_ask_again(const Envelope& request, Deadline election_end) {
   return std::holds_alternative<RequestVote>(request.message) &&
          has_timed_out() && Clock::now() < election_end && waiting_.is_empty();
 }
 
 template <typename Args>
-Result<Letter> Sender::call(const Letter& envelope, const Args& args) {
+Result<Envelope> Sender::call(const Envelope& envelope, const Args& args) {
   typename Rpc<Args>::Request request = to_rpc(args);
   request.set_cluster_id(options_.cluster_id);
   request.set_from(envelope.from);
   request.set_to(envelope.to);
-  if (envelope.origin != Origin()) {
-    *request.mutable_origin() = to_rpc(envelope.origin);
-  }
   sent_clock_ = trace_.write("send", [&] {
     return JsonWriter().add("to", envelope.to).add_fields(fields_of(envelope));
   });
@@ -156,7 +148,7 @@ Result<Letter> Sender::call(const Letter& envelope, const Args& args) {
       client_.call(Rpc<Args>::kMethod, request, response, deadline_);
   if (!done) return tl::make_unexpected(done.error());
   if (faults_.drops_from(envelope.to)) return failure("the result was dropped");
-  Letter result{.from = envelope.to, .to = envelope.from};
+  Envelope result{.from = envelope.to, .to = envelope.from};
   result.message = from_rpc(response);
   trace_.observe(response.clock());
   trace_.write("receive", [&] {
@@ -168,10 +160,10 @@ Result<Letter> Sender::call(const Letter& envelope, const Args& args) {
   return result;
 }
 
-Result<Letter> Sender::call(const Letter& request) {
+Result<Envelope> Sender::call(const Envelope& request) {
   if (faults_.drops_to(request.to)) return failure("the request was dropped");
   return std::visit(
-      [&]<typename Args>(const Args& args) -> Result<Letter> {
+      [&]<typename Args>(const Args& args) -> Result<Envelope> {
         if constexpr (!kIsResult<Args>) return call(request, args);
         CHECK(false);
       },
@@ -194,7 +186,7 @@ Deadline Sender::deadline_for(const Message& message) const {
 
 // A node stores entries before it answers, and its disk may take longer than
 // the call. If the node is lost, a heartbeat fails, too.
-bool Sender::may_be_storing(const Letter& request) const {
+bool Sender::may_be_storing(const Envelope& request) const {
   const auto* args = std::get_if<AppendEntries>(&request.message);
   const bool has_entries = args != nullptr && !args->entries.empty();
   const bool is_chunk =
@@ -215,7 +207,7 @@ void Sender::log_reachable() {
   options_.outage->note_result(options_.to.id, Clock::now());
 }
 
-void Sender::trace_drop(const Letter& request, std::uint64_t sent) {
+void Sender::trace_drop(const Envelope& request, std::uint64_t sent) {
   trace_.write("drop", [&] {
     return JsonWriter()
         .add("to", request.to)

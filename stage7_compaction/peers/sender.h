@@ -19,12 +19,11 @@
 #include "common/cluster/faults.h"
 #include "common/cluster/outage.h"
 #include "common/deadline.h"
-#include "common/guard/other_clusters.h"
 #include "common/net/rpc/connect_client.h"
 #include "common/result.h"
 #include "common/threads/mailbox.h"
 #include "common/trace/trace.h"
-#include "guard/letter.h"
+#include "raft/raft_message.h"
 
 namespace raft {
 
@@ -37,7 +36,7 @@ struct SenderOptions {
   NodeAddress to = {};
   std::int64_t call_timeout_ms = 0;  // more for a request with many bytes
   std::int64_t election_timeout_ms = 0;  // the longest; a vote counts as long
-  std::function<void(Letter)> receiver = {};  // of the results
+  std::function<void(Envelope)> receiver = {};  // of the results
   ChunkReader read_chunk = {};  // if it is there
   // Shared by all senders to this node, so that only one of them logs it.
   std::shared_ptr<Outage> outage = std::make_shared<Outage>();
@@ -45,18 +44,15 @@ struct SenderOptions {
 
 class Sender {
  public:
-  // Connects when there is something to send. The other arguments must outlive
+  // Connects when there is something to send. `trace` and `faults` must outlive
   // the sender.
-  Sender(SenderOptions options,
-         Trace& trace,
-         Faults& faults,
-         OtherClusters& other_clusters);
+  Sender(SenderOptions options, Trace& trace, Faults& faults);
 
   // Stops.
   ~Sender();
 
   // From any thread; never waits.
-  void send(Letter request);
+  void send(Envelope request);
 
   // ask_to_stop() ends the call in flight, and returns at once. stop() does the
   // same and waits for the sender's thread: after it, no result comes.
@@ -67,26 +63,25 @@ class Sender {
   // All of these run on the sender's thread.
   void run();
   bool inject_delay();
-  Result<Letter> attempt(const Letter& request);
-  bool must_ask_again(const Letter& request, Deadline election_end);
-  Result<Letter> call(const Letter& request);
+  Result<Envelope> attempt(const Envelope& request);
+  bool must_ask_again(const Envelope& request, Deadline election_end);
+  Result<Envelope> call(const Envelope& request);
   template <typename Args>
-  Result<Letter> call(const Letter& envelope, const Args& args);
+  Result<Envelope> call(const Envelope& envelope, const Args& args);
   Deadline deadline_for(const Message& message) const;
   bool has_timed_out() const { return Clock::now() >= deadline_; }
-  bool may_be_storing(const Letter& request) const;
+  bool may_be_storing(const Envelope& request) const;
   void log_unreachable(const std::string& why);
   void log_reachable();
 
   // On any thread.
-  void trace_drop(const Letter& request, std::uint64_t sent);
+  void trace_drop(const Envelope& request, std::uint64_t sent);
 
   const SenderOptions options_;
   Trace& trace_;
   Faults& faults_;
-  OtherClusters& other_clusters_;
   ConnectClient client_;
-  Mailbox<Letter> waiting_;
+  Mailbox<Envelope> waiting_;
   Poco::Event stopping_{Poco::Event::EVENT_MANUALRESET};
   std::uint64_t sent_clock_ = 0;  // of the last request
   Deadline deadline_ = {};  // the same

@@ -60,6 +60,7 @@ const ApiRoute<Api> Api::kRoutes[] = {
     {"PUT", kKeys, &Api::handle_write, ""},
     {"DELETE", kKeys, &Api::handle_write, ""},
     {"GET", "/v1/kv", &Api::handle_list, kListParameters},
+    {"POST", "/v1/snapshot", &Api::handle_snapshot, ""},
     {"GET", "/v1/status", &Api::handle_status},
     {"GET", "/healthz", &Api::handle_health},
     {"GET", "/readyz", &Api::handle_readiness},
@@ -71,7 +72,6 @@ const ApiRoute<Api> Api::kRoutes[] = {
 
 Api::Api(Server& server, const std::string& address)
     : server_(server),
-      front_(*this, server),
       http_(api_server(
           address,
           std::bind_front(&Api::route, this),
@@ -87,7 +87,6 @@ void Api::stop() {
 }
 
 void Api::route(const HttpRequest& request, const Respond& respond) {
-  if (front_.take(request, respond)) return;
   if (request.path() == kFaults && !server_.options().enable_faults) {
     return respond(no_such_path());
   }
@@ -187,6 +186,22 @@ void Api::send_list(const ListRange& range,
   respond(page_of(listing.entries, listing.has_more, listing.index).response);
 }
 
+// Like a read, the snapshot includes all writes that were acknowledged before.
+void Api::handle_snapshot(const HttpRequest& request, const Respond& respond) {
+  read(request, respond, [this, respond] {
+    server_.take_snapshot([respond](std::optional<Index> index) {
+      if (!index) {
+        return respond(unavailable(
+            "no snapshot was taken: the disk has no room for it, or this node "
+            "stops; the log keeps its entries"));
+      }
+      respond(json(200,
+                   JsonWriter().add("ok", true).add("snapshot_index", *index)));
+    });
+  });
+}
+
+// Calls `on_ready` once the store is as fresh as the request asks.
 void Api::read(const HttpRequest& request,
                const Respond& respond,
                std::function<void()> on_ready) {

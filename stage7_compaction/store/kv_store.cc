@@ -350,9 +350,4 @@ std::size_t KvStore::sessions() const {
   return sessions_.size();
 }
 
-std::vector<std::string> KvStore::former_clusters() const {
-  const std::lock_guard lock(mutex_);
-  return former_clusters_;
-}
-
 }  // namespace raft

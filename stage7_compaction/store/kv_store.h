@@ -95,8 +95,8 @@ struct KvSnapshot {
   SortedMap values = {};
   std::vector<SessionState> sessions = {};  // the longest unused one first
   Stamps stamps = {};
-  // The ids of the clusters from whose backups this one was restored, the
-  // oldest first.
+  // The ids of the clusters that had this data before, the oldest first. A
+  // stored snapshot may name some, and each later one passes them on.
   std::vector<std::string> former_clusters = {};
 };
 
@@ -150,9 +150,6 @@ class KvStore {
 
   // How many sessions the table holds.
   std::size_t sessions() const;
-
-  // See KvSnapshot.
-  std::vector<std::string> former_clusters() const;
 
  private:
   struct Session {

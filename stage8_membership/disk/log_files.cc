@@ -65,12 +65,6 @@ FileHeader read_header(Directory& directory, std::uint64_t number) {
   FileHeader header;
   const auto take = [&](const Record& record) {
     switch (record.type) {
-      case RecordType::kIdentity:
-        header.identity = record.payload;
-        break;
-      case RecordType::kMembers:
-        header.members = record.payload;
-        break;
       case RecordType::kConfiguration:
         header.configuration = decode_configuration(record.payload);
         break;

@@ -25,8 +25,6 @@ struct LogFiles {
 
 // What the first records of a log file say, up to its first sync marker.
 struct FileHeader {
-  std::string identity = {};  // of the log's owner, see log_owner.h
-  std::string members = {};  // only in a log whose members were fixed
   std::optional<EntryId> base = {};  // of the log; nothing if damage hides it
   // As of the base; nothing in a log whose members were fixed.
   std::optional<Configuration> configuration = {};

@@ -12,8 +12,6 @@
 #define RaftNode GuardedNode
 #define Write GuardedWrite
 
-#if RAFT_HAS_MEMBERS
 #include "tests/paper/changing_cluster.h"
-#endif
 #include "tests/paper/compactions.h"
 #include "tests/paper/follower.h"

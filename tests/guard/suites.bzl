@@ -1,6 +1,6 @@
 """Which stages have this folder's suites: see //tests:suites.bzl."""
 
-load("//tools:cc.bzl", "combined_library", "each_stage", "has")
+load("//tools:cc.bzl", "combined_library", "each_stage")
 load("//tools:suites.bzl", "suite", "test_program")
 
 def guard_suites():
@@ -10,9 +10,8 @@ def guard_suites():
     each_stage(
         name = "paper_guarded_helpers",
         folder = "//tests/paper",
-        srcs = ["hand_driven.cc", "compactions.cc"] +
-               (["changing_cluster.cc"] if has("members") else []),
-        since = 7,
+        srcs = ["hand_driven.cc", "compactions.cc", "changing_cluster.cc"],
+        since = 8,
         rule = combined_library,
         copts = ["-include", "tests/guard/guarded.h"],
         testonly = True,
@@ -24,9 +23,8 @@ def guard_suites():
     # paper_* on a learner's core: see its kit.bzl.
     test_program(
         name = "paper_guard_test",
-        again_in = [7],
         suites = [
-            suite("origin_test", since = 7),
+            suite("origin_test", since = 8),
             suite("lost_data_test", since = 8),
             suite("founders_test", since = 8),
             suite("namesake_test", since = 8),

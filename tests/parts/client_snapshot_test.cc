@@ -1,5 +1,7 @@
-// The client saves a backup: from a server that says what the test wants.
+// The client asks for a snapshot and, in a stage with backups, saves it. The
+// server says what the test wants.
 #include <filesystem>
+#include <optional>
 #include <string>
 #include <thread>
 #include <vector>
@@ -17,6 +19,50 @@ using namespace std::string_literals;
 
 constexpr std::int64_t kTimeoutMs = 50'000;
 
+// Lists its keys, and then sends `taken`. Without that, it vanishes.
+ScriptedServer::Script snapshot_server(std::optional<HttpResponse> taken) {
+  return [=](ScriptedServer::Connection& connection) {
+    receive_request(connection);
+    connection.send(bytes_of({.body = "{}"}));
+    const auto request = receive_request(connection);
+    const bool is_wanted = request && request->method == "POST" &&
+                           request->target == "/v1/snapshot";
+    if (is_wanted && taken) connection.send(bytes_of(*taken));
+  };
+}
+
+TEST(the_reply_has_the_snapshots_last_index) {
+  const ScriptedNode node({snapshot_server(
+      HttpResponse{.body = R"({"ok":true,"snapshot_index":5})"})});
+
+  const Reply reply = Client({node.address()}, kTimeoutMs).snapshot();
+
+  CPPUNIT_ASSERT(reply.outcome == Outcome::kDone);
+  CPPUNIT_ASSERT(reply.value == "5");
+}
+
+TEST(a_snapshot_without_a_response_may_have_been_taken) {
+  const ScriptedNode dying({snapshot_server(std::nullopt)});
+
+  const Reply reply = Client({dying.address()}, kTimeoutMs).snapshot();
+
+  CPPUNIT_ASSERT(reply.outcome == Outcome::kUnknown);
+  expect_part("; try again", reply.message);
+}
+
+TEST(the_reason_for_a_refused_snapshot_is_quoted) {
+  const ScriptedNode full({snapshot_server(HttpResponse{
+      .status = 503,
+      .body = R"({"ok":false,"error":"unavailable","message":"no room",)"
+              R"("outcome":"not_executed"})"})});
+
+  const Reply reply = Client({full.address()}, kTimeoutMs).snapshot();
+
+  CPPUNIT_ASSERT(reply.outcome == Outcome::kNotExecuted);
+  CPPUNIT_ASSERT(reply.message.starts_with("no room; "));
+}
+
+#if RAFT_HAS_GUARD
 // It ends at entry 5.
 constexpr char kStoredSnapshot[] =
     "tests/parts/stored/stage7_compaction.snapshot";
@@ -256,5 +302,6 @@ TEST(an_empty_server_has_no_stale_backup) {
   CPPUNIT_ASSERT(refused.outcome == Outcome::kNotExecuted);
   expect_part("has no data", refused.message);
 }
+#endif
 
 }  // namespace raft::client_snapshot_test

@@ -1,7 +1,8 @@
 // Each file of a data directory is whole, empty, cut or missing, in every
-// combination. A start, a start with a `restore` line, and a salvage must each
-// recover all acknowledged writes, or name a file that is not whole. The
-// exceptions are listed: they look like a crash, or like a new directory.
+// combination. A start must recover all acknowledged writes, or name a file
+// that is not whole. In a stage with backups, so must a start with a `restore`
+// line, and a salvage. The exceptions are listed: they look like a crash, or
+// like a new directory.
 #include <cstdlib>
 #include <filesystem>
 #include <map>
@@ -11,9 +12,6 @@
 #include <vector>
 
 #include "common/logging.h"
-#include "disk/data_directory.h"
-#include "operations/shared/data_directory_salvage.h"
-#include "operations/shared/server_restore.h"
 #include "server/server.h"
 #include "tests/parts/stored_log.h"
 #include "tests/parts/stored_snapshot.h"
@@ -21,6 +19,10 @@
 #include "tests/support/reserved_port.h"
 #include "tests/support/temporary_directory.h"
 #include "tests/support/test.h"
+#if RAFT_HAS_GUARD
+#include "operations/shared/data_directory_salvage.h"
+#include "operations/shared/server_restore.h"
+#endif
 
 namespace raft::directory_table_test {
 
@@ -96,18 +98,21 @@ TemporaryDirectory directory_in_memory() {
   return TemporaryDirectory();
 }
 
-// A node that was restored from a backup, and has acknowledged two more writes.
+// The numbers of the log's two files. A compaction has deleted file 1, whereas
+// a restore begins with it.
+constexpr std::uint64_t kFirstLog = RAFT_HAS_GUARD ? 1 : 2;
+constexpr std::uint64_t kLastLog = kFirstLog + 1;
+
+// A node whose log begins after a snapshot, and has two acknowledged writes.
 struct Fixture : Test {
   void setUp() override {
-    options_.restore_file = write_backup();
-    restore(options_);
-    auto storage = Storage::open(
-        std::make_unique<PosixDirectory>(path_), owner_of(options_, 1), 4096);
+    begin_log_after_a_snapshot();
+    auto storage = open(4096);
     const Index base = storage.value()->take_state().log.last_index();
     snapshot_name_ = snapshot_name(base);
     (*storage)->append({}, {put(base + 1)});
-    const std::string log = text_of_file(path_ + "/" + kSecondFile);
-    FilePosition end{.file = 2, .offset = 0};
+    const std::string log = text_of_file(path_ + "/" + file_name(kLastLog));
+    FilePosition end{.file = kLastLog, .offset = 0};
     while (const auto record = record_at(log, end)) end.offset += record->bytes;
     last_entry_offset_ = end.offset;
     (*storage)->append({}, {put(base + 2)});
@@ -124,19 +129,35 @@ struct Fixture : Test {
             .command = encode({.key = std::to_string(index), .value = "v"})};
   }
 
-  std::string write_backup() const {
-    KvStore store;
-    store.apply({.key = "k", .value = "old"}, 1, 1);
-    PosixDirectory backups(directory_.file("backups"));
-    LogOwner owner = owner_of(options_, 1);
-    owner.cluster_id = "old";
-    CPPUNIT_ASSERT(store_snapshot(backups, owner, {1, 1}, store.snapshot()));
-    return backups.path() + "/" + snapshot_name(1);
+  Result<std::unique_ptr<Storage>> open(std::uint64_t file_bytes) const {
+    return Storage::open(
+        std::make_unique<PosixDirectory>(path_), owner_, file_bytes);
   }
 
+  static void write_snapshot_to(Directory& directory, const LogOwner& owner) {
+    KvStore store;
+    store.apply({.key = "k", .value = "old"}, 1, 1);
+    CPPUNIT_ASSERT(store_snapshot(directory, owner, {1, 1}, store.snapshot()));
+  }
+
+#if RAFT_HAS_GUARD
+  void begin_log_after_a_snapshot() {
+    PosixDirectory backups(directory_.file("backups"));
+    write_snapshot_to(backups, owner_in("old", 1, {1}));
+    options_.restore_file = backups.path() + "/" + snapshot_name(1);
+    restore(options_);
+  }
+#else
+  void begin_log_after_a_snapshot() {
+    const auto storage = open(/*file_bytes=*/0).value();
+    write_snapshot_to(storage->directory(), owner_);
+    storage->compact({.base = {1, 1}}, HardState{.current_term = 1}, {});
+  }
+#endif
+
   std::map<std::string, Fate> fates_in(const Row& row) const {
-    return {{kFirstFile, row.first_log},
-            {kSecondFile, row.last_log},
+    return {{file_name(kFirstLog), row.first_log},
+            {file_name(kLastLog), row.last_log},
             {snapshot_name_, row.snapshot},
             {"lock", row.lock}};
   }
@@ -147,7 +168,8 @@ struct Fixture : Test {
     for (const auto& [name, fate] : fates_in(row)) {
       if (fate == kMissing) continue;
       std::string bytes = files_.at(name);
-      const std::size_t record = name == kSecondFile ? last_entry_offset_ : 0;
+      const std::size_t record =
+          name == file_name(kLastLog) ? last_entry_offset_ : 0;
       if (fate == kEmpty) bytes.clear();
       if (fate == kCut) bytes.resize(record + 12);
       if (fate == kCutBetweenRecords) bytes.resize(record);
@@ -207,6 +229,7 @@ struct Fixture : Test {
 
   const TemporaryDirectory directory_ = directory_in_memory();
   const std::string path_ = directory_.file("node-1");
+  const LogOwner owner_ = owner_in("new", 1, {1});
   const ReservedPort client_;
   const ReservedPort peer_;
   ServerOptions options_{
@@ -233,6 +256,7 @@ TEST(a_start_has_all_data_or_names_the_cause_D_02) {
   }
 }
 
+#if RAFT_HAS_GUARD
 // No start may follow a warning: the log could have lost its end.
 TEST(a_start_without_the_note_is_refused_and_a_salvage_has_all_data_D_02) {
   options_.restore_stays = true;
@@ -288,5 +312,6 @@ TEST(a_restore_refuses_a_directory_that_has_lost_its_log) {
               output);
   CPPUNIT_ASSERT(files_.at("lock") == text_of_file(path_ + "/lock"));
 }
+#endif
 
 }  // namespace raft::directory_table_test

@@ -20,8 +20,7 @@ struct Fixture : Test {
     CPPUNIT_ASSERT_EQUAL(std::string("applied"), leader_.told());
   }
 
-  void ask_for_snapshot(bool is_stale = false) {
-    SnapshotRequest request{.is_stale = is_stale};
+  void ask_for_snapshot(SnapshotRequest request = {}) {
     request.done = [this](std::optional<Index> index) {
       leader_.tell(index ? "up to " + std::to_string(*index) : "none");
     };
@@ -108,6 +107,7 @@ TEST(operator_is_answered_only_when_a_damaged_snapshot_is_replaced) {
   CPPUNIT_ASSERT_EQUAL(std::string("up to 2"), leader_.told());
 }
 
+#if RAFT_HAS_GUARD
 // A request for a stale snapshot gets a new file, even if the existing snapshot
 // has the same index, because the old file may have been damaged since.
 TEST(stale_request_waits_for_its_own_file_also_without_a_new_entry) {
@@ -115,13 +115,14 @@ TEST(stale_request_waits_for_its_own_file_also_without_a_new_entry) {
   const Index index = take_new_snapshot().value().last.index;
   leader_.run(leader_.one(SnapshotTaken{.index = index, .bytes = 100}));
 
-  ask_for_snapshot(true);
+  ask_for_snapshot({.is_stale = true});
   leader_.run();
 
   CPPUNIT_ASSERT_EQUAL(std::string(), leader_.told());
   leader_.run(leader_.one(SnapshotTaken{.index = index, .bytes = 100}));
   CPPUNIT_ASSERT_EQUAL(std::string("up to 2"), leader_.told());
 }
+#endif
 
 TEST(snapshot_under_way_is_enough_to_replace_a_damaged_one) {
   put(std::string(kSnapshotLogBytes, 'v'));
@@ -148,6 +149,7 @@ TEST(operator_learns_that_the_disk_has_no_room) {
   CPPUNIT_ASSERT_EQUAL(Index{0}, leader_.node().snapshot_index());
 }
 
+#if RAFT_HAS_GUARD
 // A stale snapshot includes entries that may be committed without this node's
 // knowledge, because the other nodes may be lost. It replaces the log only once
 // those entries are known to be committed.
@@ -155,7 +157,7 @@ TEST(stale_snapshot_has_all_of_the_log) {
   put("v");
   leader_.put("w");
 
-  ask_for_snapshot(true);
+  ask_for_snapshot({.is_stale = true});
   const auto snapshot = take_new_snapshot();
   CPPUNIT_ASSERT(snapshot.has_value());
   CPPUNIT_ASSERT(snapshot->store->values.find("k") == "w");
@@ -183,7 +185,7 @@ TEST(stale_snapshot_ends_before_a_command_of_a_newer_program) {
                   {term, 3, "6:rename,1:k,1:l,"},
                   {term, 4, encode({.key = "k", .value = "after"})}}});
 
-  ask_for_snapshot(true);
+  ask_for_snapshot({.is_stale = true});
 
   const NewSnapshot snapshot = take_new_snapshot().value();
   CPPUNIT_ASSERT_EQUAL(Index{2}, snapshot.last.index);
@@ -195,7 +197,7 @@ TEST(stale_snapshot_ends_before_a_command_of_a_newer_program) {
 TEST(log_does_not_begin_after_a_snapshot_of_replaced_entries) {
   put("v");
   leader_.put("w");
-  ask_for_snapshot(true);
+  ask_for_snapshot({.is_stale = true});
   const Term term = leader_.node().current_term() + 1;
 
   leader_.hear(AppendEntries{
@@ -226,7 +228,7 @@ TEST(stale_request_gets_no_snapshot_that_a_later_leader_has_overruled) {
     leader_.hear(args);
   };
   hear_puts(first + 1, "uncommitted", 4);
-  ask_for_snapshot(true);
+  ask_for_snapshot({.is_stale = true});
   CPPUNIT_ASSERT_EQUAL(Index{4}, take_new_snapshot().value().last.index);
   hear_puts(first + 2, "acknowledged", 2);
 
@@ -238,6 +240,7 @@ TEST(stale_request_gets_no_snapshot_that_a_later_leader_has_overruled) {
   leader_.run(leader_.one(SnapshotTaken{.index = 2, .bytes = 100}));
   CPPUNIT_ASSERT_EQUAL(std::string("up to 2"), leader_.told());
 }
+#endif
 
 TEST(leaders_snapshot_replaces_the_store_7) {
   put("v");

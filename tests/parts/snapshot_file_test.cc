@@ -10,7 +10,6 @@
 #include <utility>
 #include <vector>
 
-#include "operations/shared/data_directory_backup.h"
 #include "tests/paper/bounded_while.h"
 #include "tests/parts/forged_record.h"
 #include "tests/parts/stored_log.h"
@@ -19,6 +18,9 @@
 #include "tests/support/seeds.h"
 #include "tests/support/temporary_directory.h"
 #include "tests/support/test.h"
+#if RAFT_HAS_GUARD
+#include "operations/shared/data_directory_backup.h"
+#endif
 
 namespace raft::snapshot_file_test {
 
@@ -151,38 +153,81 @@ Records records_in(const std::string& bytes) {
   return records;
 }
 
-// What a backup with these records says, each with the right checksum.
-Result<StoredSnapshot> read_forged(const Records& records) {
+// A file with these records, each with the right checksum.
+std::string file_of(const Records& records) {
   std::string bytes;
   for (const auto& [type, payload] : records) {
     bytes += forged_record({.offset = bytes.size()}, type, payload);
   }
-  const TemporaryDirectory directory;
-  return read_backup(directory.write("backup", bytes));
+  return bytes;
 }
 
-TEST(a_file_without_one_of_its_first_records_is_no_backup) {
-  const Records whole = records_in(disk_with_snapshot(5).contents().at(kName));
-  CPPUNIT_ASSERT(read_forged(whole));
-  const Records lone_end = {whole.back()};
-  CPPUNIT_ASSERT(!read_forged(lone_end));
+// Variants of a whole file, in which the cluster's id or the last entry is
+// missing, misplaced or invalid.
+std::vector<Records> with_bad_first_records(const Records& whole) {
+  std::vector<Records> files = {{whole.back()}};
   const std::size_t base = 2;
   CPPUNIT_ASSERT_EQUAL(static_cast<char>(RecordType::kBase), whole[base].first);
   for (const std::size_t needed : {std::size_t{0}, base}) {
     Records records = whole;
     records.erase(records.begin() + static_cast<std::ptrdiff_t>(needed));
-    CPPUNIT_ASSERT(!read_forged(records));
+    files.push_back(records);
     records.insert(records.end() - 1, whole[needed]);
-    CPPUNIT_ASSERT(!read_forged(records));
+    files.push_back(records);
   }
   for (std::size_t size = 0; size < 16; ++size) {
-    Records records = whole;
-    records[base].second.resize(size);
-    CPPUNIT_ASSERT(!read_forged(records));
+    files.emplace_back(whole)[base].second.resize(size);
   }
-  Records records = whole;
-  records[base].second = std::string(16, '\xFF');
-  CPPUNIT_ASSERT(!read_forged(records));
+  files.emplace_back(whole)[base].second = std::string(16, '\xFF');
+  return files;
+}
+
+Records with_random_changes(Records records, std::uint64_t seed) {
+  std::mt19937_64 random(seed);
+  for (auto changes = 1 + random() % 3; changes > 0; --changes) {
+    auto& [type, payload] = records[random() % records.size()];
+    if (random() % 4 == 0) type = static_cast<char>(1 + random() % 10);
+    if (random() % 4 > 0) payload = forged_payload(payload, random);
+    std::swap(records[random() % records.size()],
+              records[random() % 3 == 0 ? random() % records.size() : 0]);
+  }
+  return records;
+}
+
+Result<KvSnapshot> read_as_snapshot(const Records& records) {
+  SimDisk disk(1);
+  disk.directory()->create(kName)->write(0, file_of(records));
+  return found_on(disk);
+}
+
+TEST(a_file_without_one_of_its_first_records_is_no_snapshot) {
+  const Records whole = records_in(disk_with_snapshot(5).contents().at(kName));
+  CPPUNIT_ASSERT(read_as_snapshot(whole));
+  for (const Records& records : with_bad_first_records(whole)) {
+    CPPUNIT_ASSERT(!read_as_snapshot(records));
+  }
+}
+
+TEST(a_forged_snapshot_is_refused_or_ends_with_its_last_entry) {
+  const Records whole = records_in(disk_with_snapshot(5).contents().at(kName));
+  for_each_seed(2000, [&](std::uint64_t seed) {
+    const auto found = read_as_snapshot(with_random_changes(whole, seed));
+    if (found) CPPUNIT_ASSERT_EQUAL(kLast.index, found->last_applied);
+  });
+}
+
+#if RAFT_HAS_GUARD
+Result<StoredSnapshot> read_as_backup(const Records& records) {
+  const TemporaryDirectory directory;
+  return read_backup(directory.write("backup", file_of(records)));
+}
+
+TEST(a_file_without_one_of_its_first_records_is_no_backup) {
+  const Records whole = records_in(disk_with_snapshot(5).contents().at(kName));
+  CPPUNIT_ASSERT(read_as_backup(whole));
+  for (const Records& records : with_bad_first_records(whole)) {
+    CPPUNIT_ASSERT(!read_as_backup(records));
+  }
 }
 
 // The oldest one would be restored, without a word.
@@ -214,16 +259,7 @@ TEST(the_beginning_of_a_backup_names_its_last_entry) {
 TEST(a_forged_backup_is_refused_or_has_all_that_it_needs) {
   const Records whole = records_in(disk_with_snapshot(5).contents().at(kName));
   for_each_seed(2000, [&](std::uint64_t seed) {
-    std::mt19937_64 random(seed);
-    Records records = whole;
-    for (auto changes = 1 + random() % 3; changes > 0; --changes) {
-      auto& [type, payload] = records[random() % records.size()];
-      if (random() % 4 == 0) type = static_cast<char>(1 + random() % 10);
-      if (random() % 4 > 0) payload = forged_payload(payload, random);
-      std::swap(records[random() % records.size()],
-                records[random() % 3 == 0 ? random() % records.size() : 0]);
-    }
-    const auto found = read_forged(records);
+    const auto found = read_as_backup(with_random_changes(whole, seed));
     if (!found) return;
     CPPUNIT_ASSERT(!found->cluster_id.empty());
     CPPUNIT_ASSERT_EQUAL(found->last.index, found->snapshot.last_applied);
@@ -249,6 +285,7 @@ TEST(a_damaged_beginning_is_refused_before_the_rest_is_read) {
   CPPUNIT_ASSERT(is_refused);
   CPPUNIT_ASSERT(mebibytes < 4);
 }
+#endif
 
 TEST(a_snapshot_of_another_cluster_or_entry_is_refused_D_16) {
   SimDisk disk = disk_with_snapshot(5);

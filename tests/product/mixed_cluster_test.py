@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
 """Servers of the previous release and of this tree work together, as in a rolling upgrade.
 
-The release comes from git's history, and is built by a Bazel of its own. Each test runs for
-stages 7 and 8, with the old build in the majority and then with the new one.
+The release comes from git's history, and is built by a Bazel of its own. Each test runs with
+the old build in the majority, and then with the new one. Those without the guard also run for
+stage 7.
 
 `bazel test //tests:mixed_cluster_test` takes some minutes, most of them for the compiler.
 """
@@ -150,19 +151,18 @@ class MixedClusterTest(CourseByGitTest):
             cluster.start_with_data()
 
             cluster.expect_values("a", "b")
-            origin = cluster.origins()[0]
-            self.assertNotEqual("", origin)
-            self.assertEqual([origin] * len(NODES), cluster.origins())
 
         self.for_each_cluster(check)
 
-    def test_each_build_reads_the_snapshot_and_log_of_the_other(self):
+    def test_old_and_new_servers_agree_on_the_origin(self):
         def check(cluster):
             cluster.start_with_data()
+            origins = cluster.origins()
+            self.assertNotEqual("", origins[0])
+            self.assertEqual([origins[0]] * len(NODES), origins)
             for node in NODES:
                 cluster.take_snapshot(node)
             cluster.put("c")
-            origins = cluster.origins()
             cluster.kill()
 
             cluster.swap_programs()
@@ -174,26 +174,25 @@ class MixedClusterTest(CourseByGitTest):
             cluster.start()
             cluster.put("d")
 
-            cluster.expect_values("a", "b", "c", "d")
             self.assertEqual(origins, cluster.origins())
 
-        self.for_each_cluster(check)
+        self.for_each_cluster(check, stages=[8])
 
-    def test_both_builds_restore_one_cluster_from_a_backup_of_either(self):
+    def test_each_build_reads_the_snapshot_and_log_of_the_other(self):
         def check(cluster):
             cluster.start_with_data()
-            backup = cluster.save_backup(3)
-            cluster.kill()
-            cluster.delete_data()
-            cluster.write_cluster_file("restored")
-
-            cluster.start(options=[f"--restore={backup}"])
+            for node in NODES:
+                cluster.take_snapshot(node)
             cluster.put("c")
+            cluster.kill()
 
-            cluster.expect_values("a", "b", "c")
-            self.assertEqual(1, len(set(cluster.origins())))
+            cluster.swap_programs()
+            cluster.start()
+            cluster.put("d")
 
-        self.for_each_cluster(check, stages=[7])
+            cluster.expect_values("a", "b", "c", "d")
+
+        self.for_each_cluster(check)
 
     def test_cluster_that_the_release_has_restored_is_upgraded_node_by_node(self):
         old = self.workspace / "bazel-bin" / STAGES[8] / "node_server"
@@ -229,7 +228,7 @@ class MixedClusterTest(CourseByGitTest):
 
             cluster.expect_stop(3, "has the data of another cluster")
 
-        self.for_each_cluster(check)
+        self.for_each_cluster(check, stages=[8])
 
     def test_node_that_has_lost_its_disk_is_stopped(self):
         def check(cluster):
@@ -241,7 +240,7 @@ class MixedClusterTest(CourseByGitTest):
 
             cluster.expect_stop(3, "has lost data")
 
-        self.for_each_cluster(check, stages=[8])  # Stage 7 does not detect this.
+        self.for_each_cluster(check, stages=[8])
 
 
 if __name__ == "__main__":

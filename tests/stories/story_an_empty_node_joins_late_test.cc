@@ -36,10 +36,10 @@ struct Fixture : Test {
     http_.wait_until_ready();
     for (NodeId id : {1, 2, 3}) {
       http_.wait_for_value(id, "before", "v");
-      const HttpResponse taken = http_.ask(
-          id, {.method = "POST", .target = "/v1/snapshot?consistency=stale"});
-      CPPUNIT_ASSERT_EQUAL(std::string("200 ok"), summary_of(taken));
-      // The snapshot's last entry may not be committed yet.
+      wait_until("the node has taken a snapshot", [&] {
+        const HttpRequest take{.method = "POST", .target = "/v1/snapshot"};
+        return http_.ask(id, take).status == 200;
+      });
       wait_until("the log has forgotten the first entries",
                  [&] { return http_.number_at(id, "first_log_index") > 1; });
     }

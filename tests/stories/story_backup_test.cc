@@ -89,7 +89,6 @@ TEST(a_restored_cluster_goes_on_when_it_is_started_again) {
               expect_refusal(local({data[0], data[1], "--restore", backup})));
 }
 
-#if RAFT_HAS_TTL
 // The backup can't know of the first restore, nor of the tokens since.
 TEST(fencing_tokens_rise_when_a_backup_is_restored_twice) {
   const std::string backup = back_up_a_local_cluster();
@@ -108,7 +107,6 @@ TEST(fencing_tokens_rise_when_a_backup_is_restored_twice) {
     end(server);
   }
 }
-#endif
 
 // It would begin without the backup's data, if the others are a majority.
 TEST(a_cluster_that_was_restored_in_part_does_not_start) {
@@ -123,13 +121,6 @@ TEST(a_cluster_that_was_restored_in_part_does_not_start) {
 
   expect_part("a --restore was interrupted",
               expect_refusal(local({"--id", "3", "--data-dir", data})));
-  std::filesystem::remove_all(data + "/node-3");
-
-  // Where members change, a local cluster does not start nodes without data.
-  if (!RAFT_HAS_MEMBERS) {
-    expect_part("most nodes of the restored cluster have no data",
-                expect_refusal(local({"--data-dir", data})));
-  }
 }
 
 // It has the same address as before, and would be a majority with one more.
@@ -345,19 +336,17 @@ TEST(what_cannot_be_restored_is_refused_in_one_line) {
     expect_part("is damaged at offset 0",
                 refusal(directory_.write("empty", ""), who));
   }
-  if (RAFT_HAS_MEMBERS) {
-    const ReservedPort client;
-    const ReservedPort peer;
-    expect_part("Leave out --join or --restore",
-                refusal(backup,
-                        {"--id",
-                         "4",
-                         "--join",
-                         "--client-address",
-                         client.address(),
-                         "--peer-address",
-                         peer.address()}));
-  }
+  const ReservedPort client;
+  const ReservedPort peer;
+  expect_part("Leave out --join or --restore",
+              refusal(backup,
+                      {"--id",
+                       "4",
+                       "--join",
+                       "--client-address",
+                       client.address(),
+                       "--peer-address",
+                       peer.address()}));
   const std::string same = directory_.write(
       "cluster",
       R"({"cluster_id":"test","nodes":[{"id":1,"client":")" +

@@ -39,17 +39,8 @@ namespace raft::story_former_sessions_test {
 constexpr char kList[] = "crowd\t10000\nprice\talice\nseat\tdave\n";
 
 struct Fixture : Test {
-  // Python unpacks the archive, because tar would need the package of xz.
   void unpack(const std::string& name) const {
-    const Finished python =
-        run_to_end({"/usr/bin/env",
-                    "python3",
-                    "-m",
-                    "tarfile",
-                    "--extract",
-                    "tests/parts/stored/" + name + "_fadf0825.tar.xz",
-                    files.path()});
-    CPPUNIT_ASSERT_MESSAGE(python.error, python.status == ExitStatus{});
+    unpack_stored(name, files.path());
   }
 
   void start(const std::string& directory, std::vector<std::string> options) {
@@ -133,10 +124,12 @@ TEST(a_directory_of_stage_7_opens_whole) {
   expect_opens_whole("data", kList);
 }
 
+#if RAFT_HAS_GUARD
 TEST(a_backup_of_stage_7_is_restored_whole) {
   unpack("stage7");
   expect_opens_whole("new", kList, restoring("backup"));
 }
+#endif
 
 TEST(a_restored_directory_of_stage_7_opens_whole) {
   unpack("stage7");

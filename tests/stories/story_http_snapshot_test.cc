@@ -1,5 +1,5 @@
-// Snapshots over HTTP: one is taken when an operator asks for it, and can be
-// read in parts.
+// Snapshots over HTTP: one is taken when a client asks for it. In a stage with
+// backups, it can be read in parts.
 #include <filesystem>
 #include <fstream>
 #include <optional>
@@ -127,6 +127,34 @@ TEST(a_snapshot_has_all_that_was_acknowledged) {
   }
 }
 
+// Nobody writes, so each new snapshot has the name of the bad file.
+TEST(a_snapshot_whose_file_has_gone_bad_is_taken_again) {
+  start(1);
+  put("k", "precious");
+  const std::string index = std::to_string(take());
+  const std::string file = cluster_->data_directory(1) + "/" +
+                           std::string(20 - index.size(), '0') + index +
+                           ".snapshot";
+  const std::string whole = text_of_file(file);
+  const auto newest = [&] {
+    return RAFT_HAS_GUARD ? read("").body : text_of_file(file);
+  };
+  std::string flipped = whole;
+  flipped.at(whole.find("precious")) ^= 1;
+
+  for (const std::string& bad : {flipped, whole.substr(0, 30), ""s}) {
+    std::ofstream(file, std::ios::binary) << bad;
+    take();
+    CPPUNIT_ASSERT(whole == newest());
+  }
+  std::filesystem::remove(file);
+  take();
+
+  CPPUNIT_ASSERT(whole == newest());
+  expect_part(file + " is damaged", cluster_->node(1).log());
+}
+
+#if RAFT_HAS_GUARD
 // As `curl -o backup` gets it, which knows nothing of parts.
 TEST(a_snapshot_is_a_whole_file) {
   start(1);
@@ -173,30 +201,6 @@ TEST(a_snapshot_is_read_in_parts_while_newer_ones_are_taken) {
   // No further download begins with it.
   CPPUNIT_ASSERT_EQUAL("404 not_found"s, summary_of(read("?index=" + index)));
   CPPUNIT_ASSERT_EQUAL(200, read("").status);
-}
-
-// Nobody writes, so each new snapshot has the name of the bad file.
-TEST(a_snapshot_whose_file_has_gone_bad_is_taken_again) {
-  start(1);
-  put("k", "precious");
-  const std::string index = std::to_string(take());
-  const std::string file = cluster_->data_directory(1) + "/" +
-                           std::string(20 - index.size(), '0') + index +
-                           ".snapshot";
-  const std::string whole = text_of_file(file);
-  std::string flipped = whole;
-  flipped.at(whole.find("precious")) ^= 1;
-
-  for (const std::string& bad : {flipped, whole.substr(0, 30), ""s}) {
-    std::ofstream(file, std::ios::binary) << bad;
-    take();
-    CPPUNIT_ASSERT(whole == read("").body);
-  }
-  std::filesystem::remove(file);
-  take();
-
-  CPPUNIT_ASSERT(whole == read("").body);
-  expect_part(file + " is damaged", cluster_->node(1).log());
 }
 
 // One other client reads the same snapshot to its end, and five begin to read
@@ -374,6 +378,19 @@ TEST(what_is_no_snapshot_is_refused) {
                        summary_of(wrong));
   CPPUNIT_ASSERT(header_in(wrong.headers, "Allow") == "GET, HEAD, POST");
 }
+#else
+// Otherwise a script would keep the response as its backup.
+TEST(a_request_for_a_backup_is_refused) {
+  start(1);
+  take();
+
+  const HttpResponse stale = http_->ask(
+      1, {.method = "POST", .target = "/v1/snapshot?consistency=stale"});
+
+  CPPUNIT_ASSERT_EQUAL("400 bad_request not_executed"s, summary_of(stale));
+  CPPUNIT_ASSERT_EQUAL(405, read("").status);
+}
+#endif
 
 // The log has room that was reserved before.
 TEST(a_full_disk_costs_a_snapshot_and_no_write) {

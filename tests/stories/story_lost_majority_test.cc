@@ -80,7 +80,6 @@ TEST(old_majority_that_comes_back_takes_no_write) {
   nodes_.stop_all();
 }
 
-#if RAFT_HAS_MEMBERS
 // Machine 1 is lent for a fire drill, and then the others lose power.
 TEST(backup_that_is_only_tried_stops_nobody) {
   for (int id = 1; id <= 3; ++id) nodes_.start(id, "data");
@@ -98,7 +97,6 @@ TEST(backup_that_is_only_tried_stops_nobody) {
   nodes_.expect_at(2, key(0), "v");
   nodes_.stop_all();
 }
-#endif
 
 // Nodes 2 and 3 have lost their disks, have begun anew, and had elections
 // since. One of them still runs when node 1 is to be saved.
@@ -108,18 +106,14 @@ TEST(backup_without_the_last_copy_is_no_success) {
   kill_all_after_node_1_has_stored_the_puts();
   for (int round = 0; round < 2; ++round) {
     for (int id = 2; id <= 3; ++id) nodes_.start(id, "empty");
-#if RAFT_HAS_MEMBERS
     nodes_.wait_until_served(2);
     nodes_.wait_until_refused(
         2, {.target = "/readyz"}, "node 1 has never responded");
-#else
-    nodes_.put("login", "v");
-#endif
     nodes_.stop_all();
   }
   nodes_.start(2, "empty");
   nodes_.wait_until_served(2);
-  if (RAFT_HAS_MEMBERS) nodes_.expect_not_saved("node 1 has never responded");
+  nodes_.expect_not_saved("node 1 has never responded");
 
   nodes_.start(1, "data");
   nodes_.wait_until_served(1);
@@ -153,24 +147,6 @@ TEST(all_writes_but_those_in_a_bad_sector_are_in_the_new_cluster) {
     if (i != kWrites / 2) nodes_.expect_at(2, key(i), "v");
   }
   nodes_.stop_all();
-}
-
-// A copy of node 1's directory was interrupted. If node 1 started, it and node
-// 3, which is behind, could elect a leader that lacks acknowledged writes.
-TEST(node_whose_log_was_truncated_does_not_start) {
-  for (int id = 1; id <= 3; ++id) nodes_.start(id, "data");
-  nodes_.put("first", "v");
-  nodes_.kill(3);
-  put(0);
-  for (int id = 1; id <= 2; ++id) nodes_.kill(id);
-  const std::string log = nodes_.node_directory("data", 1) + "/00000001.log";
-
-  for (const std::size_t size : {1000U, 0U}) {
-    std::filesystem::resize_file(log, size);
-    nodes_.start(1, "data");
-    nodes_.expect_end(
-        1, {log + " was truncated to " + std::to_string(size) + " bytes"});
-  }
 }
 
 TEST(disk_of_a_node_that_runs_is_restored_later) {

@@ -12,8 +12,8 @@
 #include "common/files/files.h"
 #include "common/logging.h"
 #include "common/number.h"
+#include "common/server/stored_cluster.h"
 #include "disk/data_directory.h"
-#include "operations/shared/data_directory_owner.h"
 
 namespace raft {
 namespace {

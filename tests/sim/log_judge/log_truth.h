@@ -52,7 +52,7 @@ class LogTruth {
   void after(const NodeCall& call);
   // Before the store gets a command.
   void before_apply(const Command& command);
-#if RAFT_HAS_OPERATIONS
+#if RAFT_HAS_GUARD
   // Around each message for the guard.
   void before_guard(const GuardedNode& node);
   void after_guard(const GuardedNode& node, const Letter& letter);
@@ -128,7 +128,7 @@ class LogTruth {
   int leaderless_terms_max_ = 0;
   std::set<NodeId> pre_votes_;  // empty unless it waits for them
   std::set<Index> unapplied_commands_;  // that are committed
-#if RAFT_HAS_OPERATIONS
+#if RAFT_HAS_GUARD
   std::size_t guards_answers_ = 0;
   // When a current leader's request has last reached the guard, in ticks.
   std::int64_t guard_heard_leader_at_ = 0;

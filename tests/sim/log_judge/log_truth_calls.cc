@@ -111,7 +111,7 @@ WRAPPER(bool, install, SYMBOL_INSTALL, RaftNode* node, EntryId last) {
 }
 #endif
 
-#if RAFT_HAS_OPERATIONS
+#if RAFT_HAS_GUARD
 WRAPPER(void, guard, SYMBOL_GUARD, GuardedNode* node, Letter letter) {
   if (node != filter.node) return real_guard(node, std::move(letter));
   filter.truth->before_guard(*node);

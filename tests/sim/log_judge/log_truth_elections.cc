@@ -263,7 +263,7 @@ LogTruth::Reasons LogTruth::reasons_to_refuse(const Envelope& request) const {
   return reasons;
 }
 
-#if RAFT_HAS_OPERATIONS
+#if RAFT_HAS_GUARD
 void LogTruth::before_guard(const GuardedNode& node) {
   guards_answers_ = node.answers_.size();
 }
@@ -280,7 +280,6 @@ void LogTruth::after_guard(const GuardedNode& node, const Letter& letter) {
   if (guard.is_foreign(letter)) {
     reasons.insert("the candidate's log has another origin than its own");
   }
-#if RAFT_HAS_MEMBERS
   const bool is_probe = letter.guard.suspect != 0;
   if (is_probe) return;
   const std::string candidate = node_name(letter.from);
@@ -301,7 +300,6 @@ void LogTruth::after_guard(const GuardedNode& node, const Letter& letter) {
                    end_of_log(args->last_log_index, args->last_log_term) +
                    " lacks an entry that " + candidate + " has stored");
   }
-#endif
   add(TrueDecision::kElection,
       response_to(*args, /*is_granted=*/false),
       reasons);

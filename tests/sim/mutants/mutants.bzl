@@ -180,11 +180,11 @@ killed by election_scenarios_test.E_01_no_vote_leaves_before_it_is_durable, sim
 - hard_state_ != durable_hard_state_) return;
 + false) return;
 killed by write_under_way_test.granted_votes_count_when_the_own_one_is_durable
-@ no_step_down_on_a_later_term, stage 6-6, raft_node.cc: whoever sees a later term follows (§5.1)
+@ no_step_down_on_a_later_term, stage 6-7, raft_node.cc: whoever sees a later term follows (§5.1)
 - if (message.term > current_term
 + if (!is_leader() && message.term > current_term
 killed by election_paper_test.a_later_term_makes_anyone_a_follower_5_1, sim
-@ no_step_down_on_a_later_term, stage 7-, raft_node.cc: whoever sees a later term follows (§5.1)
+@ no_step_down_on_a_later_term, stage 8-, raft_node.cc: whoever sees a later term follows (§5.1)
 - if (message.term > hard_state_.current_term
 + if (!is_leader() && message.term > hard_state_.current_term
 killed by election_paper_test.a_later_term_makes_anyone_a_follower_5_1, sim
@@ -627,22 +627,22 @@ killed by transfer_scenarios_test.M_24_successor_has_a_vote_in_c_new
 + transfer_ticks_left_
 killed by transfer_scenarios_test.leader_gives_up_one_timeout_after_the_transfer_began_3_10
 # Nodes of another cluster, and members that have lost data.
-@ node_of_another_cluster, stage 7-, guard/raft_guard.cc: a cluster keeps the number of its first leader
+@ node_of_another_cluster, stage 8-, guard/raft_guard.cc: a cluster keeps the number of its first leader
 - other.number == origin_.number;
 + true;
 killed by origin_test.node_of_the_first_restoration_is_no_member_of_the_second
-@ node_of_another_backup, stage 7-, guard/raft_guard.cc: a cluster begins with one backup
+@ node_of_another_backup, stage 8-, guard/raft_guard.cc: a cluster begins with one backup
 - other.backup == origin_.backup && has_same_number
 + has_same_number
 killed by origin_test.two_backups_that_end_at_the_same_entry_are_two_clusters
-@ number_counts_at_once, stage 7-, guard/raft_guard.cc: a node that has nothing to protect votes as in the paper (§5.2)
+@ number_counts_at_once, stage 8-, guard/raft_guard.cc: a node that has nothing to protect votes as in the paper (§5.2)
 - !origin_.is_final || other.number == 0
 + origin_.number == 0 || other.number == 0
 killed by origin_test.first_leaders_that_have_failed_elect_one_of_them_5_2, sim
-@ stopped_by_a_failed_first_leader, stage 7-, guard/raft_guard.cc: a number is for ever once something is committed
+@ stopped_by_a_failed_first_leader, stage 8-, guard/raft_guard.cc: a number is for ever once something is committed
 - other.is_final &&
 killed by origin_test.late_message_of_a_failed_first_leader_does_no_harm
-@ term_of_a_failed_first_leader_ignored, stage 7-, guard/raft_guard.cc: a node takes the term of those whose votes it may need (§5.1)
+@ term_of_a_failed_first_leader_ignored, stage 8-, guard/raft_guard.cc: a node takes the term of those whose votes it may need (§5.1)
 - return RequestVoteResult{.term = args->term};
 + return std::nullopt;
 killed by origin_test.term_of_a_candidate_counts_if_it_may_vote_for_this_node_5_1

@@ -20,19 +20,21 @@ std::vector<NodeId> members_of(const CoreSpec& spec) {
 #if RAFT_HAS_SNAPSHOTS
 std::unique_ptr<Replica> make_replica(const CoreSpec& spec,
                                       const RaftOptions& raft_options,
-                                      const Storage& storage,
+                                      [[maybe_unused]] const Storage& storage,
                                       PersistentState state) {
+#if RAFT_HAS_GUARD
   GuardedOptions options = raft_options;
-  options.kept_bytes_min = spec.kept_bytes_min;
   options.memory = storage.memory();
   options.cluster_number = static_cast<std::uint32_t>(spec.cluster_number);
-#if RAFT_HAS_MEMBERS
   options.process = spec.process;
   if (spec.is_founded) {
     options.memory.founding = Founding::kFounded;
     options.memory.lowest_format = kFormat;
   }
+#else
+  RaftOptions options = raft_options;
 #endif
+  options.kept_bytes_min = spec.kept_bytes_min;
   return std::make_unique<Replica>(
       options,
       std::move(state),
@@ -55,7 +57,7 @@ bool has_memory() {
 }
 
 std::string reason_to_stop([[maybe_unused]] const ReplicaOutput& output) {
-#if RAFT_HAS_SNAPSHOTS
+#if RAFT_HAS_GUARD
   const auto& objection = output.objection;
   if (objection && objection->must_stop) return objection->reason;
 #endif
@@ -82,7 +84,7 @@ LogOwner owner_of(const CoreSpec& spec) {
 }
 
 void install(Storage& storage, const Durable& durable) {
-#if RAFT_HAS_SNAPSHOTS
+#if RAFT_HAS_GUARD
   const auto number = static_cast<std::uint32_t>(durable.cluster_number);
   GuardMemory memory = storage.memory();
   if (number != 0) memory.origin = {.number = number, .is_final = true};
@@ -129,8 +131,10 @@ EntryId base_in([[maybe_unused]] const DiskWrite& write) {
 }
 
 void store(Storage& storage, const DiskWrite& write) {
-#if RAFT_HAS_SNAPSHOTS
+#if RAFT_HAS_GUARD
   if (write.memory) storage.remember(*write.memory);
+#endif
+#if RAFT_HAS_SNAPSHOTS
   if (write.chunk) storage.store(*write.chunk);
   if (write.compaction) {
     return storage.compact(*write.compaction, write.hard_state, write.entries);

@@ -186,22 +186,25 @@ void add_backup(std::vector<Event>& events,
                 std::function<void(std::string)> done) {
   const RaftNode& node = replica.node();
   // A stale backup may end with entries that are not committed yet.
-  const bool is_stale = node.log().last_index() % 2 == 0;
-  events.emplace_back(SnapshotRequest{
-      .is_stale = is_stale,
-      .done = [&node,
-               is_stale,
-               applied = node.last_applied(),
-               done = std::move(done)](std::optional<Index> index) {
-        if (index && *index < applied) return done("it has an old backup");
-        if (index && *index > node.log().last_index()) {
-          return done("it has a backup that a later leader has overruled");
-        }
-        if (index && !is_stale && *index > node.snapshot_index()) {
-          return done("it has no such backup");
-        }
-        done("");
-      }});
+  const bool is_stale = RAFT_HAS_GUARD && node.log().last_index() % 2 == 0;
+  events.emplace_back(SnapshotRequest {
+#if RAFT_HAS_GUARD
+    .is_stale = is_stale,
+#endif
+    .done = [&node,
+             is_stale,
+             applied = node.last_applied(),
+             done = std::move(done)](std::optional<Index> index) {
+      if (index && *index < applied) return done("it has an old backup");
+      if (index && *index > node.log().last_index()) {
+        return done("it has a backup that a later leader has overruled");
+      }
+      if (index && !is_stale && *index > node.snapshot_index()) {
+        return done("it has no such backup");
+      }
+      done("");
+    }
+  });
 }
 
 Index snapshot_index_of(const RaftNode& node) {

@@ -180,7 +180,7 @@ class RunRecord::Process final : public NodeObserver {
 #if RAFT_HAS_ELECTIONS
     search(node.outbox_at_once_, node.outbox_at_once_before_);
 #endif
-#if RAFT_HAS_OPERATIONS
+#if RAFT_HAS_GUARD
     search(node.answers_, node.guards_answers_before_);
 #endif
     return reply;
