@@ -32,8 +32,6 @@ bazel run //{stage}:client -- put greeting hello
 python3 tools/stages.py diff {number}   # what this stage adds
 ```
 
-<a id="a-stages-folders"></a>
-
 ## More to read
 
 [docs/stages.md](docs/stages.md) says how to read, test and debug a stage, and
@@ -52,7 +50,7 @@ def readme_of_tag(titles: dict[str, str], readme: str) -> str:
     rows = [f"| `{stage}` | [{title}]({stage}/README.md) |"
             for stage, title in titles.items()]
     text = TEXT.format(number=len(titles) - 1, stage=list(titles)[-1], rows="\n".join(rows))
-    if section := re.search(rf"^## {KEPT_SECTION}\n.*?(?=^## |^<a id)", readme, re.M | re.S):
+    if section := re.search(rf"^## {KEPT_SECTION}\n.*?(?=^## )", readme, re.M | re.S):
         # A link of that section may lead into a later stage, so only its text stays.
         text += "\n" + re.sub(r"\[([^]]+)\]\([^)]+\)", r"\1", section[0]).rstrip() + "\n"
     return text
