@@ -141,6 +141,13 @@ class PackageTest(unittest.TestCase):
             self.assertIn("not UTF-8", self.complaint_of_upgrade(settings, encoding=encoding))
         for encoding in "utf-8", "utf-8-sig":
             self.assertEqual("", self.complaint_of_upgrade(settings, encoding=encoding))
+        file = self.home / "a file"
+        for option in "cluster", "tls-cert", "tls-key", "tls-ca":
+            settings = f"insecure\n{option} = {file}  # ours"
+            file.write_text("text", "utf-16")
+            self.assertIn(f"{file}, because it is not UTF-8", self.complaint_of_upgrade(settings))
+            file.write_text("text", "utf-8")
+            self.assertEqual("", self.complaint_of_upgrade(settings))
 
     def test_an_upgrade_goes_on_if_access_stays_as_it_is(self):
         for settings in ("insecure", " insecure  # behind a firewall", "insecure\r",
