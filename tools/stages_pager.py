@@ -18,4 +18,5 @@ def paged() -> Iterator[None]:
     # Unless the user has other settings, less shows colours, and quits if one screen is enough.
     os.environ.setdefault("LESS", "FRX")
     os.environ.setdefault("LESSCHARSET", "utf-8")
+    os.environ.pop("MANPAGER", None)  # pydoc would prefer it to PAGER, but this is no manual page.
     pydoc.pager(text.getvalue())

@@ -11,7 +11,7 @@ MARKING_PAGER = "sed 's/^/paged /'"
 
 
 def environment_with(pager):
-    return {"PATH": os.environ["PATH"], "PAGER": pager}
+    return {"PATH": os.environ["PATH"], "PAGER": pager, "MANPAGER": "false"}
 
 
 def on_a_terminal(pager):
