@@ -41,7 +41,7 @@ COMMANDS = [
     "-m learn.practice.claims_test",
 ]
 
-# It runs the code of earlier releases, which needs a newer Python.
+# It runs the code of the last release, which needs a newer Python.
 RENEWING = "learn.practice.renewing"
 
 

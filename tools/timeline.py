@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The earlier path of learn/timeline/timeline.py."""
+"""The program of //tools:timeline. It runs learn/timeline/timeline.py."""
 import pathlib
 import runpy
 import sys

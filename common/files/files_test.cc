@@ -487,7 +487,7 @@ TEST(a_second_process_is_refused_without_the_file_lock_too_D_16) {
 }
 
 // Over NFS, only the file's lock is seen.
-TEST(a_process_of_an_earlier_release_excludes_and_is_excluded_D_16) {
+TEST(a_process_that_locks_only_the_file_excludes_and_is_excluded_D_16) {
   const std::string lock = place_.write("lock", "");
   const int earlier = ::open(lock.c_str(), O_RDWR | O_CLOEXEC);
   {

@@ -66,7 +66,7 @@ SeedsReport run_seeds(SimOptions options, std::uint64_t count);
 // Makes a failing run small: leaves out kinds of faults, clients, nodes, the
 // end of the chaos and single events, as long as the rest still violates the
 // same property, and until the deadline.
-Failure shrink(Failure failure, Deadline deadline = Deadline::max());
+Failure shrink(Failure failure, Deadline deadline);
 
 // One line: the seed and what was left out, what is violated, where the paper
 // says so, and the command that replays it. After a departure from a rule, a
