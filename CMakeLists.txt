@@ -15,7 +15,7 @@ endif()
 # After an update of the checkout, the next build makes the files again.
 file(GLOB sources
   library/* stage8_membership/raft/* stage8_membership/disk/*
-  operations/stage8_membership/guard/*
+  stage8_membership/guard/*
   common/*.h common/*.cc common/files/* common/guard/* common/journal/*)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${sources})
 

@@ -24,13 +24,9 @@ _STAGES_BZL = definitions(ROOT / "tools/stages.bzl")
 
 STAGES: list[str] = _STAGES_BZL["STAGES"]
 LOG_STAGES: list[str] = _STAGES_BZL["LOG_STAGES"]
-SHARED_OPERATIONS: str = _STAGES_BZL["SHARED_OPERATIONS"]
 what_has: Callable[[str], dict[str, bool]] = _STAGES_BZL["what_has"]
 stages_with: Callable[[str], list[str]] = _STAGES_BZL["stages_with"]
 defines_of: Callable[[str], list[str]] = _STAGES_BZL["defines_of"]
-operations_folder: Callable[[str], str] = _STAGES_BZL["operations_folder"]
-include_path: Callable[[str], list[str]] = _STAGES_BZL["include_path"]
-folders_of: Callable[[str], list[str]] = _STAGES_BZL["folders_of"]
 
 _TREE_BZL = definitions(ROOT / "tools/tree.bzl", STAGES=STAGES)
 
@@ -56,19 +52,15 @@ def stages_in(root: pathlib.Path) -> list[str]:
 
 def copies_of_stages(root: pathlib.Path) -> list[str]:
     """Returns the folders that look like a stage's, but belong to no listed stage."""
-    found = [file.parent for pattern in ("*/lesson.parts", "operations/*/EXTRAS.md")
-             for file in sorted(root.glob(pattern))]
-    stages = stages_in(root)
-    return [folder.relative_to(root).as_posix() for folder in found
-            if folder.name not in [*stages, "mine"]]
+    found = [file.parent.name for file in sorted(root.glob("*/lesson.parts"))]
+    return [folder for folder in found if folder not in [*stages_in(root), "mine"]]
 
 
 def include_path_of_copies(stage: str, root: pathlib.Path = ROOT) -> list[str]:
     """Returns the include path for a copy of a stage's file, such as a learner's. The copy lies
     elsewhere, but must find the headers beside the original. So this adds each subfolder."""
-    tops = include_path(stage)
-    return tops + [f"{top}/{path.name}" for top in tops for path in course_glob(root / top, "*")
-                   if path.is_dir()]
+    folders = [path for path in course_glob(root / stage, "*", "*/*") if path.is_dir()]
+    return [stage, *(folder.relative_to(root).as_posix() for folder in folders)]
 
 
 @dataclasses.dataclass(frozen=True)
@@ -78,7 +70,6 @@ class Mutant:
     since: int
     until: int
     file: str
-    operations_folder: str
     rule: str
     changes: list[tuple[str, str]]  # what goes, and what comes
     programs: list[str]
@@ -90,9 +81,7 @@ class Mutant:
 
     def path_in(self, stage: str) -> pathlib.Path:
         """Returns the file that the mutant changes in this stage."""
-        if self.operations_folder:
-            return pathlib.Path(operations_folder(stage), self.operations_folder, self.file)
-        own = course_glob(ROOT / stage, f"*/{self.file}")
+        own = course_glob(ROOT / stage, f"**/{self.file}")
         return own[0].relative_to(ROOT) if own else pathlib.Path("common/store", self.file)
 
     def applied_to(self, text: str) -> str:

@@ -13,8 +13,7 @@ import sys
 # The tools leave no __pycache__ in the tree.
 sys.dont_write_bytecode = True
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
-from learn.bzl_tables import (  # noqa: E402
-    ROOT, SHARED_OPERATIONS, STAGES, defines_of, include_path, what_has)
+from learn.bzl_tables import ROOT, STAGES, defines_of, what_has  # noqa: E402
 from suites import suites_of  # noqa: E402
 
 # Files other than suites that don't compile with the last stage, by the last stage that has them.
@@ -48,15 +47,10 @@ def searched(flag: str, folder: str) -> list[str]:
 
 
 def flags_of(stage: str) -> list[str]:
-    flags = [flag for folder in include_path(stage) for flag in searched("-iquote", folder)]
+    flags = searched("-iquote", stage)
     if what_has(stage)["rpcs"]:
         flags += searched("-isystem", f"bazel-bin/{stage}")
     return flags + ["-D" + define for define in defines_of(stage)]
-
-
-def own_files(stage: str) -> list[str]:
-    """Returns patterns for the files that only this stage compiles."""
-    return [f"{folder}/.*" for folder in include_path(stage)]
 
 
 def text() -> str:
@@ -69,9 +63,9 @@ def text() -> str:
         shared = [path for path, one in last_stage_of.items() if one == stage]
         shared += HELPERS.get(stage, [])
         taken += shared
-        result += FRAGMENT.format(included=json.dumps([*own_files(stage), *shared]),
+        result += FRAGMENT.format(included=json.dumps([f"{stage}/.*", *shared]),
                                   excluded="", flags=json.dumps(flags_of(stage)))
-    rest = [*own_files(last), f"({SHARED_OPERATIONS}|common/observer|tests|learn)/.*"]
+    rest = [f"{last}/.*", "(common/observer|tests|learn)/.*"]
     return result + FRAGMENT.format(included=json.dumps(rest), flags=json.dumps(flags_of(last)),
                                     excluded=f"  PathExclude: {json.dumps(taken)}\n")
 

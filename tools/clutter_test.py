@@ -37,7 +37,7 @@ class ClutterTest(unittest.TestCase):
         return subprocess.check_output(command, cwd=self.root)
 
     def test_the_library_is_the_same(self):
-        self.take("common", "library", "operations")
+        self.take("common", "library")
         self.output_of(sys.executable, "library/amalgamate.py", "clean")
 
         self.add_clutter()

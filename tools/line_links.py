@@ -26,13 +26,13 @@ import sys
 # The tools leave no __pycache__ in the tree.
 sys.dont_write_bytecode = True
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
-from learn.bzl_tables import ROOT, STAGES, course_glob, operations_folder  # noqa: E402
+from learn.bzl_tables import ROOT, STAGES, course_glob  # noqa: E402
 
 LINK = re.compile(r'(?P<shown>:\d+)?\]\((?P<file>[\w./-]+)#L(?P<line>\d+) "(?P<text>[^"]+)"\)')
 
 
 def pages() -> list[pathlib.Path]:
-    folders = ["docs", *STAGES, "operations", *map(operations_folder, STAGES)]
+    folders = ["docs", *STAGES, "operations"]
     return course_glob(ROOT, "*.md", *(f"{folder}/*.md" for folder in folders))
 
 

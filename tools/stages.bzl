@@ -1,4 +1,4 @@
-"""The stages, what each one has, and where its files are. A new stage is added here.
+"""The stages, and what each one has. A new stage is added here.
 
 This file is also Python: the course's tools read it through learn/bzl_tables.py.
 """
@@ -27,7 +27,6 @@ FIRST_WITH = {
     "rpcs": 5,
     "elections": 6,
     "snapshots": 7,
-    "operations": 8,  # a folder in operations/, with features for operators
     "guard": 8,  # against operators' mistakes; also backups, restores and salvage
     "ttl": 8,  # keys with a ttl, and clients that wait for a change: locks
     "members": 8,  # that change, and what protects a cluster meanwhile
@@ -54,25 +53,6 @@ def defines_of(stage):
         "RAFT_HAS_%s=%s" % (what.upper(), str(is_so).lower())
         for what, is_so in what_has(stage).items()
     ]
-
-# A stage with "operations" also compiles these files as its own.
-SHARED_OPERATIONS = "operations/shared"
-
-def operations_folder(stage):
-    """Where the stage's features for operators are, if it has "operations"."""
-    return "operations/" + stage
-
-def include_path(stage):
-    """Where the stage's files find "raft/x.h" and "guard/x.h", in the order of the search."""
-    if what_has(stage)["operations"]:
-        return [operations_folder(stage), stage]
-    return [stage]
-
-def folders_of(stage):
-    """The folders whose files the stage compiles as its own."""
-    if what_has(stage)["operations"]:
-        return [stage, operations_folder(stage), SHARED_OPERATIONS]
-    return [stage]
 
 def stages_with(what):
     """Those that have "elections", say."""

@@ -11,9 +11,9 @@ from typing import NamedTuple
 
 import stages_client
 import stages_refresh
-from learn.bzl_tables import is_course_file, operations_folder
+from learn.bzl_tables import is_course_file
 from stages_carried import Carried
-from stages_files import CONFLICT, EXTRAS, PAGES, is_inherited, is_source
+from stages_files import CONFLICT, PAGES, is_inherited, is_source
 from stages_git import Failure, Git
 from stages_merge import Change, Merge, changes_in
 
@@ -35,7 +35,6 @@ def _routes(stage: str, later: str) -> Iterator[_Route]:
         yield _Route(stages_client.OWN, stages_client.SHARED,
                      lambda name: name in stages_client.FILES)
     yield _Route(stage, later, lambda name: is_inherited(name) and name not in shared)
-    yield _Route(operations_folder(stage), operations_folder(later), lambda name: name != EXTRAS)
 
 
 class Cascade:
@@ -71,7 +70,7 @@ class Cascade:
     def _has_change(self, stage: str) -> bool:
         changed = self._git.listed("diff-index", "--cached", "--name-only", self._since, "--",
                                    *self._paths_of(stage))
-        return any(not path.endswith((*PAGES, EXTRAS)) for path in changed)
+        return any(not path.endswith(PAGES) for path in changed)
 
     def _advice(self, stage: str) -> str:
         option = "" if self._since == "HEAD" else f" --since {shlex.quote(self._since)}"
@@ -80,7 +79,7 @@ class Cascade:
     def _paths_of(self, stage: str) -> list[str]:
         """Returns the folders and files that count as the stage's. A file of the shared client
         counts towards the first stage that uses it, if its original has changed."""
-        paths = [stage, operations_folder(stage)]
+        paths = [stage]
         if (stages_client.STAGE, stage) in zip(self._stages, self._stages[1:]):
             changes = changes_in(self._git, stages_client.OWN, self._since,
                                  lambda name: name in stages_client.FILES)
@@ -93,7 +92,7 @@ class Cascade:
         files = set(filter(is_course_file, self._git.listed("ls-files", "--", *paths)))
         untracked = self._git.listed("ls-files", "--others", "--exclude-standard", "--", *paths)
         for path in filter(is_course_file, untracked):
-            if is_source(path) or path.endswith(("/BUILD", *PAGES, EXTRAS)) or "/pictures/" in path:
+            if is_source(path) or path.endswith(("/BUILD", *PAGES)) or "/pictures/" in path:
                 files.add(path)
         return sorted(files - self._git.skipped(*paths))
 

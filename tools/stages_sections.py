@@ -6,7 +6,7 @@ import re
 from typing import NamedTuple
 
 import stages_parts
-from learn.bzl_tables import operations_folder  # stages.py has put the course on the path.
+from stages_files import EXTRAS
 
 
 class Section(NamedTuple):
@@ -29,7 +29,7 @@ def notes_of(stage: pathlib.Path, part: stages_parts.Part) -> Section | None:
 
 
 def _find(stage: pathlib.Path, heading_pattern: str, anchor: str) -> Section | None:
-    for page in stage / "README.md", stage.parent / operations_folder(stage.name) / "EXTRAS.md":
+    for page in stage / "README.md", stage / EXTRAS:
         text = page.read_text(encoding="utf-8") if page.is_file() else ""
         for number, line in enumerate(text.split("\n"), 1):
             if re.match(heading_pattern, line):

@@ -5,7 +5,6 @@ import re
 import tempfile
 
 import stages_readme
-from learn.bzl_tables import operations_folder
 from stages_git import Git
 
 _LIST = "tools/stages.bzl"
@@ -40,7 +39,7 @@ def commits_of_stages(git: Git, course: str) -> dict[str, str]:
         git("read-tree", course)
         text = whole_list
         for later in stages[number:]:
-            files = git("ls-files", "-z", later, operations_folder(later))
+            files = git("ls-files", "-z", later)
             git("update-index", "--force-remove", "-z", "--stdin", data=files)
             text = text.replace(f'    "{later}",\n', "")
         titles[stage] = git("show", f"{course}:{stage}/README.md").split("\n")[0].lstrip("# ")

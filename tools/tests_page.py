@@ -62,9 +62,9 @@ SUMMARY_TABLE = re.compile(r"^\| \| \|\n(?:\|.*\n)+", re.MULTILINE)
 PAGE_ROW = f"| Tests | [{PAGE}]({PAGE}) lists this stage's suites, and what each one proves |\n"
 
 
-def link(suite: Suite, top: str = "../") -> str:
-    """Returns a Markdown link to the suite. `top` is the path from the page to the root."""
-    return f"[`{suite.name}`]({top}{suite.path})"
+def link(suite: Suite) -> str:
+    """Returns a Markdown link to the suite, for a page in a stage's folder."""
+    return f"[`{suite.name}`](../{suite.path})"
 
 
 # --- TESTS.md ---------------------------------------------------------------
@@ -112,15 +112,15 @@ def test_paragraphs(text: str) -> dict[int, tuple[str, str]]:
             if block.source.startswith(TEST_OPENINGS)}
 
 
-def with_source_links(prose: str, commands: str, suites: dict[str, Suite], top: str) -> str:
+def with_source_links(prose: str, commands: str, suites: dict[str, Suite]) -> str:
     """Links the suites that the prose names in place, and lists the others at its end.
     Removes the old links first, so that links follow a changed command or a moved source."""
     prose = SOURCE_LINK.sub(r"\1", SOURCE_LIST.sub("", prose))
-    others = [link(suites[name], top)
+    others = [link(suites[name])
               for name in dict.fromkeys(re.findall(r"//stage\w+:(\w+)", commands))
               if name in suites and f"`{name}`" not in prose]
     prose = re.sub(r"(?<!\[)`(\w+)`", lambda name:
-                   link(suites[name[1]], top) if name[1] in suites else name[0], prose)
+                   link(suites[name[1]]) if name[1] in suites else name[0], prose)
     if others:
         sentence = prose.rstrip(".:")
         prose = sentence + "\n(" + ",\n".join(others) + ")" + prose[len(sentence):]
@@ -130,8 +130,7 @@ def with_source_links(prose: str, commands: str, suites: dict[str, Suite], top: 
 def with_links(path: pathlib.Path, text: str, suites: list[Suite]) -> str:
     """Returns the text of README.md or EXTRAS.md, with all links that can be derived."""
     by_name = {suite.name: suite for suite in suites}
-    top = "../" * len(path.parent.relative_to(stages.ROOT).parts)
-    linked = {line: with_source_links(prose, commands, by_name, top)
+    linked = {line: with_source_links(prose, commands, by_name)
               for line, (prose, commands) in test_paragraphs(text).items()}
     text = markdown.rewritten(text, lambda block: linked.get(block.start, block.source))
     if path.name == "README.md" and f"]({PAGE})" not in text:
@@ -176,7 +175,7 @@ def check_stage(stage: pathlib.Path, may_write: bool, declared: list[str]) -> It
                    "put #if around the test, or return skip_test()")
 
     wanted = {stage / PAGE: page_of(stage, suites)}
-    for path in (stage / "README.md", stages.operations_of(stage) / stages.EXTRAS):
+    for path in (stage / "README.md", stage / stages.EXTRAS):
         if path.is_file():
             wanted[path] = with_links(path, path.read_text("utf-8"), suites)
             yield from link_problems(path, wanted[path], suites)

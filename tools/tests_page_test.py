@@ -26,7 +26,7 @@ def stage_suites():
 SUMMARY = "| | |\n|---|---|\n| Time | 1 hour |\n"
 COMMANDS = f"\n\n```sh\nbazel test //{B}:new_test //{B}:old_test\n```\n"
 NEW_LINK, OLD_LINK = (f"[`{name}_test`](../tests/{name}_test.cc)" for name in ("new", "old"))
-EXTRAS = f"operations/{B}/EXTRAS.md"
+EXTRAS = f"{B}/EXTRAS.md"
 
 
 class TestsPageTest(unittest.TestCase):
@@ -94,8 +94,7 @@ class TestsPageTest(unittest.TestCase):
                 self.put(EXTRAS, "**The tests.** " + before)
                 self.assertIn(tests_page.WRITE, self.run_main(status=1))
                 self.run_main("--write")
-                self.assertEqual("**The tests.** " + after.replace("(../", "(../../"),
-                                 self.get(EXTRAS))
+                self.assertEqual("**The tests.** " + after, self.get(EXTRAS))
                 self.run_main()
 
     def test_a_chapter_links_to_its_page(self):

@@ -36,8 +36,6 @@ def code_around(text: str, file: pathlib.Path, stage: pathlib.Path) -> Any:
     and as "marked" the numbers of the first and the last line of the rule.
     """
     root = stage.parent
-    if file.parts[0] == "operations":
-        stage = root / "operations" / stage.name
     files = course_glob(stage, f"**/{file.name}") or course_glob(stage, "**/*.cc")
     found = [(path, lines, number) for path in files
              for lines in [path.read_text(encoding="utf-8").split("\n")]
@@ -73,7 +71,7 @@ def main(paper: str, *stages: str) -> None:
         is_rule = len(cells) == 7
         words = cells[1:2] if is_rule else cells[:-1]
         file = pathlib.Path(link[2])
-        linked_stage = link[2].removeprefix("operations/").partition("/")[0]
+        linked_stage = link[2].partition("/")[0]
         code = {stage_digit(linked_stage): {"file": link[2], "find": link[3]}}
         for stage in map(pathlib.Path, stages):
             if stage.name >= linked_stage:  # Later stages may also have the line.

@@ -11,7 +11,7 @@ import time
 from collections.abc import Callable
 from typing import Any, TypeVar
 
-from learn.bzl_tables import course_glob, folders_of
+from learn.bzl_tables import course_glob
 from learn.practice.course import Course, Exercise
 from learn.practice.kits import Bazel, BuildError, Kits, Workbench
 
@@ -74,8 +74,8 @@ class Builds:
     def is_current(self, kits: Kits) -> bool:
         """Returns False, and clears the cache, if `bazel clean` has deleted the kits, or if the
         stage's sources have changed since the last call, as after `git pull`."""
-        changed = max(path.stat().st_mtime for folder in folders_of(kits.stage)
-                      for path in course_glob(self.course.root / folder, "**/*.*")
+        changed = max(path.stat().st_mtime
+                      for path in course_glob(self.course.root / kits.stage, "**/*.*")
                       if path.suffix in (".h", ".cc", ".proto") and path.exists())
         kits_exist = all(kit.link.exists() for kit in kits.kits)
         if kits_exist and self._source_mtimes.setdefault(kits.stage, changed) == changed:

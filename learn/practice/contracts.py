@@ -9,7 +9,7 @@ import dataclasses
 import pathlib
 import re
 
-from learn.bzl_tables import course_glob, folders_of
+from learn.bzl_tables import course_glob
 from learn.practice import functions
 from learn.practice.course import Course, Exercise, Shipped
 
@@ -35,7 +35,7 @@ def declaration(course: Course, stage: str, signature: str) -> Declaration | Non
     owner = functions.owner_of(signature)
     # A declaration inside a class lacks the prefix "Class::".
     wanted = functions.key_of(re.sub(r"\b\w+::(?=\w+\()", "", signature, count=1))
-    folders = [*folders_of(stage), "common/journal", "common/net"]
+    folders = [stage, "common/journal", "common/net"]
     headers = [path for folder in folders for path in course_glob(course.root / folder, "**/*.h")]
     for header in sorted(headers):
         text = header.read_text(encoding="utf-8")

@@ -19,7 +19,6 @@ import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from learn.bzl_tables import include_path
 from learn.practice import contracts, functions
 from learn.practice.course import Course, Exercise
 
@@ -102,7 +101,7 @@ def _read(file: pathlib.Path) -> tuple[list[str], list[Declaration]]:
 def _visible(course: Course, exercise: Exercise) -> list[Declaration]:
     """Returns the declarations in the exercise's file, and in all files that it includes."""
     files = [course.path(exercise.stage, exercise.file)]
-    searched = [course.root / folder for folder in include_path(exercise.stage)] + [course.root]
+    searched = [course.root / exercise.stage, course.root]
     declarations = []
     for file in files:  # The loop appends to the list that it iterates over.
         includes, own_declarations = _read(file)

@@ -7,7 +7,7 @@ import collections
 import re
 from collections.abc import Iterator
 
-from learn.bzl_tables import SHARED_OPERATIONS, course_glob, folders_of
+from learn.bzl_tables import course_glob
 from learn.practice import functions
 from learn.practice.course import Course, Exercise
 
@@ -100,9 +100,7 @@ def _fields(course: Course, stage: str) -> dict[str, list[str]]:
     """Maps each field of the stage's classes to the fields that a mutant may use instead: in each
     class that has the field, the next field of the same type."""
     found: dict[str, list[str]] = collections.defaultdict(list)
-    own_folders = [course.root / one for one in folders_of(stage) if one != SHARED_OPERATIONS]
-    headers = [path for folder in own_folders for path in course_glob(folder, "**/*.h")]
-    for path in headers:
+    for path in course_glob(course.root / stage, "**/*.h"):
         for _, inside in _CLASS.findall(path.read_text(encoding="utf-8")):
             by_type = collections.defaultdict(list)
             for kind, member in _MEMBER.findall(inside):

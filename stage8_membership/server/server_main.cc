@@ -12,8 +12,8 @@
 #include "common/server/set_up_snapshots.h"
 #include "common/server/set_up_tls.h"
 #include "common/server/stop_signal.h"
-#include "extras/data_directory_members.h"
-#include "operations/shared/server_storage.h"
+#include "extras/disk/data_directory_members.h"
+#include "extras/server/server_storage.h"
 #include "server.h"
 
 int main(int argc, char** argv) {

@@ -20,8 +20,8 @@
 #include "tests/support/temporary_directory.h"
 #include "tests/support/test.h"
 #if RAFT_HAS_GUARD
-#include "operations/shared/data_directory_salvage.h"
-#include "operations/shared/server_restore.h"
+#include "extras/disk/data_directory_salvage.h"
+#include "extras/server/server_restore.h"
 #endif
 
 namespace raft::directory_table_test {

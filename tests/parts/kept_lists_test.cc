@@ -3,7 +3,7 @@
 #include <chrono>
 #include <string>
 
-#include "extras/replica_kept_lists.h"
+#include "extras/replica/replica_kept_lists.h"
 #include "tests/support/test.h"
 
 namespace raft::kept_lists_test {

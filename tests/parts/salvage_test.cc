@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "common/netstrings.h"
-#include "operations/shared/data_directory_salvage.h"
+#include "extras/disk/data_directory_salvage.h"
 #include "tests/parts/captured_log.h"
 #include "tests/parts/stored_log.h"
 #include "tests/parts/stored_snapshot.h"

@@ -19,7 +19,7 @@
 #include "tests/support/temporary_directory.h"
 #include "tests/support/test.h"
 #if RAFT_HAS_GUARD
-#include "operations/shared/data_directory_backup.h"
+#include "extras/disk/data_directory_backup.h"
 #endif
 
 namespace raft::snapshot_file_test {

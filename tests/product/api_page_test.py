@@ -10,8 +10,7 @@ import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 PAGE = (ROOT / "docs/api.md").read_text(encoding="utf-8")
-STAGE_APIS = ["stage8_membership/server/api*.cc", "operations/stage8_membership/*/api*.cc",
-              "operations/shared/api*.cc"]
+STAGE_APIS = ["stage8_membership/server/api*.cc", "stage8_membership/extras/server/api*.cc"]
 
 
 def rows(heading):

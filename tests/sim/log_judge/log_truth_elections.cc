@@ -164,7 +164,7 @@ void LogTruth::find_step_down(const NodeCall& call, bool asks_for_pre_votes) {
 // True if a current leader has sent requests within the last election timeout,
 // but none of them has reached Raft.
 bool LogTruth::has_guard_refused_leader() const {
-#if RAFT_HAS_OPERATIONS
+#if RAFT_HAS_GUARD
   const int timeout = node_.options_.election_ticks_min;
   return ticks_ - leader_heard_at_ >= timeout &&
          ticks_ - guard_heard_leader_at_ < timeout;

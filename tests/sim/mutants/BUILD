@@ -15,7 +15,7 @@ exports_files([
 python_test(
     name = "mutants_find_test",
     args = ["find"],
-    data = ["//learn:bzl_tables"] + code_in(["common", "operations"] + STAGES),
+    data = ["//learn:bzl_tables"] + code_in(["common"] + STAGES),
     program = "mutants.py",
     tags = ["in_step"],
 )

@@ -3,7 +3,6 @@
 load("@rules_shell//shell:sh_test.bzl", "sh_test")
 load("//tests/sim/mutants:mutants.bzl", "HUNT_CORES", "MUTANTS", "MUTATED_STAGES", "is_judged_in")
 load("//tools:cc.bzl", "is_here", "raft_cc_binary", "raft_cc_library", "stage_number")
-load("//tools:stages.bzl", "operations_folder")
 load("//tools:suites.bzl", "program_of")
 load("//tools:tree.bzl", "course_glob")
 
@@ -131,12 +130,6 @@ def _mutant(mutant):
 def _place_of(mutant):
     """Returns the label of the source that a mutant changes, its folder, and its layer."""
     stage, file = native.package_name(), mutant["file"]
-    if mutant["operations_folder"]:
-        folder = "%s/%s" % (operations_folder(stage), mutant["operations_folder"])
-
-        # The name of a file in extras/ begins with that of its layer.
-        layer = "guard" if folder.endswith("/guard") else file.partition("_")[0]
-        return "//%s/%s" % (folder.replace("/", ":", 1), file), folder, layer
     found = course_glob(["**/" + file])
     if not found:
         return "//common/store:" + file, "common/store", "//common/store"

@@ -6,8 +6,7 @@
     also in PROGRAMS that a story, or the laboratory, runs as mutant_NAME_server
     killed by SUITE.TEST, sim (200 seeds)
 
-FILE is the bare name of a file in the stage, or in common/store. With a folder, it is
-in operations/STAGE.
+FILE is the bare name of a file in the stage, or in common/store.
 
 "sim" is the simulator. A mutant that a killer does not notice fails
 mutants_test. This file is also Python: learn/bzl_tables.py reads it.
@@ -19,15 +18,13 @@ def _mutants_in(text):
         mark, _, rest = line.partition(" ")
         if mark == "@":
             head, _, rule = rest.partition(": ")
-            name, stages, path = head.split(", ")
-            folder, _, file = path.rpartition("/")
+            name, stages, file = head.split(", ")
             since, _, until = stages[len("stage "):].partition("-")
             mutants.append(dict(
                 name = name,
                 since = int(since),
                 until = int(until or 99),
                 file = file,
-                operations_folder = folder,
                 rule = rule,
                 lines = [],
                 programs = [],
@@ -627,53 +624,53 @@ killed by transfer_scenarios_test.M_24_successor_has_a_vote_in_c_new
 + transfer_ticks_left_
 killed by transfer_scenarios_test.leader_gives_up_one_timeout_after_the_transfer_began_3_10
 # Nodes of another cluster, and members that have lost data.
-@ node_of_another_cluster, stage 8-, guard/raft_guard.cc: a cluster keeps the number of its first leader
+@ node_of_another_cluster, stage 8-, raft_guard.cc: a cluster keeps the number of its first leader
 - other.number == origin_.number;
 + true;
 killed by origin_test.node_of_the_first_restoration_is_no_member_of_the_second
-@ node_of_another_backup, stage 8-, guard/raft_guard.cc: a cluster begins with one backup
+@ node_of_another_backup, stage 8-, raft_guard.cc: a cluster begins with one backup
 - other.backup == origin_.backup && has_same_number
 + has_same_number
 killed by origin_test.two_backups_that_end_at_the_same_entry_are_two_clusters
-@ number_counts_at_once, stage 8-, guard/raft_guard.cc: a node that has nothing to protect votes as in the paper (§5.2)
+@ number_counts_at_once, stage 8-, raft_guard.cc: a node that has nothing to protect votes as in the paper (§5.2)
 - !origin_.is_final || other.number == 0
 + origin_.number == 0 || other.number == 0
 killed by origin_test.first_leaders_that_have_failed_elect_one_of_them_5_2, sim
-@ stopped_by_a_failed_first_leader, stage 8-, guard/raft_guard.cc: a number is for ever once something is committed
+@ stopped_by_a_failed_first_leader, stage 8-, raft_guard.cc: a number is for ever once something is committed
 - other.is_final &&
 killed by origin_test.late_message_of_a_failed_first_leader_does_no_harm
-@ term_of_a_failed_first_leader_ignored, stage 8-, guard/raft_guard.cc: a node takes the term of those whose votes it may need (§5.1)
+@ term_of_a_failed_first_leader_ignored, stage 8-, raft_guard.cc: a node takes the term of those whose votes it may need (§5.1)
 - return RequestVoteResult{.term = args->term};
 + return std::nullopt;
 killed by origin_test.term_of_a_candidate_counts_if_it_may_vote_for_this_node_5_1
-@ member_that_has_lost_data, stage 8-, guard/raft_lost_data.cc: a member that has lost data stops (diss. §3.8)
+@ member_that_has_lost_data, stage 8-, raft_lost_data.cc: a member that has lost data stops (diss. §3.8)
 - if (acked_index <= log.last_index() && !has_other) return false;
 + return false;
 killed by lost_data_test.next_leader_stops_a_member_that_has_lost_its_disk
-@ only_the_leader_remembers, stage 8-, guard/raft_guard.cc: all remember how far each member has stored the log
+@ only_the_leader_remembers, stage 8-, raft_guard.cc: all remember how far each member has stored the log
 -     take_stored(fields.stored);
 killed by lost_data_test.next_leader_stops_a_member_that_has_lost_its_disk
-@ uncommitted_entries_count_as_stored, stage 8-, guard/raft_guard.cc: what a member has stored counts once it is committed
+@ uncommitted_entries_count_as_stored, stage 8-, raft_guard.cc: what a member has stored counts once it is committed
 - std::min(index, leader.commit_index())
 + index
 killed by lost_data_test.only_what_is_committed_counts_as_stored
-@ vote_for_a_member_that_has_lost_data, stage 8-, guard/raft_lost_data.cc: no vote for a candidate that has less than it had
+@ vote_for_a_member_that_has_lost_data, stage 8-, raft_lost_data.cc: no vote for a candidate that has less than it had
 - return args != nullptr && args->last_log_index < stored_by(request.from);
 + return args == nullptr && args != nullptr;
 killed by lost_data_test.member_that_has_lost_data_gets_no_vote
-@ follows_a_leader_that_has_lost_data, stage 8-, guard/raft_lost_data.cc: a leader has all committed entries (§5.4)
+@ follows_a_leader_that_has_lost_data, stage 8-, raft_lost_data.cc: a leader has all committed entries (§5.4)
 - log.term_at(index) != term
 + term > leader_term
 killed by lost_data_test.node_does_not_follow_a_leader_without_a_committed_entry_5_4
-@ log_that_has_grown_hides_lost_data, stage 8-, guard/raft_lost_data.cc: a member that has lost data stops, also if its log has grown
+@ log_that_has_grown_hides_lost_data, stage 8-, raft_lost_data.cc: a member that has lost data stops, also if its log has grown
 - log.last_index() && !has_other
 + log.last_index()
 killed by lost_data_test.member_whose_log_has_grown_since_it_lost_data_stops
-@ vote_for_a_copy, stage 8-, guard/raft_duplicate_id.cc: a vote is for the process at the member's address
+@ vote_for_a_copy, stage 8-, raft_duplicate_id.cc: a vote is for the process at the member's address
 - process == processes_[from]
 + processes_[from] != 0
 killed by namesake_test.vote_is_for_the_process_at_the_address_of_the_member
-@ time_passes_while_nothing_is_committed, stage 8-, extras/replica_extras.cc: the next second begins when the last one is committed
+@ time_passes_while_nothing_is_committed, stage 8-, replica_extras.cc: the next second begins when the last one is committed
 - is_in_log ? TimePoint::max() : now_ + kTick
 + now_ + kSecond
 killed by ttl_test.time_stands_still_while_nothing_is_committed, sim (1000 seeds)

@@ -3,7 +3,7 @@
 #include <vector>
 
 #include "common/server/moved_members.h"
-#include "data_directory_members.h"
+#include "extras/disk/data_directory_members.h"
 #include "server/server.h"
 
 namespace raft {

@@ -15,10 +15,10 @@
 #include "common/logging.h"
 #include "common/program/service.h"
 #include "common/program/usable_memory.h"
-#include "data_directory_backup.h"
-#include "data_directory_salvage.h"
 #include "disk/data_directory.h"
 #include "disk/snapshot_file.h"
+#include "extras/disk/data_directory_backup.h"
+#include "extras/disk/data_directory_salvage.h"
 #include "operations/machine/present_responses.h"
 
 namespace raft {

@@ -12,11 +12,11 @@
 #include <string>
 #include <vector>
 
+#include "api_downloads.h"
 #include "common/api/api_server.h"
 #include "common/store/watches.h"
 #include "common/threads/worker.h"
-#include "operations/shared/api_downloads.h"
-#include "replica_kept_lists.h"
+#include "extras/replica/replica_kept_lists.h"
 
 namespace raft {
 

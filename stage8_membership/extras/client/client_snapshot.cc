@@ -1,4 +1,7 @@
 // Downloads a backup, and verifies it. With `is_stale`, one server suffices.
+//
+// This file completes the class Client of common/client/client.h. It is part of
+// the stage, because only the stage can read a backup.
 #include <filesystem>
 #include <utility>
 #include <vector>
@@ -8,7 +11,7 @@
 #include "common/files/atomic_file.h"
 #include "common/json.h"
 #include "common/number.h"
-#include "data_directory_backup.h"
+#include "extras/disk/data_directory_backup.h"
 
 namespace raft {
 namespace {

@@ -3,7 +3,7 @@
 #include <string>
 
 #include "common/cli/backup_directory.h"
-#include "data_directory_backup.h"
+#include "extras/disk/data_directory_backup.h"
 
 namespace raft {
 

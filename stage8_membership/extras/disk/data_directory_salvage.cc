@@ -12,8 +12,8 @@
 #include "common/journal/record_file.h"
 #include "common/logging.h"
 #include "common/server/stored_cluster.h"
+#include "data_directory_program.h"
 #include "disk/log_record.h"
-#include "extras/data_directory_program.h"
 
 namespace raft {
 namespace {

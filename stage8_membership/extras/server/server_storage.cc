@@ -1,4 +1,4 @@
-#include "operations/shared/server_storage.h"
+#include "server_storage.h"
 
 #include <algorithm>
 #include <string>
@@ -7,9 +7,9 @@
 
 #include "common/guard/foreign_disk.h"
 #include "common/guard/known_data.h"
-#include "data_directory_program.h"
 #include "disk/data_directory.h"
-#include "operations/shared/server_restore.h"
+#include "extras/disk/data_directory_program.h"
+#include "server_restore.h"
 
 namespace raft {
 namespace {
