@@ -16,7 +16,7 @@ endif()
 file(GLOB sources
   library/* stage8_membership/raft/* stage8_membership/disk/*
   stage8_membership/guard/*
-  common/*.h common/*.cc common/files/* common/guard/* common/journal/*)
+  common/*.h common/*.cc common/files/* common/journal/*)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${sources})
 
 add_library(raft "${files}/raft.cc")

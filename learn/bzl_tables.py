@@ -81,8 +81,7 @@ class Mutant:
 
     def path_in(self, stage: str) -> pathlib.Path:
         """Returns the file that the mutant changes in this stage."""
-        own = course_glob(ROOT / stage, f"**/{self.file}")
-        return own[0].relative_to(ROOT) if own else pathlib.Path("common/store", self.file)
+        return course_glob(ROOT / stage, f"**/{self.file}")[0].relative_to(ROOT)
 
     def applied_to(self, text: str) -> str:
         """Returns the file's text with the changes. Raises a ValueError if one does not fit."""

@@ -9,9 +9,9 @@
 #include <vector>
 
 #include "common/json_writer.h"
-#include "common/trace/message_types.h"
 #include "raft/raft_node.h"
 #include "store/kv_store.h"
+#include "tests/support/message_types.h"
 #if RAFT_HAS_LOG
 #include "tests/sim/server/sim_members.h"
 #endif

@@ -5,9 +5,9 @@
 #include <string>
 #include <variant>
 
-#include "common/trace/message_types.h"
 #include "learn/playground/english.h"
 #include "learn/playground/report.h"
+#include "tests/support/message_types.h"
 
 namespace raft::playground {
 

@@ -19,9 +19,9 @@
 #include <utility>
 
 #include "common/json_writer.h"
-#include "common/trace/message_fields.h"
 #include "common/trace/node_events.h"
 #include "tests/sim/run/node_calls.h"
+#include "tests/support/message_fields.h"
 
 namespace raft {
 namespace {

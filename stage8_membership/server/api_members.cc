@@ -4,9 +4,9 @@
 #include "api.h"
 #include "common/api/api_request.h"
 #include "common/api/api_response.h"
-#include "common/api/members_request.h"
 #include "common/check.h"
 #include "common/cluster/cluster.h"
+#include "members_request.h"
 #include "server.h"
 
 namespace raft {

@@ -8,8 +8,8 @@
 #include <type_traits>
 #include <variant>
 
-#include "common/trace/message_types.h"
 #include "peers/rpc_message.h"
+#include "tests/support/message_types.h"
 #include "tests/support/test.h"
 
 namespace raft::rpc_fields_test {

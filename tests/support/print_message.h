@@ -9,7 +9,7 @@
 #include <string>
 
 #include "common/trace/event_text.h"
-#include "common/trace/message_fields.h"
+#include "tests/support/message_fields.h"
 
 namespace raft {
 

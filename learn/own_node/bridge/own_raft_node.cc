@@ -23,9 +23,9 @@
 #include "common/check.h"
 #include "common/json.h"
 #include "common/program/child_process.h"
-#include "common/trace/message_types.h"
 #include "peers/rpc_message.h"
 #include "raft/raft_node.h"
+#include "tests/support/message_types.h"
 
 namespace raft {
 namespace {

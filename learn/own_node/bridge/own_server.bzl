@@ -20,5 +20,10 @@ def own_server():
         data = [":server"],
         linkopts = ["-Wl,-z,muldefs"],
         visibility = ["//visibility:public"],
-        deps = [":server_lib", "//common/server:members", "//learn/console:launch_here"],
+        deps = [
+            ":server_lib",
+            "//common/server:members",
+            "//learn/console:launch_here",
+            "//tests/support:message_types",
+        ],
     )

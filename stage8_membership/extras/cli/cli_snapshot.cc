@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "common/cli/backup_directory.h"
+#include "backup_directory.h"
 #include "extras/disk/data_directory_backup.h"
 
 namespace raft {

@@ -1,6 +1,6 @@
 #include "data_directory_backup.h"
 
-#include "common/files/input_file.h"
+#include "input_file.h"
 
 namespace raft {
 

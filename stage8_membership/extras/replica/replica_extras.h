@@ -16,12 +16,12 @@
 
 #include "common/deadline.h"
 #include "common/observer/observed_node.h"
-#include "common/store/data_limit.h"
-#include "common/store/watches.h"
+#include "data_limit.h"
 #include "guard/guarded_node.h"
 #include "replica/pending_writes.h"
 #include "replica_kept_lists.h"
 #include "store/kv_store.h"
+#include "watches.h"
 
 namespace raft {
 

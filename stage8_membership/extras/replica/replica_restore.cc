@@ -1,5 +1,5 @@
 // The first entry that a restored cluster needs before it serves clients: its
-// leader's clock, which makes fencing tokens rise. common/store/index_offsets.h
+// leader's clock, which makes fencing tokens rise. extras/store/index_offsets.h
 // explains how.
 #include <string>
 

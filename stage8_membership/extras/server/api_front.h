@@ -14,9 +14,9 @@
 
 #include "api_downloads.h"
 #include "common/api/api_server.h"
-#include "common/store/watches.h"
 #include "common/threads/worker.h"
 #include "extras/replica/replica_kept_lists.h"
+#include "extras/replica/watches.h"
 
 namespace raft {
 

@@ -14,8 +14,8 @@
 #include <string>
 #include <vector>
 
-#include "common/guard/known_data.h"
 #include "common/threads/worker.h"
+#include "known_data.h"
 #include "operations/machine/own_machine.h"
 #include "peers/transport.h"
 #include "replica/replica.h"

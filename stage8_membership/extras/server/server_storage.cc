@@ -5,10 +5,10 @@
 #include <system_error>
 #include <utility>
 
-#include "common/guard/foreign_disk.h"
-#include "common/guard/known_data.h"
 #include "disk/data_directory.h"
 #include "extras/disk/data_directory_program.h"
+#include "foreign_disk.h"
+#include "known_data.h"
 #include "server_restore.h"
 
 namespace raft {

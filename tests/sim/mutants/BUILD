@@ -15,7 +15,7 @@ exports_files([
 python_test(
     name = "mutants_find_test",
     args = ["find"],
-    data = ["//learn:bzl_tables"] + code_in(["common"] + STAGES),
+    data = ["//learn:bzl_tables"] + code_in(STAGES),
     program = "mutants.py",
     tags = ["in_step"],
 )

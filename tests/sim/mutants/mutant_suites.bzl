@@ -131,8 +131,6 @@ def _place_of(mutant):
     """Returns the label of the source that a mutant changes, its folder, and its layer."""
     stage, file = native.package_name(), mutant["file"]
     found = course_glob(["**/" + file])
-    if not found:
-        return "//common/store:" + file, "common/store", "//common/store"
     return found[0], "%s/%s" % (stage, found[0].rpartition("/")[0]), _layer_of(found[0])
 
 def _layer_of(file):

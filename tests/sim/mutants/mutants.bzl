@@ -6,7 +6,7 @@
     also in PROGRAMS that a story, or the laboratory, runs as mutant_NAME_server
     killed by SUITE.TEST, sim (200 seeds)
 
-FILE is the bare name of a file in the stage, or in common/store.
+FILE is the bare name of a file in the stage.
 
 "sim" is the simulator. A mutant that a killer does not notice fails
 mutants_test. This file is also Python: learn/bzl_tables.py reads it.

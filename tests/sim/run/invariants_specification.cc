@@ -9,9 +9,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "common/trace/message_fields.h"
 #include "tests/sim/run/invariants.h"
 #include "tests/sim/run/message_words.h"
+#include "tests/support/message_fields.h"
 
 namespace raft {
 #if RAFT_HAS_ELECTIONS

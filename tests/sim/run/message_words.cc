@@ -2,9 +2,9 @@
 
 #include <cctype>
 
-#include "common/trace/message_fields.h"
 #include "tests/sim/parts/sim_words.h"
 #include "tests/sim/server/sim_core.h"
+#include "tests/support/message_fields.h"
 
 namespace raft {
 namespace {

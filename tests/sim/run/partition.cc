@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "common/trace/message_fields.h"
 #include "tests/sim/parts/sim_random.h"
+#include "tests/support/message_fields.h"
 
 namespace raft {
 namespace {

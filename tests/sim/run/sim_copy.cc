@@ -1,9 +1,9 @@
 // Simulates a copy of a server, such as a cloned virtual machine. It has the
 // server's id but another address, so it sends requests and gets their results,
 // but receives no requests.
-#include "common/trace/message_fields.h"
 #include "tests/sim/run/sim.h"
 #include "tests/support/logs.h"
+#include "tests/support/message_fields.h"
 
 namespace raft {
 

@@ -4,8 +4,8 @@
 #include <cstdio>
 #include <utility>
 
-#include "common/trace/message_fields.h"
 #include "tests/sim/run/sim.h"
+#include "tests/support/message_fields.h"
 
 namespace raft {
 

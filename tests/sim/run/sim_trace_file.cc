@@ -6,7 +6,7 @@
 #include <cstring>
 
 #include "common/check.h"
-#include "common/trace/message_fields.h"
+#include "tests/support/message_fields.h"
 
 namespace raft {
 namespace {

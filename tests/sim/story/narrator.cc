@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <vector>
 
-#include "common/trace/message_fields.h"
 #include "tests/sim/run/message_words.h"
 #include "tests/sim/story/paragraph.h"
 #include "tests/sim/story/state_words.h"
+#include "tests/support/message_fields.h"
 
 namespace raft {
 namespace {

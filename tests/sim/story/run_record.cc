@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "common/observer/decision_recorder.h"
-#include "common/trace/message_fields.h"
+#include "tests/support/message_fields.h"
 
 #if RAFT_HAS_SNAPSHOTS
 #include "disk/snapshot_file.h"

@@ -5,9 +5,9 @@
 #include <vector>
 
 #include "common/decisions/decision_text.h"
-#include "common/trace/message_fields.h"
 #include "tests/sim/run/message_words.h"
 #include "tests/sim/story/paragraph.h"
+#include "tests/support/message_fields.h"
 
 namespace raft {
 namespace {

@@ -1,4 +1,4 @@
-#include "common/store/watches.h"
+#include "watches.h"
 
 #include <iterator>
 #include <utility>

@@ -1,6 +1,6 @@
 // Tests how a client's request changes the members (§6), and the errors for
 // invalid requests.
-#include "common/api/members_request.h"
+#include "server/members_request.h"
 
 #include <string>
 #include <utility>

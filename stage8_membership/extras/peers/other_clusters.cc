@@ -1,4 +1,4 @@
-#include "common/guard/other_clusters.h"
+#include "other_clusters.h"
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 // Tests what happens when a cluster was restored from a backup, and nodes of
 // the old cluster come back.
-#include "common/guard/other_clusters.h"
+#include "extras/peers/other_clusters.h"
 
 #include <string>
 #include <vector>

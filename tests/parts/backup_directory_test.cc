@@ -1,6 +1,6 @@
 // Tests the rotation of backups. A fake backup is a file with the line "CLUSTER
 // INDEX" or "CLUSTER INDEX TERM".
-#include "common/cli/backup_directory.h"
+#include "extras/cli/backup_directory.h"
 
 #include <filesystem>
 #include <fstream>

@@ -1,4 +1,4 @@
-#include "common/files/input_file.h"
+#include "input_file.h"
 
 #include <cerrno>
 #include <cstring>

@@ -1,5 +1,5 @@
 // Tests that InputFile reads a file in pieces, and reports its errors.
-#include "common/files/input_file.h"
+#include "extras/disk/input_file.h"
 
 #include <fstream>
 

@@ -1,4 +1,4 @@
-#include "common/store/ttl_map.h"
+#include "ttl_map.h"
 
 #include <utility>
 

@@ -1,4 +1,4 @@
-#include "common/api/members_request.h"
+#include "members_request.h"
 
 #include <algorithm>
 #include <string>

@@ -1,4 +1,4 @@
-#include "common/guard/foreign_disk.h"
+#include "foreign_disk.h"
 
 #include <filesystem>
 #include <string>

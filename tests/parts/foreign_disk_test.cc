@@ -1,6 +1,6 @@
 // Tests check_disk() for node 1, which starts on a disk that has the data of
 // node 2.
-#include "common/guard/foreign_disk.h"
+#include "extras/server/foreign_disk.h"
 
 #include <filesystem>
 #include <string>

@@ -1,4 +1,4 @@
-#include "common/guard/known_data.h"
+#include "known_data.h"
 
 #include <algorithm>
 #include <chrono>

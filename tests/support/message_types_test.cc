@@ -1,5 +1,5 @@
 // A message's type decides what it is, whatever its fields are called.
-#include "common/trace/message_types.h"
+#include "tests/support/message_types.h"
 
 #include "tests/support/test.h"
 

@@ -1,5 +1,5 @@
 // Tests where and how KnownData records how far its node has stored the log.
-#include "common/guard/known_data.h"
+#include "extras/server/known_data.h"
 
 #include <cstdlib>
 #include <filesystem>

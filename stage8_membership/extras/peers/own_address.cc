@@ -1,4 +1,4 @@
-#include "common/guard/own_address.h"
+#include "own_address.h"
 
 #include <google/protobuf/descriptor.h>
 #include <google/protobuf/message.h>

@@ -1,4 +1,4 @@
-#include "common/cli/backup_directory.h"
+#include "backup_directory.h"
 
 #include <algorithm>
 #include <chrono>

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "common/json_writer.h"
-#include "common/trace/message_types.h"
+#include "tests/support/message_types.h"
 
 namespace raft {
 
