@@ -151,4 +151,12 @@ void check_addresses(const ServerOptions& options) {
   check_address(self->peer);
 }
 
+bool are_one_endpoint(const std::string& one, const std::string& other) {
+  const Deadline deadline = deadline_in_ms(1'000);
+  const auto first = resolve(one, deadline);
+  const auto second = resolve(other, deadline);
+  return first && second &&
+         std::ranges::find_first_of(*first, *second) != first->end();
+}
+
 }  // namespace raft

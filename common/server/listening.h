@@ -36,4 +36,8 @@ void set_up_listening(const ServerOptions& options);
 // started twice changes nothing. REQUIRES: there is an id.
 void check_addresses(const ServerOptions& options);
 
+// True if both addresses resolve to the same endpoint, as when a host name has
+// only replaced an IP address. Waits up to a second for the name server.
+bool are_one_endpoint(const std::string& one, const std::string& other);
+
 }  // namespace raft

@@ -3,7 +3,6 @@
 
 #include "common/logging.h"
 #include "common/net/tls/tls.h"
-#include "common/server/set_up_any_stage.h"
 #include "common/server/set_up_tls.h"
 #include "tests/support/captured_stderr.h"
 #include "tests/support/expect_part.h"
@@ -50,7 +49,7 @@ TEST(options_are_values_until_the_process_is_set_up) {
   auto options = parse_server_options("stage8_membership", 4, arguments);
 
   CPPUNIT_ASSERT(tls_mode() == TlsMode::kOff);
-  set_up_any_stage(options);
+  set_up_tls(options);
   CPPUNIT_ASSERT(tls_mode() == TlsMode::kRequired);
 }
 

@@ -9,9 +9,8 @@
 //   log_version       an operator's first line            announce.h
 //   set_up_listening  --listen, --insecure                listening.h
 //   allow_hosts       --allowed-hosts                     net/http/web_page.h
-//   set_up_snapshots  limits for this machine; --restore  set_up_snapshots.h
+//   set_up_snapshots  limits for this machine             set_up_snapshots.h
 //   set_up_tls        --tls-cert and its companions       set_up_tls.h
-//   set_up_members    --moved-from                        set_up_members.h
 #pragma once
 
 #include "common/server/server_options.h"

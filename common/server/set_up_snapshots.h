@@ -6,10 +6,7 @@
 namespace raft {
 
 // Adapts the default limits of the data and the log to this machine's memory
-// and disk, and checks that the backup of --restore can be read.
+// and disk.
 void set_up_snapshots(ServerOptions& options);
-
-// Whether the node has begun to keep data in its directory.
-bool has_stored_data(const ServerOptions& options);
 
 }  // namespace raft

@@ -1,9 +1,9 @@
 // The launcher, which starts the nodes of a local cluster. A server without
 // --id executes it: see common/server/launch.h.
-#include "common/server/set_up_any_stage.h"
 #include "common/server/stop_signal.h"
 #include "learn/console/launch_options.h"
 #include "learn/console/page_files.h"
+#include "learn/console/set_up_any_stage.h"
 
 int main(int argc, char** argv) {
   raft::prepare_stop_signal();

@@ -8,12 +8,13 @@
 #include "common/server/listening.h"
 #include "common/server/server_options.h"
 #include "common/server/set_up.h"
-#include "common/server/set_up_members.h"
 #include "common/server/set_up_snapshots.h"
 #include "common/server/set_up_tls.h"
 #include "common/server/stop_signal.h"
 #include "extras/disk/data_directory_members.h"
 #include "extras/server/server_storage.h"
+#include "extras/server/set_up_members.h"
+#include "extras/server/set_up_restore.h"
 #include "server.h"
 
 int main(int argc, char** argv) {
@@ -24,6 +25,7 @@ int main(int argc, char** argv) {
   raft::set_up_listening(options);
   raft::or_refuse(raft::allow_hosts(options.allowed_hosts));
   raft::set_up_snapshots(options);
+  raft::set_up_restore(options);
   raft::set_up_tls(options);
   raft::set_up_members(options);
   if (!options.id) {

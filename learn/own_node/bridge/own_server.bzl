@@ -22,8 +22,8 @@ def own_server():
         visibility = ["//visibility:public"],
         deps = [
             ":server_lib",
-            "//common/server:members",
             "//learn/console:launch_here",
+            "//learn/console:set_up_any_stage",
             "//tests/support:message_types",
         ],
     )

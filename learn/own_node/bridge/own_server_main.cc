@@ -18,8 +18,8 @@
 #include "common/server/launch.h"
 #include "common/server/listening.h"
 #include "common/server/server_options.h"
-#include "common/server/set_up_any_stage.h"
 #include "common/server/stop_signal.h"
+#include "learn/console/set_up_any_stage.h"
 #include "server/api.h"
 #include "server/server.h"
 

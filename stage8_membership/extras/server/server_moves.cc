@@ -2,8 +2,8 @@
 #include <utility>
 #include <vector>
 
-#include "common/server/moved_members.h"
 #include "extras/disk/data_directory_members.h"
+#include "moved_members.h"
 #include "server/server.h"
 
 namespace raft {

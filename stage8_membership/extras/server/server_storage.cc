@@ -5,6 +5,7 @@
 #include <system_error>
 #include <utility>
 
+#include "common/files/files.h"
 #include "disk/data_directory.h"
 #include "extras/disk/data_directory_program.h"
 #include "foreign_disk.h"
@@ -73,6 +74,13 @@ std::unique_ptr<Storage> open_for_operators(const ServerOptions& options) {
 void check_for_operators(const ServerOptions& options) {
   check_restorable(options);
   check_data_directories(options);
+}
+
+bool has_stored_data(const ServerOptions& options) {
+  const std::string node =
+      options.id ? "/node-" + std::to_string(*options.id) : "";
+  std::error_code error;  // no directory yet, or the node reports it later
+  return !files_in(options.data_dir + node, error).empty();
 }
 
 }  // namespace raft

@@ -17,4 +17,7 @@ std::unique_ptr<Storage> open_for_operators(const ServerOptions& options);
 // Checks the backup, and each local node's directory, before any node starts.
 void check_for_operators(const ServerOptions& options);
 
+// Whether the node has begun to keep data in its directory.
+bool has_stored_data(const ServerOptions& options);
+
 }  // namespace raft

@@ -5,7 +5,8 @@
 
 namespace raft {
 
-// Runs the same steps of set_up.h as the main() of `options.stage`.
+// Runs the same steps of common/server/set_up.h as the main() of
+// `options.stage`, but none that the stage itself defines.
 void set_up_any_stage(ServerOptions& options);
 
 }  // namespace raft

@@ -1,12 +1,11 @@
-#include "common/server/moved_members.h"
+#include "moved_members.h"
 
 #include <algorithm>
 #include <utility>
 
 #include "common/api/node_status.h"
 #include "common/check.h"
-#include "common/deadline.h"
-#include "common/net/socket/resolve.h"
+#include "common/server/listening.h"
 
 namespace raft {
 namespace {
@@ -21,16 +20,6 @@ struct Move {
 std::vector<Move>& moves() {
   static std::vector<Move> moves;
   return moves;
-}
-
-// True if both addresses resolve to the same endpoint, as when a host name has
-// only replaced an IP address.
-bool are_the_same(const std::string& one, const std::string& other) {
-  const Deadline deadline = deadline_in_ms(kAnswerMs);
-  const auto first = resolve(one, deadline);
-  const auto second = resolve(other, deadline);
-  return first && second &&
-         std::ranges::find_first_of(*first, *second) != first->end();
 }
 
 }  // namespace
@@ -69,7 +58,7 @@ void check_old_addresses(const std::vector<NodeAddress>& stored,
   std::vector<std::string> addresses;  // the old client addresses
   for (const Move& move : moves()) {
     const bool is_stored = std::ranges::count(stored, move.from) > 0;
-    if (is_stored && !are_the_same(move.from.client, move.to.client)) {
+    if (is_stored && !are_one_endpoint(move.from.client, move.to.client)) {
       addresses.push_back(move.from.client);
     }
   }

@@ -1,6 +1,6 @@
 // Tests which addresses a server uses after all members have moved.
 // story_moved_cluster_test.cc tests a whole cluster.
-#include "common/server/moved_members.h"
+#include "extras/server/moved_members.h"
 
 #include "tests/support/expect_part.h"
 #include "tests/support/temporary_directory.h"

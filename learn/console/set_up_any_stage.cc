@@ -1,4 +1,4 @@
-#include "common/server/set_up_any_stage.h"
+#include "learn/console/set_up_any_stage.h"
 
 #include "common/net/http/web_page.h"
 #include "common/program/options.h"
@@ -6,7 +6,6 @@
 #include "common/server/announce.h"
 #include "common/server/listening.h"
 #include "common/server/set_up.h"
-#include "common/server/set_up_members.h"
 #include "common/server/set_up_snapshots.h"
 #include "common/server/set_up_tls.h"
 
@@ -22,7 +21,6 @@ void set_up_any_stage(ServerOptions& options) {
   if (has("http")) or_refuse(allow_hosts(options.allowed_hosts));
   if (has("snapshots")) set_up_snapshots(options);
   if (has("tls")) set_up_tls(options);
-  if (has("members")) set_up_members(options);
 }
 
 }  // namespace raft

@@ -1,8 +1,8 @@
-#include "common/server/set_up_members.h"
+#include "set_up_members.h"
 
 #include "common/program/service.h"
-#include "common/server/moved_members.h"
-#include "common/server/set_up_snapshots.h"
+#include "moved_members.h"
+#include "server_storage.h"
 
 namespace raft {
 

@@ -1,4 +1,5 @@
-// The set-up of a server whose cluster can change its members: see set_up.h.
+// The set-up of a server whose cluster can change its members: see
+// common/server/set_up.h.
 #pragma once
 
 #include "common/server/server_options.h"
