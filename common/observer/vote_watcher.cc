@@ -29,15 +29,15 @@ Votes::Obstacle why_guard_refuses([[maybe_unused]] const ObservedNode& node) {
 #if RAFT_HAS_GUARD
   if (!node.sent_by_guard<RequestVoteResult>()) return Votes::kNone;
   switch (node.guard().last_refusal()) {
-    case Guard::Refusal::kOtherCluster:
+    case Objection::Kind::kOtherCluster:
       return Votes::kOtherOrigin;
-    case Guard::Refusal::kOwnDataLost:
+    case Objection::Kind::kOwnDataLost:
       return Votes::kOwnDataLost;
-    case Guard::Refusal::kPossibleCopy:
+    case Objection::Kind::kDuplicateId:
       // The guard sends a probe, unless an earlier one has found a copy.
       return node.sent_by_guard<RequestVote>() ? Votes::kUncheckedAddress
                                                : Votes::kOtherProcess;
-    case Guard::Refusal::kSendersDataLost:
+    case Objection::Kind::kSendersDataLost:
       return Votes::kCandidatesDataLost;
   }
 #endif

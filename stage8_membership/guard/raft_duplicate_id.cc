@@ -29,10 +29,12 @@ bool Guard::may_be_copy(const Letter& request,
   if (known.is_copy) {
     suspect = process;
     const std::string id = std::to_string(from);
-    return object(from,
-                  "two machines run as node " + id +
-                      ". This is the one that is not at the address of node " +
-                      id);
+    return object(
+        {.from = from,
+         .kind = Objection::Kind::kDuplicateId,
+         .finding = "two machines run as node " + id +
+                    ". This is the one that is not at the address of node " +
+                    id});
   }
   // A member that has moved may not answer at the address that this node knows.
   // So after this many unanswered probes, its request is let through.
@@ -75,11 +77,14 @@ void Guard::note_result(const Letter& result) {
   if (fields.suspect == 0 || fields.suspect == fields.process) return;
   if (fields.suspect == options_.process) {
     const std::string id = std::to_string(options_.id);
-    object(result.from,
-           "another machine runs as node " + id +
-               ", and the others reach that one at the address of node " + id +
-               ". Give this machine its own --id and data",
-           /*must_stop=*/true);
+    const std::string finding =
+        "another machine runs as node " + id +
+        ", and the others reach that one at the address of node " + id;
+    object({.from = result.from,
+            .must_stop = true,
+            .kind = Objection::Kind::kDuplicateId,
+            .finding = finding},
+           "Give this machine its own --id and data");
   } else if (fields.suspect == suspects_[result.from].process) {
     suspects_[result.from].is_copy = true;
   }

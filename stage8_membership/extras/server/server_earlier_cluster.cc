@@ -14,12 +14,6 @@ bool has_temporary_data() {
   return value != nullptr && std::string_view(value) == "1";
 }
 
-// These are the words of Guard::is_foreign().
-bool is_about_another_cluster(const Objection& objection) {
-  return objection.reason.find("has the data of another cluster") !=
-         std::string::npos;
-}
-
 }  // namespace
 
 std::string rejoin_notice_for(const ServerOptions& options,
@@ -38,14 +32,13 @@ std::string rejoin_notice_for(const ServerOptions& options,
 std::string explain(const Objection& objection,
                     const ServerOptions& options,
                     const Configuration& latest) {
-  const std::string& reason = objection.reason;
-  if (!has_temporary_data() || !is_about_another_cluster(objection) ||
+  if (!has_temporary_data() ||
+      objection.kind != Objection::Kind::kOtherCluster ||
       latest.contains(objection.from)) {
-    return reason;
+    return objection.reason;
   }
-  // The later sentences are the guard's advice, which is about lost disks.
-  const std::string finding = reason.substr(0, reason.find(". "));
-  return finding +
+  // The guard's own advice is about lost disks.
+  return objection.finding +
          ". This cluster is new, in a temporary directory, and node " +
          std::to_string(objection.from) +
          " is no member here. If that node had joined an earlier cluster, it "
