@@ -7,6 +7,7 @@ import json
 import os
 import pathlib
 import re
+import shutil
 import signal
 import subprocess
 import sys
@@ -92,19 +93,24 @@ class Cluster(contextlib.ExitStack):
         return self.wait_for(rf"^To restart it.*\n  (.* --id {node})$")[1]
 
 
-def start_again_beside_an_old_node_4(cluster, *options):
-    """Adds node 4, and stops all nodes. Then starts a new cluster with `options`, and node 4."""
-    join = [*cluster.server, "--id", "4", "--join"]
-    node_4 = cluster.start(join)
+def add_node_4(cluster):
+    """Starts node 4, and returns its process when it has joined."""
+    node_4 = cluster.start([*cluster.server, "--id", "4", "--join"])
     add_member = cluster.wait_for(":client -- .*(add-member.*)")[1].split()
     cluster.wait_until(lambda: cluster.client(1, *add_member).returncode == 0)
     cluster.put("color", "blue")
     cluster.wait_for_value(4, "color", "blue")
+    return node_4
+
+
+def start_again_beside_an_old_node_4(cluster, *options):
+    """Adds node 4, and stops all nodes. Then starts a new cluster with `options`, and node 4."""
+    node_4 = add_node_4(cluster)
     for process in (cluster.launcher, node_4):
         process.stop()
     cluster.start([*cluster.server, *options])
     cluster.put("color", "green")  # Nodes that have committed nothing would follow node 4.
-    cluster.start(join)
+    cluster.start([*cluster.server, "--id", "4", "--join"])
 
 
 def for_each_stage_with(feature):
@@ -225,6 +231,41 @@ class LoggingTest(unittest.TestCase):
                 rf"node (\d) wins the election of term (\d+): .* of nodes {survivors}$").groups()
             cluster.wait_for(rf"node {winner} becomes a candidate in term {term} .*itself: \w")
             cluster.wait_for(rf"node \d votes for node {winner} in term {term}: its vote was")
+
+    def test_a_healthy_cluster_logs_nothing_about_its_guard(self):
+        options = ["--data-dir", "data"]
+        with Cluster("stage8_membership", *options) as cluster:
+            cluster.put("color", "blue")
+            leader = cluster.leader()
+            command = cluster.kill(leader)
+            cluster.put("color", "green")
+            restarted = cluster.start(["/bin/sh", "-c", f"exec {command}"])
+            cluster.wait_for_value(leader, "color", "green")
+            cluster.alive.append(leader)
+            for process in (restarted, cluster.launcher):
+                process.stop()
+
+            cluster.start([*cluster.server, *options])
+            add_node_4(cluster)
+
+            self.assertNotRegex(cluster.log(), r"guard|another process|origin|ignoring node")
+
+    def test_a_clone_of_a_node_is_reported_and_stops(self):
+        with Cluster("stage8_membership", "--data-dir", "data") as cluster:
+            cluster.put("color", "blue")
+            follower = cluster.leader() % 3 + 1
+            cluster.wait_for_value(follower, "color", "blue")
+            cluster.pause(follower)
+            shutil.copytree(cluster.directory / f"data/node-{follower}",
+                            cluster.directory / f"copy/node-{follower}")
+            os.kill(cluster.pid(follower), signal.SIGCONT)
+            ports = ",".join(f"127.0.0.1:{cluster.ports.base + n}" for n in (4, 104))
+
+            cluster.start([*cluster.server, "--id", str(follower), "--data-dir", "copy",
+                           "--listen", ports])
+
+            cluster.wait_for(f"Warning ignoring node {follower}: two machines run as node")
+            cluster.wait_for(f"another machine runs as node {follower}.* its own --id and data")
 
     def test_a_node_that_is_left_alone_does_not_log_each_election(self):
         with Cluster("stage6_election", "--election-timeout-ms", "60:120") as cluster:

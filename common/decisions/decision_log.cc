@@ -13,6 +13,12 @@ bool is_one_of(const Decision& decision) {
   return (std::holds_alternative<Kinds>(decision) || ...);
 }
 
+bool is_address_check(const Decision& decision) {
+  const auto* vote = std::get_if<decision::Votes>(&decision);
+  return vote != nullptr &&
+         vote->obstacle == decision::Votes::kUncheckedAddress;
+}
+
 }  // namespace
 
 DecisionLog::DecisionLog(NodeId self,
@@ -46,6 +52,7 @@ void DecisionLog::add(const Decision& decision, TimePoint now) {
   } else if (const auto* news = std::get_if<LearnsOfTerm>(&decision)) {
     note_term(*news);
   } else if (is_one_of<Campaigns, Votes, Wins, StepsDown>(decision)) {
+    if (is_address_check(decision)) return add_line(kDebug, text);
     if (is_repeat(decision, now)) return add_line(kDebug, text);
     add_line_of_election(text);
   } else if (is_one_of<Appends, Commits, Applies>(decision)) {

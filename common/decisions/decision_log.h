@@ -6,6 +6,10 @@
 //   * A decision in one of many elections in a row without a known winner. The
 //     node holds these lines back, and logs them if it hears of a winner.
 //
+// A vote that is refused until a guard has checked the candidate's address gets
+// that level too, because each healthy start has one. If the check finds a
+// clone, its next request is refused for that reason, which is logged.
+//
 // Not thread-safe.
 #pragma once
 

@@ -51,6 +51,21 @@ TEST(a_refusal_that_repeats_is_logged_once_although_the_log_grows) {
   }
 }
 
+TEST(a_check_of_the_address_is_only_for_debugging_but_a_clone_is_logged) {
+  Votes refusal{.candidate = 2,
+                .term = 1,
+                .is_pre_vote = true,
+                .obstacle = Votes::kUncheckedAddress};
+  DecisionLog debug_log{1, "data", /*is_debugging=*/true};
+
+  CPPUNIT_ASSERT_EQUAL(""s, logged({refusal}));
+  expect_part("first checks node 2's address",
+              debug_log.lines_for({refusal}, now).at(0).text);
+
+  refusal.obstacle = Votes::kOtherProcess;
+  expect_part("another process has responded", logged({refusal}));
+}
+
 TEST(a_node_that_loses_and_finds_its_leader_in_turns_logs_that_once) {
   const Decisions flap = {Campaigns{.term = 3, .is_pre_vote = true},
                           LearnsOfTerm{.term = 2, .leader = 3}};

@@ -86,7 +86,10 @@ class ProcessJudge {
         continue;
       }
       ++verdict_.true_forms[form_of(line.text)];
-      if (told->kind != TrueDecision::kWrite) expect(line.text, *told, now);
+      const bool is_only_for_debugging =
+          told->kind == TrueDecision::kWrite ||
+          told->kind == TrueDecision::kAddressCheck;
+      if (!is_only_for_debugging) expect(line.text, *told, now);
       untold.erase(told);
     }
     for (const TrueDecision& decision : untold) {

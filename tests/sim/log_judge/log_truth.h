@@ -29,6 +29,7 @@ enum class Exemption {
 struct TrueDecision {
   enum Kind {
     kWrite,  // is logged only at the level debug
+    kAddressCheck,  // likewise: the guard refuses a vote, and sends a probe
     kElection,  // may be left out as a repeat, or be held back
     kOther,
     kOptional,  // is true, but the node need not say so

@@ -287,10 +287,14 @@ void LogTruth::after_guard(const GuardedNode& node, const Letter& letter) {
     reasons.insert("it lacks an entry that it had stored, according to " +
                    candidate);
   }
+  const std::string action = response_to(*args, /*is_granted=*/false);
   const bool has_sent_probe = answers == 2;
-  if (has_sent_probe)
-    reasons.insert("its guard, which is no part of Raft, first checks " +
-                   candidate + "'s address");
+  if (has_sent_probe && reasons.empty()) {
+    return add(TrueDecision::kAddressCheck,
+               action,
+               {"its guard, which is no part of Raft, first checks " +
+                candidate + "'s address"});
+  }
   if (guard.suspects_[letter.from].is_copy) {
     reasons.insert("another process has responded at " + candidate +
                    "'s address");
@@ -300,9 +304,7 @@ void LogTruth::after_guard(const GuardedNode& node, const Letter& letter) {
                    end_of_log(args->last_log_index, args->last_log_term) +
                    " lacks an entry that " + candidate + " has stored");
   }
-  add(TrueDecision::kElection,
-      response_to(*args, /*is_granted=*/false),
-      reasons);
+  add(TrueDecision::kElection, action, reasons);
 }
 #endif
 
