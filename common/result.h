@@ -9,15 +9,31 @@
 
 namespace raft {
 
+// The failures that a caller treats apart. It never searches the message.
+enum class ErrorCause {
+  kOther,
+  kTimeout,  // the other end of a connection was silent
+  kCertificate,  // one end of a TLS connection has not accepted the other
+  kOtherProtocol,  // a server responds to HTTP with a JSON line
+};
+
 struct Error {
   std::string message = {};  // part of a line: no capital, no full stop
+  ErrorCause cause = ErrorCause::kOther;
 };
 
 template <typename T>
 using Result = tl::expected<T, Error>;
 
-inline tl::unexpected<Error> failure(std::string message) {
-  return tl::make_unexpected(Error{std::move(message)});
+inline tl::unexpected<Error> failure(std::string message,
+                                     ErrorCause cause = ErrorCause::kOther) {
+  return tl::make_unexpected(Error{std::move(message), cause});
+}
+
+// Passes an error on, with `context` before its message.
+inline tl::unexpected<Error> failure(const std::string& context,
+                                     const Error& error) {
+  return failure(context + ": " + error.message, error.cause);
 }
 
 }  // namespace raft

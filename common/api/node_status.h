@@ -18,6 +18,7 @@ namespace raft {
 struct NodeStatus {
   std::string address = {};  // at which it was asked
   std::string failure = {};  // why there is no answer; empty if there is one
+  ErrorCause cause = ErrorCause::kOther;  // of that failure
   std::string cluster_id = {};
   std::string log_origin = {};  // empty without a log, and if it can't tell
   bool is_empty = false;  // its log has never had an entry

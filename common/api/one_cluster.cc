@@ -9,9 +9,10 @@
 namespace raft {
 namespace {
 
-tl::unexpected<Reply> not_sent(const std::string& why) {
-  return tl::make_unexpected(
-      Reply{.outcome = Outcome::kNotExecuted, .message = why});
+tl::unexpected<Reply> not_sent(const Error& why) {
+  return tl::make_unexpected(Reply{.outcome = Outcome::kNotExecuted,
+                                   .message = why.message,
+                                   .cause = why.cause});
 }
 
 }  // namespace
@@ -75,16 +76,16 @@ tl::expected<HttpConnection*, Reply> OneCluster::connection_to(
     return &connections.insert(std::move(kept)).position->second;
   }
   auto connection = is_open ? std::move(kept.mapped()) : line.connect();
-  if (!connection) return not_sent(connection.error().message);
+  if (!connection) return not_sent(connection.error());
   const auto status =
       line.exchange(*connection, named({.target = "/v1/status"}));
-  if (!status) return not_sent(server + ": " + status.error().message);
+  if (!status) return not_sent(failure(server, status.error()).value());
   if (auto refusal = admit(*status, server, connections)) {
     return tl::make_unexpected(std::move(*refusal));
   }
   // A proxy may close the connection after each response (RFC 9112 §9.6).
   if (!connection->is_quiet()) connection = line.connect();
-  if (!connection) return not_sent(connection.error().message);
+  if (!connection) return not_sent(connection.error());
   return &connections.emplace(server, std::move(*connection)).first->second;
 }
 

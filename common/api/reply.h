@@ -46,6 +46,9 @@ struct Reply {
   std::uint64_t index = 0;  // of the write's entry, or of the store's last one
   bool is_repeat = false;  // an earlier try may have been executed
   Stamp fresh_stamp = kNoStamp;  // for a new session, if this one was refused
+  ErrorCause cause = ErrorCause::kOther;  // why no response has come
+  // If the client has given up: the message without that remark.
+  std::string last_failure = {};
 };
 
 // Parses a server's response, a JSON line or HTTP. If the response is

@@ -38,7 +38,10 @@ void Survey::advance() {
   for (Probe& probe : probes_) {
     const auto advanced = advance(probe);
     if (advanced) continue;
-    if (!probe.has_response) probe.node.failure = advanced.error().message;
+    if (!probe.has_response) {
+      probe.node.failure = advanced.error().message;
+      probe.node.cause = advanced.error().cause;
+    }
     probe.paths.clear();
     probe.pending.reset();
     probe.connection.reset();

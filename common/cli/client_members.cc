@@ -60,7 +60,7 @@ Reply with_progress(const Client& client, const std::function<Reply()>& send) {
   Client observer = client.with_timeout(kRequestMs);
   const PeriodicTask progress(kBetweenLines, [&] {
     const Reply status = observer.status();
-    if (status.message.find(kJsonLineError) != std::string::npos) {
+    if (status.cause == ErrorCause::kOtherProtocol) {
       std::fprintf(stderr, "%s\n", kJsonLineError);
     }
     const std::string members = members_at_leader(status);

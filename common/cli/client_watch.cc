@@ -54,16 +54,15 @@ Reply poll_until_failure(Client& client,
 // True if a server runs, but is not the one that the options describe. Before
 // the first response, that is the user's mistake, and not an outage.
 bool is_wrong_set_up(const Reply& failed) {
-  const auto says = [&](const char* text) {
-    return failed.message.find(text) != std::string::npos;
-  };
-  return failed.error == kTwoClusters || says(" certificate") ||
-         says(kJsonLineError);
+  return failed.error == kTwoClusters ||
+         failed.cause == ErrorCause::kCertificate ||
+         failed.cause == ErrorCause::kOtherProtocol;
 }
 
-void report_outage(const std::string& message) {
+void report_outage(const Reply& failed) {
   // Only one request has given up, so leave that part out.
-  const std::string cause = message.substr(0, message.rfind("; gave up"));
+  const std::string& cause =
+      failed.last_failure.empty() ? failed.message : failed.last_failure;
   std::fprintf(stderr, "note: %s; the watch keeps trying\n", cause.c_str());
 }
 
@@ -91,7 +90,7 @@ Reply watch(const ClientOptions& options,
     // The watched cluster is gone, and its last value must not seem current.
     if (failed.error == "other_cluster") return failed;
     if (!last && is_wrong_set_up(failed)) return failed;
-    if (!std::exchange(is_in_outage, true)) report_outage(failed.message);
+    if (!std::exchange(is_in_outage, true)) report_outage(failed);
     pause.wait(Deadline::max());
   }
 }

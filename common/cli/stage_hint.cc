@@ -1,7 +1,6 @@
 #include "common/cli/stage_hint.h"
 
 #include "common/api/node_status.h"
-#include "common/net/http/http_response_reader.h"
 
 namespace raft {
 
@@ -9,9 +8,9 @@ Reply with_stage_hint(Reply reply, const ClientOptions& options) {
   // This is short, because the command's own time is already up.
   constexpr std::int64_t kLookMs = 100;
   if (reply.outcome == Outcome::kDone || !reply.error.empty()) return reply;
-  if (reply.message.find(kJsonLineError) != std::string::npos) return reply;
+  if (reply.cause == ErrorCause::kOtherProtocol) return reply;
   for (const NodeStatus& node : ask_nodes(options.servers, kLookMs)) {
-    if (node.failure != kJsonLineError) continue;
+    if (node.cause != ErrorCause::kOtherProtocol) continue;
     reply.message += ". At " + node.address + ", " + node.failure;
     break;
   }

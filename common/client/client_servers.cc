@@ -56,7 +56,9 @@ Result<HttpResponse> Client::exchange(const std::string& server,
       std::min(deadline, deadline_in_ms(per_server_timeout_ms_));
   const int socket = connection.descriptor();
   while (!wait_for(socket, POLLIN, std::min(end, deadline_in_ms(kLookMs)))) {
-    if (Clock::now() >= end) return failure("no response: timed out");
+    if (Clock::now() >= end) {
+      return failure("no response: timed out", ErrorCause::kTimeout);
+    }
     const bool is_left = should_leave_(server, cluster_, deadline);
     // The response may have come during that call.
     if (!connection.is_quiet()) break;

@@ -10,6 +10,7 @@
 #include "common/net/tls/tls.h"
 #include "common/net/tls/tls_session.h"
 #include "tests/support/equal.h"
+#include "tests/support/http_test_server.h"
 #include "tests/support/temporary_directory.h"
 #include "tests/support/test.h"
 #include "tests/support/test_authority.h"
@@ -52,6 +53,21 @@ TEST(a_write_is_not_executed_if_the_handshake_uses_up_the_time) {
   shake_hands_without_verdict(socket);
 
   ASSERT_EQUAL(Outcome::kNotExecuted, reply.get().outcome);
+}
+
+TEST(a_certificate_for_another_host_is_the_cause_of_the_failure) {
+  const TemporaryDirectory directory;
+  const TestAuthority authority;
+  CPPUNIT_ASSERT(
+      init_tls({.certificate_file =
+                    directory.write("node", authority.certify("DNS:db.test")),
+                .authority_file = directory.write("ca", authority.pem())}));
+  const HttpServer server(http_on_any_port());
+  const std::string address = "127.0.0.1:" + std::to_string(server.port());
+
+  const Reply reply = Client({address}, /*timeout_ms=*/1000).get("k");
+
+  CPPUNIT_ASSERT(reply.cause == ErrorCause::kCertificate);
 }
 
 }  // namespace raft::client_tls_test

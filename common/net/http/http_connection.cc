@@ -105,7 +105,8 @@ Result<HttpResponse> HttpConnection::receive(Deadline deadline) {
   while (true) {
     auto response = reader_.next();
     if (response) return std::move(*response);
-    if (!reader_.error().empty()) return failure(reader_.error());
+    const Error& error = reader_.error();
+    if (!error.message.empty()) return tl::make_unexpected(error);
     const auto size = stream_->receive(reader_.input(), deadline);
     if (!size) return tl::make_unexpected(size.error());
     if (*size == 0) reader_.end();
@@ -117,7 +118,8 @@ Result<std::optional<HttpResponse>> HttpConnection::receive_now() {
   if (!goes_on) return tl::make_unexpected(goes_on.error());
   if (!*goes_on) reader_.end();
   auto response = reader_.next();
-  if (!response && !reader_.error().empty()) return failure(reader_.error());
+  const Error& error = reader_.error();
+  if (!response && !error.message.empty()) return tl::make_unexpected(error);
   return response;
 }
 

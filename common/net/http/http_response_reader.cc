@@ -9,7 +9,7 @@
 namespace raft {
 
 std::optional<HttpResponse> HttpResponseReader::next() {
-  while (error_.empty()) {
+  while (error_.message.empty()) {
     if (part_ == Part::kHead && !read_head()) break;
     const bool is_whole = part_ == Part::kBody     ? read_body()
                           : part_ == Part::kChunks ? read_chunks()
@@ -26,7 +26,9 @@ std::optional<HttpResponse> HttpResponseReader::next() {
 
 bool HttpResponseReader::read_head() {
   // No empty line follows a JSON line, so don't wait for the end of a head.
-  if (input_.starts_with('{')) return fail(kJsonLineError);
+  if (input_.starts_with('{')) {
+    return fail(kJsonLineError, ErrorCause::kOtherProtocol);
+  }
   const auto size = head_size(input_, searched_);
   if (size.value_or(input_.size()) > kHeadBytesMax) {
     return fail("the server's response has a head of more than 64 KiB");
@@ -124,7 +126,7 @@ bool HttpResponseReader::read_body() {
 bool HttpResponseReader::read_chunks() {
   std::string_view rest = input_;
   bool is_whole = false;
-  while (!is_whole && error_.empty()) {
+  while (!is_whole && error_.message.empty()) {
     std::string_view after = rest;
     const std::string_view line = take_line(after);
     if (line.size() > kChunkLineBytesMax) {
@@ -165,8 +167,8 @@ bool HttpResponseReader::read_to_the_end() {
   return true;
 }
 
-bool HttpResponseReader::fail(const std::string& message) {
-  if (error_.empty()) error_ = message;
+bool HttpResponseReader::fail(const std::string& message, ErrorCause cause) {
+  if (error_.message.empty()) error_ = {message, cause};
   return false;
 }
 

@@ -11,6 +11,7 @@
 #include <string>
 #include <string_view>
 
+#include "../../result.h"
 #include "http.h"
 
 namespace raft {
@@ -37,9 +38,9 @@ class HttpResponseReader {
   // missing, or after an error. REQUIRES: it answers no HEAD and no CONNECT.
   std::optional<HttpResponse> next();
 
-  // Why the bytes are no HTTP, or that the connection has ended too early;
-  // empty without an error.
-  const std::string& error() const { return error_; }
+  // Why the bytes are no HTTP, or that the connection has ended too early. The
+  // message is empty without an error.
+  const Error& error() const { return error_; }
 
   // True if bytes have come that next() has not used.
   bool has_input() const { return !input_.empty(); }
@@ -58,7 +59,7 @@ class HttpResponseReader {
   bool parse_head(std::string_view head);
   bool parse_status_line(std::string_view line);
   bool choose_framing();
-  bool fail(const std::string& message);
+  bool fail(const std::string& message, ErrorCause cause = ErrorCause::kOther);
 
   std::string input_;  // not used yet
   std::size_t searched_ = 0;  // the head does not end before this
@@ -68,7 +69,7 @@ class HttpResponseReader {
   bool has_last_chunk_ = false;
   bool is_kept_alive_ = true;
   bool has_ended_ = false;
-  std::string error_;
+  Error error_;
 };
 
 }  // namespace raft

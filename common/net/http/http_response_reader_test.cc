@@ -26,7 +26,7 @@ std::string read(const std::string& bytes, std::size_t piece) {
   }
   reader.end();
   take();
-  return result + reader.error();
+  return result + reader.error().message;
 }
 
 constexpr char kClosed[] = "the server closed the connection";

@@ -50,26 +50,30 @@ class TcpStream : public Stream {
     // accepts restarts that timeout.
     const std::size_t piece_bytes = silence_max_ms_ ? 64 * 1024 : data.size();
     for (std::size_t at = 0; at < data.size(); at += piece_bytes) {
-      if (Clock::now() >= deadline) return failure("cannot send: timed out");
+      if (Clock::now() >= deadline) {
+        return failure("cannot send: timed out", ErrorCause::kTimeout);
+      }
       const auto sent = send_all(
           descriptor(), data.substr(at, piece_bytes), end_of_wait(deadline));
-      if (!sent) return failure("cannot send: " + sent.error().message);
+      if (!sent) return failure("cannot send", sent.error());
     }
     return {};
   }
 
   Result<std::size_t> receive(std::string& input, Deadline deadline) override {
     // A server that never stops sending must not outlast the deadline.
-    if (Clock::now() >= deadline) return failure("no response: timed out");
+    if (Clock::now() >= deadline) {
+      return failure("no response: timed out", ErrorCause::kTimeout);
+    }
     auto size = receive_some(descriptor(), input, end_of_wait(deadline));
-    if (!size) return failure("no response: " + size.error().message);
+    if (!size) return failure("no response", size.error());
     return size;
   }
 
   Result<bool> receive_now(std::string& input) override {
     if (is_quiet()) return true;
     const auto size = receive_some(descriptor(), input, Clock::now());
-    if (!size) return failure("no response: " + size.error().message);
+    if (!size) return failure("no response", size.error());
     return *size > 0;
   }
 
@@ -177,10 +181,10 @@ bool Stream::is_quiet() const {
 
 Result<std::unique_ptr<Stream>> connect_by_tcp(const std::string& address,
                                                Deadline deadline) {
-  const std::string cannot = "cannot connect to " + address + ": ";
+  const std::string cannot = "cannot connect to " + address;
   const auto resolved = resolve(address, deadline);
-  if (!resolved) return failure(cannot + resolved.error().message);
-  std::string why;
+  if (!resolved) return failure(cannot, resolved.error());
+  Error why;
   auto untried = std::ssize(*resolved);
   for (const Poco::Net::SocketAddress& to : *resolved) {
     // Divide the remaining time among the untried addresses, so that a silent
@@ -190,9 +194,9 @@ Result<std::unique_ptr<Stream>> connect_by_tcp(const std::string& address,
     auto stream = std::make_unique<TcpStream>();
     const auto connected = stream->connect(to, end);
     if (connected) return stream;
-    if (why.empty()) why = connected.error().message;
+    if (why.message.empty()) why = connected.error();
   }
-  return failure(cannot + why);
+  return failure(cannot, why);
 }
 
 }  // namespace raft

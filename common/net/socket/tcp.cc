@@ -70,7 +70,7 @@ Result<std::size_t> receive_some(int socket,
 tl::unexpected<Error> failure_of(int error) {
   switch (error) {
     case ETIMEDOUT:
-      return failure("timed out");
+      return failure("timed out", ErrorCause::kTimeout);
     case ECONNREFUSED:
       return failure("connection refused (no server there?)");
     case ECONNRESET:

@@ -199,7 +199,7 @@ Result<void> TlsSession::read_all(std::string& data) {
         has_ended_ = true;
         return {};
       default:
-        return failure(describe_error());
+        return tl::make_unexpected(describe_error());
     }
   }
 }
@@ -242,25 +242,31 @@ void TlsSession::take_output(std::string& output) {
   CHECK(taken == static_cast<int>(size));
 }
 
-std::string TlsSession::describe_error() const {
+Error TlsSession::describe_error() const {
   const unsigned long error = take_specific_error();
   const int reason = ERR_GET_REASON(error);
   if (reason == SSL_R_CERTIFICATE_VERIFY_FAILED) {
-    return "its certificate is refused: " + refusal_;
+    return {"its certificate is refused: " + refusal_,
+            ErrorCause::kCertificate};
   }
   if (reason == SSL_R_PEER_DID_NOT_RETURN_A_CERTIFICATE) {
-    return "it shows no certificate";
+    return {"it shows no certificate", ErrorCause::kCertificate};
   }
   // Read as a record's header, "HTTP/" has a wrong version and is too long.
   // Which of the two the library notices depends on its version.
   const bool is_too_long = reason == SSL_R_PACKET_LENGTH_TOO_LONG;
   const bool is_at_start = SSL_get_current_cipher(ssl_.get()) == nullptr;
   if (reason == SSL_R_WRONG_VERSION_NUMBER || (is_too_long && is_at_start)) {
-    return "it does not use TLS";
+    return {"it does not use TLS"};
   }
-  if (const char* const alert = describe_alert(reason)) return alert;
+  if (const char* const alert = describe_alert(reason)) {
+    return {alert, ErrorCause::kCertificate};
+  }
   const char* const text = ERR_reason_error_string(error);
-  return text == nullptr ? "the TLS connection broke" : text;
+  const bool is_revoked =
+      reason == SSL_AD_REASON_OFFSET + SSL_AD_CERTIFICATE_REVOKED;
+  return {text == nullptr ? "the TLS connection broke" : text,
+          is_revoked ? ErrorCause::kCertificate : ErrorCause::kOther};
 }
 
 }  // namespace raft

@@ -74,7 +74,7 @@ class TlsSession {
   std::string judge_client(X509* certificate);
   Result<void> read_all(std::string& data);
   void take_output(std::string& output);
-  std::string describe_error() const;
+  Error describe_error() const;
 
   const std::unique_ptr<SSL, Free> ssl_;
   bool only_nodes_ = false;

@@ -49,12 +49,13 @@ class TlsStream : public Stream {
             "the time ran out while this client waited for the server to "
             "confirm its "
             "certificate; a TLS proxy that sends no session ticket never "
-            "does, so allow it more than a second");
+            "does, so allow it more than a second",
+            ErrorCause::kCertificate);
       }
       if (!size || *size == 0) {
-        return failure(
-            (size ? "it ended the handshake" : size.error().message) +
-            (is_first ? "; does it use TLS?" : ""));
+        Error error = size ? Error{"it ended the handshake"} : size.error();
+        if (is_first) error.message += "; does it use TLS?";
+        return tl::make_unexpected(error);
       }
     }
   }
@@ -78,7 +79,7 @@ class TlsStream : public Stream {
       std::string output;
       const auto received = session_->receive(bytes, input, output);
       const auto sent = tcp_->send(output, deadline);
-      if (!received) return failure("no response: " + received.error().message);
+      if (!received) return failure("no response", received.error());
       if (!sent) return tl::make_unexpected(sent.error());
     }
     return input.size() - before;
@@ -124,7 +125,8 @@ class PendingTlsStream : public PendingStream {
     }
     std::string data;  // none before the first request
     const auto goes_on = stream_->receive_now(data);
-    if (!goes_on) return failure(error(goes_on.error().message));
+    if (!goes_on)
+      return failure("cannot connect to " + address_, goes_on.error());
     if (!*goes_on) return failure(error("it ended the handshake"));
     if (!stream_->session().is_open()) return nullptr;
     // A server that is not ours may accept a certificate silently.
@@ -178,7 +180,7 @@ Result<std::unique_ptr<Stream>> connect_by_tls_mode(
       stream->shake_hands(std::max(deadline, deadline_in_ms(handshake.ms_min)),
                           handshake.request_deadline);
   if (done) return stream;
-  return failure("cannot connect to " + address + ": " + done.error().message);
+  return failure("cannot connect to " + address, done.error());
 }
 
 }  // namespace raft
