@@ -44,8 +44,10 @@ class CompareTest(SiteTest):
             self.browser.driver.get(f"{self.site}diff/{number}.html#all")
             self.says("#title", f"\u2192 {stage}")  # Firefox may still show the page before.
             self.find("main.whole")
-            links = self.browser.value(f"{SEEN % 'h2 + p a:last-child'}.map((one) => one.hash)")
-            self.assertEqual([f"#part-{n + 1}" for n in range(len(self.headings()))], links)
+            links = self.browser.value(
+                f"{SEEN % '[id^=part] > h2 + p a:last-child'}.map((one) => one.hash)")
+            parts = [one for one in self.headings() if one.startswith("Part ")]
+            self.assertEqual([f"#part-{n + 1}" for n in range(len(parts))], links)
             without_lesson = self.browser.value(
                 f"{SEEN % 'main h2'}.filter((one) => !/^Lesson/.test(one.nextElementSibling"
                 ".textContent)).map((one) => one.textContent)")
@@ -58,6 +60,17 @@ class CompareTest(SiteTest):
         self.assertIn("voted_for", self.browser.value(
             f"{SEEN % 'td.add'}.filter((one) => one.getBoundingClientRect().bottom < innerHeight)"
             ".map((one) => one.textContent).join()"))
+
+    def test_membership_comes_first_and_one_entry_leads_to_the_code_for_operators(self):
+        self.browser.driver.get(self.site + "diff/8.html")
+        self.says("#parts [aria-current]", "1: Two majorities")
+        self.assertEqual(1, self.find("#parts").get_property("innerText").count("optional"))
+
+        self.browser.click("#parts a[href='#optional']")
+        self.browser.click("#optional a[href='#guard']")
+
+        self.says("#guard h3", "guard/")
+        self.says("#parts [aria-current]", "For operators")
 
     def test_the_chooser_compares_any_two_stages(self):
         self.browser.driver.get(self.site + "diff/6.html")

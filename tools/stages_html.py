@@ -12,8 +12,10 @@ from html import escape
 import stages_parts
 import stages_sections
 import stages_syntax
+from stages_files import EXTRAS
 
 FOLDED_MIN = 4  # A shorter stretch is shown, not folded.
+FOLD = "optional"  # The id of the section that lists the code for operators.
 
 TOOLS = pathlib.Path(__file__).resolve().parent
 STYLES = (TOOLS.parent / "learn/console/page/look.css", TOOLS / "stages_page.css")
@@ -87,6 +89,22 @@ def sections_of(new, groups, url_of):
                + "\n".join(map(file_html, files)))
 
 
+def folded_sections_of(new, groups, extras, url_of):
+    """The sections of the optional parts in `groups`, and of the folders of `extras`.
+    The first one is the list of the others."""
+    notes = f'<a href="{escape(url_of(new / EXTRAS))}">Notes on this code</a>'
+    sections = list(sections_of(new, groups, url_of))
+    for folder, title, about, files in stages_parts.by_folder(extras):
+        sections.append((folder.rstrip("/"), title,
+                         f'<h2>{title}</h2>\n<p>{notes}</p><p class="about">{about}</p>\n'
+                         + "\n".join(map(file_html, files))))
+    links = "".join(f'<li><a href="#{anchor}">{name.replace(" (optional)", "")}</a></li>'
+                    for anchor, name, _ in sections)
+    title = stages_parts.FOR_OPERATORS
+    return [(FOLD, title, f"<h2>{title}</h2>\n<p>No lesson needs this code. {notes}</p>"
+                          f"<ul>{links}</ul>"), *sections]
+
+
 def options(stages, chosen, first):
     """An <option> for each stage, whose values count from `first`."""
     return "".join(
@@ -101,18 +119,23 @@ def page(*comparison):
     return re.sub(r"\{\{ (\w+) \}\}", lambda name: values[name[1]], template)
 
 
-def fields(stages, old, new, groups, same, siblings, url_of=pathlib.Path.as_uri):
+def fields(stages, old, new, groups, extras, same, siblings, url_of=pathlib.Path.as_uri):
     """The HTML for each name in stages_page.html, on the page that compares the
     stages `old` and `new`, two of the directories `stages`.
 
-    `groups` has each part with its FileDiffs, or None with those in no part;
+    `groups` has each part with its FileDiffs, or None with those in no part.
+    `extras` has those of the code for operators. If there are any, they share one
+    entry of the page's list with the optional parts.
     `same` has the names of the files that do not change. `siblings` says which
     other pages are in the same folder: "steps" for those of each stage against
     the one before it, "all" for those of any two, or "none". url_of() gives the
     address of a chapter's Markdown file.
     """
-    found = list(sections_of(new, groups, url_of))
-    contents = [f'<a href="#{anchor}">{name}</a>' for anchor, name, _ in found]
+    optional = [group for group in groups if extras and group[0] and group[0].is_optional]
+    listed = list(sections_of(new, [one for one in groups if one not in optional], url_of))
+    folded = folded_sections_of(new, optional, extras, url_of) if extras else []
+    found = listed + folded
+    contents = [f'<a href="#{anchor}">{name}</a>' for anchor, name, _ in listed + folded[:1]]
     if len(found) > 1:
         contents.append('<a href="#all">All on one page</a>')
     sections = []
@@ -120,7 +143,9 @@ def fields(stages, old, new, groups, same, siblings, url_of=pathlib.Path.as_uri)
         onward = "".join(
             f'<p class="onward"><a class="button go" href="#{following}">Next: {name}</a></p>'
             for following, name, _ in found[n:n + 1])
-        sections.append(f'<section class="card" id="{anchor}">{html}{onward}</section>')
+        entry = anchor if n <= len(listed) else FOLD
+        sections.append(
+            f'<section class="card" id="{anchor}" data-entry="{entry}">{html}{onward}</section>')
     if same:
         sections.append(f'<p class="same">The same in both: {escape(", ".join(same))}.</p>')
     names = [stage.name for stage in stages]

@@ -8,7 +8,7 @@ function showSection() {
   const shown = sections.find(({id}) => `#${id}` === location.hash) ?? sections[0];
   for (const one of sections) one.hidden = !isWhole && one !== shown;
   for (const link of list.querySelectorAll("a")) {
-    const isCurrent = link.hash === (isWhole ? "#all" : `#${shown?.id}`);
+    const isCurrent = link.hash === (isWhole ? "#all" : `#${shown?.dataset.entry}`);
     link.removeAttribute("aria-current");
     if (!isCurrent) continue;
     link.setAttribute("aria-current", "true");
