@@ -1,5 +1,5 @@
 // A replica's features beyond Raft: watches (long polls), leases (keys with a
-// TTL), notes, stall detection, and limits on writes. See ../EXTRAS.md.
+// TTL), notes, stall detection, and limits on writes. See EXTRAS.md.
 //
 // An Extras owns their state, and each Replica::run() calls the hooks below. As
 // the replica's friend, it reads the store, proposes entries, responds to
