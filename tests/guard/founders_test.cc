@@ -3,16 +3,16 @@
 // waits again, and it remembers which command format its members support.
 #include <cstdint>
 
-#include "tests/guard/guarded.h"
+#include "tests/guard/guarded_cluster.h"
 #include "tests/support/test.h"
 
 namespace raft::founders_test {
 
-constexpr std::uint32_t kFormatOfAll = 3;  // in a ChangingCluster
+constexpr std::uint32_t kFormatOfAll = GuardedCluster::kFormat;
 
 // Node 2 of three gets a write from a leader that reports no founding.
-RaftNode follower_of_an_older_leader(Index stored_by_node_3) {
-  RaftNode node = node_on({}, {.id = kSelf});
+GuardedNode follower_of_an_older_leader(Index stored_by_node_3) {
+  GuardedNode node = guarded_node_on({});
   const Entry entry{.term = 1, .index = 1, .command = "a"};
   node.receive(
       {.from = 1,
@@ -24,7 +24,7 @@ RaftNode follower_of_an_older_leader(Index stored_by_node_3) {
 }
 
 TEST(new_cluster_waits_for_its_last_founder) {
-  ChangingCluster cluster({.founders = 3, .leader = kNoNode});
+  GuardedCluster cluster({.founders = 3, .leader = kNoNode});
   cluster.crash(3);
   cluster.lead(1);
   cluster.settle_heartbeats(2, 1);
@@ -41,7 +41,7 @@ TEST(new_cluster_waits_for_its_last_founder) {
 
 // No time passes, and nothing is written, between the founding and the crash.
 TEST(founding_and_format_outlive_a_restart_without_the_first_leader) {
-  ChangingCluster cluster({.founders = 3});
+  GuardedCluster cluster({.founders = 3});
   for (NodeId id = 1; id <= 3; ++id) cluster.crash(id);
 
   cluster.restart(2);
@@ -53,7 +53,7 @@ TEST(founding_and_format_outlive_a_restart_without_the_first_leader) {
 }
 
 TEST(founders_need_not_run_at_the_same_time) {
-  ChangingCluster cluster({.founders = 3, .leader = kNoNode});
+  GuardedCluster cluster({.founders = 3, .leader = kNoNode});
   cluster.crash(3);
   cluster.lead(1);
   cluster.settle_heartbeats(2, 1);
@@ -70,7 +70,7 @@ TEST(founders_need_not_run_at_the_same_time) {
 
 // Node 4 is down when node 5 first responds, and never hears from that node.
 TEST(leader_that_has_missed_the_founding_learns_of_it_from_a_follower) {
-  ChangingCluster cluster({.founders = 5, .leader = kNoNode});
+  GuardedCluster cluster({.founders = 5, .leader = kNoNode});
   cluster.crash(5);
   cluster.lead(1);
   cluster.crash(4);
@@ -87,7 +87,7 @@ TEST(leader_that_has_missed_the_founding_learns_of_it_from_a_follower) {
 
 // Node 3 rejects the entries. Its response also says that it is founded.
 TEST(response_of_a_founder_with_other_data_does_not_count) {
-  ChangingCluster cluster({.founders = 3, .leader = kNoNode});
+  GuardedCluster cluster({.founders = 3, .leader = kNoNode});
   cluster.crash(3);
   cluster.lead(1);
 
@@ -102,7 +102,7 @@ TEST(response_of_a_founder_with_other_data_does_not_count) {
 }
 
 TEST(cluster_goes_on_without_a_founder_that_is_removed) {
-  ChangingCluster cluster({.founders = 3, .leader = kNoNode});
+  GuardedCluster cluster({.founders = 3, .leader = kNoNode});
   cluster.crash(3);
   cluster.lead(1);
 
@@ -115,7 +115,7 @@ TEST(cluster_goes_on_without_a_founder_that_is_removed) {
 
 // Node 3 was downgraded while the others were down.
 TEST(report_of_a_member_overrides_the_remembered_format) {
-  ChangingCluster cluster({.founders = 3});
+  GuardedCluster cluster({.founders = 3});
   for (NodeId id = 1; id <= 3; ++id) cluster.crash(id);
   cluster.restart(1);
   cluster.restart(2);

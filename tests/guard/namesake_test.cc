@@ -3,7 +3,7 @@
 // 31 is a copy, or node 3 after a restart.
 #include <set>
 
-#include "tests/guard/guarded.h"
+#include "tests/guard/guarded_nodes.h"
 #include "tests/support/test.h"
 
 namespace raft::namesake_test {
@@ -11,13 +11,10 @@ namespace raft::namesake_test {
 constexpr std::uint32_t kKnown = 30;
 constexpr std::uint32_t kOther = 31;
 
-RaftNode node_with(NodeId id, std::uint32_t process) {
-  GuardedOptions options = raft_options_of({.id = id});
-  options.cluster_number = 0;
+GuardedNode node_with(NodeId id, std::uint32_t process) {
+  GuardedOptions options = guarded_options_of({.id = id});
   options.process = process;
-  return RaftNode(options,
-                  {.hard_state = {.current_term = kTerm},
-                   .log = with_members(RaftLog(), founded_by(3))});
+  return guarded_node_on({.hard_state = {.current_term = kTerm}}, options);
 }
 
 // A program that uses the guard as a library need not draw the numbers.
@@ -46,7 +43,7 @@ struct Fixture : Test {
   // Lets `process` ask for a vote as node 3, and returns the voter's messages.
   // The last is the result. Before it may come a probe, which asks who runs at
   // node 3's address.
-  std::vector<Envelope> campaign(std::uint32_t process) {
+  std::vector<Letter> campaign(std::uint32_t process) {
     voter_.receive({.from = 3,
                     .to = kSelf,
                     .message = favored({.term = ++term_, .candidate_id = 3}),
@@ -55,18 +52,18 @@ struct Fixture : Test {
   }
 
   bool wins(std::uint32_t process) {
-    const Envelope result = campaign(process).back();
+    const Letter result = campaign(process).back();
     return std::get<RequestVoteResult>(result.message).vote_granted;
   }
 
   // Lets `process`, which runs at node 3's address, answer the voter's probe.
-  void answer(const Envelope& question, std::uint32_t process) {
-    RaftNode node = node_with(3, process);
+  void answer(const Letter& question, std::uint32_t process) {
+    GuardedNode node = node_with(3, process);
     node.receive(question);
     voter_.receive(messages_of(next_output(node)).front());
   }
 
-  RaftNode voter_ = node_with(kSelf, 20);
+  GuardedNode voter_ = node_with(kSelf, 20);
   Term term_ = kTerm;
 };
 
@@ -78,8 +75,8 @@ TEST(vote_is_for_the_process_at_the_address_of_the_member) {
 TEST(copy_of_a_member_is_told_and_stops) {
   answer(campaign(kOther).front(), kKnown);
 
-  const Envelope result = campaign(kOther).back();
-  RaftNode copy = node_with(3, kOther);
+  const Letter result = campaign(kOther).back();
+  GuardedNode copy = node_with(3, kOther);
   copy.receive(result);
 
   CPPUNIT_ASSERT(next_output(copy).objection.value().must_stop);
@@ -87,7 +84,7 @@ TEST(copy_of_a_member_is_told_and_stops) {
 }
 
 TEST(candidate_that_may_be_a_copy_changes_no_term) {
-  RaftNode voter = node_with(kSelf, kKnown);
+  GuardedNode voter = node_with(kSelf, kKnown);
 
   voter.receive({.from = 3,
                  .to = kSelf,
@@ -101,9 +98,9 @@ TEST(candidate_that_may_be_a_copy_changes_no_term) {
 // the vote, which waits for the disk. Then the vote reaches the wrong process,
 // which must ignore it.
 TEST(vote_counts_only_for_the_process_that_it_is_for) {
-  const Envelope vote = campaign(kKnown).back();
+  const Letter vote = campaign(kKnown).back();
   for (const std::uint32_t process : {kOther, kKnown}) {
-    RaftNode node = node_with(3, process);
+    GuardedNode node = node_with(3, process);
     node.receive(vote);
     CPPUNIT_ASSERT_EQUAL(process == kKnown ? term_ : kTerm,
                          node.current_term());

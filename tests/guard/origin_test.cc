@@ -6,7 +6,7 @@
 #include <variant>
 #include <vector>
 
-#include "tests/guard/guarded.h"
+#include "tests/guard/guarded_cluster.h"
 #include "tests/support/expect_part.h"
 #include "tests/support/test.h"
 
@@ -21,21 +21,22 @@ constexpr Origin kRestored = {.backup = 5};
 constexpr EntryId kBackupEnd = {.index = 3, .term = 2};
 
 // Node 2 of three, whose log has two entries.
-RaftNode node_with(Origin origin) {
-  return node_on({.hard_state = {.current_term = kTerm},
-                  .entries = entries_of(1, {1, 3}),
-                  .memory = {.origin = origin}},
-                 {.id = kSelf});
+GuardedNode node_with(Origin origin) {
+  return guarded_node_on({.hard_state = {.current_term = kTerm},
+                          .entries = entries_of(1, {1, 3}),
+                          .memory = {.origin = origin}});
 }
 
-Envelope from_leader(Origin origin, AppendEntries args = append(2, 3)) {
-  return to_member({.from = kLeader,
-                    .to = kSelf,
-                    .message = std::move(args),
-                    .origin = origin});
+// The leader counts node 2 among its members.
+Letter from_leader(Origin origin, AppendEntries args = append(2, 3)) {
+  return {.from = kLeader,
+          .to = kSelf,
+          .message = std::move(args),
+          .origin = origin,
+          .guard = {.stored = {{kSelf, 0}}}};
 }
 
-Envelope from_candidate(Origin origin) {
+Letter from_candidate(Origin origin) {
   return {.from = 3,
           .to = kSelf,
           .message = favored({.term = kTerm + 1,
@@ -59,21 +60,21 @@ void set_sender(Message& message, NodeId id) {
   if (auto* args = std::get_if<RequestVote>(&message)) args->candidate_id = id;
 }
 
-bool grants(RaftNode node, const Envelope& request) {
+bool grants(GuardedNode node, const Letter& request) {
   node.receive(request);
   const auto answers = messages_of(next_output(node));
   CPPUNIT_ASSERT_EQUAL(std::size_t{1}, answers.size());
   return std::get<RequestVoteResult>(answers.front().message).vote_granted;
 }
 
-const Origin& origin(const Compactions& cluster, NodeId id) {
-  return cluster.whole_disk(id).memory.origin;
+const Origin& origin(GuardedCluster& cluster, NodeId id) {
+  return cluster.disk(id).memory.origin;
 }
 
 // Three nodes that are started for the first time, one after the other.
-class NewCluster : public Compactions {
+class NewCluster : public GuardedCluster {
  public:
-  NewCluster() : Compactions({.term = 1}) {
+  NewCluster() : GuardedCluster({.leader = kNoNode}) {
     for (NodeId id = 1; id <= 3; ++id) crash(id);
   }
 
@@ -96,7 +97,7 @@ TEST(restore_that_reaches_one_node_of_three_costs_no_write) {
   cluster.restart(2);
   cluster.restart(3);
   cluster.elect(2, {3});
-  cluster.write(2, {"x"});
+  cluster.write(2, "x");
   cluster.start_with(1, 5);
 
   cluster.campaign_in_new_term(1, {2, 3});
@@ -105,8 +106,8 @@ TEST(restore_that_reaches_one_node_of_three_costs_no_write) {
   cluster.settle_heartbeats(1, 2);
 
   CPPUNIT_ASSERT_EQUAL(std::string("x"), cluster.state(2));
-  expect_part("its log began with backup 5,", cluster.end(1));
-  expect_part("node 2 began empty, as cluster", cluster.end(1));
+  expect_part("its log began with backup 5,", cluster.stop_reason(1));
+  expect_part("node 2 began empty, as cluster", cluster.stop_reason(1));
 }
 
 TEST(restored_node_gives_empty_ones_its_data) {
@@ -127,19 +128,19 @@ TEST(node_of_the_first_restoration_is_no_member_of_the_second) {
   NewCluster cluster;
   for (NodeId id = 1; id <= 3; ++id) cluster.start_with(id, 5);
   cluster.lead(1, {2, 3});
-  cluster.write(1, {"first"});
+  cluster.write(1, "first");
   for (NodeId id = 1; id <= 3; ++id) cluster.crash(id);
 
   cluster.start_with(1, 5);
   cluster.start_with(2, 5);
   cluster.lead(1, {2});
-  cluster.write(1, {"second"});
+  cluster.write(1, "second");
   cluster.restart(3);
   cluster.settle_heartbeats(1, 1);
 
   CPPUNIT_ASSERT_EQUAL(std::string("a b second"), cluster.state(1));
-  expect_part("began with backup 5, as cluster", cluster.end(3));
-  CPPUNIT_ASSERT_EQUAL(std::string(), cluster.end(2));
+  expect_part("began with backup 5, as cluster", cluster.stop_reason(3));
+  CPPUNIT_ASSERT_EQUAL(std::string(), cluster.stop_reason(2));
 }
 
 TEST(two_backups_that_end_at_the_same_entry_are_two_clusters) {
@@ -150,8 +151,8 @@ TEST(two_backups_that_end_at_the_same_entry_are_two_clusters) {
 
   cluster.lead(1, {2});
 
-  expect_part("its log began with backup 6,", cluster.end(3));
-  expect_part("node 1 began with backup 5,", cluster.end(3));
+  expect_part("its log began with backup 6,", cluster.stop_reason(3));
+  expect_part("node 1 began with backup 5,", cluster.stop_reason(3));
 }
 
 // Until an entry is committed, each first leader picks its own cluster number.
@@ -183,7 +184,7 @@ TEST(first_leaders_that_have_failed_elect_one_of_them_5_2) {
   cluster.restart(2);
 
   cluster.lead(2, {1});
-  cluster.write(2, {"x"});
+  cluster.write(2, "x");
   cluster.settle_heartbeats(1, 2);
 
   CPPUNIT_ASSERT_EQUAL(std::string("x"), cluster.state(1));
@@ -199,7 +200,7 @@ TEST(first_leader_that_has_failed_votes_for_a_later_one_5_4) {
   cluster.crash(3);
   cluster.drop_all();
   cluster.lead(1, {2});
-  cluster.write(1, {"x"});
+  cluster.write(1, "x");
   cluster.crash(1);
 
   cluster.restart(3);
@@ -238,16 +239,16 @@ TEST(of_two_first_leaders_the_later_one_counts) {
   cluster.crash(2);
   cluster.lead(1, {3});
 
-  CPPUNIT_ASSERT_EQUAL(std::string(), cluster.end(1));
-  CPPUNIT_ASSERT_EQUAL(std::string(), cluster.end(3));
+  CPPUNIT_ASSERT_EQUAL(std::string(), cluster.stop_reason(1));
+  CPPUNIT_ASSERT_EQUAL(std::string(), cluster.stop_reason(3));
   CPPUNIT_ASSERT(origin(cluster, 1) == origin(cluster, 3));
 }
 
 TEST(late_message_of_a_failed_first_leader_does_no_harm) {
-  RaftNode node = node_with(kOwnForEver);
+  GuardedNode node = node_with(kOwnForEver);
 
   node.receive(from_leader(kOther));
-  const Output output = next_output(node);
+  const GuardedOutput output = next_output(node);
 
   CPPUNIT_ASSERT(output.objection.has_value());
   CPPUNIT_ASSERT(!output.objection->must_stop);
@@ -261,7 +262,7 @@ TEST(late_message_of_a_failed_first_leader_does_no_harm) {
 // adopts the term, nor objects that the message comes from another cluster.
 TEST(message_whose_term_is_far_ahead_changes_nothing) {
   for (Message& message : one_of_each_kind()) {
-    RaftNode node = node_with(kOwnForEver);
+    GuardedNode node = node_with(kOwnForEver);
     std::visit([](auto& any) { any.term = Term{1} << 33; }, message);
     set_sender(message, kLeader);
 
@@ -269,7 +270,7 @@ TEST(message_whose_term_is_far_ahead_changes_nothing) {
                   .to = kSelf,
                   .message = message,
                   .origin = kOtherForEver});
-    const Output output = node.take_output();
+    const GuardedOutput output = node.take_output();
 
     CPPUNIT_ASSERT(output.objection == std::nullopt);
     CPPUNIT_ASSERT(output.write == std::nullopt);
@@ -281,7 +282,7 @@ TEST(message_whose_term_is_far_ahead_changes_nothing) {
 // A node that refuses a candidate with another cluster number does not advise
 // replacing its own data, because the wrong data may well be the candidate's.
 TEST(healthy_node_does_not_advise_to_delete_its_data) {
-  RaftNode node = node_with(kOwnForEver);
+  GuardedNode node = node_with(kOwnForEver);
 
   node.receive(from_candidate(kOther));
   const std::string reason = next_output(node).objection.value().reason;
@@ -294,7 +295,7 @@ TEST(healthy_node_does_not_advise_to_delete_its_data) {
 // committed anything. Otherwise that former leader would reject each leader of
 // the other nodes.
 TEST(later_term_of_a_failed_first_leader_is_adopted_5_1) {
-  RaftNode node = node_with(kOwnForEver);
+  GuardedNode node = node_with(kOwnForEver);
   const Term later = node.current_term() + 1;
 
   node.receive({.from = kLeader,
@@ -310,7 +311,7 @@ TEST(later_term_of_a_failed_first_leader_is_adopted_5_1) {
 // as long as this node knows no leader.
 TEST(term_of_a_candidate_counts_if_it_may_vote_for_this_node_5_1) {
   for (const Origin& other : {kOther, kOtherForEver, kRestored}) {
-    RaftNode node = node_with(kOwnForEver);
+    GuardedNode node = node_with(kOwnForEver);
 
     node.receive(from_candidate(other));
 
@@ -321,7 +322,7 @@ TEST(term_of_a_candidate_counts_if_it_may_vote_for_this_node_5_1) {
 }
 
 TEST(candidate_of_another_origin_deposes_no_leader) {
-  RaftNode node = node_with(kOwnForEver);
+  GuardedNode node = node_with(kOwnForEver);
   node.receive(from_leader(kOwnForEver));
 
   node.receive(from_candidate(kOther));
@@ -332,12 +333,12 @@ TEST(candidate_of_another_origin_deposes_no_leader) {
 // A node that must stop drops even a vote that it has just granted, because
 // with the wrong data it might elect a candidate that lacks committed entries.
 TEST(node_that_must_stop_says_nothing_else) {
-  RaftNode node = node_with(kOwnForEver);
+  GuardedNode node = node_with(kOwnForEver);
 
   node.receive(from_candidate(kOwnForEver));
   node.receive(from_leader(kOtherForEver));
   node.receive(from_leader(kOther));
-  const Output output = node.take_output();
+  const GuardedOutput output = node.take_output();
 
   CPPUNIT_ASSERT(output.objection->must_stop);
   CPPUNIT_ASSERT(messages_of(output).empty());
@@ -347,7 +348,7 @@ TEST(older_program_has_no_number_and_takes_part) {
   for (const auto& [own, other] :
        {std::pair(kOwnForEver, Origin()), std::pair(Origin(), kOwnForEver)}) {
     CPPUNIT_ASSERT(grants(node_with(own), from_candidate(other)));
-    RaftNode follower = node_with(own);
+    GuardedNode follower = node_with(own);
     follower.receive(from_leader(other));
     CPPUNIT_ASSERT_EQUAL(kLeader, follower.leader());
     CPPUNIT_ASSERT(next_output(follower).objection == std::nullopt);
@@ -358,10 +359,16 @@ TEST(older_program_has_no_number_and_takes_part) {
 // while older and newer versions lead in turn, two leaders could pick different
 // numbers for it.
 TEST(cluster_of_an_older_program_gets_no_number) {
-  Compactions cluster({.term = 2, .logs = {{1, 1}, {1, 1}, {1, 1}}});
+  NewCluster cluster;
+  for (NodeId id = 1; id <= 3; ++id) {
+    cluster.disk(id) = {.hard_state = {.current_term = 2},
+                        .entries = entries_of(1, {1, 1})};
+    cluster.restart(id);
+  }
 
-  cluster.elect_and_settle(1, {2, 3});
-  cluster.write(1, {"x"});
+  cluster.elect(1, {2, 3});
+  cluster.settle_heartbeats(1, 1);
+  cluster.write(1, "x");
 
   for (NodeId id = 1; id <= 3; ++id) {
     CPPUNIT_ASSERT(origin(cluster, id) == Origin());
@@ -373,7 +380,7 @@ TEST(first_start_may_be_hours_later) {
   cluster.restart(1);
   cluster.restart(2);
   cluster.lead(1, {2});
-  cluster.write(1, {"x"});
+  cluster.write(1, "x");
   cluster.crash(1);
 
   cluster.restart(3);

@@ -1,19 +1,15 @@
 """Which stages have this folder's suites: see //tests:suites.bzl."""
 
-load("//tools:cc.bzl", "combined_library", "each_stage")
+load("//tools:cc.bzl", "each_stage", "raft_cc_library")
 load("//tools:suites.bzl", "suite", "test_program")
 
 def guard_suites():
     """The guard and the core together, as a cluster driven by hand."""
-
-    # The helpers of the core's suites, with a guard before each node.
     each_stage(
-        name = "paper_guarded_helpers",
-        folder = "//tests/paper",
-        srcs = ["hand_driven.cc", "compactions.cc", "changing_cluster.cc"],
+        name = "guarded_cluster",
+        folder = "//tests/guard",
         since = 8,
-        rule = combined_library,
-        copts = ["-include", "tests/guard/guarded.h"],
+        rule = raft_cc_library,
         testonly = True,
         deps = ["//tests/guard:headers"],
         of = "guard",
@@ -30,7 +26,7 @@ def guard_suites():
             suite("namesake_test", since = 8),
         ],
         folder = "//tests/guard",
-        deps = [":paper_guarded_helpers"],
+        deps = [":guarded_cluster"],
         of = "guard",
         files = ["guard/*"],
     )
