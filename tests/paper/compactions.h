@@ -56,13 +56,6 @@ class Compactions : public Elections {
     disks_.erase(id);
   }
 
-  // Founds the node's log anew, after a backup with that checksum, which holds
-  // the commands up to the entry `last`. REQUIRES: the node is down.
-  void restore(NodeId id,
-               std::uint32_t backup,
-               EntryId last,
-               const std::string& commands);
-
   // The node gets its leader's snapshots, but does not load them until it is
   // told to. Then it loads the one that has waited longest.
   void hold_loads(NodeId id) { loads_[id]; }
@@ -118,9 +111,6 @@ class Compactions : public Elections {
   std::vector<Envelope> held_chunks_;
   std::map<NodeId, std::size_t> chunks_;
   std::map<NodeId, std::size_t> begun_;
-#if RAFT_GUARDED
-  std::uint32_t starts_ = 0;  // gives each start its own cluster number
-#endif
 };
 
 inline const InstallSnapshot& chunk_in(const Envelope& envelope) {

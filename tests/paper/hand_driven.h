@@ -97,10 +97,6 @@ class HandDriven {
   // What is stored is lost too. REQUIRES: the node is down.
   virtual void wipe_disk(NodeId id);
 
-  // Why the node has stopped for good: see Output::objection. Empty if it has
-  // not, since it last started.
-  const std::string& end(NodeId id) const { return servers_.at(id).end; }
-
   // How many messages were sent, and bytes of commands in them.
   std::size_t sent(NodeId from, NodeId to) { return sent_[{from, to}]; }
   std::size_t command_bytes_sent() const { return command_bytes_sent_; }
@@ -126,7 +122,6 @@ class HandDriven {
     std::vector<Output> outputs = {};
     bool is_held = false;
     std::optional<Write> write = {};  // under way, if the disk is held
-    std::string end = {};
   };
 
   NodeSpec spec_of(NodeId id) const;
