@@ -1,6 +1,8 @@
 // The order in which a client asks its servers, before and after failures.
 #include "common/client/server_order.h"
 
+#include <optional>
+
 #include "common/client/client.h"
 #include "tests/support/equal.h"
 #include "tests/support/http_script.h"
@@ -73,21 +75,34 @@ TEST(a_server_that_fails_out_of_turn_is_left_out_of_the_round) {
   ASSERT_EQUAL("b", order_.next());
 }
 
+// Tells its status, and hangs up on any other request. It never says that it is
+// ready, because a client that hears this late forgets an earlier failure.
+void tell_only_the_status(ScriptedServer::Connection& connection) {
+  if (connection.drop_head("GET /v1/status ")) {
+    connection.send(
+        bytes_of({.body = R"({"id":2,"cluster_id":"c","commit_index":1})"}));
+  }
+  receive_request(connection);
+}
+
 TEST(a_client_and_its_copies_avoid_a_server_that_has_failed) {
-  const ScriptedNode broken({receive_request});
+  const ScriptedServer broken({tell_only_the_status});
   const ScriptedNode healthy({answering_always({.body = "{}"})});
-  Client client({broken.address(), healthy.address()}, 60'000);
+  std::optional<Client> client;
+  // Each try has a new client, because one whose opening round the server has
+  // missed avoids it from the start.
   wait_until("a read at the broken server", [&] {
-    client.get("k");
-    return !broken.received().empty();
+    client.emplace(std::vector{broken.address(), healthy.address()}, 60'000);
+    client->get("k");
+    return !lines_with(broken, "GET /v1/kv/k").empty();
   });
 
   for (int i = 0; i < 20; ++i) {
-    ASSERT_EQUAL(Outcome::kDone, client.get("k").outcome);
-    ASSERT_EQUAL(Outcome::kDone, client.with_timeout(60'000).get("k").outcome);
+    ASSERT_EQUAL(Outcome::kDone, client->get("k").outcome);
+    ASSERT_EQUAL(Outcome::kDone, client->with_timeout(60'000).get("k").outcome);
   }
 
-  ASSERT_EQUAL(1U, broken.connections());
+  ASSERT_EQUAL(1U, lines_with(broken, "GET /v1/kv/k").size());
 }
 
 }  // namespace raft::server_order_test
