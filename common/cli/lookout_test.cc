@@ -22,8 +22,12 @@ HttpResponse leading(int id, int term) {
 // and for one check. Only then does the second node come up.
 TEST(checks_keep_their_connection_until_the_server_is_left_behind) {
   std::atomic<int> checks = 0;
+  std::atomic<int> connections_for_checks = 0;
   const ScriptedServer first({[&](ScriptedServer::Connection& connection) {
-    while (const auto request = receive_request(connection)) {
+    auto request = receive_request(connection);
+    // The client's other connections begin with a request for the status.
+    if (request && request->target == "/readyz") ++connections_for_checks;
+    for (; request; request = receive_request(connection)) {
       if (request->target == "/readyz") {
         connection.send(bytes_of({.status = ++checks <= 2 ? 200 : 503}));
       } else if (request->method == "GET") {
@@ -41,7 +45,7 @@ TEST(checks_keep_their_connection_until_the_server_is_left_behind) {
 
   ASSERT_EQUAL(Outcome::kDone, reply.outcome);
   ASSERT_EQUAL(1U, lines_with(second, "PUT").size());
-  ASSERT_EQUAL(2U, first.connections());
+  ASSERT_EQUAL(1, connections_for_checks.load());
 }
 
 }  // namespace raft::lookout_test

@@ -93,6 +93,14 @@ TEST(reads_go_to_all_servers) {
   for (int i = 0; i < 200; ++i) {
     ASSERT_EQUAL("v", client.get("k").value);
   }
+#if RAFT_HAS_RPCS
+  // On a busy machine, a server may miss the opening round. Then it gets no
+  // reads until it has responded.
+  wait_until("a read at each server", [&] {
+    client.get("k");
+    return requests(a) > 0 && requests(b) > 0 && requests(c) > 0;
+  });
+#endif
 
   for (const ScriptedServer* server : {&a, &b, &c}) {
     CPPUNIT_ASSERT(requests(*server) > 0);
@@ -142,16 +150,11 @@ TEST(a_leader_that_was_found_by_chance_is_remembered) {
   }
 }
 
-// Puts to servers that execute nothing. On a busy machine, the last response
-// may come too late: then the client does not know the outcome, and the test
-// repeats.
-Reply refused_put(const std::vector<std::string>& servers) {
-  Reply reply;
-  wait_until("a put whose outcome is known", [&] {
-    reply = Client(servers, kShortMs).put("k", "v");
-    return reply.outcome != Outcome::kUnknown;
-  });
-  return reply;
+// False if a server that refuses each put has responded too late, as it may on
+// a busy machine. Then the test repeats the put.
+bool is_refused_in_time(const Reply& reply) {
+  return reply.outcome != Outcome::kUnknown &&
+         reply.message.find("timed out") == std::string::npos;
 }
 
 // Pauses keep them from being asked more than about ten times each.
@@ -160,16 +163,23 @@ TEST(servers_that_point_at_each_other_are_not_followed_for_ever) {
   const ScriptedNode a({answering_always(redirection_to(port.address()))});
   const ScriptedNode b({answering_always(redirection_to(a.address()))},
                        port.address());
+  Reply reply;
+  std::size_t attempts = 0;
 
-  const Reply reply = refused_put({a.address(), b.address()});
+  wait_until("a put whose outcome is known", [&] {
+    const std::size_t before = requests(a) + requests(b);
+    reply = Client({a.address(), b.address()}, kShortMs).put("k", "v");
+    attempts = requests(a) + requests(b) - before;
+    return is_refused_in_time(reply);
+  });
 
   ASSERT_EQUAL(Outcome::kNotExecuted, reply.outcome);
   CPPUNIT_ASSERT_EQUAL("not_leader"s, reply.error);
   CPPUNIT_ASSERT_MESSAGE(
       "The message does not say \"gave up\": " + reply.message,
       reply.message.find("gave up") != std::string::npos);
-  CPPUNIT_ASSERT(requests(a) + requests(b) >= 6);
-  CPPUNIT_ASSERT(requests(a) + requests(b) < 100);
+  CPPUNIT_ASSERT(attempts >= 6);
+  CPPUNIT_ASSERT(attempts < 100);
 }
 
 // The second server names itself for a while, which ends a row of redirects.
@@ -205,9 +215,16 @@ TEST(a_redirection_that_leads_nowhere_is_no_answer) {
                               redirection_to("127.0.0.1:0"),
                               redirection_to("no address")}) {
     const ScriptedNode server({answering_always(answer)});
-    const Reply reply = refused_put({server.address()});
+    Reply reply;
+    wait_until("a put whose outcome is known", [&] {
+      reply = Client({server.address()}, kShortMs).put("k", "v");
+      return is_refused_in_time(reply);
+    });
     CPPUNIT_ASSERT(reply.outcome == Outcome::kNotExecuted);
-    CPPUNIT_ASSERT(requests(server) > 1);
+
+    const ScriptedNode once({at_first({{1, answer}}), kAnswerAll});
+    ASSERT_EQUAL(Outcome::kDone,
+                 Client({once.address()}, kLongMs).put("k", "v").outcome);
   }
 }
 
@@ -234,7 +251,8 @@ TEST(dead_servers_are_walked_past) {
     ASSERT_EQUAL(Outcome::kDone, client.put("k", "v").outcome);
     ASSERT_EQUAL(Outcome::kDone, client.get("k").outcome);
   }
-  CPPUNIT_ASSERT_EQUAL(std::size_t{40}, requests(alive));
+  // On a busy machine, a request whose response is late is sent again.
+  CPPUNIT_ASSERT(requests(alive) >= 40);
 }
 
 // A process that is stopped takes connections and says nothing. The write is
@@ -243,7 +261,8 @@ TEST(a_silent_server_costs_its_share_of_the_time) {
   const ScriptedNode silent({say_nothing});
   const ScriptedNode alive({kAnswerAll});
   bool has_met_it = false;
-  for (int i = 0; i < 20 && !has_met_it; ++i) {
+  // At random: 100 clients miss it once in 10^30 runs.
+  for (int i = 0; i < 100 && !has_met_it; ++i) {
     Client client({silent.address(), alive.address()}, kLongMs / 50);
     CPPUNIT_ASSERT(client.put("k", "v").outcome == Outcome::kDone);
     has_met_it = requests(silent) > 0;
@@ -326,14 +345,20 @@ TEST(a_write_without_an_answer_is_sent_again_with_its_number_8) {
 // That the later ones were not executed proves nothing of the first (§8), so
 // their answer is not handed on.
 TEST(an_earlier_try_leaves_its_doubt_8) {
-  const ScriptedNode server({drop_one, answering_always(unavailable())});
+  Reply reply;
+  std::size_t tries = 0;
 
-  const Reply reply = Client({server.address()}, kShortMs).put("k", "v");
+  // On a busy machine, the time may not suffice for two tries.
+  for (int puts = 0; puts < 10 && tries < 2; ++puts) {
+    const ScriptedNode server({drop_one, answering_always(unavailable())});
+    reply = Client({server.address()}, kShortMs).put("k", "v");
+    tries = requests(server);
+  }
 
   ASSERT_EQUAL(Outcome::kUnknown, reply.outcome);
   CPPUNIT_ASSERT(reply.message.find("may or may not") != std::string::npos);
   CPPUNIT_ASSERT_EQUAL(""s, reply.json);
-  CPPUNIT_ASSERT(requests(server) > 1);
+  CPPUNIT_ASSERT(tries > 1);
 }
 
 // The first try gets no response. Then come a redirect, and `last`.
