@@ -79,7 +79,7 @@ class ShellSession:
         self.shell = subprocess.Popen(
             ["bash", "--noprofile", "--norc", "--noediting", "-i"], cwd=directory,
             env={**environment, "PS1": "", "PS2": "", "HISTFILE": "", "TERM": "xterm",
-                 "GIT_PAGER": "cat",  # Nobody could quit a pager.
+                 "PAGER": "cat", "GIT_PAGER": "cat",  # Nobody could quit a pager.
                  "PROMPT_COMMAND": "export -n PROMPT_COMMAND; " + PROMPT_COMMAND},
             stdin=self.keyboard.slave, stdout=self.keyboard.slave,
             stderr=self.keyboard.slave, start_new_session=True)
