@@ -25,8 +25,8 @@ const std::vector<OptionSpec>& specs() {
       "Timeout for the whole command, in milliseconds; bench: for each "
       "request (10000).";
   static const std::string kBackupAdvice =
-      "For a backup, stop the nodes, start that stage's server with their "
-      "--data-dir, and use its client";
+      "For a backup, stop the nodes, start that stage's server with a copy of "
+      "their --data-dir, and use its client";
   static const std::vector<OptionSpec> table = {
       OptionSpec("server HOST:PORT", "The server.", "stage0_kv")
           .from(
