@@ -159,9 +159,10 @@ Result<void> TlsSession::receive(std::string_view bytes,
   // With no expected host set, a handshake would accept any host's certificate.
   if (rejected_host_) {
     return failure("OpenSSL rejects the host name " +
-                   quoted_for_log(*rejected_host_) +
-                   "; use another name or an IP address that the server's "
-                   "certificate has");
+                       quoted_for_log(*rejected_host_) +
+                       "; use another name or an IP address that the server's "
+                       "certificate has",
+                   ErrorCause::kCertificate);
   }
   if (is_open() && !bytes.empty()) has_shown_certificate_ = false;
   if (only_nodes_ && is_open() &&

@@ -231,6 +231,7 @@ TEST(a_host_name_that_openssl_rejects_fails_the_connection) {
       "OpenSSL rejects the host name \"db.test\\u0000x\"; use another name or "
       "an IP address that the server's certificate has"s,
       begun.error().message);
+  CPPUNIT_ASSERT(begun.error().cause == ErrorCause::kCertificate);
   CPPUNIT_ASSERT_EQUAL(""s, client.output);
 }
 
