@@ -10,7 +10,8 @@ namespace raft {
 namespace {
 
 // An error response ends with this text and the caller's cluster id, from which
-// the caller learns that its cluster was replaced.
+// the caller learns that its cluster was replaced. Released nodes send and read
+// it, so these words are a part of the protocol, and must not change.
 constexpr char kRestored[] = ", which was restored from a backup of ";
 
 constexpr char kDanger[] =
