@@ -378,12 +378,13 @@ class LauncherTest(unittest.TestCase):
         os.chmod(file.name, 0o700)
         ports = console_process.Ports()
         self.addCleanup(ports.release)
-        process = subprocess.Popen(
+        process = Process(
             ["script", "-qec", f"exec {console_process.STAGES[-1]}/server --console "
              f"--log-level none --base-port {ports.base}", "/dev/null"],
             env={"HOME": home, "PATH": f"{home}:/usr/bin:/bin", "DISPLAY": ":",
                  "CODESPACE_NAME": "x", "GITHUB_CODESPACES_PORT_FORWARDING_DOMAIN": "ports.test"},
             stdin=subprocess.PIPE, stdout=subprocess.PIPE, bufsize=0)
+        self.addCleanup(process.end)
         address = f"https://x-{ports.base}.ports.test/#"
         while not process.stdout.readline().startswith(address.encode()):
             self.assertIsNone(process.poll())
