@@ -121,6 +121,11 @@ void compare(const Story& story,
 }
 
 int run(const std::vector<std::string>& words) {
+  if (stages().empty()) {
+    exit_with_usage(
+        "this directory has no stage's server. Start this program with "
+        "`bazel run //tests:compare --`");
+  }
   if (words == std::vector<std::string>{"--table"}) {
     std::printf("%s", table().c_str());
     return 0;

@@ -225,7 +225,7 @@ std::string name_of(Outcome outcome) {
     case Outcome::kWaits:
       return "waits";
     case Outcome::kLosesData:
-      return "**loses data**";
+      return "loses data";
     case Outcome::kDoesNotApply:
       return "–";
   }
@@ -320,7 +320,8 @@ std::string table() {
   for (const Story& story : stories()) {
     text += "| " + story.event + " |";
     for (const Outcome outcome : story.declared) {
-      text += " " + name_of(outcome) + " |";
+      const std::string stress = outcome == Outcome::kLosesData ? "**" : "";
+      text += " " + stress + name_of(outcome) + stress + " |";
     }
     text += "\n";
   }
@@ -330,7 +331,7 @@ std::string table() {
 std::vector<std::string> stages() {
   std::vector<std::string> found;
   for (const auto& entry : std::filesystem::directory_iterator(".")) {
-    if (std::filesystem::exists(entry.path() / "server")) {
+    if (std::filesystem::is_regular_file(entry.path() / "server")) {
       found.push_back(entry.path().filename());
     }
   }

@@ -26,7 +26,7 @@ struct Story {
   std::vector<Outcome> declared = {};  // indexed by the stage's number
 };
 
-// "works", "waits", "**loses data**" or "–", as the table has it.
+// "works", "waits", "loses data" or "–".
 std::string name_of(Story::Outcome outcome);
 
 // Returns all stories, in the order of the table's rows.
