@@ -3,12 +3,17 @@
 // says that a message was lost, because a call may fail after its request has
 // arrived.
 //
+// A follower may never call the node again. So a request of that node also ends
+// the outage, without a line. But not while calls keep failing: then the link
+// works in only one direction.
+//
 // A *flaky* link has several short outages a second. So after a few of these,
 // only long outages are logged, until no call has failed for a minute.
 //
 // Any thread may call.
 #pragma once
 
+#include <atomic>
 #include <chrono>
 #include <mutex>
 #include <optional>
@@ -29,6 +34,10 @@ class Outage {
     if (now >= last_failure_ + kCalmTime) {
       short_outages_ = 0;
       // A follower makes few calls, so it may have missed an outage's end.
+      logged_reasons_.clear();
+    }
+    if (has_called_.exchange(false) && now >= last_failure_ + kPauseOfCalls) {
+      began_.reset();
       logged_reasons_.clear();
     }
     last_failure_ = now;
@@ -57,9 +66,13 @@ class Outage {
     }
   }
 
+  // A request of the node has arrived. This never waits for the log output.
+  void note_request() { has_called_ = true; }
+
  private:
   static constexpr int kShortOutagesMax = 3;
   static constexpr std::chrono::seconds kLongOutage{2};
+  static constexpr std::chrono::seconds kPauseOfCalls{1};
   static constexpr std::chrono::minutes kCalmTime{1};
   static constexpr std::chrono::minutes kBetweenReasons{1};
 
@@ -75,7 +88,8 @@ class Outage {
     return !is_flaky || (began_ && now >= *began_ + kLongOutage);
   }
 
-  std::mutex mutex_;
+  std::atomic<bool> has_called_ = false;  // since the last failure
+  std::mutex mutex_;  // guards the rest
   std::optional<TimePoint> began_;  // of the present outage
   std::set<std::string> logged_reasons_;  // in the present outage
   TimePoint last_line_ = {};

@@ -57,6 +57,27 @@ struct Fixture : Test {
   Outage outage_;
 };
 
+// The node was down, has led for a while, and is down again.
+TEST(a_request_of_the_node_ends_its_outage) {
+  fail_for(1s, "refused");
+  outage_.note_request();
+  now_ += 1s;
+
+  fail_for(5s, "refused");
+
+  expect_lines({kFails + "refused", kFails + "refused"});
+}
+
+TEST(a_link_that_works_in_one_direction_has_one_outage) {
+  for (int request = 0; request < 20; ++request) {
+    fail_for(300ms, "refused");
+    outage_.note_request();
+  }
+  respond_for(1s);
+
+  expect_lines({kFails + "refused", kResponds});
+}
+
 // A reason is logged once per outage, so the next outage logs it again.
 TEST(each_reason_is_said_once) {
   respond_for(1s);

@@ -49,6 +49,9 @@ class Sender {
   // From any thread; never waits.
   void send(Envelope request);
 
+  // From any thread: the node has sent a request of its own, so it is alive.
+  void note_request() { options_.outage->note_request(); }
+
   // ask_to_stop() ends the call in flight, and returns at once. stop() does the
   // same and waits for the sender's thread: after it, no result comes.
   void ask_to_stop();
