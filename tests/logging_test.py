@@ -239,7 +239,7 @@ class LoggingTest(unittest.TestCase):
             leader = cluster.leader()
             command = cluster.kill(leader)
             cluster.put("color", "green")
-            restarted = cluster.start(["/bin/sh", "-c", f"exec {command}"])
+            restarted = cluster.start(["/bin/sh", "-c", command.replace(" && ", " && exec ")])
             cluster.wait_for_value(leader, "color", "green")
             cluster.alive.append(leader)
             for process in (restarted, cluster.launcher):
@@ -279,6 +279,31 @@ class LoggingTest(unittest.TestCase):
 
             logged = re.findall(r"becomes a candidate in term (\d+)", cluster.log())
             self.assertLessEqual(max(map(int, logged)), term + 3)
+
+    @for_each_stage_with("elections")
+    def test_a_peer_that_has_led_since_its_first_death_is_named_at_its_second(self, stage):
+        with Cluster(stage, "--id", "1", "--election-timeout-ms", "2000:2100",
+                     until="node 2 does not respond") as cluster:
+            hasty = cluster.start(
+                [*cluster.server, "--id", "2", "--election-timeout-ms", "200:300"])
+            cluster.wait_for(r"node \d leads term")
+            before = len(cluster.log())
+
+            hasty.end()
+
+            wait_for("a second line", lambda: "node 2 does not respond" in cluster.log()[before:],
+                     seconds=50)  # After a minute, any failure is logged again.
+
+    @for_each_stage_with("snapshots")
+    def test_a_node_that_starts_from_a_snapshot_says_so(self, stage):
+        with Cluster(stage) as cluster:
+            cluster.put("color", "blue")
+            cluster.wait_for_value(3, "color", "blue")
+            cluster.wait_until(lambda: cluster.client(3, "snapshot").returncode == 0)
+
+            cluster.start(["/bin/sh", "-c", cluster.kill(3)])
+
+            cluster.wait_for(r"node 3 starts with a snapshot up to entry [2-9]")
 
     def test_a_write_that_times_out_is_called_unconfirmed_because_it_may_arrive(self):
         with Cluster("stage2_naive_repl") as cluster:

@@ -30,6 +30,7 @@ struct LogEnd {
 
 // The node starts from what its data directory held.
 struct Starts {
+  Index snapshot_index = 0;  // the snapshot's last entry; 0 if there is none
   Index last_index = 0;
   Term term = 0;  // 0 before any election, and under a fixed leader
 };

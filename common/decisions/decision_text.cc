@@ -37,9 +37,13 @@ std::string sentence(NodeId self,
 }
 
 std::string words(NodeId self, const Starts& start) {
-  std::string state = start.last_index == 0
+  std::string state = start.last_index == start.snapshot_index
                           ? "an empty log"
                           : "a log up to " + entry_name(start.last_index);
+  if (start.snapshot_index > 0) {
+    state = "a snapshot up to " + entry_name(start.snapshot_index) + ", and " +
+            state;
+  }
   if (start.term > 0) state += ", in " + term_name(start.term);
   return sentence(self, "starts with " + state);
 }

@@ -30,9 +30,12 @@ Applies::Outcome outcome_of([[maybe_unused]] const Entry& entry,
 }  // namespace
 
 void DecisionRecorder::on_start(const ObservedNode& node) {
-  decisions_.push_back(
-      decision::Starts{.last_index = node.log().last_index(),
-                       .term = RAFT_HAS_ELECTIONS ? node.current_term() : 0});
+  decision::Starts start{.last_index = node.log().last_index(),
+                         .term = RAFT_HAS_ELECTIONS ? node.current_term() : 0};
+#if RAFT_HAS_SNAPSHOTS
+  start.snapshot_index = node.snapshot_index();
+#endif
+  decisions_.push_back(start);
 #if RAFT_HAS_MEMBERS
   log_watcher_.start(node.log().configuration(), decisions_);
 #endif

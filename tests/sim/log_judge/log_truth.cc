@@ -66,6 +66,12 @@ LogTruth::LogTruth(const Replica& replica)
   const Index last = node_.log().last_index();
   std::string state =
       last == 0 ? "an empty log" : "a log up to " + entry_name(last);
+#if RAFT_HAS_SNAPSHOTS
+  if (const Index compacted = node_.log().base().index; compacted > 0) {
+    state = "a snapshot up to " + entry_name(compacted) + ", and " +
+            (last == compacted ? "an empty log" : state);
+  }
+#endif
   if (RAFT_HAS_ELECTIONS && term_ > 0) state += ", in " + term_name(term_);
   add_fact(TrueDecision::kOther,
            "starts with " + state + "; its data directory is data/node-" +
