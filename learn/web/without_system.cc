@@ -2,6 +2,7 @@
 // when they run as WebAssembly in a page: those that use Poco or the operating
 // system, and the runtime for C++ exceptions.
 #include <cstdlib>
+#include <random>
 #include <string>
 
 #include "common/files/files.h"
@@ -43,6 +44,17 @@ std::string readable_part_of(const std::string&) {
 }
 
 }  // namespace raft
+
+// The source of std::random_device, which aborts if this fails. A page has no
+// system call for it. The sequence is fixed, because a link must replay a run.
+extern "C" int getentropy(void* buffer, std::size_t size) {
+  static std::minstd_rand random;
+  auto* bytes = static_cast<unsigned char*>(buffer);
+  for (std::size_t i = 0; i < size; ++i) {
+    bytes[i] = static_cast<unsigned char>(random());
+  }
+  return 0;
+}
 
 // Throwing an exception aborts. In a page's cluster, only a simulated disk with
 // faults could throw, and these disks have no faults.
