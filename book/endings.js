@@ -6,8 +6,9 @@
 // for a level also the level's id as `level`. #deeds lists the achievements, and #later has the
 // markers of the steps after this page's length.
 import {carryLink} from "./carry.js";
-import {chooseWay, isDone, movesOf} from "./path.js";
-import {markEntries} from "./progress.js";
+import {movesOf} from "./kept.js";
+import {chooseWay, isDone, lastStop} from "./path.js";
+import {markEntries, nextStop} from "./progress.js";
 import {challengeOf, copyOnClick} from "./share.js";
 
 const $ = (id) => document.getElementById(id);
@@ -69,7 +70,9 @@ copyOnClick($("share"), () => {
     .map((step) => `${nameOf(step)}:${ownScore(step)}`);
   return new URL(`#done=${done}`, location.href).href;
 });
-copyOnClick($("carry"), () => carryLink("./", $("carry").dataset.next));
+// A visitor without a place on the path continues after this page.
+copyOnClick($("carry"),
+  () => carryLink("./", nextStop(lastStop() ?? $("carry").dataset.next)?.marks.step));
 // The buttons "Challenge a friend" copy a message with a link to the level.
 for (const button of all(".dare button")) {
   const row = button.closest("li"), {level: id} = row.firstElementChild.dataset;

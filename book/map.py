@@ -29,7 +29,7 @@ class _Chapter:
 
 def map_html() -> str:
     chapters = [_chapter(name, steps) for name, steps in markup.chapters().items()]
-    return pages.render("map.html", chapters=chapters, heading_of=_heading_of, way_of=_way_of)
+    return pages.render("map.html", chapters=chapters, heading_of=_heading_of)
 
 
 def _chapter(name: str, steps: list[Step]) -> _Chapter:
@@ -48,8 +48,8 @@ def _heading_of(step: Step) -> str:
     return f"{table.PAGES[step.chapter].label}: {step.idea}{optional}"
 
 
-def _way_of(step: Step) -> str:
-    """Returns the shortest route after the evening that includes the step, for map.js."""
+def way_of(step: Step) -> str:
+    """Returns the shortest route after the evening that includes the step, for progress.js."""
     if step in site.more_raft():
         return "more"
     return "whole" if step.in_browser else "terminal"

@@ -1,8 +1,8 @@
-// Reads the visitor's progress from localStorage, where the levels, the editors and path.js store
-// it.
-import {namesAfter} from "./carry.js";
-import {forgetSkip, isDone, isFinished, isPassed, movesOf, parsed, recordStep} from "./path.js";
-import {FORMERLY} from "./steps.js";
+// The visitor's progress along the whole path, for the pages that show it. kept.js stores it.
+import {forgetSkip, idsWithCode, isFinished, isPassed, keptCode, levelsWon, recordStep,
+  stepsFinished} from "./kept.js";
+import {isDone, lastStop, wantsMoreRaft} from "./path.js";
+import {FORMERLY, STOPS} from "./steps.js";
 
 // Carries the progress of a renamed reading step over to its present name.
 for (const [name, step] of Object.entries(FORMERLY)) {
@@ -18,13 +18,30 @@ export function markEntries(isCommitted = isDone) {
   }
 }
 
+/** Returns whether an element of STOPS is a chapter's repeat of a step of the evening. */
+export const isRepeat = ({stop, marks}) => stop !== marks.step;
+
+/**
+ * Returns the element of STOPS at which the visitor continues: the first open one from the stop
+ * `from` on, or else one that was left out. Returns undefined if none is left.
+ *
+ * A stop's `way` is "terminal" if it needs one, "more" if it is part of "More Raft", a shorter
+ * route that the visitor may choose after the evening, and otherwise "whole".
+ */
+export function nextStop(from = lastStop()) {
+  const last = Math.max(STOPS.findIndex(({stop}) => stop === from), 0);
+  // A repeat is offered although its step was skipped in the evening, but only if it lies ahead.
+  const open = [...STOPS.slice(last), ...STOPS.filter((one) => !isRepeat(one))].filter((one) =>
+    one.way !== "terminal" && !isDone(one.marks) && (isRepeat(one) || !isPassed(one.marks.step)));
+  return wantsMoreRaft() && open.find(({way}) => way === "more") || open[0];
+}
+
 /** Returns all progress, in the format that learn/path/importing.py reads. */
 export function allProgress() {
   const written = {};
-  for (const name of namesAfter("write ")) {
-    const {text, isDone = false, passed = text} = parsed(`write ${name}`);
-    if (text) written[name] = {text: isDone ? passed : text, isDone};
+  for (const id of idsWithCode()) {
+    const {text, isDone, passed} = keptCode(id);
+    if (passed || text) written[id] = {text: passed || text, isDone};
   }
-  return {levels: Object.keys(parsed("raft-levels")).filter(movesOf),
-    steps: namesAfter("path ").filter(isFinished), written};
+  return {levels: levelsWon(), steps: stepsFinished(), written};
 }

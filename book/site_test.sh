@@ -60,7 +60,7 @@ scenes_test() {
 # simulator's runs from 100 to 1.
 write_test() {
   programs
-  node --test "$book/write/kept_test.mjs"
+  node --test "$book/write/files_test.mjs"
   sed -i 's/"runs": 100/"runs": 1/g' "$site/write/exercises.json"
   python "$book/write/page_test.py" "$site" 3.1 WritePageTest.test_known_answers FakedTest
 }

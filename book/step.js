@@ -1,7 +1,8 @@
 // Runs in each page of text. If the URL names a step of the course, it shows only that step. It
 // also makes the questions interactive, and records progress. on_path.py writes the markup: a
 // ".stretch" begins a step, and a ".stop", which holds the "Next" link, ends it.
-import {chooseWay, follow, isFinished, onWay, stayAt} from "./path.js";
+import {isFinished} from "./kept.js";
+import {chooseWay, follow, onWay, stayAt} from "./path.js";
 import {markEntries} from "./progress.js";
 
 // The chosen option of each question. The browser's history keeps them, so they survive a reload,

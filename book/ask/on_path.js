@@ -1,7 +1,8 @@
 // Shows the quiz as a step of the course, with its heading and its "Next" link. Any five answers
 // finish the step.
 import {$, tag} from "../live/dom.js";
-import {isFinished, nextLink, recordStep} from "../live/path.js";
+import {isFinished, recordStep} from "../live/kept.js";
+import {nextLink} from "../live/path.js";
 // book/programs.py generates STEP.
 import {STEP} from "./rules.js";
 

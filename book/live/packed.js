@@ -14,7 +14,8 @@ const through = async (stream, data) => new Uint8Array(await new Response(
  * @type {(text: string) => Promise<string>}
  */
 export async function pack(text) {
-  const base64 = btoa(String.fromCharCode(...await through("CompressionStream", text)));
+  const bytes = await through("CompressionStream", text);
+  const base64 = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
   const base64url = base64.replace(/\+/g, "-").replace(/\//g, "_").replace(/=/g, "");
   return base64url.replace(/_$/, "_0");
 }

@@ -19,16 +19,15 @@ STORED = ROOT / "learn/path/stored"
 # Reads the contents of localStorage, and the marks of all steps. Prints what the pages find.
 READ = """
 import {readFileSync} from "node:fs";
-import {kept} from "./book/write/page/kept.js";
-import {lastWinOf} from "./learn/levels/page/address.js";
-import {isDone, isPassed, lastStop} from "./learn/web/path.js";
+import {isPassed, keptCode, winOf} from "./learn/web/kept.js";
+import {isDone, lastStop} from "./learn/web/path.js";
 const [items, marks] = JSON.parse(readFileSync(0, "utf-8"));
 Object.defineProperty(globalThis, "localStorage", {value: {getItem: (key) => items[key] ?? null}});
 console.log(JSON.stringify({
   done: marks.filter(isDone).map(({step}) => step),
   skipped: marks.filter((one) => isPassed(one.step) && !isDone(one)).map(({step}) => step),
-  stop: lastStop(), win: lastWinOf({id: "lost-message"}),
-  texts: {"4.1": kept.of("4.1").text, "6.4": kept.of("6.4").text}}));
+  stop: lastStop(), win: winOf({id: "lost-message"}),
+  texts: {"4.1": keptCode("4.1").text, "6.4": keptCode("6.4").text}}));
 """
 
 

@@ -1,48 +1,7 @@
-// Navigation along the course's path, its ordered list of steps, for each page of the web site. The
-// browser's localStorage records each step that a visitor has left by its "Next" link. Later
-// releases must still read these records.
-
-/** Returns the text under a key of localStorage; null if it is absent, or storage is blocked. */
-export function stored(key) {
-  try {
-    return localStorage.getItem(key);
-  } catch {
-    return null;
-  }
-}
-
-/** Saves a text in localStorage. Returns false if the storage is blocked or full. */
-export function store(key, text) {
-  try {
-    localStorage.setItem(key, text);
-    return true;
-  } catch {
-    return false;
-  }
-}
-
-export const asObject = (value) => value?.constructor === Object ? value : {};
-
-/** Returns the JSON object under a key of localStorage, or an empty object if there is none. */
-export function parsed(key) {
-  try {
-    return asObject(JSON.parse(stored(key)));
-  } catch {
-    return {};
-  }
-}
-
-/** Returns whether the visitor has gone past the step, either finishing or skipping it. */
-export const isPassed = (step) => stored(`path ${step}`) !== null;
-
-/**
- * Returns whether the visitor has finished the step. Not for levels or steps with an editor, which
- * save their own state.
- */
-export const isFinished = (step) => stored(`path ${step}`) === "passed";
-
-/** Returns the fewest moves with which the visitor has won a level; 0 if it is not won. */
-export const movesOf = (level) => Number(parsed("raft-levels")[level]?.best) || 0;
+// Navigation along the course's path, its ordered list of steps, for each page of the web site.
+// kept.js records each step that a visitor has left by its "Next" link.
+import {forgetSkip, isFinished, keepPlace, keptCode, keptPlace, movesOf,
+  recordStep} from "./kept.js";
 
 /**
  * Returns whether a step is done. Takes a result of marks_of() in learn/path/site.py, where
@@ -50,37 +9,15 @@ export const movesOf = (level) => Number(parsed("raft-levels")[level]?.best) || 
  */
 export function isDone({step, level, editor}) {
   if (level) return movesOf(level) > 0;
-  return editor ? Boolean(parsed(`write ${step}`).isDone) : isFinished(step);
-}
-
-/**
- * Records that the visitor has left a step. `how` is "skipped" if the step is not finished. A step
- * that was finished before stays finished.
- */
-export function recordStep(step, how = "passed") {
-  if (!isFinished(step)) store(`path ${step}`, how);
-}
-
-/** Forgets that the visitor has skipped the step, if they have. */
-export function forgetSkip(step) {
-  if (isPassed(step) && !isFinished(step)) localStorage.removeItem(`path ${step}`);
+  return editor ? keptCode(step).isDone : isFinished(step);
 }
 
 /**
  * A "stop" is a place on the path. A step of the evening has two, because a chapter offers it again
  * while it is open. These functions record and return the stop to which the visitor was last led.
  */
-export const reach = (stop) => store("stop", stop);
-export const lastStop = () => stored("stop");
-
-/** Returns whether the visitor has worked on any step, wherever they have entered the course. */
-export function hasBegun() {
-  try {
-    return Object.keys(localStorage).some((key) => /^(stop$|path |win |write )/.test(key));
-  } catch {
-    return false;
-  }
-}
+export const reach = (stop) => keepPlace("stop", stop);
+export const lastStop = () => keptPlace().stop;
 
 /** Records that the visitor follows a link of onWay(). `how` is as for recordStep(). */
 export function follow({from, to}, how = "passed") {
@@ -92,8 +29,8 @@ export function follow({from, to}, how = "passed") {
  * After the short path ("An evening"), a visitor chooses a way: "whole" for the whole course, or
  * "more" for only its further steps about Raft.
  */
-export const chooseWay = (way) => store("way", way);
-export const wantsMoreRaft = () => stored("way") === "more";
+export const chooseWay = (way) => keepPlace("way", way);
+export const wantsMoreRaft = () => keptPlace().way === "more";
 
 /**
  * Returns the link for the visitor's way. `next`, of next_of() in learn/path/site.py, leads `from`

@@ -2,7 +2,7 @@
 import {$, button} from "./dom.js";
 import {Judge} from "./hunt_judge.js";
 import {drawVerdict} from "./hunt_words.js";
-import {kept} from "./kept.js";
+import {keptCode} from "../live/kept.js";
 import {diagnosticsOf} from "./verdict.js";
 import {Workbench, compile, loadJson} from "./workbench.js";
 
@@ -22,8 +22,8 @@ class HuntPage extends Workbench {
 
   /** Shows the stored result of an earlier visit, or else the bugs to find. */
   showIdle() {
-    const {isDone, passed} = kept.of(hunt.id);
-    const verdict = new Judge(hunt, words).beforeAnyRun(Boolean(isDone));
+    const {isDone, passed} = keptCode(hunt.id);
+    const verdict = new Judge(hunt, words).beforeAnyRun(isDone);
     this.draw(isDone ? "good" : "", (box) => drawVerdict(box, hunt, verdict), {text: passed});
   }
 
@@ -38,8 +38,8 @@ class HuntPage extends Workbench {
 
   async check(text) {
     const {verdict} = await compile({hunt, words, text}), {isDone, errors} = verdict;
-    if (!errors) this.record(text, isDone);
-    else if (text === this.editor.text()) {
+    if (isDone) this.recordPass(text);
+    if (errors && text === this.editor.text()) {
       // diagnosticsOf() finds only errors in a file named "yours", as in the exercises.
       this.editor.mark(diagnosticsOf(errors.replaceAll(hunt.file, "yours")));
     }

@@ -15,8 +15,8 @@ from learn.playground import missions, scripts
 from learn.practice.course import in_one_program
 from learn.web.builder import Builder, files
 
-_FILES = ("book/live/playground/{engine.js,page/*.{css,js}} learn/web/{path,share,system}.js "
-          "learn/console/page/{dom,layout,ring}.js")
+_FILES = ("book/live/playground/{engine.js,page/*.{css,js}} "
+          "learn/web/{kept,path,share,storage,system}.js learn/console/page/{dom,layout,ring}.js")
 # Matches a comment of JavaScript or CSS that has its lines to itself.
 _COMMENT = re.compile(r"^ *(?://[^\n]*|/\*(?:(?!\*/).)*\*/)$", re.MULTILINE | re.DOTALL)
 

@@ -3,12 +3,12 @@
 // against the learner's own function. Only the tests decide whether the exercise is done.
 //
 // A "run" is one replay, as attacker.js returns it. A "step" is an index into its `states`.
-import {lastWinOf, progressOf} from "../levels/address.js";
 import {Board} from "../levels/board.js";
 import {reportOf, stepOf, winText} from "../levels/effects.js";
 import {listed} from "../levels/game.js";
 import {showMove} from "../levels/motion.js";
 import {serversOf} from "../levels/servers.js";
+import {progressOf, winOf} from "../live/kept.js";
 import {inThread} from "./checker.js";
 import {button, tag} from "./dom.js";
 
@@ -68,9 +68,9 @@ export class Attack {
    */
   async #run(program) {
     const {level} = this, request = ++this.#latestRequest;
-    // The candidates are the last win, the last game (stored progress may have no separate win),
+    // The candidates are the best win, the last game (stored progress may have no separate win),
     // and the level's solution.
-    const games = [lastWinOf(level), progressOf(level).moves, listed(level.solution)];
+    const games = [winOf(level), progressOf(level).moves, listed(level.solution)];
     const run = await inThread("attacker.js", {level, games, program}, TIME_LIMIT_MS);
     if (request !== this.#latestRequest) return null;
     // `servers` has the functions that step a node, and functions can't come from a worker. These

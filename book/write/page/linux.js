@@ -1,5 +1,5 @@
 // Adapts a learner's code, which is written for Linux, to the page's WebAssembly compiler.
-import {codeOf} from "./kept.js";
+import {codeOf} from "./files.js";
 
 // Matches the type `long`, a literal such as 1000L, or LONG_MAX.
 const LONG = /(?<!\blong\s+)\blong\b(?!\s+(?:long|double)\b)|\b\d[\d']*[lL]\b|\bLONG_MAX\b/g;

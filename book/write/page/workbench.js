@@ -4,10 +4,12 @@ import {CompilerUnavailable, Stopped, build, stop} from "./checker.js";
 import {carryLink} from "../live/carry.js";
 import {$, tag} from "./dom.js";
 import {makeEditor} from "./editor.js";
-import {decode, kept} from "./kept.js";
+import {decode} from "./files.js";
+import {hasCompiler, keepPass, keepText, keptCode, noteCompiler} from "../live/kept.js";
 import {nextLink, onWay, placeOf} from "../live/path.js";
 import {folded, offerHints} from "./prose.js";
 import {copyOnClick} from "../live/share.js";
+import {isSafe} from "../live/storage.js";
 import {sayNoCompiler} from "./verdict.js";
 
 export const loadJson = async (name) => (await fetch(`${name}.json`)).json();
@@ -29,8 +31,8 @@ function update(id, text) {
 
 /** As build() of checker.js, with its progress on the page. */
 export const compile = (request) => build(request, (bytes) => {
-  if (!bytes) kept.noteCompiler();  // 0 ends the download: the browser has now cached the compiler.
-  $("size").hidden = kept.hasCompiler();
+  if (!bytes) noteCompiler();  // 0 ends the download: the browser has now cached the compiler.
+  $("size").hidden = hasCompiler();
   say(bytes ? `Loading the compiler: ${Math.round(bytes / 1e6)} of about 35 MB`
     : $("run").disabled ? "Compiling. The first time takes longest…" : "");
 });
@@ -62,20 +64,23 @@ export class Workbench {
     this.task = task;
     this.step = steps.find(({id}) => id === task.id);
     // The text that this page has last read or stored. Another tab may have stored a newer one.
-    this.latest = kept.of(task.id).text ?? task.start;
-    this.editor = makeEditor($("editor"), sent || this.latest, (text, origin) => {
+    this.latest = keptCode(task.id).text ?? task.start;
+    // The editor shows somebody else's code. It is read-only until the learner adopts that code.
+    this.showsSent = Boolean(sent) && sent !== keptCode(task.id).text;
+    this.editor = makeEditor($("editor"), (text, origin) => {
       this.#write(text, origin);
       // The first edit starts the compiler's download, except on a phone, whose data may be
       // metered.
       if (!isPhone) this.prepareOnce();
     }, () => $("run").click(), (text) => this.takePaste(text));
+    this.editor.open(sent || this.latest, {isReadOnly: this.showsSent});
     document.title = document.title.replace(/^[^–]*/, () => `${this.step.name} `);
     $("title").textContent = this.step.name;
     $("place").textContent = placeOf(this.step);
-    $("size").hidden = kept.hasCompiler();
+    $("size").hidden = hasCompiler();
     offerHints($("hints"), task.hints, "Hint");
     this.offer("The solution", task.solution);
-    if (!kept.hasCompiler() && !sent) this.#offerAlternatives();
+    if (!hasCompiler() && !sent) this.#offerAlternatives();
     this.#listen();
     this.#syncWithStorage();
   }
@@ -104,11 +109,15 @@ export class Workbench {
     };
     $("anew").onclick = () => this.replace(task.start);  // "Start over"
     $("former").onchange = () => this.replace($("former").value);  // "Earlier versions"
+    $("restore").onclick = () => this.replace(keptCode(task.id).passed);
+    $("adopt").onclick = () => this.replace(this.editor.text());
+    $("own").href = this.step.href;
+    copyOnClick($("carry"), () => carryLink("../", this.step.id));
     $("steps").onchange = () => { location.href = $("steps").value; };
     for (const type of ["storage", "focus", "pageshow"]) {
       addEventListener(type, () => this.#syncWithStorage());
     }
-    addEventListener("beforeunload", (event) => { if (!kept.isSafe()) event.preventDefault(); });
+    addEventListener("beforeunload", (event) => { if (!isSafe()) event.preventDefault(); });
   }
 
   /** Adds code to the help, which the learner may unfold. */
@@ -131,6 +140,8 @@ export class Workbench {
   /** Replaces the learner's text, which stays available under "Earlier versions". */
   replace(text) {
     const origin = this.latest === this.task.start ? this.latest : "";
+    if (this.showsSent) this.editor.open(this.latest);
+    this.showsSent = false;
     this.editor.show(text);
     this.#write(this.editor.text(), origin);
   }
@@ -140,16 +151,18 @@ export class Workbench {
    * an earlier version.
    */
   #write(text, origin) {
-    kept.write(this.task.id, this.latest = text, origin);
-    // A text from a link is now the learner's own, so the URL drops it.
+    keepText(this.task.id, this.latest = text, origin);
+    // The URL may have the code of a link, which a reload must not bring back.
     if (location.hash) history.replaceState(null, "", this.step.href);
     this.#drawState();
   }
 
   /** Shows the text and the progress that another tab has stored. */
   #syncWithStorage() {
-    const {text = this.latest} = kept.of(this.task.id);
-    if (text !== this.latest && !location.hash) this.editor.show(this.latest = text);
+    const {text = this.latest} = keptCode(this.task.id);
+    // Undo must not bring the older text back, because that would count as an edit of the newer.
+    if (text !== this.latest && !this.showsSent) this.editor.open(text);
+    this.latest = text;
     this.#drawSteps();
     this.#drawState();
   }
@@ -159,7 +172,7 @@ export class Workbench {
     choice.replaceChildren();
     for (const {id, idea, name, href} of steps) {
       if (choice.lastChild?.label !== idea) tag("optgroup", "", "", choice).label = idea;
-      choice.lastChild.append(new Option(`${kept.of(id).isDone ? "✓ " : ""}${name}`, href));
+      choice.lastChild.append(new Option(`${keptCode(id).isDone ? "✓ " : ""}${name}`, href));
     }
     choice.value = this.step.href;
     if (!next.firstChild) this.#drawNextLink(/*isDone=*/false);
@@ -179,22 +192,32 @@ export class Workbench {
     const {text = this.editor.text(), rule} = this.shown ?? {};
     update("ahead", rule || text === this.editor.text() ? ""
       : "You have edited your code since this result: run the tests again.");
-    $("kept").className = kept.isSafe() ? "safe" : "lost";
-    update("kept", kept.isSafe()
+    $("kept").className = isSafe() ? "safe" : "lost";
+    update("kept", isSafe()
       ? "Only this browser keeps your code, and it may forget it. To continue with " +
         `${this.step.command}, save the file into mine/${this.task.folder}/ of the course.`
       : "This browser can't keep your code: its storage is full or blocked. Press “Save file” " +
         "before you close this page.");
-    const {former = []} = kept.of(this.task.id);
-    $("former").hidden = !former.length;
-    $("former").replaceChildren(new Option("Earlier versions", ""), ...former.map((one) =>
-      new Option(`${new Date(one.at).toLocaleString()}, ${one.text.split("\n").length} lines`,
-        one.text)));
+    $("sent").hidden = !this.showsSent;
+    for (const id of ["save", "load", "anew"]) $(id).hidden = this.showsSent;
+    this.#drawVersions();
   }
 
-  /** Stores the result of a run. */
-  record(text, isDone) {
-    kept.change(this.task.id, {isDone, passed: isDone ? text : undefined});
+  /** Offers the learner's other texts: the one that has passed, and the replaced ones. */
+  #drawVersions() {
+    const {passed, former} = keptCode(this.task.id);
+    const isSolutionAside = Boolean(passed) && ![this.latest, this.task.start].includes(passed);
+    const versions = [...isSolutionAside ? [new Option("The code that has passed", passed)] : [],
+      ...former.map(({at, text}) =>
+        new Option(`${new Date(at).toLocaleString()}, ${text.split("\n").length} lines`, text))];
+    $("solved").hidden = this.showsSent || !isSolutionAside;
+    $("former").hidden = this.showsSent || !versions.length;
+    $("former").replaceChildren(new Option("Earlier versions", ""), ...versions);
+  }
+
+  /** Records that `text` has passed the tests. */
+  recordPass(text) {
+    keepPass(this.task.id, text);
     this.#drawSteps();
   }
 

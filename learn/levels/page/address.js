@@ -1,5 +1,4 @@
-// Encodes a game as a link, and saves the player's progress in localStorage. Every later
-// release must read that progress.
+// Encodes a game as a link.
 //
 // A link ends with a level's id, "#amnesia", or with a game: "#amnesia/t1.t3.d12-3k9f". Each move
 // is the letter of its verb and the rest of its text (see game.js). The last four characters are a
@@ -42,48 +41,8 @@ export function gameIn(address) {
   return {id, edition: Number(edition), moves: text === `${game}-${checksumOf(game)}` && moves.every(Boolean) ? moves : null};
 }
 
-const KEY = "raft-levels";
-let progress = {};  // a copy in memory, in case localStorage is blocked
-
-function allProgress() {
-  try {
-    const stored = JSON.parse(localStorage.getItem(KEY));
-    if (stored?.constructor === Object) progress = {...progress, ...stored};
-  } catch { /* The storage is blocked, or its JSON is damaged. */ }
-  return progress;
-}
-
-/** Returns the fewest moves of a win (`best`, or 0), and this edition's last game (`moves`). */
-export function progressOf({id, edition}) {
-  const {best, moves, edition: played} = allProgress()[id] ?? {};
-  return {best: Number.isInteger(best) && best > 0 ? best : 0, moves: Array.isArray(moves) && played === edition ? moves : []};
-}
-
-/** Returns the moves of the last win in this edition. Starting over does not erase them. */
-export function lastWinOf({id, edition}) {
-  try {
-    const {moves, edition: played} = JSON.parse(localStorage.getItem(`win ${id}`));
-    return Array.isArray(moves) && played === edition ? moves : [];
-  } catch {
-    return [];
-  }
-}
-
 /** Returns the number of moves in a friend's challenge, "?beat=LEVEL:MOVES", or 0 without one. */
 export function challengeIn(search, {id}) {
   const [, named, moves] = new URLSearchParams(search).get("beat")?.match(/^([\w-]+):(\d{1,3})$/) ?? [];
   return named === id ? Number(moves) : 0;
-}
-
-/** Saves the player's game. Returns false if the browser's storage is blocked. */
-export function keep(level, moves, isWon) {
-  const old = progressOf(level).best, best = isWon ? Math.min(old || Infinity, moves.length) : old;
-  progress[level.id] = {best, moves, edition: level.edition};
-  try {
-    localStorage.setItem(KEY, JSON.stringify(progress));
-    if (isWon) localStorage.setItem(`win ${level.id}`, JSON.stringify({moves, edition: level.edition}));
-    return true;
-  } catch {
-    return false;
-  }
 }

@@ -1,9 +1,8 @@
-// Tests page/address.js: links and saved progress survive a round trip, damage is detected, and
-// released links win.
+// Tests page/address.js: links survive a round trip, damage is detected, and released links win.
 import assert from "node:assert/strict";
 import {it} from "node:test";
 import {readFileSync} from "node:fs";
-import {addressOf, gameIn, keep, lastWinOf, progressOf} from "./address.js";
+import {addressOf, gameIn} from "./address.js";
 import {playAll, textsTo} from "./game.js";
 import {ALL_LEVELS, LEVELS, randomBelow, pick, startOn, playRandomly} from "./games.mjs";
 
@@ -50,44 +49,4 @@ it("the released link of each level wins", async () => {
     assert.equal(edition, ALL_LEVELS.find((one) => one.id === id).edition ?? 1, id);
     if (level) assert.ok(playAll(await startOn(level), moves)?.won, id);
   }
-});
-
-// Installs a fake localStorage with this progress. Returns a function that reads the progress.
-function storing(text) {
-  const items = {"raft-levels": text};
-  globalThis.localStorage = {getItem: (key) => items[key], setItem: (key, value) => { items[key] = value; }};
-  return () => JSON.parse(items["raft-levels"]);
-}
-
-it("stored progress keeps its best win, and what it says of other levels", () => {
-  const stored = storing('{"twice":{"best":8,"moves":["write 1"]},"future":{"stars":3}}');
-  assert.deepEqual(progressOf({id: "twice"}), {best: 8, moves: ["write 1"]});
-  keep({id: "twice"}, Array(9).fill("run"), true);
-  keep({id: "twice"}, ["read 1"], false);
-  assert.deepEqual(stored(), {twice: {best: 8, moves: ["read 1"]}, future: {stars: 3}});
-});
-
-it("the last win outlives a new game, but not a new edition", () => {
-  storing("{}");
-  keep({id: "twice"}, ["write 1"], true);
-  keep({id: "twice"}, [], false);
-  assert.deepEqual([lastWinOf({id: "twice"}), lastWinOf({id: "twice", edition: 2})], [["write 1"], []]);
-});
-
-it("a new edition of a level keeps its best win, but not its last game", () => {
-  storing('{"repair":{"best":4,"moves":["heartbeat 3"]}}');
-  const level = {id: "repair", edition: 2};
-  assert.deepEqual(progressOf(level), {best: 4, moves: []});
-  keep(level, ["timeout 1"], false);
-  assert.deepEqual(progressOf(level), {best: 4, moves: ["timeout 1"]});
-});
-
-it("damaged progress counts as none, and without storage it lasts until a reload", () => {
-  for (const text of ["", "{", "null", "[1]", '"a"', '{"echo":null}', '{"echo":{"best":"1","moves":7}}']) {
-    storing(text);
-    assert.deepEqual(progressOf({id: "echo"}), {best: 0, moves: []});
-  }
-  delete globalThis.localStorage;
-  assert.equal(keep({id: "echo"}, ["run"], true), false);
-  assert.equal(progressOf({id: "echo"}).best, 1);
 });

@@ -1,6 +1,7 @@
 // Shows a mission: its task, hints and solution, and the lesson after a win.
 import {$, button, tag} from "./dom.js";
-import {isFinished, nextLink, onWay, placeOf, recordStep} from "./path.js";
+import {isFinished, recordStep} from "./kept.js";
+import {nextLink, onWay, placeOf} from "./path.js";
 import {copyOnClick} from "./share.js";
 
 const counted = (moves) => `${moves} move${moves === 1 ? "" : "s"}`;

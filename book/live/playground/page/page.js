@@ -2,7 +2,8 @@
 // The URL's fragment holds the run: see link.js.
 import {Address} from "./address.js";
 import {$, button, tag} from "./dom.js";
-import {finishedIn, hasCompiler, programWith, stopCompiling} from "./functions.js";
+import {finishedIn, programWith, stopCompiling} from "./functions.js";
+import {hasCompiler} from "./kept.js";
 import {urlOf} from "./link.js";
 import {Screen} from "./screen.js";
 import {Session} from "./session.js";

@@ -1,68 +1,12 @@
-// Keeps the learner's code in localStorage, by the id of its exercise or hunt. Also converts
-// between these texts and the C++ files in which ./practice keeps the same code.
-
-// An exercise's key is PREFIX and its id. The key PREFIX alone holds the id that was changed last.
-const PREFIX = "write ";
-const FORMER_MAX = 9;  // The number of earlier versions of a text that are kept.
-const unsaved = new Map();  // Values that localStorage has refused, because it is full or blocked.
-
-function read(key) {
-  try {
-    return unsaved.get(key) ?? localStorage.getItem(key);
-  } catch {
-    return null;
-  }
-}
-
-function write(key, value) {
-  unsaved.set(key, value);
-  for (const [one, text] of unsaved) {
-    try {
-      localStorage.setItem(one, text);
-      unsaved.delete(one);
-    } catch {
-      // The value stays in `unsaved`, which isSafe() reports.
-    }
-  }
-}
+// Converts between the code of exercises and the C++ files in which ./practice keeps the same code.
 
 /**
- * The stored record of each exercise: its `text`, whether it `isDone`, the text that has `passed`
- * the tests, and `former` versions.
+ * Returns a file for mine/ with all code for one course file. The second argument is an exercise
+ * of that file, and textOf(id) returns an exercise's code, if it has any.
  */
-export const kept = {
-  /** @returns {{text?: string, isDone?: boolean, former?: {text: string, at: number}[]}} */
-  of: (id) => JSON.parse(read(PREFIX + id) || "{}"),
-  change(id, change) {
-    write(PREFIX + id, JSON.stringify({...kept.of(id), ...change}));
-    if (!id.startsWith("hunt-")) write(PREFIX, id);
-  },
-  /**
-   * Stores `text`, which is an edit of `origin`. If the stored text is neither, as when another tab
-   * has written it, then that text becomes a former version.
-   */
-  write(id, text, origin = "") {
-    const {text: old = origin, former = []} = kept.of(id);
-    const wouldBeLost = old.trim() && old !== origin && old !== text;
-    kept.change(id, {text, former: wouldBeLost ? [{text: old, at: Date.now()},
-      ...former.filter((one) => one.text !== old)].slice(0, FORMER_MAX) : former});
-  },
-  /** Returns false if the browser has refused to store something. */
-  isSafe: () => unsaved.size === 0,
-  /** Returns the id of the exercise that was changed last, without a shared link's "#" suffix. */
-  last: () => read(PREFIX)?.split("#")[0],
-  /** Notes that unpack.js has cached the compiler. A browser evicts the note with the cache. */
-  noteCompiler: () => write("compiler", "loaded"),
-  hasCompiler: () => Boolean(read("compiler")),
-};
-
-/**
- * Returns a file for mine/ with all stored code for one course file. The second argument is an
- * exercise of that file.
- */
-export function fileOfMine(exercises, {folder, file, around}) {
+export function fileOfMine(exercises, {folder, file, around}, textOf) {
   const texts = exercises.filter((one) => one.folder === folder && one.file === file)
-    .map(({id}) => kept.of(id).text).filter(Boolean);
+    .map(({id}) => textOf(id)).filter(Boolean);
   return `${around}${texts.join("\n\n")}\n\n}  // namespace raft\n`;
 }
 
