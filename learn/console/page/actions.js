@@ -80,6 +80,13 @@ export const isAsking = () => pending !== null;
 /** Whether the last command failed. Status 1, "not found" or "cas mismatch", is no failure. */
 export const hasFailed = () => status > 1;
 
+/** Forgets the client's last command and its result, which were for the previous cluster. */
+export function resetClient() {
+  pending = null;
+  status = 0;
+  $("line").value = $("answer").textContent = "";
+}
+
 /** Shows how long the client has been waiting. */
 export function drawAnswer(now) {
   if (!pending || now - pending.began < 300) return;

@@ -1,9 +1,8 @@
 // Performs the actions in the "do" list of a scene's step. ../README.md describes them.
-import {client, cutOff, healAll, runClient, setFaults} from "./actions.js";
+import {client, cutOff, healAll, resetClient, runClient, setFaults} from "./actions.js";
 import {LENIENT_TIMEOUT, call, isLearners} from "./api.js";
 import {jumpTo, record, realNow, view} from "./clock.js";
 import {holds} from "./conditions.js";
-import {$} from "./dom.js";
 import {sleep} from "./launcher.js";
 import {leadersOf} from "./questions.js";
 import {recording} from "./recording.js";
@@ -38,12 +37,14 @@ export const isShown = (words, scene) => holds(words, {state: view.state,
   notes: recording.notes.filter((note) => note.at.d <= view.at)},
 scene.began, scene.old);
 
-// Waits until isSo() is true, or the learner has left the scene. Throws after the time limit.
+// Waits until isSo() is true, or the learner has left the scene. Throws after the time limit,
+// which is in the cluster's time, because a visitor of the web site can slow that down.
 async function waitUntil(isSo, scene) {
-  const end = performance.now() + STEP_LIMITS.seconds * 1000;
-  while (!scene.isOver && !isSo()) {
-    if (performance.now() > end) throw new Error("the cluster is too slow");
+  for (let waitedMs = 0; !scene.isOver && !isSo();) {
+    if (waitedMs > STEP_LIMITS.seconds * 1000) throw new Error("the cluster is too slow");
+    const began = performance.now();
     await sleep(50);
+    waitedMs += (performance.now() - began) * view.heard.speed;
   }
 }
 
@@ -61,7 +62,7 @@ async function renew([nodes, timeout, bytes], scene) {
     {nodes: Number(nodes), election_timeout_ms: timeoutOf(timeout),
       snapshot_log_bytes: bytes && Number(bytes)});
   cluster.info = info;
-  $("line").value = $("answer").textContent = "";  // They were the old cluster's.
+  resetClient();
   await waitUntil(() => recording.last.began !== began, scene);
   return {command};
 }

@@ -12,8 +12,8 @@ import {cluster} from "./state.js";
 /**
  * A scene that is being played. `data` is its JSON. `old` and `other` are the nodes that it
  * last selected as "leader" and "follower". `began` and `reached` are the real times of the
- * step's first and last action. `waitedMs` grows only while the page is visible, and `looked`
- * is the time of its last update.
+ * step's first and last action. `waitedMs` is in the cluster's time, and grows only while the page
+ * is visible. `looked` is the time of its last update.
  * @typedef {{data: any, step: number, phase: string, old?: number,
  *   other?: number, guess?: number, began: number, reached: number,
  *   waitedMs: number, looked: number, tries: number, isRetried: boolean, isOver: boolean}} Scene
@@ -257,7 +257,7 @@ function holdAtTurn() {
 export function checkScene(now) {
   if (scene?.phase !== "runs") return;
   const step = scene.data.steps[scene.step];
-  scene.waitedMs += Math.min(now - scene.looked, 1000);
+  scene.waitedMs += Math.min(now - scene.looked, 1000) * view.heard.speed;
   scene.looked = now;
   const isTrue = (words) => isShown(words, scene);
   if (scene.waitedMs < 300 || realAt() < scene.reached) return;
