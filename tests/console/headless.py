@@ -248,7 +248,7 @@ class PageTest(unittest.TestCase):
                 f"/told|failed|choose/.test({scene}.phase) && {scene}.phase", 90)
             text = browser.value(text_of("scene"))
             self.assertEqual(phase, "told", text)
-            self.assertNotRegex(text, "No\\. |undefined|\\?\\?")
+            self.assertNotRegex(text, "the right answer is|undefined|\\?\\?")
             steps = browser.value(
                 "document.querySelectorAll('#scene .dots i').length")
             browser.click("#scene div button")

@@ -10,12 +10,17 @@ import {STEP_LIMITS, act, isShown, waitFor} from "./scene_acts.js";
 import {cluster} from "./state.js";
 
 /**
+ * The learner's answer, with the question and the right answer as they were shown.
+ * @typedef {{question: string, answer: string, right: string}} Guess
+ */
+
+/**
  * A scene that is being played. `data` is its JSON. `old` and `other` are the nodes that it
  * last selected as "leader" and "follower". `began` and `reached` are the real times of the
  * step's first and last action. `waitedMs` is in the cluster's time, and grows only while the page
  * is visible. `looked` is the time of its last update.
  * @typedef {{data: any, step: number, phase: string, old?: number,
- *   other?: number, guess?: number, began: number, reached: number,
+ *   other?: number, guess?: Guess, began: number, reached: number,
  *   waitedMs: number, looked: number, tries: number, isRetried: boolean, isOver: boolean}} Scene
  */
 
@@ -104,8 +109,8 @@ function close() {
   $("scenes-button").focus();
 }
 
-// Shows a text and buttons in the scene's panel. The first button gets the focus, unless
-// the learner is using another control.
+// Shows a text, as a string or as DOM nodes, and buttons in the scene's panel. The first button
+// gets the focus, unless the learner is using another control.
 function show(text, ...more) {
   const {data, step, phase} = scene;
   const box = $("scene"), heading = tag("h2"), exit = button("✕", close);
@@ -121,7 +126,8 @@ function show(text, ...more) {
   const choice = tag("div");
   if (text) {
     // A screen reader says it with the first answer, which gets the focus.
-    const question = tag("p", text, "", box);
+    const question = tag("p", "", "", box);
+    question.append(text);
     question.id = "scene-text";
     if (!takesFocus || !more.length) question.setAttribute("role", "status");
     choice.setAttribute("role", "group");
@@ -150,11 +156,11 @@ function nextStep() {
   scene.guess = undefined;
   scene.tries = 0;
   const text = fill([step.say, step.ask].filter(Boolean).join(" "));
-  const answers = (step.answers || []).map((answer, i) =>
-    button(fill(answer), () => {
-      scene.guess = i;
-      play();
-    }));
+  const question = fill(step.ask ?? ""), options = (step.answers || []).map((one) => fill(one));
+  const answers = options.map((answer) => button(answer, () => {
+    scene.guess = {question, answer, right: options[step.right]};
+    play();
+  }));
   show(text, ...answers.length ? answers : [button("Show me", play, "go")]);
 }
 
@@ -280,6 +286,10 @@ function failureOfNode() {
   return dead && `Node ${dead.id} has stopped itself: it ${dead.how}`;
 }
 
+/** @param {Guess} guess */
+const judgementOf = ({answer, right}) =>
+  answer === right ? ", and that is right." : `, but the right answer is “${right}”.`;
+
 // Shows the step's result, and whether the learner's prediction was right.
 function showResult() {
   const {data, guess} = scene, step = data.steps[scene.step];
@@ -291,10 +301,15 @@ function showResult() {
   }
   // The step's own text for a failure ("or") is more specific than that of failureOfNode().
   const failure = step.or && isShown(step.or[0], scene) ? step.or[1] : failureOfNode();
-  const judgement = step.right === undefined || guess === undefined || failure ? ""
-    : guess === step.right ? "Right. " : "No. ";
+  const text = new DocumentFragment();
+  if (guess) {
+    tag("span", `${guess.question} `, "asked", text);
+    // A failure is not what the scene's question expects, so it has no right answer.
+    tag("span", `You said “${guess.answer}”${failure ? "." : judgementOf(guess)} `, "guess", text);
+  }
+  tag("span", fill(failure || step.then), "", text);
   const isLast = scene.step + 1 === data.steps.length;
-  show(judgement + fill(failure || step.then), button(!isLast ? "Continue"
+  show(text, button(!isLast ? "Continue"
     : view.isSaved ? "Replay" : "Next", nextStep, "go"));
 }
 
