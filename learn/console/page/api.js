@@ -30,6 +30,8 @@ function takeToken() {
 }
 
 const token = takeToken();
+// The address of a restarted launcher differs only in its token, so opening it loads nothing.
+addEventListener("hashchange", () => location.reload());
 
 // Sends a request, and resolves to its JSON response. Throws the launcher's error message.
 /** @type {(method: string, path: string, body?: any) => Promise<any>} */
