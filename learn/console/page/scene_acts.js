@@ -3,10 +3,12 @@ import {client, cutOff, healAll, resetClient, runClient, setFaults} from "./acti
 import {LENIENT_TIMEOUT, call, isLearners} from "./api.js";
 import {jumpTo, record, realNow, view} from "./clock.js";
 import {holds} from "./conditions.js";
+import {$} from "./dom.js";
 import {sleep} from "./launcher.js";
 import {leadersOf} from "./questions.js";
 import {recording} from "./recording.js";
 import {cluster, idsOf} from "./state.js";
+import {nodes} from "./words.js";
 
 /** @typedef {import("./scenes.js").Scene} Scene */
 
@@ -55,14 +57,23 @@ scene);
 
 const timeoutOf = (word) => word === "lenient" ? LENIENT_TIMEOUT : word;
 
+const retimed = new Set();  // The nodes to which a scene has given an unusual election timeout.
+
+function noteTimeout(id, word) {
+  const isUsual = !word || timeoutOf(word) === cluster.info.election_timeout_ms.join(":");
+  if (isUsual) retimed.delete(id); else retimed.add(id);
+}
+
 // Starts a new cluster, and waits for its first event.
-async function renew([nodes, timeout, bytes], scene) {
+async function renew([size, timeout, bytes], scene) {
   const {began} = recording.last;
   const {cluster: info, command} = await call("POST", "cluster",
-    {nodes: Number(nodes), election_timeout_ms: timeoutOf(timeout),
+    {nodes: Number(size), election_timeout_ms: timeoutOf(timeout),
       snapshot_log_bytes: bytes && Number(bytes)});
   cluster.info = info;
   resetClient();
+  retimed.clear();
+  for (let id = 1; id <= Number(size); id++) noteTimeout(id, timeout);
   await waitUntil(() => recording.last.began !== began, scene);
   return {command};
 }
@@ -75,6 +86,7 @@ async function actOnNode(what, [node, timeout], scene) {
   const id = nodeOf(node, scene);
   const result = await call("POST", `nodes/${id}/${what}`,
     {election_timeout_ms: timeoutOf(timeout)});
+  if (what === "restart") noteTimeout(id, timeout);
   await waitUntil(
     () => recording.last.nodes[id]?.process === STATES[what], scene);
   return result;
@@ -126,7 +138,7 @@ async function appointNode1(_, scene) {
     ? ["kill 2", "restart 2 lenient", "wait a leader", "client transfer-leader 1", "wait an answer"]
     : ["kill 1", "restart 1 1200:12000", "wait a leader"];
   for (const line of [...lines, "wait one leader", "wait logs equal"]) {
-    if (!scene.isOver) await act(line, scene);
+    await perform(line, scene);
   }
 }
 
@@ -138,9 +150,8 @@ async function fillLog(count) {
   }
 }
 
-// Performs one line of a step's "do".
-/** @type {(line: any, scene: Scene) => Promise<any>} */
-export async function act(line, scene) {
+async function perform(line, scene) {
+  if (scene.isOver) return undefined;
   if (typeof line === "object") {
     return call("PUT", `nodes/${line.node}/log`, line);
   }
@@ -148,3 +159,36 @@ export async function act(line, scene) {
   return Object.hasOwn(ACTS, what) ? ACTS[what](words, scene)
     : actOnNode(what, words, scene);
 }
+
+let latest = Promise.resolve();
+
+// Runs `job` after the earlier ones. The learner can leave a scene during one of its actions, and
+// begin the next scene while restoreTimeouts() is still at work.
+function inTurn(job) {
+  const result = latest.then(job);
+  latest = result.catch(() => {});
+  return result;
+}
+
+// Performs one line of a step's "do", unless the scene is over.
+/** @type {(line: any, scene: Scene) => Promise<any>} */
+export const act = (line, scene) => inTurn(() => perform(line, scene));
+
+/**
+ * Restarts the nodes that still run with a scene's election timeout, because the cluster may not
+ * fail over with it. They keep their logs.
+ */
+export const restoreTimeouts = () => inTurn(async () => {
+  const restarted = [];
+  for (const id of [...retimed].sort()) {
+    // This fails for a node that is down, which gets the usual timeout at its next start anyway.
+    const isKilled = await call("POST", `nodes/${id}/kill`).then(() => true, () => false);
+    if (!isKilled) continue;
+    await call("POST", `nodes/${id}/restart`, {});
+    restarted.push(id);
+  }
+  retimed.clear();
+  if (!restarted.length) return;
+  $("command").textContent =
+    `The scene is over. ${nodes(restarted)} restarted with the usual election timeout.`;
+}).catch((error) => { $("command").textContent = error.message; });

@@ -6,7 +6,7 @@ import {$, button, tag} from "./dom.js";
 import {showCommand} from "./launcher.js";
 import {leadersOf} from "./questions.js";
 import {recording} from "./recording.js";
-import {STEP_LIMITS, act, isShown, waitFor} from "./scene_acts.js";
+import {STEP_LIMITS, act, isShown, restoreTimeouts, waitFor} from "./scene_acts.js";
 import {cluster} from "./state.js";
 
 /**
@@ -38,8 +38,14 @@ const fill = (text, state = view.state, {old, other} = scene) =>
   text.replace(/\{(\w+)\}/g, (_, word) => String(
     {leader: leadersOf(state)[0]?.id, old, other, ms: latestMs()}[word] ?? "?"));
 
+// Stops the scene's actions, and leaves its cluster to the learner.
+function stop() {
+  scene.isOver = true;
+  restoreTimeouts();
+}
+
 function begin(data, phase = "") {
-  if (scene) scene.isOver = true;
+  if (scene) stop();
   scene = {data, step: -1, phase, began: 0, reached: 0, waitedMs: 0, looked: 0,
     tries: 0, isRetried: false, isOver: false};
 }
@@ -102,7 +108,7 @@ export const titleOfScene = () => scene?.data?.title || "";
 export const leaveScene = () => scene && close();
 
 function close() {
-  scene.isOver = true;
+  stop();
   scene = null;
   $("scene").hidden = true;
   $("scenes-button").setAttribute("aria-expanded", "false");
