@@ -7,7 +7,7 @@ import {choose, chosenFlight, lastFlight} from "./messages.js";
 import {isCut, isCutOff, leadersOf} from "./questions.js";
 import {recording} from "./recording.js";
 import {explainLatest, explainMessage} from "./rules.js";
-import {idsOf} from "./state.js";
+import {cluster, idsOf} from "./state.js";
 import {answerOf} from "./words.js";
 
 let chosen = 0;  // The id of the selected node, or 0.
@@ -135,7 +135,8 @@ export function runClient(words) {
   return call("POST", `client?${query}`);
 }
 
-// Starts a node with the lowest unused id, and adds it to the members.
+// Starts a node with the lowest unused id, and adds it to the members. A node that is cut off from
+// all others stays so.
 function join() {
   const ids = idsOf(recording.last);
   const id = [1, 2, 3, 4, 5, 6, 7, 8, 9].find((one) => !ids.includes(one));
@@ -143,8 +144,10 @@ function join() {
     $("command").textContent = "The page can show nine nodes at most.";
     return;
   }
+  const isolated = ids.filter((one) => isCutOff(recording.last, one));
   run(async () => {
     const result = await call("POST", `nodes/${id}/join`);
+    for (const one of isolated) await call("PUT", `links/${one}-${id}`, {cut: true});
     client(`add-member ${id}`);
     return result;
   });
@@ -183,6 +186,7 @@ export const acts = {
     const id = chosen = picked();
     run(() => isCutOff(recording.last, id) ? heal([id]) : cutOff(id));
   },
+  heal: () => cluster.info.can.faults && run(healAll),
   put: () => client(unsentLine() || `put n ${++puts}`),
   get: () => client(/^get\s/.test(unsentLine()) ? unsentLine() : `get ${lastKey}`),
   load: () => client("bench 5"),

@@ -19,10 +19,11 @@ export function drawCard() {
   const shown = ids.map((id) => view.state.nodes[id] || state.nodes[id]);
   const role = roleOf(shown[ids.indexOf(node.id)]);
   const cut = ids.map((id) => isCut(state, id, node.id));
+  const isAnyCut = ids.some((a) => ids.some((b) => isCut(state, a, b)));
   const present = view.isLive ? "" : "You are viewing the past. These buttons " +
     `act on the present, where node ${node.id} is ${roleOf(node)}.`;
   const key = JSON.stringify([node.id, role, node.pid, node.faults, ids, cut,
-    node.process, present, shown.map(nameOf)]);
+    isAnyCut, node.process, present, shown.map(nameOf)]);
   if (key === drawn) return;
   drawn = key;
   $("present").textContent = present;
@@ -34,6 +35,7 @@ export function drawCard() {
   drawChoice(shown, node.id);
   drawActs(node, isCutOff(state, node.id));
   drawFaults(node, ids, cut);
+  $("heal").disabled = !isAnyCut;
 }
 
 const nameOf = (node) => `Node ${node.id}, ${roleOf(node)}, term ${node.term}`;

@@ -5,7 +5,7 @@ import {$, button, tag} from "./dom.js";
 
 // Each key's action, by its name in `acts`. HELP says what they do.
 const KEYS = {
-  x: "kill", z: "pause", i: "cut", r: "restart", w: "put", g: "get", b: "load",
+  x: "kill", z: "pause", i: "cut", h: "heal", r: "restart", w: "put", g: "get", b: "load",
   e: "why",
   j: "on", ArrowRight: "on", ArrowDown: "on",
   k: "back", ArrowLeft: "back", ArrowUp: "back",
@@ -14,7 +14,7 @@ const KEYS = {
 };
 
 // These actions need a running cluster, so a saved recording ignores their keys.
-const FOR_A_CLUSTER = /^(kill|pause|cut|restart|put|get|load|live)$/;
+const FOR_A_CLUSTER = /^(kill|pause|cut|heal|restart|put|get|load|live)$/;
 
 const HELP = {
   "1 – 9": "select a node",
@@ -22,6 +22,7 @@ const HELP = {
   "z": "pause it, or resume it",
   "i": "cut it off (a network partition), or heal it",
   "r": "restart it",
+  "h": "heal all links",
   "w  g  b": "put, get, put a load on the cluster",
   "e": "explain this message, or what happened, with the code",
   "space": "freeze the picture; the cluster keeps running",
