@@ -2,7 +2,7 @@
 // which kept.js stores; one run at a time; the verdict; and the link to the next step.
 import {CompilerUnavailable, Stopped, build, stop} from "./checker.js";
 import {carryLink} from "../live/carry.js";
-import {$, tag} from "./dom.js";
+import {$, makeMenu, tag} from "./dom.js";
 import {makeEditor} from "./editor.js";
 import {decode} from "./files.js";
 import {hasCompiler, keepPass, keepText, keptCode, noteCompiler} from "../live/kept.js";
@@ -113,7 +113,7 @@ export class Workbench {
     $("adopt").onclick = () => this.replace(this.editor.text());
     $("own").href = this.step.href;
     copyOnClick($("carry"), () => carryLink("../", this.step.id));
-    $("steps").onchange = () => { location.href = $("steps").value; };
+    makeMenu($("steps"), this.step.href, (href) => { location.href = href; });
     for (const type of ["storage", "focus", "pageshow"]) {
       addEventListener(type, () => this.#syncWithStorage());
     }

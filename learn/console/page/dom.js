@@ -62,6 +62,33 @@ export function requestSlowFrame(listener) {
   });
 }
 
+/**
+ * Makes a <select> a menu of pages. `here` is the value of this page, and open(value) leaves it.
+ * While a menu is closed, an arrow key or a letter changes its value at once. Such a change waits
+ * for Enter, or else a keyboard could reach only the neighbouring pages.
+ * @type {(select: HTMLSelectElement, here: string, open: (value: string) => void) => void}
+ */
+export function makeMenu(select, here, open) {
+  let isKeyAtWork = false;
+  const leave = () => {
+    const {value} = select;
+    select.value = here;  // The Back button may restore this page as it was left.
+    open(value);
+  };
+  const onKey = (event) => {
+    isKeyAtWork = event.key !== "Enter";
+    setTimeout(() => { isKeyAtWork = false; });
+    if (isKeyAtWork || select.value === here) return;
+    event.preventDefault();
+    leave();
+  };
+  select.value = here;
+  select.addEventListener("keydown", onKey);
+  select.addEventListener("keypress", onKey);
+  select.addEventListener("change", () => isKeyAtWork || leave());
+  select.addEventListener("blur", () => { select.value = here; });
+}
+
 // Creates a button.
 /** @type {(text: string | number, onClick: (event: MouseEvent) => void,
  *    className?: string) => any} */

@@ -1,7 +1,7 @@
 // The playground's page: a simulated cluster, free (?stage=6) or with a goal (?mission=lost-write).
 // The URL's fragment holds the run: see link.js.
 import {Address} from "./address.js";
-import {$, button, tag} from "./dom.js";
+import {$, button, makeMenu, tag} from "./dom.js";
 import {finishedIn, programWith, stopCompiling} from "./functions.js";
 import {hasCompiler} from "./kept.js";
 import {urlOf} from "./link.js";
@@ -26,8 +26,7 @@ function drawMenu() {
     Object.assign(tag("optgroup", "", "", $("places")), {label}).append(...all);
   group("Missions", missions.map(({name, title}) => new Option(title, `?mission=${name}`)));
   group("Without a goal", stages.map(({number, title}) => new Option(title, `?stage=${number}`)));
-  $("places").value = `?${address.place}`;
-  $("places").onchange = () => { location.href = $("places").value; };
+  makeMenu($("places"), `?${address.place}`, (href) => { location.href = href; });
 }
 
 // Describes the playground without a goal. Like a Mission, the result has begin(), and the
