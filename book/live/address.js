@@ -3,7 +3,7 @@
 // one point in time. So a visitor can share either, and the browser's Back button leaves a scene,
 // not the page.
 import {end, go, view} from "./clock.js";
-import {$, button, requestSlowFrame} from "./dom.js";
+import {$, button, requestSlowFrame, unknownNotice} from "./dom.js";
 import {sleep} from "./launcher.js";
 import {call, isLearners} from "./live_cluster.js";
 import {momentInPicture, playMoment} from "./moment.js";
@@ -27,16 +27,16 @@ function writeAddress(how, scene, moment = "") {
   history[how]("ours", "", `${location.pathname}?${options}${moment && `#${moment}`}`);
 }
 
-/** Plays the first scene whose title begins with `title`. */
+/** Plays the first scene whose title begins with `title`, or else lists the scenes. */
 export async function openScene(title) {
   leaveScene();
   $("scenes-button").click();
-  for (;;) {
-    const scene = [...document.querySelectorAll("#scene li button")]
-      .find((one) => one.textContent.startsWith(title));
-    if (scene) return /** @type {any} */ (scene).click();
-    await sleep(20);
-  }
+  const listed = () => [...document.querySelectorAll("#scene li button")];
+  // The panel may still have the list of an earlier time, but it is hidden then.
+  while ($("scene").hidden || !listed().length) await sleep(20);
+  const scene = /** @type {any} */ (listed().find((one) => one.textContent.startsWith(title)));
+  if (scene) scene.click();
+  else $("scene").firstChild.after(unknownNotice("scene", title, "the list of this stage"));
 }
 
 /** Replays the moment in the URL, and pauses the cluster there. */

@@ -1,5 +1,5 @@
 // The page of a hunt, in which a learner writes tests that find hidden bugs: hunt.html?hunt=1.
-import {$, button} from "./dom.js";
+import {$, button, unknownNotice} from "./dom.js";
 import {Judge} from "./hunt_judge.js";
 import {drawVerdict} from "./hunt_words.js";
 import {keptCode} from "../live/kept.js";
@@ -58,6 +58,9 @@ class HuntPage extends Workbench {
 }
 
 const page = new HuntPage(hunt);
+if (wanted && wanted !== hunt.label) {
+  $("words").before(unknownNotice("hunt", wanted, `hunt ${hunt.label}`));
+}
 // The file's opening comment is the task. The page shows it beside the editor, and folds it inside.
 const [opening] = hunt.start.match(/^(\/\/.*\n)*/);
 $("words").innerHTML = hunt.task;

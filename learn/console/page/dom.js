@@ -89,6 +89,18 @@ export function makeMenu(select, here, open) {
   select.addEventListener("blur", () => { select.value = here; });
 }
 
+/**
+ * Creates the notice that the address asks for something that does not exist, such as the `kind`
+ * "exercise" with the `name` "9.9", and that the page shows `instead`.
+ * @type {(kind: string, name: string, instead: string) => any}
+ */
+export function unknownNotice(kind, name, instead) {
+  const text = `This page has no ${kind} “${name}”. Here is ${instead} instead.`;
+  const notice = tag("p", text, "notice unknown");
+  notice.setAttribute("role", "status");
+  return notice;
+}
+
 // Creates a button.
 /** @type {(text: string | number, onClick: (event: MouseEvent) => void,
  *    className?: string) => any} */

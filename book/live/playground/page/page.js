@@ -1,7 +1,7 @@
 // The playground's page: a simulated cluster, free (?stage=6) or with a goal (?mission=lost-write).
 // The URL's fragment holds the run: see link.js.
 import {Address} from "./address.js";
-import {$, button, makeMenu, tag} from "./dom.js";
+import {$, button, makeMenu, tag, unknownNotice} from "./dom.js";
 import {finishedIn, programWith, stopCompiling} from "./functions.js";
 import {hasCompiler} from "./kept.js";
 import {urlOf} from "./link.js";
@@ -124,7 +124,15 @@ async function startWithOwnFunctions() {
   await start();
 }
 
+// Says if the address names a mission or a stage that the playground does not have.
+function drawUnknown() {
+  const kind = options.get("mission") ? "mission" : "stage", name = options.get(kind);
+  if (!name || chosen || kind === "stage" && stageOf(name)) return;
+  $("words").before(unknownNotice(kind, name, `the playground of stage ${stage.number}`));
+}
+
 drawMenu();
+drawUnknown();
 onhashchange = () => location.reload();  // The visitor has opened another link in this tab.
 const game = chosen ? await missionOf(chosen) : freePlay();
 document.title = document.title.replace(/^[^–]*/, () => `${$("title").textContent} `);
