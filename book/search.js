@@ -27,7 +27,7 @@ const ENDINGS =
 
 // Returns the letters that all forms of a word share: "dur" for "durable" and "durability", and
 // "commit" for "committed". A root is too short to search the text for.
-const rootOf = (word) => word.replace(ENDINGS, "").replace(/(.)\1$/, "$1");
+const rootOf = (word) => word.replace(ENDINGS, "").replace(/(\p{L})\1$/u, "$1");
 
 // Returns the glossary's term of which these words are a form, if any. As in patternOf(), they may
 // be divided differently.

@@ -1,5 +1,6 @@
 """Writes the index for the site's search, search.js. The index has each section of each page, so
-that a result leads to a section. It also knows which section explains a term of the glossary."""
+that a result leads to a section. It also knows which section explains a term of the glossary,
+and treats a page's name on the path, such as "Chapter 6", like such a term."""
 import json
 import pathlib
 import re
@@ -8,7 +9,7 @@ from urllib.parse import urljoin
 
 from docutils import nodes  # type: ignore[import]
 
-from learn.path import site
+from learn.path import site, table
 
 _GLOSSARY = "docs/glossary"
 # The index is a script, and not JSON, so that the search also works in a site opened from files.
@@ -30,6 +31,10 @@ class Index:
                 "href": f"{name}.html#{section['ids'][0]}", "page": title,
                 "heading": section[0].astext(), "text": _own_text(section),
                 "isOnPath": f"{name}.md" in self._pages_on_path})
+        for page in table.PAGES.values():
+            if page.file == f"{name}.md":
+                top = next(doctree.findall(nodes.section))
+                self._terms[page.label] = f"{name}.html#{top['ids'][0]}"
         if name == _GLOSSARY:
             self._add_terms(doctree)
 
