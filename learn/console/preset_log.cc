@@ -39,7 +39,7 @@ Result<std::vector<NodeRequest>> preset_log_requests(const NodeAddress& node,
     entries.push_back(JsonWriter()
                           .add("term", term)
                           .add("index", std::uint64_t{entries.size() + 1})
-                          .add("command", ""));
+                          .add("type", "ENTRY_TYPE_NO_OP"));
   }
   std::vector<NodeRequest> requests = {
       {.address = node.peer,
