@@ -22,6 +22,15 @@ const CONFLICT = 2;  // An ApplyStatus of kv_store.h.
 const DEADLINE_US = 10e6;  // How long the client tries in all.
 const EXIT = {ok: 0, rejected: 1, invalid: 2, unavailable: 3, outcomeUnknown: 4};
 
+/** Returns the `usage` and the `help` of each command, for a stage that `has` these features. */
+export const commandsOf = (has) => [
+  {usage: "get K", help: "print the value of K"},
+  {usage: "put K V", help: "set K to V"},
+  {usage: "delete K", help: "remove K"},
+  {usage: "cas K EXPECTED NEW", help: "set K to NEW if it is EXPECTED, or --expect-absent"},
+  ...has.members ? [{usage: "add-member ID", help: "add a node that is running"},
+    {usage: "remove-member ID", help: "remove a node"}] : []];
+
 const encoder = new TextEncoder();
 
 /**
@@ -102,7 +111,7 @@ export function* runCommand(words, servers) {
   const isChange = has.members && /^(add|remove)-member$/.test(what);
   const isRun = program && what === "run";
   if (!isChange && !isRun && !/^(put|get|delete|cas)$/.test(what) || !key) {
-    throw new Error(`no command "${what}" here: use put, get, delete or cas`);
+    throw new Error(`no command "${what}" here, or it lacks an argument: "help" lists them`);
   }
   tell("client", {id, arguments: words});
   const result = yield* isChange ? changeMembers(what, Number(key), servers)

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "common/cli/client_options.h"
+#include "common/cli/commands.h"
 #include "common/deadline.h"
 #include "common/program/child_process.h"
 #include "common/program/options.h"
@@ -22,10 +23,13 @@ constexpr std::size_t kRunningMax = 8;
 
 // The page may not run a command that uses a file, runs a program, or never
 // ends.
+bool is_for_page(const std::string& name) {
+  return name != "set-members" && name != "lock" && name != "watch";
+}
+
 bool is_for_page(const ClientOptions& options) {
-  const std::string& name = options.command.front();
-  return name != "set-members" && name != "lock" && name != "watch" &&
-         options.value_file.empty() && options.output_file.empty();
+  return is_for_page(options.command.front()) && options.value_file.empty() &&
+         options.output_file.empty();
 }
 
 // Returns the value of --server. In a stage without client sessions, a retry
@@ -103,6 +107,18 @@ ClientCommands::Finished run_client(const std::vector<std::string>& command,
 }
 
 }  // namespace
+
+std::vector<JsonWriter> commands_for_page(const std::string& stage) {
+  std::vector<JsonWriter> commands;
+  for (const CommandSpec& command : client_commands(stage)) {
+    if (!is_for_page(command.name)) continue;
+    std::string usage = command.name;
+    if (!command.argument.empty()) usage += " " + command.argument;
+    commands.push_back(
+        JsonWriter().add("usage", usage).add("help", command.help));
+  }
+  return commands;
+}
 
 ClientCommands::ClientCommands(std::string client, std::string stage)
     : client_(std::move(client)), stage_(std::move(stage)) {}

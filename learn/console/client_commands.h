@@ -14,9 +14,14 @@
 #include <vector>
 
 #include "common/cluster/cluster.h"
+#include "common/json_writer.h"
 #include "learn/console/api_error.h"
 
 namespace raft {
+
+// Returns the "usage" and the "help" of each command that the page may run in
+// `stage`.
+std::vector<JsonWriter> commands_for_page(const std::string& stage);
 
 class ClientCommands {
  public:

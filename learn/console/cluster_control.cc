@@ -14,6 +14,7 @@
 #include "common/program/signals.h"
 #include "common/shell_words.h"
 #include "common/trace/trace.h"
+#include "learn/console/client_commands.h"
 #include "learn/console/node_faults.h"
 #include "learn/console/preset_log.h"
 
@@ -344,6 +345,7 @@ JsonWriter ClusterControl::description() const {
       .add_numbers("election_timeout_ms",
                    range_of(options_.election_timeout_ms))
       .add_objects("nodes", nodes)
+      .add_objects("commands", commands_for_page(options_.stage))
       .add_json("can",
                 JsonWriter()
                     .add("faults", has("http"))

@@ -2,18 +2,19 @@
 import {call} from "./api.js";
 import {followLive, jumpTo, view} from "./clock.js";
 import {$} from "./dom.js";
+import {showHelp} from "./help.js";
 import {run} from "./launcher.js";
 import {choose, chosenFlight, lastFlight} from "./messages.js";
 import {isCut, isCutOff, leadersOf} from "./questions.js";
 import {recording} from "./recording.js";
 import {explainLatest, explainMessage} from "./rules.js";
 import {cluster, idsOf} from "./state.js";
-import {answerOf} from "./words.js";
+import {answerOf, reportOf} from "./words.js";
 
 let chosen = 0;  // The id of the selected node, or 0.
 let puts = 0;  // Counts the clicks on "Put", to give each a new value.
 let lastLine = "";  // The latest command, which stays in the client's field.
-let lastKey = "n";  // The key of the latest put, as it was typed. "Get" reads it.
+let lastKey = "n";  // The latest key of a command, as it was typed.
 
 /** Returns the id of the selected node. Until the learner selects one, that is the leader. */
 export function picked() {
@@ -101,16 +102,27 @@ export function drawAnswer(now) {
 const wordsOf = (line) => (line.match(/"[^"]*"|'[^']*'|[^\s"']+/g) || [])
   .map((word) => word.replace(/^(["'])(.*)\1$/s, "$2"));
 
+// Matches a command on a key, up to that key. Options may come first; only --ttl-s has a value.
+const UP_TO_KEY = /^\s*(?:put|get|delete|cas)\s+(?:--(?:ttl-s\s+)?\S*\s+)*("[^"]*"|'[^']*'|\S+)/;
+
+// Returns the key in a command, as it was typed; undefined if it has none.
+const keyIn = (line) => line.match(UP_TO_KEY)?.[1];
+
 // Runs a command of the stage's client, and shows its result.
 /** @type {(line: string) => Promise<void>} */
 export async function client(line) {
   const words = wordsOf(line);
   if (!words.length) return;
+  if (["help", "--help", "?"].includes(words[0])) {
+    showHelp("The client's commands", cluster.info.commands.map(({usage, help}) => [usage, help]));
+    $("line").value = "";
+    return;
+  }
   status = 0;
   const mine = pending =
     {began: performance.now(), isLoad: words[0] === "bench"};
   $("line").value = lastLine = line;
-  lastKey = line.match(/^\s*put\s+(?!-)("[^"]*"|'[^']*'|\S+)\s/)?.[1] ?? lastKey;
+  lastKey = keyIn(line) ?? lastKey;
   $("answer").textContent = "";
   if (view.isLive) followLive();
   const show = ({text, kind}) => {
@@ -123,7 +135,8 @@ export async function client(line) {
   try {
     const result = await runClient(words);
     if (pending === mine) status = result.status;
-    show(answerOf({arguments: words, ...result}));
+    const event = {arguments: words, ...result};
+    show(reportOf(event) ?? answerOf(event));
   } catch (error) {
     show({text: error.message, kind: "bad"});
   }
@@ -176,6 +189,14 @@ function jumpToTurningPoint(by) {
 // Returns what the learner has typed into the client's field and not yet run, or "".
 const unsentLine = () => $("line").value === lastLine ? "" : $("line").value.trim();
 
+// Returns the command of "Get". It reads the key that is typed, alone or in any command, or else
+// the latest key.
+function lineForGet() {
+  const line = unsentLine();
+  if (/^get\s/.test(line)) return line;
+  return `get ${wordsOf(line).length === 1 ? line : keyIn(line) ?? lastKey}`;
+}
+
 /** The actions, by the data-act attribute of their buttons. keys.js binds keys to them. */
 export const acts = {
   kill: () => act("kill"),
@@ -188,7 +209,7 @@ export const acts = {
   },
   heal: () => cluster.info.can.faults && run(healAll),
   put: () => client(unsentLine() || `put n ${++puts}`),
-  get: () => client(/^get\s/.test(unsentLine()) ? unsentLine() : `get ${lastKey}`),
+  get: () => client(lineForGet()),
   load: () => client("bench 5"),
   join,
   leave: () => client(`remove-member ${picked()}`),

@@ -1,7 +1,8 @@
 // Binds keys and buttons to the actions of actions.js.
 import {acts, client, pick} from "./actions.js";
 import {view} from "./clock.js";
-import {$, button, tag} from "./dom.js";
+import {$} from "./dom.js";
+import {showHelp} from "./help.js";
 
 // Each key's action, by its name in `acts`. HELP says what they do.
 const KEYS = {
@@ -32,16 +33,7 @@ const HELP = {
   "l": "back to the live view",
 };
 
-function showKeys() {
-  const box = $("keys"), names = tag("dl");
-  for (const [key, text] of Object.entries(HELP)) {
-    tag("kbd", key, "", tag("dt", "", "", names));
-    tag("dd", text, "", names);
-  }
-  box.replaceChildren(tag("h2", "Keys"), names,
-    button("Close", () => box.close()));
-  box.showModal();
-}
+const showKeys = () => showHelp("Keys", Object.entries(HELP));
 
 // Whether the element that has the focus needs the key itself.
 function isTaken(key, focused) {
@@ -63,7 +55,7 @@ const keyOf = ({key, code}) => key.length > 1 || key === "?" ? key
 function onKey(event) {
   const {target} = event;
   const key = keyOf(event);
-  if (event.ctrlKey || event.metaKey || event.altKey || $("keys").open) return;
+  if (event.ctrlKey || event.metaKey || event.altKey || $("help").open) return;
   if (isTaken(key, target)) return;
   if (document.body.classList.contains("small")) {
     // The page is in a chapter's iframe, so keys should scroll the chapter. Browsers pass

@@ -48,8 +48,8 @@
 //
 // A State's cluster `began` with `size` nodes, and lost its leader at the time `leaderLost`.
 
-// `info` is the response of /api/cluster: the nodes, the features that the stage `has`, and what
-// the cluster `can` do. Unless it can elect, `info.leader` is its fixed leader.
+// `info` is the response of /api/cluster: the nodes, the client's `commands`, the features that the
+// stage `has`, and what the cluster `can` do. Unless it can elect, `info.leader` is its leader.
 export const cluster = {
   info: /** @type {any} */ ({can: {}, has: {}, nodes: []}),
 };
