@@ -15,6 +15,8 @@ import stages_syntax
 from stages_files import EXTRAS
 
 FOLDED_MIN = 4  # A shorter stretch is shown, not folded.
+# Why a part leaves out lines of the earlier stage, and of the later one.
+WHY_SKIPPED = "that an earlier part has removed", "that a later part adds"
 FOLD = "optional"  # The id of the section that lists the code for operators.
 
 TOOLS = pathlib.Path(__file__).resolve().parent
@@ -24,6 +26,8 @@ STYLES = (TOOLS.parent / "learn/console/page/look.css", TOOLS / "stages_page.css
 def table_row(row):
     """The cells of each side."""
     marks = ["", ""] if row.kind == "equal" else ["cut", "add"]
+    if row.number == "":  # The earlier stage lacks this line: see PartDiff.
+        marks[0] = "earlier"
     if row.similar and row.kind != "equal":
         texts = stages_syntax.compared(row.left, row.right)
     else:
@@ -35,11 +39,26 @@ def table_row(row):
                f'<td class="{mark}">{text}</td>')
 
 
+def skipped_before(numbers):
+    """By each of these line numbers, how many lines are left out before it."""
+    known = [0, *filter(None, numbers)]
+    return {number: number - before - 1 for before, number in zip(known, known[1:])}
+
+
 def table(file, blocks):
+    """The rows of these blocks. A note interrupts them where a part leaves lines out."""
     # A new file has no left side, and a deleted one no right side.
     sides = slice(file.is_new, 1 if file.is_deleted else 2)
-    rows = ("".join([*table_row(row)][sides]) for row in file.rows(blocks))
-    return "<table>" + "\n".join(f"<tr>{row}</tr>" for row in rows) + "</table>"
+    skipped = [*map(skipped_before, file.numbers)]
+    out = []
+    for row in file.rows(blocks):
+        notes = [f"{count} line{'s' * (count > 1)} {why}"
+                 for counts, number, why in zip(skipped, (row.number, row.other), WHY_SKIPPED)
+                 if (count := counts.get(number))]
+        if notes:
+            out.append(f'</table><p class="skipped">Not shown: {", and ".join(notes)}</p><table>')
+        out.append(f"<tr>{''.join([*table_row(row)][sides])}</tr>")
+    return ("<table>" + "\n".join(out) + "</table>").removeprefix("<table></table>")
 
 
 def file_html(file):
@@ -84,6 +103,9 @@ def sections_of(new, groups, url_of):
             continue
         title, about = map(escape, stages_parts.heading(part))
         links = links_of(new, part, url_of) if part else ""
+        if part and part.number > 1:
+            about += (" The left side is the earlier stage with the earlier parts. The stage "
+                      'itself lacks <span class="earlier">their lines</span>, which have no number.')
         yield (f"part{part.number - 1}" if part else "part-none", title.removeprefix("Part "),
                f'<h2>{title}</h2>\n<p>{links}</p><p class="about">{about}</p>\n'
                + "\n".join(map(file_html, files)))
