@@ -65,15 +65,15 @@ class ApiPageTest(unittest.TestCase):
         self.assertEqual([], [name for name in names
                               if not re.search(rf"\b{name}\b[=`:]", PAGE)])
 
-    def test_each_exit_status_of_the_client_has_a_row(self):
+    def test_the_help_to_which_the_page_refers_has_each_exit_status(self):
         header = sources("common/api/reply.h")
         outcomes = re.search(r"enum class Outcome \{(.*?)\};", header,
                              re.DOTALL)[1]
         statuses = re.findall(r"^  k\w+ = (\d+),", outcomes, re.MULTILINE)
+        in_help = re.search(r'Exit status:(.*?)";', sources("common/cli/client_options.cc"),
+                            re.DOTALL)[1]
         self.assertGreater(len(statuses), 4)
-        self.assertEqual(statuses, [
-            row[0] for row in rows("## Exit statuses of the client")
-            if row[0].isdigit()])
+        self.assertEqual(statuses, re.findall(r"\d+", in_help))
 
 
 if __name__ == "__main__":
