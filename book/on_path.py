@@ -27,7 +27,7 @@ _UNLISTED = {
     "Networks": ["common/net/README"],
     "Testing": ["tests/*", "tests/playground/README", "tests/sim/README"],
     "Reference": [
-        "operations/own_program", "operations/memory_budget", "stage*/EXTRAS",
+        "operations/own_program", "stage*/EXTRAS",
         "book/scenes", "learn/levels/README", "learn/practice/exercises/README", "common/README",
         "learn/README", "book/README", "tools/README", "library/README", "docs/README",
         "packaging/README", "third_party/README", "examples/README", "examples/*/*"],
