@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # A smoke test for CI. It builds the packages with build.sh, as an operator does, and checks
-# that the server in the .deb serves a put and a get. It installs only what the build needs.
+# that both have a whole manual, and that the server in the .deb serves a put and a get. It
+# installs only what the build needs.
 set -euo pipefail
 
 packaging=$(CDPATH='' cd -P "$(dirname "${BASH_SOURCE[0]}")" && pwd)
@@ -11,7 +12,12 @@ cd "$scratch"
 
 "$packaging/build.sh"
 dpkg-deb --extract raft-kv.deb root
-tar -tzf raft-kv.tar.gz ./usr/bin/raft-server >/dev/null
+mkdir tarball
+tar -C tarball -xzf raft-kv.tar.gz ./usr/bin/raft-server ./usr/share/doc
+for unpacked in root tarball; do
+  python3 -B "$packaging/../tests/product/installed_manual_test.py" \
+    "$unpacked/usr/share/doc/raft-kv"
+done
 
 # Two free ports, which the kernel picks.
 python3 - >cluster.json <<'END'

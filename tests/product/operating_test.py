@@ -231,11 +231,6 @@ class OperatingTest(unittest.TestCase):
         self.machines[1].run("""raft-client put greeting hello
             ! curl -sk https://10.0.0.1:7001/v1/kv/greeting || exit 1""")
 
-    def test_package_and_tarball_have_the_changelog_that_the_page_refers_to(self):
-        for command in ["dpkg-deb", "-c", PACKAGE], ["tar", "-tf", TAR]:
-            self.assertIn("./usr/share/doc/raft-kv/CHANGELOG.md\n",
-                          subprocess.check_output(command, text=True))
-
     def test_removal_upgrade_and_purge_follow_debian_s_conventions(self):
         machine = self.machines[1] = Machine(self.scratch, 1)
         install = """sudo apt-get install -qy /tmp/raft-kv.deb
