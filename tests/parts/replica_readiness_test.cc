@@ -1,4 +1,4 @@
-// When a replica can serve: the rows of "Health checks" in docs/api.md.
+// When a replica can serve: see "Health checks" in docs/api.md.
 #include <utility>
 #include <vector>
 

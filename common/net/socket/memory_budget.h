@@ -9,6 +9,29 @@
 //   if (!claim.wait(1024 * 1024, budget->deadline())) return overloaded();
 //   // Now make a response of that size.
 //
+// Each port has a budget of its own. A connection's own bytes, once for input
+// and once for output, are enough for any small request, so such a request
+// never waits. Without room, small pipelined writes go one at a time, each with
+// its own fsync, and none is refused. A download that has begun waits as long
+// as it takes. A write with `expected` claims room for a whole value if that
+// field or the key's value is large, because a conflict returns the value.
+//
+// A client's progress is what its kernel acknowledges, not what its program
+// reads. After a fast start, Linux may enlarge the receive buffer to many
+// megabytes, and then acknowledge in steps of a sixteenth of it. A reader that
+// is too slow for one such step is cut off. Time in which a client waits for
+// the server does not count against it.
+//
+// A node also copies values while it parses and replicates them. The bound in
+// "Connections and memory" of docs/api.md includes those copies, and
+// tests/greedy_clients_test.py checks it. Memory that is no longer needed goes
+// back to the system within seconds. The budget does not see:
+//
+// - the responses of a user's program on their way to it. The node takes them
+//   in portions of 1 MiB, plus at most two responses of any size;
+// - the result of a conflict with a large value that the leader did not expect,
+//   because the write had timed out, or came from an earlier leader.
+//
 // Any thread may use a budget. A claim belongs to one thread at a time.
 #pragma once
 
