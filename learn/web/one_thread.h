@@ -24,7 +24,9 @@
 #define lock_guard one_thread_guard
 #define scoped_lock lock_guard
 #define unique_lock lock_guard
+#define adopt_lock one_thread_adopt()
 #define defer_lock one_thread_later()
+#define try_to_lock one_thread_try()
 
 namespace std {
 
@@ -33,37 +35,84 @@ namespace std {
 struct mutex {
   // How often any mutex has been unlocked. book/write/race.h watches this.
   static inline unsigned unlocks = 0;
+  // book/write/sensors.h sets these.
+  static inline void (*on_lock)(mutex*) = nullptr;
+  static inline void (*on_unlock)(mutex*) = nullptr;
 
   bool is_held = false;
+  int failed_tries = 0;
+
   void lock() {
+    if (on_lock) on_lock(this);
     const bool waits_for_itself = is_held;
     CHECK(!waits_for_itself);
     is_held = true;
+    failed_tries = 0;
+  }
+  // A caller that tries again and again waits, as it would in lock().
+  bool try_lock() {
+    constexpr int kTriesMax = 1000;
+    if (is_held && ++failed_tries < kTriesMax) return false;
+    lock();
+    return true;
   }
   void unlock() {
+    if (on_unlock) on_unlock(this);
     is_held = false;
     ++unlocks;
   }
 };
 
-// Replaces std::defer_lock_t.
+// These replace std::adopt_lock_t, std::defer_lock_t and std::try_to_lock_t.
+struct one_thread_adopt {};
 struct one_thread_later {};
+struct one_thread_try {};
 
 template <typename Mutex>
 struct lock_guard {
-  Mutex& held;
+  Mutex* held = nullptr;
   bool owns = false;
-  explicit lock_guard(Mutex& mutex) : held(mutex) { lock(); }
-  lock_guard(Mutex& mutex, one_thread_later) : held(mutex) {}
-  ~lock_guard() { unlock(); }
+
+  lock_guard() = default;
+  explicit lock_guard(Mutex& mutex) : held(&mutex) { lock(); }
+  lock_guard(Mutex& mutex, one_thread_adopt) : held(&mutex), owns(true) {}
+  lock_guard(one_thread_adopt, Mutex& mutex) : held(&mutex), owns(true) {}
+  lock_guard(Mutex& mutex, one_thread_later) : held(&mutex) {}
+  lock_guard(Mutex& mutex, one_thread_try) : held(&mutex) { try_lock(); }
+  lock_guard(lock_guard&& other) { swap(other); }
+  lock_guard& operator=(lock_guard other) {
+    swap(other);
+    return *this;
+  }
+  ~lock_guard() {
+    if (owns) unlock();
+  }
+
   void lock() {
-    held.lock();
+    held->lock();
     owns = true;
   }
+  bool try_lock() { return owns = held->try_lock(); }
   void unlock() {
-    if (std::exchange(owns, false)) held.unlock();
+    held->unlock();
+    owns = false;
   }
+  Mutex* release() {
+    owns = false;
+    return std::exchange(held, nullptr);
+  }
+  void swap(lock_guard& other) {
+    std::swap(held, other.held);
+    std::swap(owns, other.owns);
+  }
+
+  bool owns_lock() const { return owns; }
+  explicit operator bool() const { return owns; }
 };
+
+namespace this_thread {
+inline void yield() {}
+}  // namespace this_thread
 
 enum class future_status { ready, timeout };
 

@@ -57,6 +57,18 @@ extern "C" int pthread_mutex_unlock(pthread_mutex_t* mutex) noexcept {
   raft::kv_store_race_test::note_moment();
   return result;
 }
+
+// A thread that tries again and again goes to sleep on the mutex. Otherwise,
+// meet() could not tell that it waits.
+extern "C" int pthread_mutex_trylock(pthread_mutex_t* mutex) noexcept {
+  static const auto try_lock = reinterpret_cast<int (*)(pthread_mutex_t*)>(
+      dlsym(RTLD_NEXT, "pthread_mutex_trylock"));
+  constexpr int kTriesMax = 1000;
+  thread_local int failed_tries = 0;
+  const int error = try_lock(mutex);
+  failed_tries = error == 0 ? 0 : failed_tries + 1;
+  return failed_tries < kTriesMax ? error : pthread_mutex_lock(mutex);
+}
 #endif
 
 namespace raft::kv_store_race_test {
