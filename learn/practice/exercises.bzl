@@ -20,11 +20,11 @@ WHOLE_FILES = {
 # The suites that each exercise's tests.md names. Bazel builds them, and can't read that file.
 # course_test.py fails if a suite is missing here.
 SUITES = {
-    "0.1": ["kv_store_test", "kv_store_race_test"],
+    "0.1": ["kv_store_lock_test", "kv_store_test", "kv_store_race_test"],
     "0.2": ["client_test", "client_once_test"],
     "0.3": ["send_trial_test", "stream_test"],
     "0.4": ["line_trial_test", "stream_test"],
-    "0.all": ["kv_store_test", "kv_store_race_test"],
+    "0.all": ["kv_store_lock_test", "kv_store_test", "kv_store_race_test"],
     "1.1": ["client_retry_test", "client_test"],
     "1.2": ["client_test", "client_retry_test"],
     "1.3": ["wait_trial_test", "silence_test"],

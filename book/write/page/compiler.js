@@ -57,6 +57,10 @@ export const COUNTED = ["-fsanitize-coverage-type=3", "-fsanitize-coverage-trace
   "-fsanitize-coverage-no-prune"].flatMap(
   (one) => ["-Xclang", one]);
 
+// With COUNTED, these flags also insert a call before each load and store: see sensors.h.
+const WATCHED = ["-fsanitize-coverage-trace-loads", "-fsanitize-coverage-trace-stores"].flatMap(
+  (one) => ["-Xclang", one]);
+
 // A socket exercise fills arrays, and searches lines of 8 MiB. COUNTED would make that ten
 // times slower, so a clock ends its endless loops: see checker.js.
 const FOR_SOCKETS = ["-fsanitize=array-bounds", "-fsanitize-trap=array-bounds", "-O1",
@@ -68,7 +72,8 @@ let head = {around: "", made: null, objects: new Map()};
 
 // Compiles a learner's text to an object file. Errors have the editor's line numbers, in the file
 // "yours".
-async function compile(tools, {include_path, around, detour}, files, text, isCounted) {
+async function compile(tools, exercise, files, text, isCounted) {
+  const {include_path, around, detour, is_watched: isWatched} = exercise;
   const begin = "namespace raft {\n";
   // The text's #includes are repeated before the namespace; inside it, their guards make them
   // empty. Views need no #include, as in ./practice.
@@ -87,7 +92,8 @@ async function compile(tools, {include_path, around, detour}, files, text, isCou
   }
   all["head.pch"] = head.made;
   const options = ["-Wall", "-Werror=return-type", "-fsanitize=null", "-fsanitize-trap=null",
-    ...detour ? FOR_SOCKETS : isCounted ? COUNTED : [], "-c", "mine.cc"];
+    ...detour ? FOR_SOCKETS : isCounted ? COUNTED : [], ...isWatched ? WATCHED : [],
+    "-c", "mine.cc"];
   const {objects} = head, key = JSON.stringify([searched, options, text]);
   if (!objects.has(key)) objects.set(key, await run("head.pch", ...options));
   return objects.get(key);
