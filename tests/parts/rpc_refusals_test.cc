@@ -21,13 +21,17 @@ void check_error(const HttpResponse& answer,
 }
 
 struct Fixture : RpcCallFixture {
+  HttpResponse answer_to(const Call& call) {
+    two_->answers_at_once = true;
+    connection_->send(bytes_of(call));
+    return connection_->whole_answer();
+  }
+
   // Makes a call that is refused; the connection lives on.
   HttpResponse check_refused(const Call& call,
                              int status,
                              const std::string& code) {
-    two_->answers_at_once = true;
-    connection_->send(bytes_of(call));
-    const HttpResponse answer = connection_->whole_answer();
+    const HttpResponse answer = answer_to(call);
     check_error(answer, status, code);
     return answer;
   }
@@ -93,10 +97,13 @@ TEST(an_entry_of_an_unknown_type_is_refused) {
   for (const std::string& type : {"99"s, "256"s, "-1"s, "-256"s}) {
     const std::string entry =
         R"([{"term":"4","index":"6","command":"eA==","type":)" + type + "}]";
-    CPPUNIT_ASSERT_ASSERTION_PASS_MESSAGE(
-        "An entry of type " + type + " must get status 400.",
-        check_refused(
-            json_call(json_with("entries", entry)), 400, "invalid_argument"));
+
+    const HttpResponse answer =
+        answer_to(json_call(json_with("entries", entry)));
+
+    CPPUNIT_ASSERT_EQUAL_MESSAGE(
+        "The entry has the type " + type + ".", 400, answer.status);
+    check_error(answer, 400, "invalid_argument");
   }
 }
 
