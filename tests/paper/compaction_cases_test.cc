@@ -1,5 +1,7 @@
 // A node with a compacted log, compared with its rules on all small inputs
 // (§7): which entries it keeps, which it accepts, and what it sends instead.
+#include <algorithm>
+
 #include "tests/paper/chunks.h"
 #include "tests/paper/leader.h"
 #include "tests/paper/small_cases.h"
@@ -119,24 +121,36 @@ void check_compact(RaftNode leader,
                    Index kept_min,
                    Index kept_max) {
   const Index lacked = std::min(leader.next_index(2), leader.next_index(5));
+  const Index lacked_by_other =
+      std::max(leader.next_index(2), leader.next_index(5));
   const EntryId last{.index = index, .term = leader.log().term_at(index)};
 
   leader.compact(index, kept_max * kEntryBytes);
 
-  const auto must_stay = [&](Index entry) {
-    const Index from_the_end = 5 - entry;
-    const bool is_wanted = entry >= lacked || from_the_end <= kept_min;
-    return entry > index || (is_wanted && from_the_end <= kept_max);
+  // The first entry that stays, if followers want those from `wanted` on.
+  const auto first_for = [&](Index wanted) {
+    const auto must_stay = [&](Index entry) {
+      const Index from_the_end = 5 - entry;
+      const bool is_wanted = entry >= wanted || from_the_end <= kept_min;
+      return entry > index || (is_wanted && from_the_end <= kept_max);
+    };
+    Index first = 1;
+    while (!must_stay(first)) ++first;
+    return first;
   };
-  Index first = 1;
-  while (!must_stay(first)) ++first;
+  const Index first = first_for(lacked);
+  // If the slowest follower needs the snapshot anyway, the log need not keep
+  // anything for it.
+  const Index first_max = lacked < first ? first_for(lacked_by_other) : first;
   const std::string where = "The snapshot ends at " + as_text(index) +
                             ", and a follower lacks entry " + as_text(lacked) +
                             ". In entries, kept_bytes_min is " +
                             as_text(kept_min) + " and kept_bytes_max " +
                             as_text(kept_max) + ". ";
-  CPPUNIT_ASSERT_EQUAL_MESSAGE(
-      where + "The log's first index:", first, leader.log().first_index());
+  const Index actual = leader.log().first_index();
+  CPPUNIT_ASSERT_EQUAL_MESSAGE(where + "The log's first index:",
+                               std::clamp(actual, first, first_max),
+                               leader.log().first_index());
   const std::optional<Write> write = next_output(leader).write;
   CPPUNIT_ASSERT_MESSAGE(
       where + "snapshot_ has a wrong index or term.",
@@ -144,7 +158,8 @@ void check_compact(RaftNode leader,
 }
 
 // A log keeps what its snapshot lacks. Within kept_bytes_max, it also keeps its
-// last kept_bytes_min bytes, and what any follower lacks, even a silent one.
+// last kept_bytes_min bytes, and what any follower lacks, even a silent one. It
+// may leave out a follower that lacks more than that limit.
 TEST(each_compaction_keeps_what_is_wanted_within_its_limit_7) {
   for (const Index kept_min : {0U, 2U}) {
     const RaftNode elected = leader_of_large_entries(kept_min * kEntryBytes);
