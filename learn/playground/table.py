@@ -19,6 +19,7 @@ _ROLE_COLOURS = {"leader": "green", "candidate": "yellow", "pre-candidate": "yel
 _MARGIN = 2
 _WIDE_WINDOW = 90  # In a narrower window, the gaps between columns are smaller.
 _LABEL_MAX = 14  # the width of an entry's text
+_LOG_COLUMN_MIN = 2  # the width of an entry's column, with its brackets or its gap
 _SIDE_MAX = 24  # the width of a column to the right of the log
 # To make room for _ENTRIES_WANTED log entries, the store's column shrinks down to _STORE_MIN.
 _ENTRIES_WANTED = 3
@@ -158,16 +159,17 @@ class Table:
 
     def _log_columns(self) -> list[Column]:
         """Returns a column for each log index, from the lowest that any node's log or snapshot
-        has."""
+        has. Of a long log, returns only the newest columns, but more than fit the window."""
         nodes = self.cluster["nodes"]
         indexes = {entry["index"] for entry in _entries(self.cluster)}
         indexes |= {node["snapshot_index"] for node in nodes} - {0}
         if not indexes:
             return [Column("log", [Cell("empty", "dim")] * len(nodes))]
         has_one_key = len({entry["key"] for entry in _entries(self.cluster)} - {""}) <= 1
+        first = max(min(indexes), max(indexes) - self.width // _LOG_COLUMN_MIN)
         columns = [Column(str(index), [self._entry(node, index, has_one_key) for node in nodes],
                           align="^", footer=_sessions_at(index, self.cluster))
-                   for index in range(min(indexes), max(indexes) + 1)]
+                   for index in range(first, max(indexes) + 1)]
         for column in columns:  # Brackets already separate two columns, so these need no gap.
             column.gap = 0 if any(cell.brackets for cell in column.cells) else 1
         columns[0].title = f"entry {columns[0].title}"
@@ -176,12 +178,13 @@ class Table:
 
     def _entry(self, node: Node, index: int, has_one_key: bool) -> Cell:
         """Returns the cell for a log index."""
-        position = index - node["snapshot_index"] - 1
-        if position < 0:
-            return Cell("snapshot", "dim", "[]") if position == -1 else Cell("·", "dim")
-        if position >= len(node["log"]):
+        if index == node["snapshot_index"]:
+            return Cell("snapshot", "dim", "[]")
+        if index < node["snapshot_index"]:
+            return Cell("·", "dim")
+        entry = _entry_at(index, node)
+        if not entry:
             return Cell()
-        entry = node["log"][position]
         text = _truncate(_label(entry, has_one_key), _LABEL_MAX)
         if not entry["is_stored"]:
             brackets = "<>"
@@ -243,6 +246,11 @@ def _entries(cluster: Cluster) -> list[Entry]:
     return [entry for node in cluster["nodes"] for entry in node["log"]]
 
 
+def _entry_at(index: int, node: Node) -> Entry | None:
+    position = index - node["snapshot_index"] - 1
+    return node["log"][position] if 0 <= position < len(node["log"]) else None
+
+
 def _colour(brackets: str, term: int) -> str:
     """Returns the name of a Terminal colour: the term's as a background if the entry is committed,
     and otherwise as the colour of the text."""
@@ -261,8 +269,9 @@ def _label(entry: Entry, has_one_key: bool) -> str:
 def _sessions_at(index: int, cluster: Cluster) -> str:
     """Returns the client and the serial number of the entries at a log index. Logs that differ
     there may have several."""
-    sessions = dict.fromkeys(f"{entry['client']} {entry['serial']}" for entry in _entries(cluster)
-                             if entry["index"] == index and entry["client"])
+    entries = [_entry_at(index, node) for node in cluster["nodes"]]
+    sessions = dict.fromkeys(f"{entry['client']} {entry['serial']}" for entry in entries
+                             if entry and entry["client"])
     return _truncate("/".join(sessions), _SIDE_MAX)
 
 

@@ -4,9 +4,10 @@ without colour."""
 import random
 import re
 import unittest
+from unittest import mock
 
 from learn.playground import transcript
-from learn.playground.table import Table
+from learn.playground.table import Column, Table
 
 
 def paint(colour, text):
@@ -63,6 +64,17 @@ class TableTest(unittest.TestCase):
 
         self.assertEqual(["  snapshot of nodes 1, 3: a=b", "  snapshot of node 2: no values"],
                          Table(cluster(*nodes), 79).snapshots())
+
+    def test_a_longer_log_costs_no_more_columns_and_shows_its_newest_entries(self):
+        def draw(entries):
+            log = [(1, f"v{index}") for index in range(1, entries + 1)]
+            with mock.patch("learn.playground.table.Column", wraps=Column) as made:
+                return Table(cluster(node(1, "leader", log)), 79).rows()[2], made.call_count
+
+        (_, of_short), (row, of_long) = draw(100), draw(1000)
+
+        self.assertEqual(of_short, of_long)
+        self.assertRegex(row, r"… \(1 v99\d\).*\(1 v999\)\(1 v1000\)$")
 
     def test_the_sessions_and_the_notes_stand_below_the_nodes(self):
         alice = {"client": "alice", "serial": 1, "index": 1, "result": "ok"}
