@@ -103,6 +103,14 @@ class PlaygroundTest(unittest.TestCase):
 
         self.assertEqual(example + "\n", shown)
 
+    def test_a_cluster_that_has_lost_its_leader_says_how_to_elect_one(self):
+        self.start()
+        self.assertNotIn("nominate N", self.said("cluster 3; nominate 2"))
+
+        self.assertIn("nominate N", self.said("kill 2"))
+        self.assertIn("nominate N", self.said("wait 1s"))
+        self.assertNotIn("nominate N", self.said("nominate 1"))
+
     def test_a_finished_exercise_displaces_those_whose_functions_it_has_too(self):
         with mock.patch.object(Progress, "state", return_value=State.DONE):
             # Exercise 6.14 has the function of 6.2 too, and a program can link only one version.

@@ -116,7 +116,18 @@ class Screen:
         return ["", *table.rows(before), *self._below(table), ""]
 
     def _below(self, table: Table) -> list[str]:
-        return [*table.snapshots(), *table.sessions(), "", *table.legend()]
+        return [*table.snapshots(), *table.sessions(), *self._election_hint(table.cluster), "",
+                *table.legend()]
+
+    def _election_hint(self, cluster: Cluster) -> list[str]:
+        """Says how to get a leader once a cluster is without one. A learner would otherwise wait
+        for a timeout, as with real servers."""
+        running = [node for node in cluster["nodes"] if node["is_running"]]
+        has_had_election = cluster["has_elections"] and any(node["term"] for node in running)
+        if not has_had_election or any(node["role"] == "leader" for node in running):
+            return []
+        return self._terminal.wrap("No node leads, and no election begins until you say so: type "
+                                   "nominate N.")
 
     def _below_help(self) -> list[str]:
         """Returns the lines to show below the help, in place of the table."""
