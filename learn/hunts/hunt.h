@@ -57,7 +57,8 @@ class Nodes;
 // their requests.
 class Follower {
  public:
-  // The persistent state with which the node starts.
+  // The persistent state with which the node starts. Name the fields in this
+  // order, which is not that of Figure 2.
   struct Start {
     Term term = 1;
     Log log = {};

@@ -29,6 +29,7 @@ _CALLS_MAX = 3  # stack frames shown of a failure
 # Matches g++'s error for a TEST() whose Fixture does not derive from Test: see
 # tests/support/test.h.
 _OWN_FIXTURE = re.compile(r"::runTest\(\). marked .override.")
+_FIELD_ORDER = re.compile(r"designator order for field")
 _LONG_NUMBER = re.compile(r"\b(?:\d[\d']{8,}|0[xX][\da-fA-F']{7,})")
 
 
@@ -56,9 +57,16 @@ def judge(bench: Workbench, kits: Kits, hunt: Hunt, source: pathlib.Path,
                 kits.kits)))
         except BuildError as error:
             said = str(error).replace(f"{source.parent}/", "").splitlines()
-            advice = say("own_fixture") if _OWN_FIXTURE.search(str(error)) else ""
-            return Verdict(say("does_not_compile", said=_indented(said[:_LINES_MAX])) + advice)
+            return Verdict(say("does_not_compile", said=_indented(said[:_LINES_MAX]))
+                           + advice_on(str(error)))
         return _Judge(hunt, optional, programs, pool).verdict()
+
+
+def advice_on(errors: str) -> str:
+    """Returns advice on those of g++'s errors that don't say what to write instead, or ""."""
+    return "".join(say(sentence) for pattern, sentence
+                   in ((_OWN_FIXTURE, "own_fixture"), (_FIELD_ORDER, "field_order"))
+                   if pattern.search(errors))
 
 
 class _Judge:

@@ -8,7 +8,7 @@ import tempfile
 import unittest
 from unittest import mock
 
-from learn.hunts import hunts, ladder
+from learn.hunts import hunts, judge, ladder
 from learn.hunts.judge import Verdict
 from learn.practice.course import Course, Failure
 from learn.practice.mine import Mine
@@ -124,6 +124,12 @@ class LadderTest(unittest.TestCase):
             self.work.begin(hunt)
             self.assertEqual([], self.work.optional_bugs(hunt, hunt.start))
             self.assertEqual(hunt.bugs[-1:], self.work.optional_bugs(hunt, f"// {phrase}"))
+
+    def test_fields_in_the_order_of_figure_2_are_told_the_order_that_compiles(self):
+        error = ("1_vote.cc:40:60: error: designator order for field "
+                 "‘raft::hunt::Follower::Start::log’ does not match declaration order")
+        self.assertIn("`.term`, `.log`, and then `.voted_for`", judge.advice_on(error))
+        self.assertEqual("", judge.advice_on("1_vote.cc:1:9: error: expected ‘;’"))
 
     def test_a_wrong_command_is_told_why(self):
         for words, why in {"0": "A to E and 1 to 9", "1 hint 5": "has 4 bugs",

@@ -11,6 +11,8 @@ SENTENCES = {
     "does_not_compile": "It does not compile:\n{said}",
     "own_fixture": "\nEach TEST derives from the type named Fixture. So give your helper another "
                    "name, or declare it as `struct Fixture : Test`.",
+    "field_order": "\nC++ needs the fields in the order in which the header declares them. For a "
+                   "Follower, that is `.term`, `.log`, and then `.voted_for`.",
     "ends_early": "The program ends before any test{where}:\n{said}",
 
     # Objections to a test.

@@ -19,8 +19,11 @@
 // https://raft.github.io/raft.pdf.
 //
 // A Follower is node 1, and candidates are 2 to 5. It starts with a `term`, a
-// `log`, and perhaps a vote in that term: `.voted_for = 3`. A log lists the
-// terms of its entries. hunt.h has the details.
+// `log`, and perhaps a vote in that term. C++ needs them in this order:
+//
+//   Follower node({.term = 4, .log = {1, 3}, .voted_for = 3});
+//
+// A log lists the terms of its entries. hunt.h has the details.
 #include "learn/hunts/hunt.h"
 
 namespace raft::hunt {
