@@ -44,6 +44,10 @@ class TableTest(unittest.TestCase):
                 name = step.command.removeprefix("./practice ")
                 self.assertRegex(text, rf"it yourself:\*\* .*[ `]{name}`", step.id)
 
+    def test_the_level_without_an_election_follows_the_lesson_that_names_it(self):
+        at = next(at for at, step in enumerate(CHAPTERS) if step.name == "one-crash")
+        self.assertIn("[One crash]", CHAPTERS[at - 1].stretch.text)
+
     def test_the_levels_that_explain_the_controls_come_first(self):
         order = [step.name for step in CHAPTERS if step.kind == "level"]
         for before, after in (("lost-message", "election"), ("election", "slow-disk"),
