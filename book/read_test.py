@@ -396,7 +396,7 @@ class ReadTest(SiteTest):
             said = [subprocess.check_output(
                 [sys.executable, "-m", "learn.path.practice", *words], cwd=site.COURSE.root,
                 env=os.environ | {"PRACTICE_HOME": home}, encoding="utf-8")
-                for words in ([command, saved], ["list"])]
+                for words in ([command, saved], ["list", "all"])]
             # last.txt has the selection of steps, and the step at which ./practice resumes.
             self.assertEqual("all chapter-0a\n", pathlib.Path(home, "mine/.build/last.txt").read_text())
         self.assertEqual([LEVELS["twice"], LEVELS["two-votes"], "6.4", "full-buffers"],

@@ -2,7 +2,7 @@
 """Takes you along the course's path: levels, chapters, exercises and hunts.
 
   ./practice                 the next step; n leads to the one after it
-  ./practice list            all steps, and which are done
+  ./practice list [NAME]     the steps of your chapter, of another one, or all
   ./practice networks        only one subject: raft, networks or testing
   ./practice all             back to your place on the whole path
   ./practice chapter-3       the first open step of a chapter
@@ -104,11 +104,11 @@ class Practice:
             return self.start_walk("all", stop)
         if self.name_of(joined):
             command, rest = joined, []
+        if command == "list":
+            return self.show(self.listed("-".join(rest).lower()) + self.mine.refusals())
         arguments_max = 1 if command == "again" else 0
         if len(rest) > arguments_max:
             raise Failure(f"one exercise at a time, not {' '.join(words)}")
-        if command == "list":
-            return self.show(self.walk(self.path).listed() + self.mine.refusals())
         if command == "again":
             command = self.again(rest).id
         if not command:
@@ -118,8 +118,31 @@ class Practice:
         if joined == "all" and self.terminal.is_interactive:
             return self.start_walk(*self.resume_point(f"all {self.place_on_path()}"))
         if re.match(r"[a-z]+-", command.lower()):  # It is no range of exercises, such as 3.1-3.4.
-            raise Failure(f"there is no chapter or step {command}; `./practice list` shows all")
+            raise Failure(f"there is no chapter or step {command}; "
+                          "`./practice list all` shows the names")
         return self.start_walk(command.lower())
+
+    def listed(self, name: str) -> list[str]:
+        """Returns the output of ./practice list. `name` is a chapter, "all", or "" for the current
+        chapter."""
+        chapters = {one.chapter for one in self.route} - {""}
+        if name == "all" or not (name or chapters):  # An early stage's tag has no chapters.
+            return self.walk(self.path).listed()
+        if name and name not in chapters:
+            raise Failure(f"there is no chapter {name}; `./practice list all` shows the names")
+        return self.walk(self.route).listed_chapter(name or self.current_chapter())
+
+    def current_chapter(self) -> str:
+        """Returns the chapter in which the learner was last, or else that of the first open
+        step."""
+        which, _, stop = _saved(self.last).partition(" ")
+        stop = self.name_of(stop) or stop
+        last = next((one for one in self.route if one.stop == stop), None)
+        if last and which in ("all", *SUBJECTS):
+            return last.chapter
+        if stage := re.match(r"(\d)\.", stop):  # an exercise that was taken by its number
+            return f"chapter-{stage[1]}"
+        return (self.walk(self.route).first_open() or self.route[-1]).chapter
 
     def hunt(self, words: list[str]) -> int:
         """Runs ./practice hunt."""

@@ -110,33 +110,36 @@ class Walk:
         """Returns the screen that is shown when all steps are done."""
         last = next((one.name for one in reversed(self.steps) if one.kind == "exercise"), "8")
         rows = [(f"./practice play {last.split('.')[0]}", "a cluster with your functions in it"),
-                ("./practice list", "all steps; each can be taken again"),
+                ("./practice list all", "all steps; each can be taken again"),
                 ("./practice again", "starts an exercise over")]
         if not is_whole_path:
             rows.insert(0, ("./practice", "continues on the path"))
         done = f"all {len(self.counted)} steps" if len(self.steps) > 1 else self.step.title
         return [self.terminal.paint("green", f"  Done: {done}."), "",
-                *(f"    {command:19}{text}" for command, text in rows)]
+                *(f"    {command:21}{text}" for command, text in rows)]
 
     def listed(self) -> list[str]:
-        """Returns the output of ./practice list."""
+        """Returns the output of ./practice list all."""
         lines: list[str] = []
         for length, steps in itertools.groupby(self.steps, lambda one: one.length):
             if length:
                 lines += ["", self.terminal.paint("bold", length.upper())]
             for chapter, same in itertools.groupby(steps, lambda one: one.chapter):
-                lines += ["", *self._listed_chapter(chapter, same)]
-        # Of the other exercises, only the `chosen` ones have been listed above.
-        wholes = ", ".join(one.id for one in self.course.whole_files)
-        more = ", ".join(f"{one.id} {_MARKS[self.progress.state(one)]}".strip()
-                         for one in self.course.exercises if one not in self.session.chosen)
-        places = "a chapter or a step" if any(one.chapter for one in self.steps) else "a step"
-        legend = ("\u2713 done   s done after seeing the solution   * also runs on the web site\n"
-                  f"./practice NAME goes to {places}, by its name on the left.\n"
-                  f"All of a file at once: {wholes}")
-        if more:
-            legend += f"\nMore exercises, off the path: {more}"
-        return [*lines[1:], "", *self.terminal.wrap(legend, 0), *self.reminders.lines()]
+                lines += ["", *self._rows_of(chapter, same)]
+        return [*lines[1:], "", *self._legend(self.course.stages), *self.reminders.lines()]
+
+    def listed_chapter(self, chapter: str) -> list[str]:
+        """Lists the steps of one chapter, and then the names of all chapters."""
+        own = [one for one in self.steps if one.chapter == chapter]
+        stages = [stage for stage in self.course.stages
+                  if any(one.page.startswith(f"{stage}/") for one in own)]
+        unfinished = {one.chapter for one in self.steps if self.state(one) == State.OPEN}
+        names = ", ".join(name if name in unfinished else f"{name} {_MARKS[State.DONE]}"
+                          for name in dict.fromkeys(one.chapter for one in self.steps))
+        rest = (f"All chapters: {names}\n"
+                "./practice list NAME shows one of them, and ./practice list all shows all.")
+        return [*self._rows_of(chapter, own), "", *self._legend(stages), "",
+                *self.terminal.wrap(rest, 0), *self.reminders.lines()]
 
     def nearby(self) -> list[str]:
         """Lists the steps around the current one, as many as fit the window."""
@@ -144,7 +147,7 @@ class Walk:
         start = max(self.steps.index(self.step) - count // 3, 0)
         lines = [self.terminal.paint("blue" if step == self.step else "", self._line(step))
                  for step in self.steps[start:start + count]]
-        return [*lines, "", "  * also runs on the web site. ./practice list shows the whole path."]
+        return [*lines, "", "  * also runs on the web site. ./practice list all shows all steps."]
 
     def _place(self, step: Step) -> str:
         """Returns the counter for the first line of each screen: "chapter 3, step 7 of 20"."""
@@ -190,7 +193,22 @@ class Walk:
                             f"  {key_n}   q quit"])
         return self.terminal.wait_for("nq") == "n"
 
-    def _listed_chapter(self, chapter: str, steps: Iterable[Step]) -> list[str]:
+    def _legend(self, stages: list[str]) -> list[str]:
+        """Explains a list, and names those exercises of `stages` that are not on the path."""
+        wholes = ", ".join(one.id for one in self.course.whole_files if one.stage in stages)
+        more = ", ".join(f"{one.id} {_MARKS[self.progress.state(one)]}".strip()
+                         for one in self.course.exercises
+                         if one.stage in stages and one not in self.session.chosen)
+        places = "a chapter or a step" if any(one.chapter for one in self.steps) else "a step"
+        legend = ("\u2713 done   s done after seeing the solution   * also runs on the web site\n"
+                  f"./practice NAME goes to {places}, by its name on the left.")
+        if wholes:
+            legend += f"\nAll of a file at once: {wholes}"
+        if more:
+            legend += f"\nMore exercises, off the path: {more}"
+        return self.terminal.wrap(legend, 0)
+
+    def _rows_of(self, chapter: str, steps: Iterable[Step]) -> list[str]:
         """The left column has only names that ./practice takes, so the ideas are on the right."""
         lines: list[str] = []
         for idea, same in itertools.groupby(steps, lambda one: one.idea):

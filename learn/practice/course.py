@@ -163,7 +163,7 @@ class Course:
         for exercise in self.exercises + self.whole_files:
             if exercise.id == name:
                 return exercise
-        raise Failure(f"there is no exercise {name}; `./practice list` shows all")
+        raise Failure(f"there is no exercise {name}; `./practice list all` shows the names")
 
     def pick(self, text: str) -> list[Exercise]:
         """Returns the exercises that `3.1-3.12`, `6.4`, `6` or `all` selects."""
