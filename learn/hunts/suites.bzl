@@ -64,7 +64,7 @@ def _hunts(library, solutions_need = [], tags = []):
         name = "hunt_solutions_test",
         srcs = [],
         args = ["raft::hunt::"],
-        tags = ["learn/hunts"] + tags,
+        tags = ["learn/hunts", "thorough"] + tags,
         deps = [":hunt_solutions"],
     )
 

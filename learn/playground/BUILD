@@ -49,6 +49,7 @@ test_program(
         ":parts",
         "//tests/sim/parts:headers",
     ],
+    tags = ["thorough"],
 )
 
 filegroup(

@@ -33,4 +33,5 @@ test_program(
     name = "machine_test",
     deps = [":fake_process"],
     shard_count = 4,
+    tags = ["thorough"],
 )

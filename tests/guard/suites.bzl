@@ -29,4 +29,5 @@ def guard_suites():
         deps = [":guarded_cluster"],
         of = "guard",
         files = ["guard/*"],
+        tags = ["thorough"],
     )

@@ -17,5 +17,5 @@ python_test(
         "//stage6_election:own_server",
         "//tests/support:servers",
     ] + code_in(["learn"]),
-    tags = needs_stage(6),
+    tags = ["thorough"] + needs_stage(6),
 )

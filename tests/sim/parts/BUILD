@@ -34,4 +34,5 @@ test_program(
         ":history_judge",
         ":parts",
     ],
+    tags = ["thorough"],
 )
