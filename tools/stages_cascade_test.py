@@ -122,10 +122,13 @@ class ObstaclesTest(UntidyRepository, unittest.TestCase):
 
         self.run_main("cascade", A)
 
-    def test_a_failed_check_fails_the_cascade(self):
+    def test_a_failed_check_fails_the_cascade_and_only_its_remedy_is_printed(self):
         self.put(f"{A}/x.cc", FIXED)
-        with unittest.mock.patch.object(stages_refresh, "CHECKS", ["-c exit(1)"]):
-            self.run_main("cascade", A, status=1)
+        checks = {"-c exit(0)": "Do nothing.", "-c exit('stale')": "Quote it anew."}
+        with unittest.mock.patch.object(stages_refresh, "CHECKS", checks):
+            said = self.run_main("cascade", A, status=1)
+        self.assertIn("\nstale\n\nQuote it anew.\n", said)
+        self.assertNotIn("Do nothing.", said)
 
     def test_a_gap_is_named_also_if_a_conflict_stops_the_cascade(self):
         self.edit(f"{C}/x.cc", "line_3", "other")

@@ -1,7 +1,7 @@
 """`stages.py refresh`, with which each cascade ends: brings the course in step with changed code.
 
-It formats the changed sources, rewrites the generated text, and lists the stale quotations. It
-builds nothing.
+It formats the changed sources, rewrites the generated text, and lists the stale quotations
+with their remedies. It builds nothing.
 """
 import concurrent.futures
 import functools
@@ -17,9 +17,24 @@ FORMATTER = "clang-format-14"  # the version of format_test.sh
 
 # Arguments of Python. The writers run one after the other, because two of them edit the chapters.
 WRITERS = ("tools/tests_page.py --write", "tools/line_links.py --write", "tools/clangd.py --write")
-CHECKS = ("tools/stages.py check", "tests/sim/mutants/mutants.py find",
-          "-m learn.practice.quotations", "tests/chapters.py --text",
-          "tests/change_raft_patches.py")
+
+# Each check, and the remedy that is printed below its findings.
+CHECKS = {
+    "tools/stages.py check":
+        "Each complaint says what to do. A stage's lesson.parts divides its diff into parts,\n"
+        "and tools/stages_parts.py describes the syntax.",
+    "tests/sim/mutants/mutants.py find":
+        "A mutant is a deliberate bug. Make its - lines match the new code, and keep its bug\n"
+        "in the + lines.",
+    "-m learn.practice.quotations":
+        "In an exercise's .diff file, make the - lines match the new code, and keep its idea\n"
+        "in the + lines. In start.cc, use the new names and signatures. In any other file,\n"
+        "quote the new code.",
+    "tests/chapters.py --text":
+        "Quote the new code; a link to a line quotes it in its title. Also update the text\n"
+        "that describes the code, which no tool checks.",
+    "tests/change_raft_patches.py": "Correct each hunk, so that it applies again.",
+}
 
 
 def changed_sources(git: Git, paths: list[str], since: str) -> list[str]:
@@ -62,6 +77,7 @@ def run(root: pathlib.Path, changed: list[str]) -> bool:
     is_formatted = format_sources(root, changed)
     reports = [report_of(root, writer) for writer in WRITERS]
     with concurrent.futures.ThreadPoolExecutor() as pool:
-        reports += pool.map(functools.partial(report_of, root), CHECKS)
+        findings = pool.map(functools.partial(report_of, root), CHECKS)
+    reports += [f"{found}\n{remedy}\n" for found, remedy in zip(findings, CHECKS.values()) if found]
     print("".join(reports), end="")
     return is_formatted and not any(reports)
