@@ -1,9 +1,61 @@
 # shellcheck shell=bash
 # The functions behind ./check --all, which runs all checks of the course in named groups.
-# CONTRIBUTING.md says what each group checks. ./check sources this file after setup.sh.
+# groups_usage() says what each group checks. ./check sources this file after setup.sh.
 # shellcheck disable=SC2154 # setup.sh sets the lists of packages.
 
 readonly groups=(lint tests site console firefox exercises mutants seeds pages builds apart bazels asan tsan coverage root)
+
+groups_usage() {
+  cat <<'END'
+Usage: ./check --all [GROUP...]
+
+Runs the groups that you name, or all, and prints each one's result, time and skips.
+It needs Debian 12. Run it as root, because it installs missing packages and some
+checks start containers. All groups take up to five hours on two cores of a 2 GHz Xeon,
+and over an hour more without a build cache. So name only those that a change touches.
+
+  lint       the linters pass, also on the workflows, and each test is in a group
+  tests      bazel test //..., a node's memory bound under a thousand greedy clients,
+             and the traces of stages 4, 5 and 7
+  site       the web site, in Chromium
+  console    the levels and the console, in Chromium
+  firefox    the learner's pages, in Firefox. For WebKit, see tests/console/headless.py
+  exercises  each exercise, hunt and experiment
+  mutants    the tests find deliberate bugs (mutation testing)
+  seeds      simulation with new seeds each day, the patches of docs/change_raft.md,
+             and the playground against real servers
+  pages      the pages' slow commands, and the Patroni demo
+  builds     the package, the git tags, the examples, CMake, conda-forge's packages,
+             also the newest, the manual's commands with Python 3.9, and a cluster
+             with servers of the last release
+  apart      each source file compiles alone
+  bazels     a stage with Bazel 7 to 9; an exercise and the examples with Bazel 9.
+             Without a network, this group is skipped, but on GitHub it fails
+  asan       the C++ tests with AddressSanitizer and UBSan, except for those that only
+             repeat shared suites in one more stage
+  tsan       the same with ThreadSanitizer, except for code that starts no thread, such
+             as the core and the simulator
+  coverage   each stage's coverage: see tests/README.md
+  root       the operator's manual in systemd containers, real network links, and a
+             full disk
+
+A skip is a failure, here and in CI, unless tools/allowed_skips.txt has it. A script
+that skips prints "SKIPPED: reason".
+
+Each test runs in a group. Its Bazel tags say where else it runs:
+
+  thorough   not in a plain ./check, but in CI. It is for a test of the tools or the
+             product that takes over five seconds, or needs a compilation of its own
+  nightly    neither in a plain ./check nor in CI, but in bazel test //... It is for a
+             CppUnit program that adds little to the others
+  manual     not even in bazel test //... It is for a test that only maintainers need,
+             which must be named in a group of tools/groups.sh
+  browser    in CI, although it is manual
+  slow       not with --quick
+  in_step    The test only keeps the text and the exercises in step with the code.
+             ./check lists its failure separately, because an experiment may ignore it
+END
+}
 
 # Bazel queries. The first has the tests of `bazel test //...`.
 readonly default_tests='(tests(//...) - attr(tags, "\bmanual\b", //...))'
@@ -166,6 +218,10 @@ run_groups() {
   local group result begin failed=0
   (($# > 0)) || set -- "${groups[@]}"
   for group; do
+    if [[ $group == -h || $group == --help ]]; then
+      groups_usage
+      exit
+    fi
     [[ " ${groups[*]} " == *" $group "* ]] || die "\"$group\" is none of the groups: ${groups[*]}"
   done
   require_packages ca-certificates "${test_packages[@]}" # Downloads fail without the certificates.

@@ -1,5 +1,7 @@
 # Runs everything: each group of tools/groups.sh. Also tests one stage on other systems,
 # with common/, where the versions of their libraries matter.
+# In a public repository, GitHub switches this workflow off after 60 days without activity.
+# Switch it on again under "Actions".
 on:
   schedule: [{cron: "0 2 * * *"}]
   workflow_dispatch:
