@@ -1,6 +1,24 @@
-"""The stages, and what each one has. A new stage is added here.
+"""The stages, and what each one has.
 
 This file is also Python: the course's tools read it through learn/bzl_tables.py.
+
+To add a stage:
+
+1. Copy the last stage's folder, and add the copy's name to STAGES. The copy inherits all tests
+   of the last stage, and ./play, ./check and //tests:compare find it.
+2. Write the code, the stage's own suite in place of the copied one, and shared suites whose
+   `since` is its number. If other tests or the console must know of the new feature, add it to
+   FIRST_WITH. New options and subcommands name their first stage, as in common/cli/commands.cc.
+3. Rewrite its lesson.parts and its chapter, and delete its copy of EXTRAS.md. The first two of
+   these commands say what is missing, and the others write TESTS.md and the flags for editors:
+
+     python3 tools/stages.py check
+     python3 tests/chapters.py --text STAGE
+     python3 tools/tests_page.py --write
+     python3 tools/clangd.py --write
+
+4. In README.md, add a row to the table of stages, and a column to "What each stage survives".
+   The Debian package and the operator's pages stay at stage 8 until you change them.
 """
 
 # In a line each: `stages.py tags` deletes those of later stages.

@@ -1,4 +1,11 @@
-# Publishes the course as a web site, by GitHub Pages.
+# Publishes the course as a web site, by GitHub Pages. To set that up in a new repository:
+#
+# 1. Push main. tags.yml then pushes each stage's tag.
+# 2. Choose "GitHub Actions" as the source of Pages in the repository's settings. Then start this
+#    workflow once, under "Actions". From then on, it deploys each push to main.
+# 3. In README.md, replace each ../../deployments/github-pages with the site's address. Until then,
+#    these links lead to GitHub's page of deployments, which shows the address, but may be hidden
+#    from readers who are not signed in. Also put the address into docs/install.md.
 on:
   push: {branches: [main]}
   workflow_dispatch: # for the first time, after Pages is switched on
