@@ -21,6 +21,16 @@ the code under test, and fail on each core with a bug. A hunt has these fields:
 The hints name functions and example tests of the hunt's file in tasks/, and of its header.
 The cores are defined in //tests/sim/mutants:mutants.bzl, or in STAGE_CORES. Never change a hunt's name,
 because it names a file in learners' repositories.
+
+If you change a hunt:
+
+- Its file in tasks/ has the solution between "// solution" and "// end".
+- Learners' tests include store.h, *_cluster.h, hunt.h, steps.h and history.h. If you rename or
+  remove anything in these headers, say in CHANGELOG.md what to write instead.
+- Nightly, //learn/hunts:verdicts_test checks that each solution completes its hunt, also with other
+  seeds, and that those of the last release do.
+- The web site has a second judge, book/hunt/page/hunt_judge.js. //book:hunt_test checks in a
+  browser that it gives the terminal's verdict on each file of verdicts_test.
 """
 
 STAGE = "stage6_election"

@@ -11,7 +11,8 @@
 5. In a terminal of 80x24, the failure of the starting code and of each known mistake is
    explained on its first screen.
 6. Some test catches each generated mutant of the course's functions, unless equal.md
-   explains why the mutant is right too. --quick skips this step.
+   explains why the mutant is right too. Such a mutant has something removed or swapped.
+   --quick skips this step.
 
 --released is the short form that CI runs for each push. It takes only the released solutions that
 differ from today's, and runs the suites that their exercises name.
