@@ -64,7 +64,7 @@ def mutant_suites():
             srcs = ["//tests/sim/story:receipt_test.py"],
             args = [native.package_name() + "/" + _FLAWED_SIM],
             data = [_FLAWED_SIM],
-            tags = ["thorough"],
+            tags = ["tests/sim", "thorough"],
         )
     if stage in _STORY_MUTANTS:
         _counterexample_test(stage)
