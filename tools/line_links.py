@@ -53,7 +53,8 @@ class Page:
         lines = target.read_text(encoding="utf-8").split("\n")
         found = [n for n, line in enumerate(lines, 1) if link["text"] in line]
         if len(found) != 1:
-            self._add_error(link, f"{len(found)} lines have this text, not one")
+            self._add_error(link, f"{len(found)} lines have this text, not one: quote the new line "
+                                  "in the link's title, and check that the page is still true")
             return link[0]
         shown = f":{found[0]}" if link["shown"] else ""
         return f'{shown}]({link["file"]}#L{found[0]} "{link["text"]}")'

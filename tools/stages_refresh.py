@@ -31,8 +31,7 @@ CHECKS = {
         "in the + lines. In start.cc, use the new names and signatures. In any other file,\n"
         "quote the new code.",
     "tests/chapters.py --text":
-        "Quote the new code; a link to a line quotes it in its title. Also update the text\n"
-        "that describes the code, which no tool checks.",
+        "Quote the new code. Also update the text that describes it, which no tool checks.",
     "tests/change_raft_patches.py": "Correct each hunk, so that it applies again.",
 }
 
