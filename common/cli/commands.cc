@@ -1,3 +1,22 @@
+// To add a command to the store, change the files through which a write passes.
+// Begin in the first stage that should have the command. Then cascade, check
+// and test, as CONTRIBUTING.md says for a bug.
+//
+//   * store/kv_store: an Operation, its text in encode() and decode(), and its
+//     effect in execute(). If the stage has format_of(), also change that, and
+//     raise kFormat.
+//   * common/api/api_json and api_request, and server/api: the request's JSON
+//     fields, its HTTP form, and its conversion to a Command.
+//   * common/api/api_response and store/kv_snapshot, only for a new
+//     ApplyStatus: its response, and its stored number.
+//   * common/client/client and common/cli/client_program: a library function,
+//     and a subcommand.
+//   * The table below: the subcommand's help, and its first stage.
+//     client_options.transcript lists all subcommands.
+//   * docs/api.md: a row, and an example.
+//
+// Its test belongs in a suite that starts at the same stage. The suites.bzl of
+// each folder of tests/ says where its suites start.
 #include "common/cli/commands.h"
 
 #include <algorithm>

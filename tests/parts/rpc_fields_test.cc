@@ -3,6 +3,33 @@
 //
 // The simulator passes messages as structs, so it can't notice a field that
 // real servers drop. This test names no field, and so needs no update.
+//
+// The following files do list the fields by hand. To add a field, change them
+// in the first stage that should have it. Then cascade, check and test, as
+// CONTRIBUTING.md says for a bug.
+//
+//   * raft/raft_message.h: the field, last in its struct, with a default that
+//     suits a sender without it.
+//   * peers/raft.proto: a number that no stage uses in this message.
+//   * peers/rpc_message.cc: a line in to_rpc() and in from_rpc(), or this test
+//     fails. A stage without RPCs has fields_of() and message_of() in
+//     peers/transport.cc instead, which this test does not check.
+//   * library/fields.h: the field, last in its RAFT_ENCODED_FIELDS, or
+//     //library:library_test does not compile.
+//   * library/promise_test.cc: the message's longer text in kEncodings, and for
+//     a RequestVoteResult also in test_encodings(), or that test fails.
+//   * tests/sim/explore/explore_server.cc: a line in add_fields(), if the field
+//     affects the receiver. Without it, no test fails, but the explorer takes
+//     different states for the same one.
+//   * tests/support/message_fields.h: an ADD, or the simulator's traces lack
+//     the field.
+//   * tests/support/equal.h: a FIELD, or a failed ASSERT_EQUAL says only "with
+//     another difference".
+//   * learn/own_node/bridge/own_raft_node.cc: its value in the messages that
+//     the bridge builds for a learner's node, or these have the default.
+//   * learn/levels/as_json.h: a FIELD, only if the levels should show it.
+//
+// A plain ./check leaves out the library's tests, so also run ./check library.
 #include <random>
 #include <string>
 #include <type_traits>
