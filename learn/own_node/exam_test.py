@@ -1,5 +1,6 @@
 """Tests the examiner of Raft nodes: a correct node passes, and a broken one gets a report that
 names the rule."""
+import contextlib
 import json
 import os
 import pathlib
@@ -193,6 +194,9 @@ class AnswerTest(unittest.TestCase):
                 ("print('no room for the heap'); exit(1)", "status 1. It says: no room for the he"),
                 ("x = b'x' * (1 << 29); input(); input()", "more than 0.25 GiB"),
                 ("for _ in open(0): print('{}')", "flushes its output too late"),
+                ("for _ in open(0): print('{}', end='', flush=True)", "not end with a newline"),
+                ("import time; print('{}', end='\\r', flush=True); time.sleep(99)",
+                 "not end with a newline"),
                 ("print('{}\\n' * 9, flush=True); input(); input()", "an extra line"),
                 ("input(); print('\\ufeff{}\\r', flush=True); input()", "exited with status 0"),
                 ("import os; os.close(1); input(); input()", "has closed its output"),
@@ -203,12 +207,30 @@ class AnswerTest(unittest.TestCase):
                 process = Process([sys.executable, "-EX", "utf8", "-c", source],
                                   pathlib.Path(directory, "files"))
                 node = Node(process)
-                Process.time_limit_s = 1 if "flushes" in sentence else 60
+                Process.time_limit_s = 1 if "flushes" in sentence or "newline" in sentence else 60
                 with self.assertRaisesRegex(NoAnswer, sentence):
                     node.start()
                     for _ in range(9):
                         node.tell({"type": "tick"})
                 process.kill()
+
+    def test_a_file_that_does_not_start_gets_its_cause_and_advice(self) -> None:
+        for name, text, mode, sentence in [
+                ("./a.py", "#!/no/python3\n", 0o755, "line #!/no/python3 .*: python3 ./a.py$"),
+                ("./a.py", "#!/bin/sh\r\n", 0o755, "Windows line end.*: python3 ./a.py$"),
+                ("./a.js", "1\n", 0o755, "no #! line.*: node ./a.js$"),
+                ("./a.py", "#!/bin/sh\n", 0o644, "not executable.*: python3 ./a.py$"),
+                ("./a", "#!/bin/sh\n", 0o644, r"not executable.*chmod \+x ./a$"),
+                ("a.py", "", 0o644, "not in the PATH.*: python3 a.py$"),
+                ("my_node", "#!/bin/sh\n", 0o755, "not in the PATH. Write ./my_node$"),
+                ("./a.cc", "", 0o644, "Compile it"),
+                ("./missing.py", None, 0, "No such file")]:
+            with self.subTest(sentence), tempfile.TemporaryDirectory() as directory:
+                if text is not None:
+                    pathlib.Path(directory, name).write_bytes(text.encode())
+                    pathlib.Path(directory, name).chmod(mode)
+                with contextlib.chdir(directory), self.assertRaisesRegex(NoAnswer, sentence):
+                    program.Child([name]).spawn([name], errors=None)
 
 
 class PackedTest(unittest.TestCase):

@@ -4,10 +4,12 @@ The program may hang, print or allocate without end, or leave other processes be
 from __future__ import annotations
 
 import contextlib
+import errno
 import os
 import pathlib
 import queue
 import shlex
+import shutil
 import subprocess
 import sys
 import time
@@ -21,6 +23,9 @@ CHECK_INTERVAL_S = 1.0  # the interval between checks of the program's memory an
 LINE_BYTES_MAX = 4 << 20
 # The limit on each process's resident memory, without its shared pages. Only Linux checks it.
 MEMORY_BYTES_MAX = 4 << 30
+# The suffixes of source files, for advice to a learner who names one as the command.
+INTERPRETERS = {".py": "py" if os.name == "nt" else "python3", ".js": "node"}
+COMPILED_SUFFIXES = ".cc", ".cpp", ".go", ".java", ".rs"
 
 
 def split(words: List[str]) -> List[str]:
@@ -49,7 +54,8 @@ class Child:
             self.process = processes.start(words, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
                                            stderr=errors)
         except OSError as error:
-            raise NoAnswer(f"{self.command[0]} does not start: {error.strerror}") from None
+            raise NoAnswer(f"{self.command[0]} does not start: "
+                           + why_no_start(self.command[0], error)) from None
         self.next_check = time.monotonic() + CHECK_INTERVAL_S
         return self.process
 
@@ -88,6 +94,33 @@ class Child:
         if status < 0:
             return f"the program was killed by signal {-status}"
         return f"the program exited with status {status}"
+
+
+def why_no_start(name: str, error: OSError) -> str:
+    """Explains why the system can't execute the program `name`, and says what to do.
+
+    The system's own error misleads: "No such file" may be about a script's interpreter."""
+    file = pathlib.Path(shutil.which(name) or name)
+    try:
+        with open(file, "rb") as content:
+            first_line = content.readline(200).rstrip(b"\n").decode("utf-8", "replace")
+    except OSError:
+        return str(error.strerror)
+    if file.suffix in COMPILED_SUFFIXES:
+        return "it is source code. Compile it, and name the compiled program"
+    interpreter = INTERPRETERS.get(file.suffix)
+    advice = f". Start it with its interpreter: {interpreter} {name}" if interpreter else ""
+    if error.errno == errno.EACCES and not os.access(file, os.X_OK):
+        return f"it is not executable{advice or f'. Run: chmod +x {name}'}"
+    if error.errno == errno.ENOEXEC:
+        return f"it has no #! line, and is no program for this system{advice}"
+    if not os.path.dirname(name) and not shutil.which(name):
+        return f"it is not in the PATH{advice or f'. Write ./{name}'}"
+    if first_line.startswith("#!") and first_line.endswith("\r"):
+        return f"its #! line has a Windows line end{advice}"
+    if first_line.startswith("#!"):
+        return f"the interpreter in its line {first_line} does not start{advice}"
+    return f"{error.strerror}{advice}"
 
 
 def read_lines(output: IO[bytes], lines: queue.Queue[bytes]) -> None:

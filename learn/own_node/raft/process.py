@@ -11,12 +11,13 @@ import threading
 import time
 from typing import List
 
-from learn import utf8
+from learn import processes, utf8
 from learn.own_node.program import Child, read_lines
 from learn.own_node.verdict import NoAnswer
 
 ANSWER_S = 60  # the time limit of a response: `go run` compiles first, and the machine may be busy
 HINT_S = 4  # After this long without a response, read() prints a hint.
+LATE_OUTPUT_S = 3  # the time that a silent program gets to exit
 POLL_S = 0.1
 
 
@@ -66,8 +67,8 @@ class Process(Child):
             if waited_s >= timeout_s:
                 raise NoAnswer(self.describe_silence(timeout_s))
             if waited_s - POLL_S < HINT_S <= waited_s:
-                print("No response yet. Is the program still compiling, or does it not flush its "
-                      "output?", file=sys.stderr)
+                print("No response yet. Is the program still compiling, or does it not end its "
+                      "response with a newline and flush it?", file=sys.stderr)
         Process.slowest_s = max(Process.slowest_s, waited_s)
         self.has_answered = True
         if time.monotonic() > self.next_check:
@@ -89,12 +90,28 @@ class Process(Child):
             raise NoAnswer("its output is not UTF-8") from None
 
     def describe_silence(self, timeout_s: float) -> str:
-        """Explains a missing response. Closing stdin makes a program flush its buffered output."""
+        """Explains a missing response, by the output that appears when the program ends."""
         assert self.process and self.process.stdin
         Process.time_limit_s = min(Process.time_limit_s, 20) / 2
-        with contextlib.suppress(OSError, queue.Empty):
+        # Most programs exit at the end of their input, and then flush their output.
+        with contextlib.suppress(OSError):
             self.process.stdin.close()
-            if self.lines.get(timeout=3):
-                return "the program flushes its output too late. Flush it after each line"
+        output = self.late_output()
+        if not output:
+            processes.kill(self.process)  # This ends a line that the program has begun.
+            output = self.late_output()
+        if output.endswith(b"\n"):
+            return ("the program flushes its output too late, or waits for more input. Respond to "
+                    "each line at once, and flush the response")
+        if output:
+            return ("the program's response does not end with a newline. Print one after each "
+                    "response, and then flush the output")
         return (f"no response for {timeout_s:g} s. A node prints one line for each event, and "
                 "flushes its output")
+
+    def late_output(self) -> bytes:
+        """Returns the next line of output, which may lack its newline, or b"" if none comes."""
+        try:
+            return self.lines.get(timeout=LATE_OUTPUT_S)
+        except queue.Empty:
+            return b""
