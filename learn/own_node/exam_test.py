@@ -40,6 +40,8 @@ MISTAKES = [
     ("§5.4.1", "is_up_to_date and", "True and"),
     ("§5.2, heartbeats", "sent = []\n        if", "sent = []\n        if event['type'] != 'tick':\n"
      "            self.reset_election_timer()\n        if"),
+    ("§5.2, heartbeats", 'if self.role == "leader":\n            self.reset_election_timer()',
+     "self.reset_election_timer()"),
     ("§5.2, timeouts", "self.random.randint(*self.election_ticks)", "self.election_ticks[0]"),
     ("§5.2, the vote", 'role = "follower"\n\n', 'role, self.voted_for = "follower", None\n\n'),
     ("§5.1, results", '!= "candidate" or event["term"] != self.current_term', '!= "candidate"'),

@@ -30,7 +30,10 @@ class Judge(KnownNode):
         else:
             self.now += 1
         if event.get("term", 0) > self.term:  # All servers 2
-            self.enter_term(event["term"])
+            # A follower resets its timer only if it grants the vote. Otherwise a candidate that
+            # can't win could keep it from campaigning, with one term after another.
+            keeps_timer = event["type"] == "request_vote" and self.is_surely_follower()
+            self.enter_term(event["term"], may_reset_timer=not keeps_timer)
         if answer.get("term", 0) == self.term + 1 and self.may_campaign():
             # The node has campaigned, and may send its RequestVotes later.
             self.campaign(self.term + 1)
@@ -214,8 +217,8 @@ class Judge(KnownNode):
                 "campaigns again in the old term, or stops its election timer as a candidate")
         if self.last_input_tick > self.timer_maybe_reset_tick:
             return Diagnosis(
-                "heartbeats_count", waited, "resets its election timer at each message, or "
-                "stops it as a candidate. Only its leader and a granted vote reset it")
+                "heartbeats_count", waited, "resets its election timer at each message or later "
+                "term, or stops it as a candidate. Only its leader and a granted vote reset it")
         return Diagnosis("timeout", waited,
                          "does not count the ticks, waits for a leader, or keeps its term")
 

@@ -133,8 +133,15 @@ class KnownNode:
         return (self.may_step_down or not self.others.rounds if self.role == "leader" else
                 self.now - self.timer_reset_tick >= self.ticks_min - 1)
 
-    def enter_term(self, term: int) -> None:
+    def is_surely_follower(self) -> bool:
+        """Returns False if the node may be a candidate or the leader, perhaps unseen."""
+        is_own_term = self.voted_for == self.id and not self.has_leader
+        return self.role == "follower" and not is_own_term and not self.may_campaign()
+
+    def enter_term(self, term: int, may_reset_timer: bool = True) -> None:
         """Records that the node has become a follower in a later term."""
+        if may_reset_timer:
+            self.timer_maybe_reset_tick = self.now
         self.may_have_campaigned = term == self.term + 1 and self.may_campaign()
         self.term_start_tick = self.now
         if self.role == "leader":
@@ -156,7 +163,7 @@ class KnownNode:
         self.second_vote_rule = "vote_after_a_defeat" if self.has_leader else self.second_vote_rule
         self.role = "follower"
         self.timer_reset_tick = max(self.timer_reset_tick, heard)
-        self.timer_maybe_reset_tick = self.now
+        self.timer_maybe_reset_tick = max(self.timer_maybe_reset_tick, heard)
 
     # --- RPCs from peers ---
 

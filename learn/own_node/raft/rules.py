@@ -43,7 +43,8 @@ STEPS = {
     "later_term": "append 1 0:0 1 1, vote 3 5 1:1, append 4 2:1 4, vote 3 300 9:9, "
                   "vote 3 3000000000 1:1",
     "candidacy": "append 1 0:0 1 1, campaign, vote 3 2 2:1, start, vote 3 2 2:1, campaign, tick 14",
-    "heartbeats_count": "append 1 0:0, tick 13, append 1 0:0, tick 13, vote 3 2, tick 13",
+    "heartbeats_count": "append 1 0:0, tick 13, append 1 0:0, tick 13, vote 3 2, tick 13, "
+                        "refuse_candidates",
     "random_timeouts": "check_timeouts",
     "majority": "campaign, get_votes 3 3, tick 5, get_votes 2, tick 5",
     "late_votes": "campaign, campaign, get_votes 3 4 ago=1, tick 5, get_votes 3 ago=-1, campaign",
@@ -153,6 +154,16 @@ class ScriptedTest(Conversation):
         while self.judge.term == term:
             self.tick()
         return self.judge.now - began
+
+    def refuse_candidates(self) -> None:
+        """Sends the node candidates that it must refuse, just before its timeout may expire.
+
+        A timer that is wrongly reset may still expire in time, so this takes several rounds."""
+        for terms_ahead in 1, 1, 1, 0, 0, 0, -1, 1, 1, 1, 1, 1:
+            self.append(self.judge.term + 1, (0, 0), 1)
+            self.tick(ELECTION_TICKS[0] - 2)
+            self.vote(3, self.judge.term + terms_ahead)
+            self.campaign()
 
     def check_timeouts(self) -> None:
         """Checks that the election timeouts vary, and differ after a restart with a new seed."""
