@@ -18,8 +18,9 @@ import xml.etree.ElementTree as xml
 from learn.own_node import exam, pack, program
 from learn.own_node.raft import examiner, fuzz, replay
 from learn.own_node.raft.fuzz import FuzzCase, generate_moves
-from learn.own_node.raft.node import ANSWER, REQUESTS, Node, parse_answer
+from learn.own_node.raft.node import Node
 from learn.own_node.raft.process import Process
+from learn.own_node.raft.response import ANSWER, REQUESTS, BadResponse, parse_answer
 from learn.own_node.verdict import NoAnswer
 
 # The source of a correct node.
@@ -177,11 +178,12 @@ class AnswerTest(unittest.TestCase):
                 line = line[:cut] + rng.choice(["", "[" * 9999, "\0", "}"]) + line[cut + 1:]
             try:
                 answer = parse_answer(line)
-            except NoAnswer:
+            except BadResponse:
                 continue
             answers += 1
             for name in answer.keys() & ANSWER.keys():
                 self.assertIs(type(answer[name]), ANSWER[name])
+            self.assertLessEqual({type(read) for read in answer["reads"]}, {int})
         self.assertGreater(answers, 500)
 
     def test_each_kind_of_missing_response_has_its_message(self) -> None:

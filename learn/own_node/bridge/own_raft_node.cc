@@ -39,11 +39,9 @@ std::filesystem::path events_file() {
   return std::filesystem::path(std::getenv("RAFT_OWN_DIRECTORY")) / "told";
 }
 
-// Ends the server unless the program has kept a rule, before other nodes can
-// rely on its response. It saves the events, so that the learner can replay
-// them.
-void require(bool is_kept, const std::string& mistake) {
-  if (is_kept) return;
+// Ends the server for a mistake of the program, before other nodes can rely on
+// its response. It saves the events, so that the learner can replay them.
+[[noreturn]] void stop(const std::string& mistake) {
   const auto node = events_file().parent_path().filename().string();
   const std::string copy = "failures/" + node + ".jsonl";
   std::error_code error;
@@ -56,11 +54,48 @@ void require(bool is_kept, const std::string& mistake) {
         (error ? "what failed before" : copy));
 }
 
+void require(bool is_kept, const std::string& mistake) {
+  if (!is_kept) stop(mistake);
+}
+
 // The text of learn/processes.py, which starts the program, and kills it when
 // this server ends.
 constexpr const char* kWatchdog =
 #include "learn/processes.inc"
     ;
+
+// The text of learn/own_node/raft/response.py, the examiner's parser.
+constexpr const char* kParser =
+#include "learn/own_node/response.inc"
+    ;
+
+// Appends the output of `process` to `text`, up to the end of a line. False if
+// the process exits or `deadline` passes first.
+bool read_line(ChildProcess& process, std::string& text, Deadline deadline) {
+  while (!text.ends_with('\n')) {
+    if (!process.read_output(text, deadline)) return false;
+  }
+  return true;
+}
+
+// Returns the normal form of a line that the program has printed. The
+// examiner's own parser decides, so that a real cluster accepts the same forms,
+// such as 2.0 for 2.
+Result<JsonObject> parse_response(const std::string& line) {
+  // Never destroyed: it exits at the end of its input.
+  static ChildProcess& parser =
+      *new ChildProcess({.command = {"/usr/bin/env", "python3", "-Ic", kParser},
+                         .captures_stdout = true,
+                         .has_input = true});
+  parser.write_input(line);
+  std::string normal_form;
+  if (!read_line(parser, normal_form, deadline_in_ms(60'000))) {
+    fatal("python3, which parses your program's responses, does not respond");
+  }
+  auto object = JsonObject::parse(normal_form, kBatchValuesMax);
+  if (object && object->has("error")) return failure(*object->string("error"));
+  return object;
+}
 
 // Sends the program an event, and returns its response. The first call starts
 // the program.
@@ -77,14 +112,19 @@ JsonObject ask_program(const JsonWriter& event) {
   if (events.tellp() < kEventsBytesMax) events << event.text() << std::endl;
   program.write_input(event.text() + "\n");
   std::string answer;
-  while (!answer.ends_with('\n')) {
-    require(program.read_output(answer, deadline_in_ms(timeout_ms)),
-            "has exited, or does not respond to " + event.text());
+  if (!read_line(program, answer, deadline_in_ms(timeout_ms))) {
+    stop(answer.empty() ? "has exited, or does not respond to " + event.text()
+                        : "does not end its response with a newline");
   }
   timeout_ms = 10'000;
-  auto object = JsonObject::parse(answer, kBatchValuesMax);
-  require(object.has_value(),
-          "responds to " + event.text() + " with " + answer.substr(0, 300));
+  answer.pop_back();
+  require(answer.find('\n') == std::string::npos,
+          "prints several lines for " + event.text());
+  auto object = parse_response(answer + "\n");
+  if (!object) {
+    stop("responds to " + event.text() + " with " + answer.substr(0, 300) +
+         ": " + object.error().message);
+  }
   return std::move(*object);
 }
 
@@ -202,7 +242,7 @@ void send(RaftNode& node, const JsonObject& request) {
                      .prev_log_index = fields.number("prev_log_index"),
                      .prev_log_term = fields.number("prev_log_term"),
                      .leader_commit = node.commit_index(),
-                     .read_round = request.number("read_round").value_or(0)};
+                     .read_round = fields.number("read_round")};
   args.entries = entries_of(fields.objects("entries"), args.prev_log_index);
   if (node.log_.matches(args.prev_log_index, args.prev_log_term)) {
     store(node, args.entries);
@@ -231,11 +271,18 @@ JsonWriter event_of(NodeId from, const Message& message) {
       .add_fields(fields_of({.message = message}));
 }
 
+// Returns the yes or no of the program's result of an RPC, from its `field`.
+bool says_yes(const JsonObject& answer, const std::string& field) {
+  require(answer.has("term") && answer.has(field),
+          "responds to an RPC without \"term\" or \"" + field + "\"");
+  return *answer.boolean(field);
+}
+
 // Each overload passes one type of message to the program, and responds to it.
 void pass_on(RaftNode& node, NodeId from, const RequestVote& args) {
   const JsonObject answer = ask_program(event_of(from, args));
   apply_response(node, answer);
-  const bool vote_granted = answer.boolean("vote_granted").value_or(false);
+  const bool vote_granted = says_yes(answer, "vote_granted");
   if (vote_granted) {
     require(args.term == node.current_term(),
             "votes in a term that is over (RequestVote 1)");
@@ -256,7 +303,7 @@ void pass_on(RaftNode& node, NodeId from, const AppendEntries& args) {
     heard_commit_index = std::max(heard_commit_index, args.leader_commit);
   }
   const bool success =
-      is_current && answer.boolean("success").value_or(false) &&
+      says_yes(answer, "success") && is_current &&
       node.log_.matches(args.prev_log_index, args.prev_log_term);
   if (success) store(node, args.entries);
   apply_response(node, answer);

@@ -14,6 +14,7 @@ def own_server():
         srcs = [
             "//learn/own_node/bridge:own_raft_node.cc",
             "//learn/own_node/bridge:own_server_main.cc",
+            "//learn/own_node:response",
             "//learn:processes",
         ],
         copts = ["-fno-access-control"],

@@ -19,8 +19,27 @@ DEADLINE_S = 60
 USURPER = """
 import sys
 for line in sys.stdin:
-    print('{"term": 99, "send": [{"type": "append_entries", "to": 2, "term": 99, '
+    print('{"term": 99, "success": false, "vote_granted": false, '
+          '"send": [{"type": "append_entries", "to": 2, "term": 99, '
           '"prev_log_index": 0, "prev_log_term": 0, "leader_commit": 0}]}', flush=True)
+"""
+
+COMPLETE_NODE = TREE / "learn/own_node/solutions/raft.py"
+
+# The complete node, with the unusual forms of a response that the examiner accepts: 2.0 for 2, null
+# for an empty list or string, a byte order mark, a Windows line end, and a repeated unknown field.
+UNUSUAL_FORMS = f"""
+import json, runpy, sys
+def unusual(value):
+    if isinstance(value, dict):
+        return {{name: unusual(part) for name, part in value.items()}}
+    if isinstance(value, list):
+        return [unusual(part) for part in value] or None
+    return float(value) if type(value) is int else None if value == "" else value
+for answer in runpy.run_path("{COMPLETE_NODE}")["answers"](sys.stdin):
+    line = json.dumps(unusual(json.loads(answer)))
+    sys.stdout.buffer.write(('\\ufeff{{"x": 1, "x": NaN, ' + line[1:] + "\\r\\n").encode())
+    sys.stdout.flush()
 """
 
 # A program that drops the variable by which learn/processes.py recognizes a learner's processes.
@@ -76,9 +95,26 @@ class OwnServerTest(unittest.TestCase):
 
     def test_programs_in_another_language_elect_store_and_read(self) -> None:
         (self.directory / "signal.py").touch()  # It must not shadow Python's module.
-        self.start("all", TREE / "learn/own_node/solutions/raft.py")
+        self.start("all", COMPLETE_NODE)
         self.ask("put", "greeting", "hello")
         self.assertEqual("hello\n", self.ask("get", "greeting"))
+
+    def test_a_cluster_accepts_the_forms_that_the_examiner_accepts(self) -> None:
+        program = self.directory / "unusual.py"
+        program.write_text(UNUSUAL_FORMS, encoding="utf-8")
+        self.start("all", program)
+        self.ask("put", "greeting", "hello")
+        self.assertEqual("hello\n", self.ask("get", "greeting"))
+
+    def test_a_cluster_refuses_the_forms_that_the_examiner_refuses(self) -> None:
+        program = self.directory / "malformed.py"
+        for response, reason in [('{"term": "0"}', 'a "term" that is not a whole number'),
+                                 ('{"send": [{"type": "request_vote"}]}', 'has no "to"'),
+                                 ("{}", 'responds to an RPC without "term"')]:
+            program.write_text(f"for _ in open(0): print({response!r}, flush=True)")
+            server = self.start("1", program)
+            self.wait_for_log(reason)
+            server.stop()
 
     def test_nodes_talk_through_relays_and_only_through_them(self) -> None:
         server = self.start("relay", TREE / "learn/own_node/solutions/relay.py")

@@ -1,6 +1,7 @@
 """The examiner of Raft nodes: the conformance test of docs/own_node.md. In reading order:
 
-node         the events that a node gets, and the responses that it prints
+response     parses the lines that a node prints
+node         sends events to a node, and defines its log
 process      runs the learner's program as a child process
 known_log, known_node   a model of the node's state, derived from its events and responses
 judge        checks each response against that model

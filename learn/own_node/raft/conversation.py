@@ -10,7 +10,8 @@ from typing import Callable, Dict, List, Optional, Set, Tuple
 
 from learn.own_node.raft.judge import Judge
 from learn.own_node.raft.known_log import Diagnosis
-from learn.own_node.raft.node import Entry, Log, Node, parse_answer
+from learn.own_node.raft.node import Entry, Log, Node
+from learn.own_node.raft.response import parse_answer
 from learn.own_node.verdict import Fields, Mistake, NoAnswer
 
 # A limit on file size, in blocks of 512 bytes. It interrupts a long write, and so tears it.

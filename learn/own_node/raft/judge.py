@@ -10,7 +10,8 @@ from typing import List, Set
 
 from learn.own_node.raft.known_log import Diagnosis, expect
 from learn.own_node.raft.known_node import NEVER, Followers, KnownNode, peers_with
-from learn.own_node.raft.node import REQUESTS, Entry
+from learn.own_node.raft.node import Entry
+from learn.own_node.raft.response import REQUESTS
 from learn.own_node.verdict import Fields
 
 
@@ -73,7 +74,7 @@ class Judge(KnownNode):
         self.may_step_down = False
         self.shown_term = self.term
         self.others.sent[request["to"]] = self.now
-        self.others.rounds.setdefault((request["to"], request["read_round"]), self.steps)
+        self.others.rounds.setdefault((request["to"], request.get("read_round", 0)), self.steps)
         if request["type"] == "append_entries":
             return self.check_entries(request)
         index = request["last_included_index"]

@@ -5,8 +5,9 @@ interface Program, so that tests can run a node in-process."""
 from __future__ import annotations
 
 import json
-from typing import Any, Dict, Iterable, List, Protocol, Tuple
+from typing import Iterable, List, Protocol, Tuple
 
+from learn.own_node.raft.response import BadResponse, parse_answer
 from learn.own_node.verdict import Fields, Mistake, NoAnswer
 
 Entry = Tuple[int, str]  # term and command; a no-op's command is ""
@@ -15,23 +16,6 @@ Entry = Tuple[int, str]  # term and command; a no-op's command is ""
 ELECTION_TICKS = 15, 30
 HEARTBEAT_TICKS = 5
 LONG_BYTES = 60_000  # A longer line may exceed a line reader's default limit of 64 KiB.
-
-# The required fields of each RPC (Figures 2 and 13), and their types. `read_round` is not in the
-# paper: a leader increases it for each read, to tell which results confirm that it still leads.
-REQUESTS: Dict[str, Dict[str, type]] = {
-    "request_vote": {"to": int, "term": int, "last_log_index": int, "last_log_term": int},
-    "append_entries": {"to": int, "term": int, "prev_log_index": int, "prev_log_term": int,
-                       "leader_commit": int, "entries": list, "read_round": int},
-    "install_snapshot": {"to": int, "term": int, "last_included_index": int,
-                         "last_included_term": int, "data": str},
-}
-# The fields that a response may have, and their types.
-ANSWER: Dict[str, type] = {"term": int, "vote_granted": bool, "success": bool, "commit_index": int,
-                           "index": int, "log": list, "snapshot": dict, "reads": list, "send": list}
-ENTRY = {"term": int, "command": str}
-SNAPSHOT = {"last_included_index": int, "last_included_term": int, "data": str}
-TYPES = {int: "a whole number", bool: "true or false", list: "a list", str: "a string",
-         dict: "an object"}
 
 
 class Program(Protocol):
@@ -80,54 +64,10 @@ class Node:
                 mistake.hint = "limits the length of a line. Entries can be long"
             raise
         self.transcript[-1] = event, line
-        return parse_answer(line)
-
-
-def parse_answer(line: str) -> Fields:
-    """Parses a response. Raises NoAnswer unless its fields have the protocol's types."""
-    try:
-        answer = json.loads(line)
-    except (ValueError, RecursionError):
-        answer = None
-    if not isinstance(answer, dict):
-        raise NoAnswer("that is not a JSON object. Write debug output to stderr")
-    check_types(answer, ANSWER, "the response", are_required=False)
-    for entry in answer["log"]:
-        check_types(entry, ENTRY, 'an entry in "log"')
-    if "snapshot" in answer:
-        check_types(answer["snapshot"], SNAPSHOT, '"snapshot"')
-    for request in answer["send"]:
-        kind = request.get("type") if isinstance(request, dict) else None
-        if not isinstance(kind, str) or kind not in REQUESTS:
-            raise NoAnswer(f'"send" is a list of objects whose "type" is {", ".join(REQUESTS)}')
-        request.setdefault("read_round", 0)
-        check_types(request, REQUESTS[kind], f'in "send", {kind}')
-        for entry in request["entries"] if kind == "append_entries" else []:
-            check_types(entry, ENTRY, 'an entry in "entries"')
-    return answer
-
-
-def check_types(fields: Any, types: Dict[str, type], name: str, are_required: bool = True) -> None:
-    """Checks the types of `fields`, and normalizes them in place: 2.0 becomes 2, and a missing list
-    or string becomes empty. If `are_required`, any other missing field is an error."""
-    if not isinstance(fields, dict):
-        raise NoAnswer(f"{name} is not an object")
-    for field, wanted in types.items():
-        value = fields.get(field)
-        if isinstance(value, float) and value.is_integer():
-            value = int(value)
-        if value is None and (wanted in (list, str)):
-            value = wanted()  # Go writes null for an empty list.
-        if value is None:
-            if are_required:
-                raise NoAnswer(f'{name} has no "{field}"', "", "looks up an entry that is not there"
-                               if field == "prev_log_term" else "")
-            fields.pop(field, None)
-        elif type(value) is not wanted or isinstance(value, int) and value < 0:
-            raise NoAnswer(f'{name} has a "{field}" that is not {TYPES[wanted]}', "",
-                           "uses 32-bit integers" if isinstance(value, int) and value < 0 else "")
-        else:
-            fields[field] = value
+        try:
+            return parse_answer(line)
+        except BadResponse as error:
+            raise NoAnswer(str(error), hint=error.hint) from None
 
 
 class Log:
