@@ -141,6 +141,21 @@ class ExamTest(unittest.TestCase):
                 self.assertRegex(examine(RIGHT.replace(right, wrong)),
                                  rf"^\d+\. {place}: ")
 
+    def test_the_complete_node_serves_as_a_cluster_of_one(self, _fsync: object) -> None:
+        with tempfile.TemporaryDirectory() as directory:
+            node = Node(InThisProcess(RIGHT, directory), size=1)
+            node.start()
+            for _ in range(30):
+                node.tell({"type": "tick"})
+
+            answer = node.tell({"type": "command", "command": "x"})
+            self.assertEqual((2, 2), (answer["index"], answer["commit_index"]))
+            self.assertEqual([7], node.tell({"type": "read", "id": 7})["reads"])
+            again = {"alone": [event for event, _ in node.transcript]}
+            [verdict] = examiner.examine(lambda: InThisProcess(RIGHT, directory), exam.read, again)
+            self.assertEqual("", verdict.report)
+            self.assertIn("only node", verdict.skipped)
+
     def test_replayed_events_fail_only_a_broken_node(self, _fsync: object) -> None:
         with tempfile.TemporaryDirectory() as directory:
             wrong = RIGHT.replace("match >= index for", "True for")

@@ -172,6 +172,29 @@ void learn_leadership(RaftNode& node) {
   }
 }
 
+bool is_alone(const RaftNode& node) {
+  return node.options_.members.size() == 1;
+}
+
+// The only node of a cluster sends no request that would reveal its election.
+// But it wins its first one, so a later term or a commit shows that it leads.
+void learn_lone_election(RaftNode& node, Term term, Index commit_index) {
+  if (node.is_leader()) return;
+  if (term <= node.current_term() && commit_index == 0) return;
+  learn_term(node, node.current_term() + 1);
+  learn_vote(node, node.options_.id);
+  node.role_ = Role::kCandidate;
+  learn_leadership(node);
+}
+
+// Nor does it send its entries. So if its log reaches `index`, an entry there
+// that no client has asked for is a no-op.
+void learn_lone_no_op(RaftNode& node, Index index) {
+  if (!node.is_leader() || index != node.log_.last_index() + 1) return;
+  node.append(
+      {.term = node.current_term(), .index = index, .type = EntryType::kNoOp});
+}
+
 // Stores entries in the mirrored log. They may not replace a committed entry,
 // which other nodes may have applied (State Machine Safety, Fig. 3).
 void store(RaftNode& node, const std::vector<Entry>& entries) {
@@ -255,8 +278,14 @@ std::uint64_t confirmed_read = 0;
 
 // Applies the term, commit index, RPCs and reads of the program's response.
 void apply_response(RaftNode& node, const JsonObject& answer) {
-  learn_term(node, answer.number("term").value_or(0));
-  learn_commit_index(node, answer.number("commit_index").value_or(0));
+  const Term term = answer.number("term").value_or(0);
+  const Index commit_index = answer.number("commit_index").value_or(0);
+  if (is_alone(node)) {
+    learn_lone_election(node, term, commit_index);
+    learn_lone_no_op(node, commit_index);
+  }
+  learn_term(node, term);
+  learn_commit_index(node, commit_index);
   for (const JsonObject& request : JsonFields(answer).objects("send")) {
     send(node, request);
   }
@@ -413,6 +442,7 @@ std::optional<Index> RaftNode::propose(std::string command) {
   const JsonObject answer =
       ask_program(JsonWriter().add("type", "command").add("command", command));
   const auto index = answer.number("index");
+  if (index && is_alone(*this)) learn_lone_no_op(*this, *index - 1);
   if (index && *index == log_.last_index() + 1) {
     append({current_term(), *index, std::move(command)});
   }

@@ -70,12 +70,12 @@ class OwnServerTest(unittest.TestCase):
         self.directory = pathlib.Path(directory.name)
         self.log = self.directory / "log"
 
-    def start(self, node: str, program: pathlib.Path) -> Process:
-        """Starts three nodes. `program` replaces the Raft code of `node`, an id or "all". With
+    def start(self, node: str, program: pathlib.Path, nodes: int = 3) -> Process:
+        """Starts a cluster. `program` replaces the Raft code of `node`, an id or "all". With
         "relay", it is a TCP relay in front of each node's peer port instead."""
         self.log.write_text("")
         server = self.enterContext(Process(
-            [os.path.abspath("stage6_election/own_server"), "--nodes=3",
+            [os.path.abspath("stage6_election/own_server"), f"--nodes={nodes}",
              f"--base-port={self.ports.base}"], self.log, cwd=self.directory,
             env={**os.environ, "TMPDIR": str(self.directory), "RAFT_OWN_NODE": node,
                  "RAFT_OWN_PROGRAM": f"{sys.executable} {program}"}))
@@ -98,6 +98,11 @@ class OwnServerTest(unittest.TestCase):
         self.start("all", COMPLETE_NODE)
         self.ask("put", "greeting", "hello")
         self.assertEqual("hello\n", self.ask("get", "greeting"))
+
+    def test_a_program_serves_as_a_cluster_of_one(self) -> None:
+        self.start("all", COMPLETE_NODE, nodes=1)
+        self.ask("--nodes=1", "put", "greeting", "hello")
+        self.assertEqual("hello\n", self.ask("--nodes=1", "get", "greeting"))
 
     def test_a_cluster_accepts_the_forms_that_the_examiner_accepts(self) -> None:
         program = self.directory / "unusual.py"

@@ -42,6 +42,10 @@ def examine(launch: Callable[[], Program], read: Callable[[str], str],
     for number, name in enumerate(claims):
         if again and name not in again:
             continue
+        if again and again[name] and len(again[name][0].get("nodes", ())) == 1:
+            yield Verdict(claims[name], name, "", [], skipped="the only node of a cluster sends "
+                          "no messages, so the examiner can't tell what it decides")
+            continue
         failure = try_rule(names[number:], program, seed)
         if again and not failure:
             failure = replay(again[name], launch, seed)

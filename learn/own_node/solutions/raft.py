@@ -5,7 +5,7 @@ import json
 import os
 import random
 import sys
-from typing import Any, Dict, Iterable, Iterator, List, Optional
+from typing import Any, Dict, Iterable, Iterator, List, Optional, Set
 
 ENTRIES_MAX = 100  # in one AppendEntries
 
@@ -115,9 +115,8 @@ class Node:
     def on_request_vote_result(self, event: dict) -> Any:
         if self.role != "candidate" or event["term"] != self.current_term:
             return
-        self.votes |= {event["from"]} if event["vote_granted"] else set()
-        if self.is_majority(len(self.votes)):
-            self.become_leader()
+        if event["vote_granted"]:
+            self.count_vote(event["from"])
 
     def on_append_entries_result(self, event: dict) -> Any:
         peer = event["from"]
@@ -144,10 +143,12 @@ class Node:
         return {"index": self.last()}
 
     def on_read(self, event: dict) -> Any:
-        if self.role == "leader":
-            self.read_round += 1
-            self.reads[event["id"]] = self.read_round
-            self.send_heartbeats()
+        if self.role != "leader":
+            return {}
+        self.read_round += 1
+        self.reads[event["id"]] = self.read_round
+        self.send_heartbeats()
+        return {"reads": self.confirmed_reads()}
 
     def on_snapshot(self, event: dict) -> Any:
         index = event["last_included_index"]
@@ -162,11 +163,17 @@ class Node:
     def become_candidate(self) -> None:
         self.role = "candidate"
         self.store(term=self.current_term + 1, vote=self.id)
-        self.votes = {self.id}
+        self.votes: Set[int] = set()
         self.reset_election_timer()
         for peer in self.peers:
             self.send(peer, "request_vote", candidate_id=self.id,
                       last_log_index=self.last(), last_log_term=self.term_at(self.last()))
+        self.count_vote(self.id)  # In a cluster of one, this vote decides.
+
+    def count_vote(self, voter: int) -> None:
+        self.votes.add(voter)
+        if self.is_majority(len(self.votes)):
+            self.become_leader()
 
     def become_leader(self) -> None:
         self.role = "leader"
@@ -181,6 +188,7 @@ class Node:
 
     def append(self, command: str) -> None:
         self.store(after=self.last(), entries=[{"term": self.current_term, "command": command}])
+        self.advance_commit_index()  # In a cluster of one, this replica is a majority.
 
     def send_heartbeats(self) -> None:
         self.ticks_left = self.heartbeat_ticks
