@@ -8,7 +8,7 @@ raft/        the examiner of Raft nodes
 wire/        the examiner of servers, clients and relays
 program, verdict   shared by both: the learner's process, and the reports about it
 bridge/      C++ that puts a learner's node or relay into a real cluster
-starters/    the nodes that --new writes
+starter, starters/   the option --new, and the nodes that it writes
 solutions/   correct programs
 solved       helpers for the tests of wire/
 """

@@ -10,10 +10,8 @@ import itertools
 import json
 import os
 import pathlib
-import shlex
 import shutil
 import signal
-import subprocess
 import sys
 import tempfile
 import threading
@@ -26,9 +24,10 @@ if not __package__:  # The script was started by its path, from the learner's di
 
 from learn import utf8
 from learn.junit import Verdicts
-from learn.own_node.program import split
+from learn.own_node.program import INTERPRETERS, quote, split
 from learn.own_node.raft.examiner import examine
 from learn.own_node.raft.process import Process
+from learn.own_node.starter import SUFFIXES, write_starter
 from learn.own_node.verdict import Fields, Verdict
 from learn.own_node.wire.verdicts import KINDS, Examiner
 from learn.processes import guard
@@ -46,7 +45,7 @@ def parse(words: List[str]) -> argparse.Namespace:
     parser = argparse.ArgumentParser(
         prog="raft-exam", description=__doc__, formatter_class=argparse.RawTextHelpFormatter)
     parser.add_argument("--new", metavar="FILE",
-                        help="write a node that can vote: my_node.py, .go, .java, .js or .rs")
+                        help=f"write a node that can vote: my_node{SUFFIXES}")
     parser.add_argument("--again", action="store_true",
                         help=f"examine only what failed before: see {FAILURES}/")
     parser.add_argument("--seed", type=int, default=0, metavar="N",
@@ -70,7 +69,8 @@ def parse(words: List[str]) -> argparse.Namespace:
 def main(words: List[str]) -> int:
     options = parse(words)
     if options.new:
-        return write_starter(pathlib.Path(options.new))
+        print(write_starter(pathlib.Path(options.new), read, own_command()))
+        return 0
     failures = FAILURES / (options.kind or "")
     again = {file.stem: events_of(file)
              for file in sorted(failures.glob("*.jsonl"))} if options.again else None
@@ -115,16 +115,13 @@ def events_of(file: pathlib.Path) -> List[Fields]:
         return []
 
 
-def write_starter(file: pathlib.Path) -> int:
-    """Creates `file` from the starter for its language, and returns the exit status."""
-    try:
-        text = read(f"learn/own_node/starters/vote{file.suffix}")
-    except OSError:
-        sys.exit(f"There is no starter for {file.suffix or 'this'} files, only for .py, .go, "
-                 ".java, .js and .rs: docs/own_node.md says what a node reads and prints.")
-    with open(file, "x", encoding="utf-8") as output:
-        output.write(text)
-    return 0
+def own_command() -> str:
+    """Returns the command with which a learner starts this examiner."""
+    if ROOT.is_file():
+        return quote([INTERPRETERS[".py"], sys.argv[0]])
+    practice = ROOT.resolve() / "practice"
+    is_here = practice.parent == pathlib.Path.cwd()
+    return quote(["./practice" if is_here else str(practice), "--node"])
 
 
 def save(verdict: Verdict, directory: pathlib.Path, command: List[str]) -> str:
@@ -144,8 +141,8 @@ def save(verdict: Verdict, directory: pathlib.Path, command: List[str]) -> str:
         return ("--again repeats only the steps that have failed. "
                 "docs/own_network.md lists all steps.")
     if os.name == "nt":  # PowerShell has no "<".
-        return f"For your debugger: type {file} | {subprocess.list2cmdline(command)}"
-    return f"For your debugger: {shlex.join(command)} < {file}"
+        return f"For your debugger: type {file} | {quote(command)}"
+    return f"For your debugger: {quote(command)} < {file}"
 
 
 def open_streams() -> None:

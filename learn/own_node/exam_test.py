@@ -5,6 +5,7 @@ import json
 import os
 import pathlib
 import random
+import re
 import shutil
 import signal
 import subprocess
@@ -15,7 +16,7 @@ import unittest
 import unittest.mock
 import xml.etree.ElementTree as xml
 
-from learn.own_node import exam, pack, program
+from learn.own_node import exam, pack, program, starter
 from learn.own_node.raft import examiner, fuzz, replay
 from learn.own_node.raft.fuzz import FuzzCase, generate_moves
 from learn.own_node.raft.node import Node
@@ -259,17 +260,15 @@ class PackedTest(unittest.TestCase):
                 return subprocess.run([sys.executable, *words], cwd=directory, text=True,
                                       stdout=subprocess.PIPE, check=False, **options).stdout
             pack.pack(f"{directory}/raft-exam.pyz")
-            for suffix, build, start in [
-                    ("go", "go build my_node.go", "./my_node"),
-                    ("java", "javac my_node.java", "java Node"),
-                    ("js", "", "node my_node.js"),
-                    ("rs", "rustc my_node.rs", "./my_node"),
-                    ("py", "", f"{sys.executable} my_node.py")]:
-                if shutil.which((build or start).split()[0]):
-                    run("raft-exam.pyz", "--new", f"my_node.{suffix}")
-                    subprocess.run(build, cwd=directory, shell=True, check=True,
-                                   env={"GOCACHE": f"{directory}/go", **os.environ})
-                    report = run("raft-exam.pyz", *start.split())
+            for suffix, tool in [("cc", "g++"), ("go", "go"), ("java", "javac"), ("js", "node"),
+                                 ("rs", "rustc"), ("py", "python3")]:
+                if shutil.which(tool):
+                    # The indented lines are the commands that compile and examine the starter.
+                    advice = run("raft-exam.pyz", "--new", f"my_node.{suffix}")
+                    commands = " && ".join(re.findall("^    (.*)", advice, re.MULTILINE))
+                    report = subprocess.run(
+                        commands, cwd=directory, shell=True, text=True, stdout=subprocess.PIPE,
+                        env={"GOCACHE": f"{directory}/go", **os.environ}, check=False).stdout
                     self.assertIn("ok  2. RequestVote 2: ", report)
                     self.assertIn("NO  3. State, persistent: ", report)
             run("raft-exam.pyz", "--again", "--junit", "verdicts.xml", sys.executable, "my_node.py")
@@ -279,6 +278,21 @@ class PackedTest(unittest.TestCase):
             with open(failure, encoding="utf-8") as events:
                 answers = run("my_node.py", stdin=events).split("\n")
             self.assertEqual('{"term": 2, "vote_granted": true}', answers[3])
+
+    def test_without_the_systems_poco_the_compiler_is_that_of_conda_forge(self) -> None:
+        header = "include/only_in_this_environment.h"
+        with tempfile.TemporaryDirectory() as home, \
+                unittest.mock.patch.dict(os.environ, HOME=home), \
+                unittest.mock.patch.object(starter, "POCO_HEADER", header):
+            advice = starter.write_starter(pathlib.Path(home, "a.cc"), exam.read, "exam")
+            self.assertIn("libpoco-dev", advice)
+
+            environment = pathlib.Path(home, ".cache/raft/conda-1")
+            (environment / "include").mkdir(parents=True)
+            (environment / header).touch()
+            advice = starter.write_starter(pathlib.Path(home, "b.cpp"), exam.read, "exam")
+            self.assertIn(f"    {environment}/bin/g++ -std=c++20 ", advice)
+            self.assertNotIn("libpoco-dev", advice)
 
 
 # A program that starts a copy of itself in a new session. Both keep running after stdin ends.

@@ -16,7 +16,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2]))
 from learn.bzl_tables import ROOT, course_glob  # noqa: E402
 
 SOURCES = ["__init__.py", "junit.py", "processes.py", "utf8.py", "own_node/__init__.py",
-           "own_node/exam.py", "own_node/program.py", "own_node/verdict.py",
+           "own_node/exam.py", "own_node/program.py", "own_node/starter.py", "own_node/verdict.py",
            "own_node/raft/*.py", "own_node/wire/*.py", "own_node/starters/vote.*"]  # in learn/
 MAIN = """import runpy
 runpy.run_module("learn.own_node.exam", run_name="__main__")

@@ -40,6 +40,11 @@ def split(words: List[str]) -> List[str]:
     return ["env", *words] if sets_variable else words
 
 
+def quote(words: List[str]) -> str:
+    """Returns a command as the learner's shell takes it."""
+    return subprocess.list2cmdline(words) if os.name == "nt" else shlex.join(words)
+
+
 class Child:
     """A child process, together with the processes that it starts."""
     processes_max = 200
