@@ -27,6 +27,7 @@ from learn.junit import Verdicts
 from learn.own_node.program import INTERPRETERS, quote, split
 from learn.own_node.raft.examiner import examine
 from learn.own_node.raft.process import Process
+from learn.own_node.raft.progress import PrintedProgress, conclusion
 from learn.own_node.starter import SUFFIXES, write_starter
 from learn.own_node.verdict import Fields, Verdict
 from learn.own_node.wire.verdicts import KINDS, Examiner
@@ -83,19 +84,21 @@ def main(words: List[str]) -> int:
                                                            options.seed)
     else:
         verdicts = examine(lambda: Process(command, directory / str(next(numbers))),
-                           read, again, options.seed)
-    has_failed = False
+                           read, again, options.seed, PrintedProgress())
+    given: List[Verdict] = []
     try:
         for verdict in verdicts:
             if junit:
                 junit.add(options.kind or "raft", verdict.claim, verdict.report,
                           skipped=verdict.skipped)
-            print("NO " if verdict.report else "-- " if verdict.skipped else "ok ", verdict.claim,
+            given.append(verdict)
+            # Some rules of a node have the same claim, so the line also has the rule's name.
+            print("NO " if verdict.report else "-- " if verdict.skipped else "ok ",
+                  verdict.claim if options.kind else f"{verdict.claim} ({verdict.name})",
                   flush=True)
             if verdict.skipped:
                 print(f"    Skipped: {verdict.skipped}.", flush=True)
             if verdict.report:
-                has_failed = True
                 print(f"\n{verdict.report}\n\n{save(verdict, failures, command)}", flush=True)
                 if not junit:
                     break
@@ -103,7 +106,9 @@ def main(words: List[str]) -> int:
         shutil.rmtree(directory, ignore_errors=True)
     if junit:
         junit.write()
-    return int(has_failed)
+    if not options.kind:
+        print(f"\n{conclusion(given, command, is_again=bool(again))}")
+    return int(any(verdict.report for verdict in given))
 
 
 def events_of(file: pathlib.Path) -> List[Fields]:

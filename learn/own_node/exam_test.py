@@ -1,6 +1,7 @@
 """Tests the examiner of Raft nodes: a correct node passes, and a broken one gets a report that
 names the rule."""
 import contextlib
+import io
 import json
 import os
 import pathlib
@@ -173,6 +174,43 @@ class ExamTest(unittest.TestCase):
                 mistakes.append(
                     replay.replay(events, lambda: InThisProcess(wrong, directory), seed=0))
             self.assertIn('expected "commit_index": ', str(mistakes))
+
+
+def output_of_exam(source: str, *options: str) -> tuple[int, str]:
+    """Runs the command in the current directory, with one test case in each round of fuzzing.
+    Returns its exit status and its output."""
+    output = io.StringIO()
+    with contextlib.redirect_stdout(output), unittest.mock.patch("os.fsync"), \
+            unittest.mock.patch.multiple(fuzz, EARLY_CASES=1, FINAL_CASES=1), \
+            unittest.mock.patch.object(exam, "Process", lambda *_: InThisProcess(source, ".")):
+        return exam.main([*options, "python3", "my_node.py"]), output.getvalue()
+
+
+class OutputTest(unittest.TestCase):
+    """The command shows its fuzzing, and ends with a verdict and the next step."""
+
+    def setUp(self) -> None:
+        self.enterContext(contextlib.chdir(self.enterContext(tempfile.TemporaryDirectory())))
+
+    def test_a_correct_node_is_sent_to_a_real_cluster(self) -> None:
+        status, output = output_of_exam(RIGHT)
+
+        self.assertEqual(0, status)
+        self.assertIn("Fuzzing rules 1 to 31 ", output)
+        self.assertRegex(output, r"passes all \d+ rules.*\nNext: ")
+        self.assertTrue(output.endswith("./play --node 3 'python3 my_node.py'\n"), output)
+        self.assertNotIn("](", output)
+        claims = re.findall(r"^ok +\d+\. (.*)", output, re.MULTILINE)
+        self.assertEqual(len(claims), len(set(claims)))
+
+    def test_a_broken_node_is_sent_to_its_saved_failure_and_back(self) -> None:
+        status, output = output_of_exam(RIGHT.replace("is_up_to_date and", "True and"))
+        self.assertEqual(1, status)
+        self.assertRegex(output, "Your node fails better_log.\nNext: .*--again")
+
+        status, output = output_of_exam(RIGHT, "--again")
+        self.assertEqual(0, status)
+        self.assertTrue(output.endswith("Next: run the whole exam, without --again.\n"), output)
 
 
 class AnswerTest(unittest.TestCase):

@@ -10,4 +10,5 @@ rules        a scripted test case for each rule of Raft
 fuzz         random test cases
 replay       repeats the events of a saved failure
 examiner     runs the test cases, and reports a verdict for each rule
+progress     shows the fuzzing, and concludes the exam
 """

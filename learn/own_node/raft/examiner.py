@@ -10,6 +10,7 @@ from typing import Callable, Dict, Iterator, List, NamedTuple, Optional
 
 from learn.own_node.raft.fuzz import MOVES_AFTER_RULE, fuzz
 from learn.own_node.raft.node import Node, Program
+from learn.own_node.raft.progress import Progress
 from learn.own_node.raft.replay import Failure, replay
 from learn.own_node.raft.rules import STEPS, ScriptedTest
 from learn.own_node.verdict import Fields, Mistake, NoAnswer, Verdict, plain
@@ -25,7 +26,8 @@ class Rule(NamedTuple):
 
 
 def examine(launch: Callable[[], Program], read: Callable[[str], str],
-            again: Optional[Dict[str, List[Fields]]] = None, seed: int = 0) -> Iterator[Verdict]:
+            again: Optional[Dict[str, List[Fields]]] = None, seed: int = 0,
+            progress: Progress = Progress()) -> Iterator[Verdict]:
     """Yields a verdict for each rule.
 
     `launch` makes a program with a new directory, and `read` returns a file of the course by its
@@ -50,7 +52,7 @@ def examine(launch: Callable[[], Program], read: Callable[[str], str],
         if again and not failure:
             failure = replay(again[name], launch, seed)
         elif not failure and name in MOVES_AFTER_RULE:
-            failure = fuzz(launch, seed, names[:number + 1])
+            failure = fuzz(launch, seed, names[:number + 1], progress)
         elif not failure:
             passed.append(name)
             continue
@@ -77,6 +79,7 @@ def read_rules(read: Callable[[str], str]) -> Dict[str, Rule]:
     rules = {}
     for number, place, cause, name in rows:
         text, link = paper[place]
+        text = re.sub(r"\[(.*?)\]\(.*?\)", r"\1", text)  # A terminal shows only a link's label.
         file_and_line = re.sub(r"^\.\./(.*)#L", r"\1:", link)
         rules[name] = Rule(f"{number}. {place}: {text}", cause, file_and_line)
     return rules

@@ -6,6 +6,7 @@ valid test case, which lets shrink() minimize a failure."""
 from __future__ import annotations
 
 import concurrent.futures
+import itertools
 import random
 import threading
 from typing import Callable, Dict, List, NamedTuple, Optional, Tuple
@@ -13,6 +14,7 @@ from typing import Callable, Dict, List, NamedTuple, Optional, Tuple
 from learn.own_node.raft.conversation import Conversation, Peer
 from learn.own_node.raft.known_node import PersistentState
 from learn.own_node.raft.node import Node, Program
+from learn.own_node.raft.progress import Progress
 from learn.own_node.raft.replay import Failure
 from learn.own_node.verdict import Fields, Mistake
 
@@ -280,19 +282,23 @@ def breaks_one_of(rules: List[str], failure: Failure) -> bool:
     return failure.mistake.rule in ["", *rules]
 
 
-def fuzz(launch: Callable[[], Program], seed: int, rules: List[str]) -> Optional[Failure]:
+def fuzz(launch: Callable[[], Program], seed: int, rules: List[str],
+         progress: Progress) -> Optional[Failure]:
     """Runs random test cases that need only `rules`. Returns the first failure, shrunk, or None."""
     is_final = rules[-1] == [*MOVES_AFTER_RULE][-1]
     count, length = (FINAL_CASES, FINAL_MOVES) if is_final else (EARLY_CASES, EARLY_MOVES)
     seeds = iter(range(seed * 1_000_000, seed * 1_000_000 + count))  # shared by the workers
     failed: Dict[int, Tuple[Failure, FuzzCase]] = {}  # by the seed of the test case
     stop = threading.Event()
+    finished = itertools.count(1)
+    progress.fuzzing_begins(len(rules), count)
 
     def work(program: Program) -> None:
         # A worker runs every seed that it takes, so the lowest failing seed is always found.
         for case_seed in seeds:
             case = FuzzCase(program, case_seed, generate_moves(case_seed, length, rules[-1]))
             failure = case.run()
+            progress.case_has_run(next(finished))
             if failure and breaks_one_of(rules, failure):
                 failed[case_seed] = failure, case
                 stop.set()
@@ -310,6 +316,7 @@ def fuzz(launch: Callable[[], Program], seed: int, rules: List[str]) -> Optional
     if not failed:
         return None
     failure, case = failed[min(failed)]
+    progress.shrinking_begins()
     return shrink(launch(), rules, failure, case)
 
 
