@@ -5,6 +5,7 @@ node         sends events to a node, and defines its log
 process      runs the learner's program as a child process
 known_log, known_node   a model of the node's state, derived from its events and responses
 judge        checks each response against that model
+peer         a correct node of the simulated cluster
 conversation sends a sequence of events to the node, and simulates the rest of its cluster
 rules        a scripted test case for each rule of Raft
 fuzz         random test cases

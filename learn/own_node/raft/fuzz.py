@@ -11,9 +11,10 @@ import random
 import threading
 from typing import Callable, Dict, List, NamedTuple, Optional, Tuple
 
-from learn.own_node.raft.conversation import Conversation, Peer
+from learn.own_node.raft.conversation import Conversation
 from learn.own_node.raft.known_node import PersistentState
 from learn.own_node.raft.node import Node, Program
+from learn.own_node.raft.peer import Peer
 from learn.own_node.raft.progress import Progress
 from learn.own_node.raft.replay import Failure
 from learn.own_node.verdict import Fields, Mistake

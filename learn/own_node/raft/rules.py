@@ -8,9 +8,10 @@ import contextlib
 import re
 from typing import Any, List, Tuple
 
-from learn.own_node.raft.conversation import Conversation, append_entries, request_vote
+from learn.own_node.raft.conversation import Conversation
 from learn.own_node.raft.known_log import expect
 from learn.own_node.raft.node import ELECTION_TICKS, Log
+from learn.own_node.raft.peer import append_entries, request_vote
 from learn.own_node.verdict import NoAnswer
 
 LONG_BYTES = 1_000_000
