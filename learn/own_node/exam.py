@@ -91,12 +91,13 @@ def main(words: List[str]) -> int:
             if junit:
                 junit.add(options.kind or "raft", verdict.claim, verdict.report,
                           skipped=verdict.skipped)
+            is_new_reason = not given or verdict.skipped != given[-1].skipped
             given.append(verdict)
             # Some rules of a node have the same claim, so the line also has the rule's name.
             print("NO " if verdict.report else "-- " if verdict.skipped else "ok ",
                   verdict.claim if options.kind else f"{verdict.claim} ({verdict.name})",
                   flush=True)
-            if verdict.skipped:
+            if verdict.skipped and is_new_reason:
                 print(f"    Skipped: {verdict.skipped}.", flush=True)
             if verdict.report:
                 print(f"\n{verdict.report}\n\n{save(verdict, failures, command)}", flush=True)

@@ -19,7 +19,7 @@ import xml.etree.ElementTree as xml
 
 from learn.own_node import exam, pack, program, starter
 from learn.own_node.raft import examiner, fuzz, replay
-from learn.own_node.raft.fuzz import FuzzCase, generate_moves
+from learn.own_node.raft.membership_rules import SCRIPTS
 from learn.own_node.raft.node import Node
 from learn.own_node.raft.process import Process
 from learn.own_node.raft.response import ANSWER, REQUESTS, BadResponse, parse_answer
@@ -56,21 +56,103 @@ MISTAKES = [
     ("§5.3, retries", "self.next_index[peer] += len(entries)",
      "self.next_index[peer] += len(entries); "
      "index = index if entries else max(self.match_index[peer], self.first())"),
-    ("Leaders 4", "copies = 1 +", "copies = 2 +"),
-    ("Leaders 4", "match_index = {", "match_index = getattr(self, 'match_index', 0) or {"),
+    ("Leaders 4", "is_majority({self.id, *replicas})", "is_majority({self.id, 5, *replicas})"),
+    ("Leaders 4", "match_index: Dict[int, int] = {}", "match_index = getattr(self, 'match_index', {})"),
     ("§5.4.2, Fig. 8", "and self.term_at(index) == self.current_term", ""),
-    ("§8, a new leader", 'self.append("")', "pass"),
+    ("§8, a new leader", "self.append()  # a no-op (§8)",
+     "self.next_index = dict.fromkeys(self.peers(), self.last() + 1); "
+     "self.match_index = dict.fromkeys(self.peers(), 0); self.read_rounds = {**self.match_index}; "
+     "self.send_heartbeats()"),
     ("All servers 2", "> self.current_term:",
      "> self.current_term and 'result' not in event['type']:"),
-    ("§8, reads", "other >= read_round for", "other >= 0 for"),
+    ("§8, reads", "other >= read_round)", "other >= 0)"),
     ("InstallSnapshot 7", "if matches else []", "if index <= self.last() else []"),
     ("InstallSnapshot 6", "if matches else []", "if False else []"),
     ("§7, slow followers", "if index < self.first():\n            self",
      "index = max(index, self.first())\n        if False:\n            self"),
-    ("Candidates 2", "2 * nodes > len(self.peers) + 1", "2 * nodes > len(self.peers) + 2"),
+    ("Candidates 2", "> len(nodes)\n", "> len(nodes) + 1\n"),
     # In Java, == compares boxed integers from 128 on by identity.
     ("§7, Fig. 12", "if index == self.first():", "if index == self.first() < 128:"),
 ]
+
+# Mistakes in joint consensus, by the name of the first rule that refuses them.
+LATEST = "for nodes in self.configuration_at(self.last()))"
+IS_CHANGING = "len(configuration) > 1 or not self.is_configuration_committed()"
+CONTINUES = 'if self.role == "leader" and self.is_configuration_committed():'
+LEAVES = "if self.id not in self.members():"
+MEMBERSHIP_MISTAKES = [
+    ("strangers", 'if event["term"] < self.current_term:',
+     'if event["term"] < self.current_term or event["from"] not in self.members():'),
+    ("strangers", "is_up_to_date and", 'is_up_to_date and event["from"] in self.members() and'),
+    ("joint_election", "return all(2 * len", "return any(2 * len"),
+    ("joint_election", LATEST, "for nodes in [self.members()])"),
+    ("joint_election", LATEST, "for nodes in [*self.configuration_at(self.last()), self.members()])"),
+    ("latest_configuration", LATEST, "for nodes in self.configuration_at(self.commit_index))"),
+    ("deleted_configuration", "in self.configuration_indexes if index <= after]",
+     "in self.configuration_indexes if index <= after == self.last() - len(entries) "
+     "and self.configuration_indexes[-1] <= after]"),
+    ("configuration_after_a_crash", 'self.file.write("\\n")',
+     'self.file.write("\\n"); self.configuration_indexes = []'),
+    ("change", '[configuration[0], event["nodes"]]', '[event["nodes"]]'),
+    ("change", "        for peer in self.peers():\n            self.send_entries",
+     "        for peer in {*self.configuration_at(self.last())[-1]} - {self.id}:\n"
+     "            self.send_entries"),
+    ("joint_commit", "self.is_majority({self.id, *replicas})",
+     "2 * len({self.id, *replicas} & self.members()) > len(self.members())"),
+    ("joint_commit", "self.match_index.setdefault(peer, 0)",
+     "self.match_index.setdefault(peer, self.last() if 'configuration' in fields else 0)"),
+    ("joint_commit", "self.read_rounds.setdefault(peer, 0)",
+     "self.read_rounds.setdefault(peer, 99 if 'configuration' in fields else 0)"),
+    ("c_new", CONTINUES, CONTINUES[:-1] + ' or event["type"] == "tick" and self.role == "leader":'),
+    ("c_new", CONTINUES, CONTINUES[:-1] + " and self.commit_index in self.configuration_indexes:"),
+    ("c_new", 'return {"c_new_index": self.last()}', "return {}"),
+    ("one_change", IS_CHANGING, "len(configuration) > 1"),
+    ("one_change", IS_CHANGING, "any(self.term_at(at) == self.current_term and at > "
+     "self.commit_index for at in self.configuration_indexes)"),
+    ("inherited_change", "if len(configuration) > 1:", "if len(configuration) > 1 and "
+     "self.term_at(max([self.first(), *self.configuration_indexes])) == self.current_term:"),
+    ("leader_outside", "(nodes)) > len(nodes)", "(nodes)) + 2 * (self.id not in self.members()) "
+     "> len(nodes)"),
+    ("leader_outside", CONTINUES, CONTINUES[:-1] + ' or self.role == "leader" and '
+     "self.id not in self.members():"),
+    ("steps_down", LEAVES, "if False:"),
+    ("steps_down", LEAVES, LEAVES[:-1] + " and self.commit_index in self.configuration_indexes:"),
+    ("configuration_in_a_snapshot", '"configuration": self.configuration_at(index)',
+     '"configuration": self.configuration_at(self.last())'),
+    ("configuration_in_a_snapshot", "{name: event[name] for name in self.snapshot}",
+     '{**{name: event[name] for name in self.snapshot}, "configuration": '
+     'self.snapshot["configuration"]}'),
+    ("configuration_in_a_snapshot", "if matches and later > index]", "if False]"),
+]
+
+# The choices that §6 leaves. Each is a list of texts in the correct node, and their replacements.
+CAMPAIGNS = "elif self.id in self.members() or not self.is_configuration_committed():"
+CHOICES = {
+    "replicates to removed nodes": [
+        ("in self.peers():\n            self.send_entries", "in self.next_index:\n"
+         "            self.send_entries"), ("peer not in self.peers()", "peer not in self.next_index")],
+    "steps down as late as it may": [
+        (LEAVES, "self.outside = (self.id not in self.members()) * (self.outside + self.is_tick)\n"
+         "        if self.outside >= self.election_ticks[1]:"),
+        ("self.read_round = 0", "self.read_round = self.outside = 0"),
+        ("self.sent = []\n", 'self.sent, self.is_tick = [], event["type"] == "tick"\n')],
+    "commits at ticks, and an entry of its term before C_new": [
+        ("            self.advance_commit_index()\n", ""),
+        ("self.ticks_left -= 1", 'self.ticks_left -= 1\n        if self.role == "leader":\n'
+         "            self.advance_commit_index()"),
+        (CONTINUES, CONTINUES[:-1] + " and self.term_at(self.commit_index) == self.current_term:")],
+    "starts next_index after its new entry": [
+        ("setdefault(peer, self.last())", "setdefault(peer, self.last() + 1)")],
+    "campaigns as a non-member": [(CAMPAIGNS, "else:")],
+    "neither campaigns, votes nor takes commands as a non-member": [
+        (CAMPAIGNS, "elif self.id in self.members():"),
+        ("is_up_to_date and", "is_up_to_date and self.id in self.members() and"),
+        ('return {}\n        self.append(command',
+         'return {}\n        if self.id not in self.members():\n            return {}\n'
+         "        self.append(command")],
+    "knows no configuration as a new node": [
+        ('[start["nodes"]]}', '[start["nodes"]] if self.id in start["nodes"] else []}')],
+}
 
 # Variants of the correct node that Raft also allows. Each replaces the text RETURN. In the first,
 # the node defers its messages and its commit index to the next tick.
@@ -118,13 +200,23 @@ class InThisProcess:
         return next(self.answers)
 
 
-def examine(source: str) -> str:
-    """Returns the claim and the report of the node's first failure, or "" if it passes."""
+def examine(source: str, seed: int = 0) -> str:
+    """Returns the claim, the name and the report of the first failure, or "" if none."""
     with tempfile.TemporaryDirectory() as directory:
-        for verdict in examiner.examine(lambda: InThisProcess(source, directory), exam.read):
+        for verdict in examiner.examine(lambda: InThisProcess(source, directory), exam.read,
+                                        seed=seed):
             if verdict.report:
-                return f"{verdict.claim}\n{verdict.report}"
+                return f"{verdict.claim} ({verdict.name})\n{verdict.report}"
     return ""
+
+
+def edited(*replacements: tuple[str, str]) -> str:
+    """Returns the source of the correct node, in which each text is replaced."""
+    source = RIGHT
+    for old, new in replacements:
+        assert source.count(old) == 1, old
+        source = source.replace(old, new)
+    return source
 
 
 @unittest.mock.patch("os.fsync")  # No test cuts the power, so fsync would only cost time.
@@ -143,9 +235,27 @@ class ExamTest(unittest.TestCase):
                 self.assertRegex(examine(RIGHT.replace(right, wrong)),
                                  rf"^\d+\. {place}: ")
 
+    def test_each_choice_in_joint_consensus_passes(self, _fsync: object) -> None:
+        for choice, replacements in CHOICES.items():
+            with self.subTest(choice), unittest.mock.patch.object(fuzz, "FINAL_CASES", 60):
+                self.assertEqual("", examine(edited(*replacements)))
+
+    def test_each_rule_of_joint_consensus_is_the_first_to_refuse_a_node(self, _: object) -> None:
+        self.assertEqual({*SCRIPTS}, {name for name, _, _ in MEMBERSHIP_MISTAKES})
+        for name, right, wrong in MEMBERSHIP_MISTAKES:
+            # Without fuzzing, the rule's own scripts must find the mistake.
+            with self.subTest(name, wrong=wrong), \
+                    unittest.mock.patch.multiple(fuzz, EARLY_CASES=0, FINAL_CASES=0):
+                self.assertRegex(examine(edited((right, wrong))), rf"^.* \({name}\)\n")
+
+    def test_the_fuzzing_changes_the_members(self, _fsync: object) -> None:
+        wrong = edited((IS_CHANGING, "len(configuration) > 1"))
+        with unittest.mock.patch.dict(SCRIPTS, dict.fromkeys(SCRIPTS, [])):
+            self.assertRegex(examine(wrong), r"^.* \(one_change\)\n")
+
     def test_the_complete_node_serves_as_a_cluster_of_one(self, _fsync: object) -> None:
         with tempfile.TemporaryDirectory() as directory:
-            node = Node(InThisProcess(RIGHT, directory), size=1)
+            node = Node(InThisProcess(RIGHT, directory), nodes=[1])
             node.start()
             for _ in range(30):
                 node.tell({"type": "tick"})
@@ -160,11 +270,10 @@ class ExamTest(unittest.TestCase):
 
     def test_replayed_events_fail_only_a_broken_node(self, _fsync: object) -> None:
         with tempfile.TemporaryDirectory() as directory:
-            wrong = RIGHT.replace("match >= index for", "True for")
+            wrong = RIGHT.replace("if match >= index}", "}")
             mistakes = []
             for seed in range(20):
-                moves = generate_moves(seed, length=40)
-                case = FuzzCase(InThisProcess(RIGHT, directory), seed, moves)
+                case = fuzz.generate_case(InThisProcess(RIGHT, directory), seed, 40, fuzz.LAST_RULE)
                 self.assertIsNone(case.run())
                 events = [event for event, _ in case.node.transcript]
                 part = [event for event in events if random.random() < 0.7 or event is events[0]]
@@ -202,6 +311,18 @@ class OutputTest(unittest.TestCase):
         self.assertNotIn("](", output)
         claims = re.findall(r"^ok +\d+\. (.*)", output, re.MULTILINE)
         self.assertEqual(len(claims), len(set(claims)))
+
+    def test_a_node_with_fixed_members_passes_and_is_told_how_to_go_on(self) -> None:
+        source = edited((', "joint_consensus": True', ""), ("def on_change_members", "def unused"),
+                        ("event[name] for name in self.snapshot", "event.get(name, default) "
+                         "for name, default in self.snapshot.items()"))
+
+        status, output = output_of_exam(source, "--junit=verdicts.xml")
+
+        self.assertEqual(0, status)
+        self.assertEqual(36, len(re.findall("^ok ", output, re.MULTILINE)))
+        self.assertRegex(output, 'passes all 36 rules.*\nNext: .* "joint_consensus": true')
+        self.assertEqual(str(len(SCRIPTS)), xml.parse("verdicts.xml").getroot().get("skipped"))
 
     def test_a_broken_node_is_sent_to_its_saved_failure_and_back(self) -> None:
         status, output = output_of_exam(RIGHT.replace("is_up_to_date and", "True and"))

@@ -6,11 +6,12 @@ from __future__ import annotations
 
 import contextlib
 import json
-from typing import Dict, List, Optional, Tuple
+from typing import Dict, List, Optional, Sequence, Tuple
 
+from learn.own_node.raft.configuration import is_joint
 from learn.own_node.raft.judge import Judge
 from learn.own_node.raft.known_log import Diagnosis
-from learn.own_node.raft.node import Node
+from learn.own_node.raft.node import Log, Node, entries_of
 from learn.own_node.raft.peer import Peer, request_vote
 from learn.own_node.raft.response import parse_answer
 from learn.own_node.verdict import Fields, Mistake, NoAnswer
@@ -22,12 +23,14 @@ EXCHANGE_ROUNDS_MAX = 200
 
 class Conversation:
     """Sends events to one node. Each method raises Mistake if the node breaks a rule."""
-    def __init__(self, node: Node) -> None:
+    def __init__(self, node: Node, spares: Sequence[int] = ()) -> None:
+        """`spares` are the ids of the nodes that are not among the first members, but may join."""
         self.node = node
         # The event "start", which has the node's options.
         start = node.first_event
-        self.judge = Judge(start["id"], start["nodes"], start["election_ticks"])
-        self.peers: Dict[int, Peer] = {peer: Peer(peer) for peer in self.judge.peers}
+        self.judge = Judge(start["id"], start["nodes"], spares, start["election_ticks"])
+        self.peers = {peer: Peer(peer, start["nodes"]) for peer in self.judge.peers}
+        self.knows_joint_consensus = False  # The node has said so when it started.
         self.requests: List[Fields] = []  # the RPCs that the node has sent, not yet delivered
         self.last_read = 0
         # The id of each read that the node must serve, and the term in which it arrived.
@@ -36,11 +39,15 @@ class Conversation:
     def start(self, file_blocks_max: int = 0) -> None:
         """Starts the node, or kills and restarts it."""
         memory = self.node.start(file_blocks_max)
+        self.knows_joint_consensus = memory.get("joint_consensus", False)
         # The last event of the transcript is "start", and `memory` is the state that was recovered.
         self.judge.check(self.node.transcript[-1][0], memory)
 
     def tell(self, event: Fields) -> Fields:
         """Sends an event, and checks the response. Returns the result of an RPC, else {}."""
+        if event["type"] == "install_snapshot" and self.knows_joint_consensus:
+            log = Log(entries_of(event), founders=self.node.first_event["nodes"])
+            event = {**event, "configuration": log.configuration()}
         answer = self.node.tell(event)
         me = self.judge.id
         self.requests += [{**request, "from": me, "candidate_id": me, "leader_id": me}
@@ -58,9 +65,12 @@ class Conversation:
     def command(self, command: str) -> None:
         self.tell({"type": "command", "command": command})
 
+    def change(self, *nodes: int) -> None:
+        self.tell({"type": "change_members", "nodes": [*nodes]})
+
     def read(self) -> None:
         self.last_read += 1
-        if self.judge.role == "leader" and self.judge.has_committed_in_term():
+        if self.judge.must_serve_clients():
             self.reads[self.last_read] = self.judge.term
         self.tell({"type": "read", "id": self.last_read})
 
@@ -111,7 +121,8 @@ class Conversation:
             min(len(self.peers[result["from"]].log.entries) for result in results)))
 
     def converge(self, *reachable: int) -> None:
-        """Checks liveness: a leader must replicate and commit its log, and serve its reads.
+        """Checks liveness: a leader must replicate and commit its log, finish a change of members,
+        and serve its reads.
 
         REQUIRES: `reachable` and the node together are a majority."""
         judge = self.judge
@@ -125,8 +136,9 @@ class Conversation:
         for _ in range(20 + 2 * self.node.first_event["heartbeat_ticks"] * len(judge.log.entries)):
             self.tick()
             self.exchange(*reachable)
-            missing = self.unfinished_work([self.peers[peer] for peer in reachable])
-            if judge.term != term or not missing:
+            missing = self.unfinished_work([self.peers[peer] for peer in reachable
+                                            if peer in judge.members()])
+            if judge.term != term or judge.others.may_leave or not missing:
                 return
         assert missing
         raise Mistake(f"expected {missing.expected}. Nodes {reachable} have long responded to "
@@ -150,15 +162,22 @@ class Conversation:
                     rule = "lost_messages"
                     hint = ("sends each entry only once. A message may be lost, so a heartbeat "
                             "must repeat the unconfirmed entries, or name the last one sent")
-                return Diagnosis(rule, f"at node {peer.id} the {len(entries)} entries of this "
-                                 f"leader. It has {len(peer.log.entries)}, or others", hint)
+                wanted = (f"at node {peer.id} the {len(entries)} entries of this leader. It has "
+                          f"{len(peer.log.entries)}, or others")
+                return judge.unless_changed(Diagnosis(rule, wanted, hint), "change")
         if judge.commit_index < len(entries) or not judge.has_committed_in_term():
             if judge.log.term_at(len(entries)) == judge.term:
-                return Diagnosis("commit_by_majority", f'"commit_index": {len(entries)}',
-                                 "does not count itself")
+                return judge.unless_changed(
+                    Diagnosis("commit_by_majority", f'"commit_index": {len(entries)}',
+                              "does not count itself"), "joint_commit")
             return Diagnosis(
                 "no_op", f"an entry after {len(entries)}, and that it is committed",
                 "waits for a command. A no-op, whose command is empty, opens its term")
+        if is_joint(judge.log.configuration()):
+            return Diagnosis(
+                "c_new", f'"c_new_index": C_old,new, entry {judge.log.configuration_index()}, is '
+                "committed", "appends C_new only in a change that it has started itself, only if "
+                "the commit index equals the index of C_old,new, or steps down too early")
         for peer in followers:
             if peer.commit_index < len(entries):
                 return Diagnosis(

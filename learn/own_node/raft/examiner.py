@@ -3,12 +3,14 @@
 The caller decides how the node runs: exam.py starts processes, and the tests run it in-process."""
 from __future__ import annotations
 
+import functools
 import itertools
 import json
 import re
 from typing import Callable, Dict, Iterator, List, NamedTuple, Optional
 
-from learn.own_node.raft.fuzz import MOVES_AFTER_RULE, fuzz
+from learn.own_node.raft.fuzz import LAST_RULE, LAST_RULE_WITH_FIXED_MEMBERS, MOVES_AFTER_RULE, fuzz
+from learn.own_node.raft.membership_rules import SCRIPTS, MembershipTest
 from learn.own_node.raft.node import Node, Program
 from learn.own_node.raft.progress import Progress
 from learn.own_node.raft.replay import Failure, replay
@@ -17,6 +19,8 @@ from learn.own_node.verdict import Fields, Mistake, NoAnswer, Verdict, plain
 
 EVENTS_MAX = 12  # A report shows only this many events, the last ones.
 CHARACTERS_MAX = 1500  # A report cuts a longer line.
+NO_JOINT_CONSENSUS = 'its response to "start" has no "joint_consensus": true'
+ALONE = "the only node of a cluster sends no messages, so the examiner can't tell what it decides"
 
 
 class Rule(NamedTuple):
@@ -41,18 +45,27 @@ def examine(launch: Callable[[], Program], read: Callable[[str], str],
         claims[name] = f"It responds to the events in {name}.jsonl as Raft allows."
     # These rules have passed their scripted tests, but the next fuzzing may still break them.
     passed: List[str] = []
+
+    @functools.lru_cache(maxsize=None)
+    def last_rule() -> str:
+        return LAST_RULE if knows_joint_consensus(program) else LAST_RULE_WITH_FIXED_MEMBERS
+
     for number, name in enumerate(claims):
         if again and name not in again:
             continue
         if again and again[name] and len(again[name][0].get("nodes", ())) == 1:
-            yield Verdict(claims[name], name, "", [], skipped="the only node of a cluster sends "
-                          "no messages, so the examiner can't tell what it decides")
+            yield Verdict(claims[name], name, "", [], skipped=ALONE)
             continue
-        failure = try_rule(names[number:], program, seed)
+        if name in SCRIPTS and last_rule() != LAST_RULE:
+            yield Verdict(claims[name], name, "", [], skipped=NO_JOINT_CONSENSUS)
+            continue
+        try_scripts = try_membership_rule if name in SCRIPTS else try_rule
+        failure = try_scripts(names[number:], program, seed)
         if again and not failure:
             failure = replay(again[name], launch, seed)
         elif not failure and name in MOVES_AFTER_RULE:
-            failure = fuzz(launch, seed, names[:number + 1], progress)
+            is_final = name in (LAST_RULE_WITH_FIXED_MEMBERS, LAST_RULE) and name == last_rule()
+            failure = fuzz(launch, seed, names[:number + 1], is_final, progress)
         elif not failure:
             passed.append(name)
             continue
@@ -100,6 +113,34 @@ def try_rule(names: List[str], program: Program, seed: int) -> Optional[Failure]
     finally:
         test.node.program.kill()
     return None
+
+
+def try_membership_rule(names: List[str], program: Program, seed: int) -> Optional[Failure]:
+    """Like try_rule(), for a rule of joint consensus, which has several scripts.
+
+    The node has passed the earlier rules, so this rule gets the blame for breaking one of them."""
+    for script in SCRIPTS[names[0]]:
+        founders, steps = script.split(": ")
+        test = MembershipTest(program, founders, seed)
+        try:
+            test.run(steps)
+        except Mistake as mistake:
+            if mistake.rule not in names[1:]:
+                mistake.rule = names[0]
+                return Failure(test.node, mistake)
+        finally:
+            program.kill()
+    return None
+
+
+def knows_joint_consensus(program: Program) -> bool:
+    """Returns whether the node asks for the rules of joint consensus when it starts."""
+    try:
+        return bool(Node(program).start().get("joint_consensus"))
+    except NoAnswer:
+        return False  # The earlier rules have reported this.
+    finally:
+        program.kill()
 
 
 def explain(node: Node, mistake: Mistake, rule: Optional[Rule]) -> str:

@@ -1,7 +1,7 @@
 """The fuzzer of Raft nodes: it sends one node the messages of a correct cluster, in random order.
 
 A test case is a list of moves, such as "a peer campaigns" or "the node crashes". Each move has its
-own seed, and the simulated peers always follow Figure 2. So any sublist of a test case is also a
+own seed, and the simulated peers always follow the paper. So any sublist of a test case is also a
 valid test case, which lets shrink() minimize a failure."""
 from __future__ import annotations
 
@@ -11,9 +11,10 @@ import random
 import threading
 from typing import Callable, Dict, List, NamedTuple, Optional, Tuple
 
+from learn.own_node.raft.configuration import configuration_of, is_joint, is_quorum
 from learn.own_node.raft.conversation import Conversation
 from learn.own_node.raft.known_node import PersistentState
-from learn.own_node.raft.node import Node, Program
+from learn.own_node.raft.node import Log, Node, Program
 from learn.own_node.raft.peer import Peer
 from learn.own_node.raft.progress import Progress
 from learn.own_node.raft.replay import Failure
@@ -21,13 +22,17 @@ from learn.own_node.verdict import Fields, Mistake
 
 # Small numbers make ties and other coincidences frequent.
 CLUSTER_SIZES = 2, 3, 4, 5, 5, 5, 5, 6
+# Where the members change: the number of all nodes, and of those in a configuration.
+POOL_SIZES = 3, 4, 5, 5, 6
+MEMBER_COUNTS = 2, 2, 3, 3, 3, 3, 4, 5
 ELECTION_TICKS = 6, 10  # the range of the election timeout
 HEARTBEAT_TICKS = 1
 # Each command that clients send, and its relative frequency.
 COMMANDS = {"x": 6, "y": 6, 'say "é\n\\" ': 1, "🙂 " * 9: 1, "long " * 2000: 0.2}
-# The number of test cases, and of moves in each: after the last rule, and after earlier rules.
+# The number of test cases, and of moves in each: after a node's last rule, and after earlier ones.
 FINAL_CASES, FINAL_MOVES = 250, 40
 EARLY_CASES, EARLY_MOVES = 12, 12
+FIXED_MEMBERS_EVERY = 4  # After the rules of joint consensus, every fourth case has no change.
 WORKERS = 3
 
 
@@ -39,11 +44,17 @@ class Move(NamedTuple):
 class FuzzCase(Conversation):
     """One test case. `seed` chooses the cluster, the node's id, and the rate of delays."""
 
-    def __init__(self, program: Program, seed: int, moves: List[Move]) -> None:
-        self.seed, self.moves, self.rng = seed, moves, random.Random(seed)
-        size = self.rng.choice(CLUSTER_SIZES)
-        super().__init__(Node(program, self.rng.randint(1, size), size, ELECTION_TICKS,
-                              HEARTBEAT_TICKS, seed=self.rng.getrandbits(20)))
+    def __init__(self, program: Program, seed: int, moves: List[Move],
+                 has_spares: bool = False) -> None:
+        """With `has_spares`, only some nodes are members at first, perhaps not the tested one."""
+        self.seed, self.moves, self.has_spares = seed, moves, has_spares
+        self.rng = random.Random(seed)
+        self.ids = [*range(1, self.rng.choice(POOL_SIZES if has_spares else CLUSTER_SIZES) + 1)]
+        node_id = self.rng.choice(self.ids)
+        founders = self.random_members(node_id) if has_spares else self.ids
+        super().__init__(Node(program, node_id, founders, ELECTION_TICKS, HEARTBEAT_TICKS,
+                              seed=self.rng.getrandbits(20)),
+                         spares=[node for node in self.ids if node not in founders])
         self.delay_probability = self.rng.choice([0.1, 0.3, 0.6])
         # All messages to the node. Delivered messages stay here, because they may arrive again.
         self.messages: List[Fields] = []
@@ -90,12 +101,26 @@ class FuzzCase(Conversation):
         """Delivers a message to the node, and the result of an RPC to its sender."""
         result = self.tell(message)
         if result:
-            self.peers[message["from"]].handle_result(result, self.judge.is_majority)
+            self.peers[message["from"]].handle_result(result)
 
-    def random_peers(self, at_least: int = 0) -> List[int]:
-        count = self.rng.choice([at_least, len(self.peers),
-                                 self.rng.randint(at_least, len(self.peers))])
+    def random_peers(self) -> List[int]:
+        count = self.rng.choice([0, len(self.peers), self.rng.randint(0, len(self.peers))])
         return self.rng.sample(sorted(self.peers), count)
+
+    def random_members(self, favorite: int) -> List[int]:
+        """Returns at least two nodes, which usually include `favorite`."""
+        count = min(self.rng.choice(MEMBER_COUNTS), len(self.ids))
+        members = self.rng.sample(self.ids, count)
+        if favorite not in members and self.rng.random() < 0.5:
+            members[0] = favorite
+        return sorted(members)
+
+    def other_members(self, log: Log) -> List[int]:
+        """Returns members that differ from those at the end of `log`."""
+        while True:
+            members = self.random_members(self.judge.id)
+            if tuple(members) != log.configuration()[-1]:
+                return members
 
     def random_command(self) -> str:
         return self.rng.choices([*COMMANDS], [*COMMANDS.values()])[0]
@@ -110,8 +135,34 @@ class FuzzCase(Conversation):
         for voter in voters:
             if voter != peer.id:
                 result = self.peers[voter].handle_request(request)
-                peer.handle_result(result, self.judge.is_majority)
+                peer.handle_result(result)
         return request
+
+    def find_leader(self) -> Peer:
+        """Returns the latest leader among the peers, or one that has just campaigned. That one may
+        need the node's vote, and so not lead."""
+        peer = self.latest_leader()
+        if peer.leads and peer.is_removed() and self.rng.random() < 0.5:
+            peer.leads = False
+        if not peer.leads or self.rng.random() < 0.2:
+            # Elect any peer that can win without the node's vote. It may lack the node's entries.
+            peers = sorted(self.peers.values(), key=Peer.last_term_and_index)
+            peer = self.rng.choice([peer for peer in peers if self.can_win(peer)] or peers[-1:])
+            peer.term = max(other.term for other in peers)
+            self.send(self.hold_election(peer, [*self.peers]))
+        return peer
+
+    def can_win(self, candidate: Peer) -> bool:
+        """Returns whether `candidate` would campaign, and win with the votes of peers alone."""
+        voters = {peer.id for peer in self.peers.values()
+                  if peer.last_term_and_index() <= candidate.last_term_and_index()}
+        return not candidate.is_removed() and is_quorum(candidate.log.configuration(), voters)
+
+    def replicate_to_peers(self, leader: Peer) -> None:
+        for other in self.peers.values():
+            if other is not leader and leader.leads:
+                request = leader.append_entries(0, len(leader.log.entries))
+                leader.handle_result(other.handle_request(request))
 
     def send_entries(self, leader: Peer) -> None:
         """Sends the node an AppendEntries that starts at a likely or a random index."""
@@ -155,23 +206,30 @@ class FuzzCase(Conversation):
 
     def peer_leads(self) -> None:
         """Lets a peer lead, append entries, and send the node an AppendEntries."""
-        peer = self.latest_leader()
-        if not peer.leads or self.rng.random() < 0.2:
-            # Elect any peer that can win without the node's vote. It may lack the node's entries.
-            peers = sorted(self.peers.values(), key=Peer.last_term_and_index)
-            votes_needed = min(len(self.peers), self.judge.size // 2 + 1)
-            peer = self.rng.choice(peers[votes_needed - 1:])
-            peer.term = max(other.term for other in peers)
-            self.send(self.hold_election(peer, [*self.peers]))
-        entries = peer.log.entries
+        peer = self.find_leader()
+        if not peer.leads:
+            return
         for _ in range(self.rng.choice([0, 0, 1, 1, 2] * 9 + [120])):  # rarely a large batch
-            entries.append((peer.term, self.random_command()))
+            peer.log.entries.append((peer.term, self.random_command()))
         if self.rng.random() < 0.5:
-            for other in self.peers.values():
-                if other is not peer and peer.leads:
-                    result = other.handle_request(peer.append_entries(0, len(entries)))
-                    peer.handle_result(result, self.judge.is_majority)
+            self.replicate_to_peers(peer)
         if peer.leads:
+            self.send_entries(peer)
+
+    def peer_changes_members(self) -> None:
+        """Lets a peer lead, append C_old,new or C_new if it may, and send the node entries."""
+        peer = self.find_leader()
+        if not peer.has_committed_configuration():
+            self.replicate_to_peers(peer)
+        if peer.leads and peer.has_committed_configuration() and not peer.is_removed():
+            old = peer.log.configuration()
+            new = old[1:] if is_joint(old) else configuration_of(*old, self.other_members(peer.log))
+            peer.log.entries.append((peer.term, new))
+        if self.rng.random() < 0.3:
+            self.replicate_to_peers(peer)
+        if peer.leads and self.rng.random() < 0.5:
+            self.send(peer.append_entries(0, len(peer.log.entries)))
+        elif peer.leads:
             self.send_entries(peer)
 
     def peer_sends_snapshot(self) -> None:
@@ -220,11 +278,18 @@ class FuzzCase(Conversation):
     def propose(self) -> None:
         self.command(self.random_command())
 
+    def propose_members(self) -> None:
+        self.change(*self.other_members(self.judge.log))
+
     def exchange_with_some(self) -> None:
         self.exchange(*self.random_peers())
 
     def converge_with_majority(self) -> None:
-        self.converge(*self.random_peers(at_least=(len(self.peers) + 1) // 2))
+        reachable = self.random_peers()
+        for peer in self.rng.sample(sorted(self.peers), len(self.peers)):
+            if peer not in reachable and not self.judge.is_majority({self.judge.id, *reachable}):
+                reachable.append(peer)
+        self.converge(*reachable)
 
     def compact(self) -> None:
         """Lets the node replace some committed entries with a snapshot."""
@@ -252,11 +317,23 @@ MOVES_AFTER_RULE = {
     "late_read": NewMoves(as_leader="read"),
     "snapshot_for_a_follower": NewMoves(as_follower="peer_sends_snapshot compact",
                                         as_leader="compact compact"),
+    "configuration_in_a_snapshot": NewMoves(
+        as_follower="peer_changes_members peer_changes_members peer_changes_members",
+        as_leader="propose_members propose_members propose_members deliver_some"),
 }
+LAST_RULE_WITH_FIXED_MEMBERS, LAST_RULE = [*MOVES_AFTER_RULE][-2:]
 
 
-def generate_moves(seed: int, length: int, last_rule: str = "") -> List[Move]:
-    """Returns at least `length` moves that need no rule after `last_rule`. The default is all.
+def generate_case(program: Program, seed: int, length: int, last_rule: str) -> FuzzCase:
+    """Returns a test case of at least `length` moves, which need no rule after `last_rule`."""
+    if last_rule == LAST_RULE and seed % FIXED_MEMBERS_EVERY == 0:
+        last_rule = LAST_RULE_WITH_FIXED_MEMBERS
+    return FuzzCase(program, seed, generate_moves(seed, length, last_rule),
+                    has_spares=last_rule == LAST_RULE)
+
+
+def generate_moves(seed: int, length: int, last_rule: str) -> List[Move]:
+    """Returns at least `length` moves that need no rule after `last_rule`.
 
     The moves come in phases with random weights, so that rare combinations occur."""
     rng = random.Random(seed)
@@ -283,10 +360,9 @@ def breaks_one_of(rules: List[str], failure: Failure) -> bool:
     return failure.mistake.rule in ["", *rules]
 
 
-def fuzz(launch: Callable[[], Program], seed: int, rules: List[str],
+def fuzz(launch: Callable[[], Program], seed: int, rules: List[str], is_final: bool,
          progress: Progress) -> Optional[Failure]:
     """Runs random test cases that need only `rules`. Returns the first failure, shrunk, or None."""
-    is_final = rules[-1] == [*MOVES_AFTER_RULE][-1]
     count, length = (FINAL_CASES, FINAL_MOVES) if is_final else (EARLY_CASES, EARLY_MOVES)
     seeds = iter(range(seed * 1_000_000, seed * 1_000_000 + count))  # shared by the workers
     failed: Dict[int, Tuple[Failure, FuzzCase]] = {}  # by the seed of the test case
@@ -297,7 +373,7 @@ def fuzz(launch: Callable[[], Program], seed: int, rules: List[str],
     def work(program: Program) -> None:
         # A worker runs every seed that it takes, so the lowest failing seed is always found.
         for case_seed in seeds:
-            case = FuzzCase(program, case_seed, generate_moves(case_seed, length, rules[-1]))
+            case = generate_case(program, case_seed, length, rules[-1])
             failure = case.run()
             progress.case_has_run(next(finished))
             if failure and breaks_one_of(rules, failure):
@@ -331,7 +407,7 @@ def shrink(program: Program, rules: List[str], failure: Failure, case: FuzzCase)
             del moves[at:at + rng.choice([1, 1, 2, 5, 20])]
         else:
             moves[at] = Move(moves[at].name, rng.getrandbits(30))
-        variant = FuzzCase(program, case.seed, moves)
+        variant = FuzzCase(program, case.seed, moves, case.has_spares)
         new_failure = variant.run()
         tries += 1
         if (new_failure and breaks_one_of(rules, new_failure) and

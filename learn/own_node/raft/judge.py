@@ -1,21 +1,23 @@
 """The judge: checks each response of the node under test against the rules of Raft.
 
-KnownNode (known_node.py) models the node's state and checks its results of RPCs. This subclass adds
-the checks of the node's own RPCs, timers, commit index and reads. Names such as "late_leader" are
-rules in the table of docs/own_node.md."""
+Its base classes model the node's state, and check its results of RPCs and its changes of members.
+This subclass adds the checks of the node's own RPCs, timers, commit index and reads. Names such as
+"late_leader" are rules in the table of docs/own_node.md."""
 from __future__ import annotations
 
 import json
-from typing import List, Set
+from typing import Dict, List, Set
 
+from learn.own_node.raft.configuration import is_joint
 from learn.own_node.raft.known_log import Diagnosis, expect
-from learn.own_node.raft.known_node import NEVER, Followers, KnownNode, peers_with
-from learn.own_node.raft.node import Entry
+from learn.own_node.raft.known_member import KnownMember
+from learn.own_node.raft.known_node import NEVER, Followers, peers_with
+from learn.own_node.raft.node import Entry, entry_of, fields_of
 from learn.own_node.raft.response import REQUESTS
 from learn.own_node.verdict import Fields
 
 
-class Judge(KnownNode):
+class Judge(KnownMember):
     def check(self, event: Fields, answer: Fields) -> Fields:
         """Checks the response to an event, and updates the model.
 
@@ -48,8 +50,9 @@ class Judge(KnownNode):
                 hint = "adopts a later term too late, only when it says yes, or never from a result"
             expect(answer.get("term") == self.term, rule, f'"term": {self.term}', hint)
             self.shown_term = self.term
-        result = getattr(self, "on_" + event["type"])(event, answer) or {}
+        result = self.apply(event, answer)
         self.check_commit(answer.get("commit_index", self.commit_index))
+        self.note_configuration()
         for request in answer["send"]:
             self.check_request(request)
         for read in answer["reads"]:
@@ -57,6 +60,32 @@ class Judge(KnownNode):
         if event["type"] == "tick":
             self.check_time()
         return result
+
+    def apply(self, event: Fields, answer: Fields) -> Fields:
+        """Calls the event's method on_TYPE. The node may append C_new before or after that."""
+        c_new_index, index = answer.get("c_new_index", 0), answer.get("index", 0)
+        is_c_new_first = 0 < c_new_index < index
+        if is_c_new_first:
+            self.check_c_new(c_new_index)
+        if index and event["type"] in ("command", "change_members"):
+            self.check_not_removed('no "index": ')
+        result = getattr(self, "on_" + event["type"])(event, answer) or {}
+        if c_new_index and not is_c_new_first:
+            self.check_c_new(c_new_index)
+        return result
+
+    def check_c_new(self, index: int) -> None:
+        expect(not self.has_leader, "inherited_change", 'no "c_new_index": another node leads',
+               "appends C_new as a follower, when it learns that C_old,new is committed")
+        self.check_leads('no "c_new_index": ')
+        self.append_c_new(index)
+
+    def check_leads(self, wanted: str) -> None:
+        """Checks that the node may act as the leader. `wanted` starts the expectation."""
+        self.count_votes("follower")  # A candidate that has restarted may still count its votes.
+        if self.role != "leader":
+            raise self.why_no_leader(wanted).mistake()
+        self.check_not_removed(wanted)
 
     # --- The RPCs that the node sends ---
 
@@ -69,9 +98,8 @@ class Judge(KnownNode):
         expect(request["term"] == self.term, "deposed",
                f'no {request["type"]} of term {request["term"]}: its term is {self.term}',
                "compares the terms of requests, but not of results")
-        self.count_votes("follower")  # A candidate that has restarted may still count its votes.
-        expect(self.role == "leader", *self.why_no_leader(f'no {request["type"]}: '))
-        self.may_step_down = False
+        self.check_leads(f'no {request["type"]}: ')
+        self.may_step_down = self.others.may_leave
         self.shown_term = self.term
         self.others.sent[request["to"]] = self.now
         self.others.rounds.setdefault((request["to"], request.get("read_round", 0)), self.steps)
@@ -85,6 +113,7 @@ class Judge(KnownNode):
             is_known_snapshot, "snapshot_for_a_follower",
             f"install_snapshot with a snapshot that it got, up to entry {self.log.snapshot_index}",
             "mixes the data of one snapshot with the index or the term of another")
+        self.log.check_configuration(request)
         self.log.sent_snapshot = index
 
     def why_no_leader(self, wanted: str) -> Diagnosis:
@@ -94,7 +123,9 @@ class Judge(KnownNode):
                 "other_winner", wanted + f"it does not lead term {self.term}",
                 "stays a candidate after it has seen a later term, or its own term's leader")
         votes = self.others.votes
-        wanted += f"in term {self.term}, only {sorted(votes)} of {self.size} nodes voted for it"
+        wanted += f"in term {self.term}, {self.only(votes)} voted for it"
+        if self.has_seen_change:
+            return self.why_no_quorum("joint_election", wanted)
         if self.is_majority(votes | self.others.late_votes):
             return Diagnosis("late_votes", wanted,
                              "does not compare the term of a result with its own")
@@ -145,21 +176,44 @@ class Judge(KnownNode):
     def check_entries(self, request: Fields) -> None:
         """Checks that an AppendEntries agrees with the node's log and commit index."""
         log, prev = self.log, request["prev_log_index"]
-        entries: List[Entry] = [(entry["term"], entry["command"]) for entry in request["entries"]]
+        entries = [entry_of(fields) for fields in request["entries"]]
+        if request["prev_log_term"] == self.term and self.may_append_at(prev + 1):
+            self.reveal_noops(prev)  # The leader's next_index may start after its no-op.
         for entry in entries[max(0, len(log.entries) - prev):]:
-            expect(entry == (self.term, ""), "commands", "in append_entries only what is in its "
-                   f"log, which ends at {len(log.entries)}, and a no-op of its term")
-            self.append("")
-            log.noops = max(0, log.noops - 1)
+            expect(entry == (self.term, ""), *self.why_unknown(entry))
+            self.reveal_noops(len(log.entries) + 1)
         expect(log.matches(prev, request["prev_log_term"]), "repair",
                f'in append_entries "prev_log_term": {log.term_at(prev)}, that of entry {prev}',
                "forgets the term of its snapshot's last entry, or changes entries when it wins")
         mine = log.entries[prev:prev + len(entries)]
-        expect(mine == entries, "repair", f"in append_entries the entries after {prev}: "
-               f"{json.dumps(mine)}", "reads them from the wrong place in its log, alters their "
-               "text, or changes or deletes entries when it wins")
+        if mine != entries:
+            raise self.why_other_entries(prev, mine, entries).mistake()
         expect(request["leader_commit"] <= self.commit_allowed, "commit_by_majority",
                f'in append_entries no "leader_commit" above {self.commit_allowed}')
+
+    def why_unknown(self, entry: Entry) -> Diagnosis:
+        """Explains why the leader may not send `entry`, which follows the end of its known log."""
+        wanted = (f"in append_entries only what is in its log, which ends at "
+                  f"{len(self.log.entries)}, and a no-op of its term")
+        if isinstance(entry[1], str):
+            return Diagnosis("commands", wanted, "")
+        if is_joint(entry[1]):
+            return Diagnosis("change", wanted, 'appends C_old,new without an "index" in its '
+                             'response to "change_members", or starts a refused change later')
+        return Diagnosis("c_new", wanted, 'appends C_new without "c_new_index" in that response')
+
+    def why_other_entries(self, prev: int, mine: List[Entry], sent: List[Entry]) -> Diagnosis:
+        """Explains why the leader has sent other entries after `prev` than those in its log."""
+        for index, (right, actual) in enumerate(zip(mine, sent), prev + 1):
+            if right != actual and right[0] == actual[0] and not isinstance(right[1], str):
+                return Diagnosis(
+                    "change" if is_joint(right[1]) else "c_new",
+                    f"in append_entries as entry {index} {json.dumps(fields_of(right))}",
+                    'takes the old members from "nodes" and not from its log, takes the new ones '
+                    "from a refused change, swaps the two sets, or skips C_old,new")
+        return Diagnosis("repair", f"in append_entries the entries after {prev}: {json.dumps(mine)}",
+                         "reads them from the wrong place in its log, alters their text, or "
+                         "changes or deletes entries when it wins")
 
     # --- Timers, the commit index and reads ---
 
@@ -177,30 +231,43 @@ class Judge(KnownNode):
             self.commit_awaited, self.awaited_since = self.commit_due, self.now
         # A leader may have stepped down unseen. Its next request would show that it has not.
         has_given_up = self.role == "leader" and self.may_step_down
-        expect(has_given_up or self.now - self.awaited_since < self.ticks_min,
-               *self.why_commit_is_late())
+        if not has_given_up and self.now - self.awaited_since >= self.ticks_min:
+            raise self.why_commit_is_late().mistake()
+        sent = {peer: self.others.sent[peer] for peer in sorted(self.members() - {self.id})}
         if self.role == "leader":
-            expect(self.others.rounds or self.now <= min(self.others.sent.values()) + 2, "majority",
-                   "append_entries: a majority has voted for it",
-                   "waits for too many votes, gives up at a rejection, or sends heartbeats late")
-            silent = [peer for peer, tick in self.others.sent.items()
-                      if self.now - tick >= self.ticks_min and not self.may_step_down]
-            return expect(not silent, "heartbeats", f"append_entries to nodes {silent} within "
-                          f"{self.ticks_min - 1} ticks: this node leads",
-                          "sends only new entries, or too few heartbeats")
+            if not self.may_step_down:
+                self.check_heartbeats(sent)
+            return
         if self.role == "candidate" and self.now - self.timer_reset_tick >= self.ticks_min - 1:
-            silent = [peer for peer, tick in self.others.sent.items() if tick == NEVER]
-            expect(not silent, "candidacy", f"request_vote also to nodes {silent}")
-        return expect(self.now - self.timer_maybe_reset_tick <= self.ticks_max + 1,
-                      *self.why_election_is_late())
+            silent = [peer for peer, tick in sent.items() if tick == NEVER]
+            if silent:
+                diagnosis = Diagnosis("candidacy", f"request_vote also to nodes {silent}", "")
+                raise self.unless_changed(diagnosis, "joint_election").mistake()
+        is_late = self.now - self.timer_maybe_reset_tick > self.ticks_max + 1
+        if is_late and self.is_surely_member(self.id):  # Any other node need not campaign.
+            raise self.unless_changed(self.why_election_is_late(), "joint_election").mistake()
+
+    def check_heartbeats(self, sent: Dict[int, int]) -> None:
+        """`sent` has the tick of the leader's last request to each other member."""
+        if not self.others.rounds and self.now > min(sent.values()) + 2:
+            diagnosis = Diagnosis(
+                "majority", "append_entries: a majority has voted for it",
+                "waits for too many votes, gives up at a rejection, or sends heartbeats late")
+            raise self.unless_changed(diagnosis, "joint_election").mistake()
+        silent = [peer for peer, tick in sent.items() if self.now - tick >= self.ticks_min]
+        if silent:
+            diagnosis = Diagnosis(
+                "heartbeats", f"append_entries to nodes {silent} within {self.ticks_min - 1} "
+                "ticks: this node leads", "sends only new entries, or too few heartbeats")
+            raise self.unless_changed(diagnosis, "change").mistake()
 
     def why_commit_is_late(self) -> Diagnosis:
         wanted = f'"commit_index": {self.commit_awaited}'
         if self.role == "leader":
-            return Diagnosis(
+            return self.unless_changed(Diagnosis(
                 "commit_by_majority", f"{wanted}, which a majority has",
                 "does not count itself, waits for more than a majority, stops at old entries, or "
-                'lowers "match_index" when a result comes late')
+                'lowers "match_index" when a result comes late'), "joint_commit")
         if self.commit_awaited == self.log.snapshot_index:
             hint = "ignores a snapshot, or commits less than it has"
         else:
@@ -232,7 +299,7 @@ class Judge(KnownNode):
             replicas = peers_with(self.others.match_index, index)
             expect(index <= self.commit_allowed,
                    *self.why_no_commit(index, {self.id, *replicas}))
-            if not self.is_majority(replicas):
+            if index > self.others.index_without_leader:
                 # The leader has counted its own replica, so that must be durable.
                 counted = min(index, len(self.log.entries))
                 self.log.durable_index = max(self.log.durable_index, counted)
@@ -250,8 +317,9 @@ class Judge(KnownNode):
             return Diagnosis("old_entries",
                              wanted + f"a majority has entry {index}, but of an older term",
                              "counts replicas, but does not check the entry's term")
-        wanted += (f"in this term, only {sorted(replicas)} of {self.size} nodes said that "
-                   "they have it")
+        wanted += f"in this term, {self.only(replicas)} said that they have it"
+        if self.has_seen_change:
+            return self.why_no_quorum("joint_commit", wanted)
         if self.is_majority(replicas | peers_with(self.others.late_index, index)):
             return Diagnosis("late_copies", wanted,
                              "does not compare the term of a result with its own")
@@ -264,14 +332,16 @@ class Judge(KnownNode):
 
     def check_read(self, read: int) -> None:
         """Checks that the node may serve the read with this id (§8)."""
-        rule, wanted, since = "late_read", f'no {read} in "reads": ', self.reads.get(read)
-        expect(since, rule, wanted + "nobody has asked")
+        rule, wanted = "late_read", f'no {read} in "reads": '
+        expect(read in self.reads, rule, wanted + "nobody has asked")
         if read in self.earned_reads:
             return
         expect(self.role == "leader", rule, wanted + "it does not lead", "keeps old reads")
-        nodes = self.confirmed_by(since or 0)
-        expect(self.is_majority(nodes), rule, wanted + f"only {sorted(nodes)} of {self.size} nodes "
-               "have responded to a request that it sent after the read arrived",
+        unconfirmed = (f"{wanted}{self.only(self.confirmed_by(self.reads[read]))} have responded to "
+                       "a request that it sent after the read arrived")
+        if self.has_seen_change:
+            expect(self.is_confirmed(read), *self.why_no_quorum("joint_commit", unconfirmed))
+        expect(self.is_confirmed(read), rule, unconfirmed,
                "counts a node twice, or requests that it sent before. Give each read a greater "
                '"read_round": a result repeats that of its request')
         expect(self.has_committed_in_term(), rule,

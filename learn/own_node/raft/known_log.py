@@ -5,9 +5,10 @@ log. So the model has a lower and an upper bound on the log's length. Names such
 rules in the table of docs/own_node.md."""
 from __future__ import annotations
 
-from typing import Dict, NamedTuple, Tuple
+from typing import Dict, List, NamedTuple, Sequence, Tuple
 
-from learn.own_node.raft.node import Log
+from learn.own_node.raft.configuration import Configuration, as_json, configuration_of
+from learn.own_node.raft.node import Content, Log
 from learn.own_node.verdict import Fields, Mistake
 
 
@@ -20,18 +21,21 @@ class Diagnosis(NamedTuple):
     expected: str
     hint: str
 
+    def mistake(self) -> Mistake:
+        return Mistake(f"expected {self.expected}", self.rule, self.hint)
+
 
 def expect(is_right: object, rule: str, expected: str, hint: str = "") -> None:
     """Raises a Mistake unless `is_right` is true."""
     if not is_right:
-        raise Mistake(f"expected {expected}", rule, hint)
+        raise Diagnosis(rule, expected, hint).mistake()
 
 
 class KnownLog(Log):
     """`entries` is the longest log that the node may have, apart from unseen no-ops."""
 
-    def __init__(self) -> None:
-        super().__init__()
+    def __init__(self, founders: Sequence[int]) -> None:
+        super().__init__(founders=founders)
         self.length_min = 0  # The node must have this many entries. It may have deleted the rest.
         self.durable_index = 0  # This many entries must survive a crash.
         # The node may have appended up to `noops` no-ops that it has not sent yet. They are of
@@ -64,6 +68,22 @@ class KnownLog(Log):
         last = len(self.entries)
         return self.noops_term if self.noops else self.term_at(last), last + self.noops
 
+    def configurations_since(self, index: int) -> List[Configuration]:
+        """Returns the configuration as of entry `index`, and all later ones."""
+        return [self.configuration(index),
+                *(content for _, content in self.entries[index:] if not isinstance(content, str))]
+
+    def check_configuration(self, snapshot: Fields) -> None:
+        """Checks the configuration in a snapshot that the node has recovered or sent."""
+        index = snapshot["last_included_index"]
+        if "configuration" in snapshot or self.configuration_index(index):
+            right = self.configuration(index)
+            expect(configuration_of(*snapshot.get("configuration", ())) == right,
+                   "configuration_in_a_snapshot",
+                   f'in its snapshot "configuration": {as_json(right)}, as of entry {index}',
+                   "keeps no configuration with a snapshot, or another one than that of the "
+                   "snapshot's last entry, such as its latest")
+
     def learn_length(self, index: int) -> None:
         """Checks the last_log_index of the node's RequestVote, which reveals its log's length."""
         while self.noops and len(self.entries) < index:
@@ -84,9 +104,9 @@ class KnownLog(Log):
         self.durable_index = min(self.durable_index, index)
         self.noops = 0
 
-    def append(self, term: int, command: str) -> int:
+    def append(self, term: int, content: Content) -> int:
         """Appends an entry, and returns its index."""
-        self.entries.append((term, command))
+        self.entries.append((term, content))
         self.length_min = len(self.entries)
         return self.length_min
 
@@ -179,6 +199,9 @@ class KnownLog(Log):
         if self.deleted.get((matching + 1, actual[0])) == "other_history":
             rule = "other_history"
             hint = "does not write a snapshot, or ignores it when its log is longer"
+        elif right[0] == actual[0] and not isinstance(right[1], str):
+            rule = "configuration_after_a_crash"
+            hint = 'does not store the "configuration" of an entry, or changes it'
         elif right[0] == actual[0]:  # The terms agree, so the commands differ.
             hint = "cuts or changes commands on disk, perhaps at a space or a quote"
         else:
@@ -196,6 +219,8 @@ class KnownLog(Log):
                "forgets the term of the last entry in the snapshot")
         expect(index >= self.kept_snapshot, "snapshot", f'"snapshot" with "last_included_index": '
                f"{self.kept_snapshot}, which it has sent", "keeps its snapshot in memory only")
+        if index:
+            self.check_configuration(memory["snapshot"])
         self.snapshot_index = self.sent_snapshot = self.kept_snapshot = index
         self.lost_term = known[-1][0] if len(recovered) < len(known) else self.lost_term
         self.cut(len(recovered))

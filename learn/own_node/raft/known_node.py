@@ -7,10 +7,11 @@ for each event. Names such as "one_vote" are rules in the table of docs/own_node
 The method for an RPC returns the RPC's result, as an event for its sender."""
 from __future__ import annotations
 
-from typing import Dict, List, NamedTuple, Sequence, Set, Tuple
+from typing import Dict, List, NamedTuple, Optional, Sequence, Set, Tuple
 
+from learn.own_node.raft.configuration import is_quorum, members_of, reached_by_quorum
 from learn.own_node.raft.known_log import KnownLog, expect
-from learn.own_node.raft.node import Entry
+from learn.own_node.raft.node import Content, Entry
 from learn.own_node.verdict import Fields
 
 NEVER = -10 ** 9  # a tick long before the start
@@ -45,6 +46,11 @@ class Followers:
         self.rounds: Dict[Tuple[int, int], int] = {}
         # By index, the step at which the leader's new entry appeared.
         self.created: Dict[int, int] = {}
+        self.index_without_leader = 0  # the last index that a majority has without the leader
+        # The reads that a majority of an earlier configuration has confirmed.
+        self.confirmed_reads: Set[int] = set()
+        self.may_leave = False  # The leader is no member, and need not finish a change.
+        self.removed_tick: Optional[int] = None  # Since then, it must know that it has to leave.
 
     def record_result(self, result: Fields, now: int) -> None:
         """Records a result of AppendEntries or InstallSnapshot."""
@@ -63,10 +69,11 @@ def peers_with(values: Dict[int, int], at_least: int) -> Set[int]:
 
 
 class KnownNode:
-    def __init__(self, node_id: int, nodes: Sequence[int], election_ticks: Sequence[int]) -> None:
+    def __init__(self, node_id: int, founders: Sequence[int], spares: Sequence[int],
+                 election_ticks: Sequence[int]) -> None:
+        """`founders` are the first members, and `spares` are nodes that may join later."""
         self.id = node_id
-        self.peers = [node for node in nodes if node != node_id]
-        self.size = len(nodes)
+        self.peers = [node for node in (*founders, *spares) if node != node_id]
         self.ticks_min, self.ticks_max = election_ticks  # the range of its election timeout
         self.now = 0    # in ticks
         self.steps = 0  # in events
@@ -76,7 +83,7 @@ class KnownNode:
         self.votes: Dict[int, int] = {}  # its vote in each earlier term: a crash may lead back
         self.term_start_tick = 0  # the tick at which the current term began
         self.may_have_campaigned = False  # It may have begun this term itself, as a candidate.
-        self.log = KnownLog()
+        self.log = KnownLog(founders)
         # The node's knowledge of its peers now, and from the last time that it led.
         self.others = self.earlier_others = Followers(self.peers, now=0, sent=0)
         self.matched_index = 0  # Up to this index, its log matches that of the current leader.
@@ -93,7 +100,8 @@ class KnownNode:
         """Resets the state that a restart loses."""
         self.role = "follower"
         self.has_leader = False  # It has heard from the leader of its term.
-        self.may_step_down = False  # It leads, but no majority has responded for a timeout.
+        # It leads, but no majority has responded for a timeout, or it may leave the cluster.
+        self.may_step_down = False
         # The rule that a second vote in this term would break.
         self.second_vote_rule = "vote_after_a_crash" if self.voted_for else "one_vote"
         self.commit_index = self.commit_due = 0
@@ -144,10 +152,8 @@ class KnownNode:
             self.timer_maybe_reset_tick = self.now
         self.may_have_campaigned = term == self.term + 1 and self.may_campaign()
         self.term_start_tick = self.now
-        if self.role == "leader":
-            self.earned_reads |= {
-                read for read, since in self.reads.items()
-                if self.is_majority(self.confirmed_by(since)) and self.has_committed_in_term()}
+        if self.role == "leader" and self.has_committed_in_term():
+            self.earned_reads |= {read for read in self.reads if self.is_confirmed(read)}
         self.votes[self.term] = self.voted_for
         self.term, self.voted_for = term, 0
         self.matched_index = self.commit_allowed
@@ -196,6 +202,8 @@ class KnownNode:
         elif not granted and (self.has_leader or self.may_have_campaigned and not self.voted_for):
             # No other candidate can win this term, or the node may have voted for itself unseen.
             pass
+        elif not granted and self.may_refuse_as_outsider(candidate):
+            pass
         elif last >= self.log.longest_last():
             rule = "better_log" if self.log.entries and not self.voted_for else "one_vote"
             expect(granted is True, rule,
@@ -209,6 +217,12 @@ class KnownNode:
             self.timer_maybe_reset_tick = self.now
             self.voted_for, self.second_vote_rule = candidate, "one_vote"
         return self.log.store({**event, "to": self.id}, answer)
+
+    def may_refuse_as_outsider(self, candidate: int) -> bool:
+        """Returns whether the node may see itself as no member, or `candidate` as removed."""
+        was_member = any(candidate in members_of(old) for old in self.log.configurations_since(0))
+        return not self.is_surely_member(self.id) or (
+            was_member and not self.is_surely_member(candidate))
 
     def on_append_entries(self, event: Fields, answer: Fields) -> Fields:
         success = answer.get("success")
@@ -264,32 +278,51 @@ class KnownNode:
         is_candidate = self.role == role and self.voted_for == self.id and not self.has_leader
         # A node that has lost its own entries of a term in a crash may not lead that term again.
         if is_candidate and self.is_majority(self.others.votes) and self.log.lost_term != self.term:
-            self.role, self.may_step_down = "leader", False
+            self.role = "leader"
             self.log.noops_term, self.log.noops = self.term, 1
             self.others = Followers(self.peers, self.now, self.now)
+            # A node outside its configuration need not have campaigned, so it need not lead.
+            self.may_step_down = self.others.may_leave = self.id not in self.members()
 
     def on_append_entries_result(self, event: Fields, _answer: Fields) -> None:
         if event["term"] != self.term:
             self.others.late_index[event["from"]] = event["match_index"]
         elif self.role == "leader":
             self.others.record_result(event, self.now)
-            self.commit_allowed = max(self.commit_allowed, self.majority_index())
-            self.commit_due = max(self.commit_due, self.majority_index())
+            self.count_replicas()
 
     on_install_snapshot_result = on_append_entries_result
 
-    def majority_index(self) -> int:
-        """Returns the last index of this term that a majority has (Fig. 2, the last rule for
-        leaders), or 0 if that is not above commit_due."""
-        for index in range(len(self.log.entries), self.commit_due, -1):
-            if self.log.term_at(index) == self.term and self.is_majority(
-                    {self.id, *peers_with(self.others.match_index, index)}):
-                return index
-        return 0
+    def count_replicas(self) -> None:
+        """Updates which entries the leader may and must commit (Fig. 2, its last rule)."""
+        index = self.majority_index(own_index=len(self.log.entries))
+        self.commit_allowed = max(self.commit_allowed, index)
+        # A new configuration may make old results sufficient. The node need not count them again.
+        if index >= self.log.configuration_index():
+            self.commit_due = max(self.commit_due, index)
+        self.others.index_without_leader = max(self.others.index_without_leader,
+                                               self.majority_index(own_index=0))
+
+    def majority_index(self, own_index: int) -> int:
+        """Returns the last index of this term that a majority has, or 0."""
+        indexes = {**self.others.match_index, self.id: own_index}
+        index = min(reached_by_quorum(self.log.configuration(), indexes), len(self.log.entries))
+        return index if self.log.term_at(index) == self.term else 0
 
     def has_committed_in_term(self) -> bool:
         """Returns whether the node may have committed an entry of its current term."""
         return self.log.term_at(self.commit_allowed) == self.term
+
+    def must_serve_clients(self) -> bool:
+        """Returns whether the node must take commands and reads."""
+        committed = max(self.commit_due, self.commit_index)
+        return (self.role == "leader" and self.log.term_at(committed) == self.term and
+                self.id in self.members())
+
+    def is_confirmed(self, read: int) -> bool:
+        """Returns whether a majority has confirmed the leader since this read arrived."""
+        return (read in self.others.confirmed_reads or
+                self.is_majority(self.confirmed_by(self.reads[read])))
 
     def confirmed_by(self, since: int) -> Set[int]:
         """Returns the node and the peers that have responded to a request of step `since` or
@@ -297,7 +330,16 @@ class KnownNode:
         return {self.id, *peers_with(self.others.confirmed, since)}
 
     def is_majority(self, nodes: Set[int]) -> bool:
-        return 2 * len(nodes) > self.size
+        """Returns whether `nodes` can decide, under the latest configuration in the node's log."""
+        return is_quorum(self.log.configuration(), nodes)
+
+    def members(self) -> Set[int]:
+        return members_of(self.log.configuration())
+
+    def is_surely_member(self, node: int) -> bool:
+        """Returns whether `node` is a member, also if conflicting entries are already deleted."""
+        return all(node in members_of(configuration)
+                   for configuration in self.log.configurations_since(self.log.length_min))
 
     # --- Clients ---
 
@@ -306,20 +348,29 @@ class KnownNode:
         if self.role != "leader":
             return expect(not index, "commands", 'no "index": this node does not lead',
                           "also takes commands as a follower")
-        if not index and (self.may_step_down or not self.has_committed_in_term()):
-            return None  # A leader may ignore commands until it has committed an entry of its term.
+        if not index and (self.may_step_down or not self.must_serve_clients()):
+            return None
         last = len(self.log.entries)
-        expect(last < index <= last + 1 + self.log.noops, "commands",
+        expect(self.may_append_at(index), "commands",
                f'"index": {last + 1}, where the command is in the log: this node leads',
                "counts from 0 or from its snapshot, or leaves out a command that it has" if index
                else "steps down without a later term, or its log is full")
-        while len(self.log.entries) < index - 1:
-            self.append("")
+        self.reveal_noops(index - 1)
         self.log.noops = 0
         return self.append(event["command"])
 
-    def append(self, command: str) -> None:
-        self.others.created[self.log.append(self.term, command)] = self.steps
+    def may_append_at(self, index: int) -> bool:
+        """Returns whether the leader's next entry may have this index, after unseen no-ops."""
+        return len(self.log.entries) < index <= len(self.log.entries) + 1 + self.log.noops
+
+    def reveal_noops(self, last: int) -> None:
+        """Records that the leader's log reaches the index `last`, with no-ops."""
+        while len(self.log.entries) < last:
+            self.append("")
+            self.log.noops = max(0, self.log.noops - 1)
+
+    def append(self, content: Content) -> None:
+        self.others.created[self.log.append(self.term, content)] = self.steps
 
     def on_read(self, event: Fields, _answer: Fields) -> None:
         self.reads[event["id"]] = self.steps

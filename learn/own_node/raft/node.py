@@ -5,12 +5,14 @@ interface Program, so that tests can run a node in-process."""
 from __future__ import annotations
 
 import json
-from typing import Iterable, List, Protocol, Tuple
+from typing import Iterable, List, Optional, Protocol, Sequence, Tuple, Union
 
+from learn.own_node.raft.configuration import Configuration, configuration_of
 from learn.own_node.raft.response import BadResponse, parse_answer
 from learn.own_node.verdict import Fields, Mistake, NoAnswer
 
-Entry = Tuple[int, str]  # term and command; a no-op's command is ""
+Content = Union[str, Configuration]  # of an entry: a command, "" for a no-op, or a configuration
+Entry = Tuple[int, Content]  # with its term
 
 # The timeouts of the course's own nodes, in ticks of 10 ms.
 ELECTION_TICKS = 15, 30
@@ -34,12 +36,12 @@ class Program(Protocol):
 class Node:
     """The node under test. It may be killed and restarted, and keeps only its files."""
 
-    def __init__(self, program: Program, node_id: int = 1, size: int = 5,
+    def __init__(self, program: Program, node_id: int = 1, nodes: Sequence[int] = (1, 2, 3, 4, 5),
                  election_ticks: Tuple[int, int] = ELECTION_TICKS,
                  heartbeat_ticks: int = HEARTBEAT_TICKS, seed: int = 0) -> None:
         self.program = program
         self.first_event: Fields = {
-            "type": "start", "id": node_id, "nodes": [*range(1, size + 1)],
+            "type": "start", "id": node_id, "nodes": [*nodes],
             "directory": program.directory, "restart": False,
             "election_ticks": election_ticks, "heartbeat_ticks": heartbeat_ticks, "seed": seed}
         self.transcript: List[Tuple[Fields, str]] = []  # each event, and its response
@@ -73,13 +75,31 @@ class Node:
 class Log:
     """A whole log, from index 1. A snapshot's data is the JSON of the entries that it replaces."""
 
-    def __init__(self, entries: Iterable[Entry] = ()) -> None:
+    def __init__(self, entries: Iterable[Entry] = (), founders: Iterable[int] = ()) -> None:
+        """`founders` are the members before the first entry."""
         self.entries = list(entries)
+        self.first_configuration = configuration_of(founders)
+
+    def configuration_index(self, last: Optional[int] = None) -> int:
+        """Returns the index of the latest configuration, up to the entry `last`. 0 for none."""
+        for index in range(len(self.entries[:last]), 0, -1):
+            if not isinstance(self.entries[index - 1][1], str):
+                return index
+        return 0
+
+    def configuration(self, last: Optional[int] = None) -> Configuration:
+        """Returns the configuration that counts if the log ends at `last`, by default its end."""
+        index = self.configuration_index(last)
+        if not index:
+            return self.first_configuration
+        content = self.entries[index - 1][1]
+        assert not isinstance(content, str)
+        return content
 
     def remember(self, memory: Fields) -> None:
         """Loads the snapshot and the log from a node's response to "start"."""
         self.entries = entries_of(memory.get("snapshot", {"last_included_index": 0}))
-        self.entries += [(entry["term"], entry["command"]) for entry in memory["log"]]
+        self.entries += [entry_of(fields) for fields in memory["log"]]
 
     def matches(self, index: int, term: int) -> bool:
         return index == 0 or (index <= len(self.entries) and
@@ -104,7 +124,7 @@ class Log:
             if answer.get("success"):  # AppendEntries 3 and 4
                 for index, entry in enumerate(request["entries"], prev + 1):
                     if not self.matches(index, entry["term"]):
-                        self.entries[index - 1:] = [(entry["term"], entry["command"])]
+                        self.entries[index - 1:] = [entry_of(entry)]
                 result["match_index"] = prev + len(request["entries"])
             # A result for a request of an older term must not confirm a read of the current term.
             is_current = result["term"] == request["term"]
@@ -118,12 +138,28 @@ class Log:
         return result
 
 
+def entry_of(fields: Fields) -> Entry:
+    """Converts an entry from the protocol's JSON."""
+    if "configuration" in fields:
+        return fields["term"], configuration_of(*fields["configuration"])
+    return fields["term"], fields["command"]
+
+
+def fields_of(entry: Entry) -> Fields:
+    """Converts an entry to the protocol's JSON."""
+    term, content = entry
+    if isinstance(content, str):
+        return {"term": term, "command": content}
+    return {"term": term, "command": "", "configuration": content}
+
+
 def entries_of(snapshot: Fields) -> List[Entry]:
     """Decodes a snapshot's data. Raises Mistake if they are not the entries up to its index."""
     index = snapshot["last_included_index"]
     try:
-        entries = [(int(term), str(command))
-                   for term, command in json.loads(snapshot["data"])] if index else []
+        entries: List[Entry] = [
+            (int(term), content if isinstance(content, str) else configuration_of(*content))
+            for term, content in json.loads(snapshot["data"])] if index else []
     except (ValueError, TypeError, RecursionError):
         entries = []
     if len(entries) != index:

@@ -1,21 +1,22 @@
 """The other nodes of the simulated cluster, which are always correct, and their requests."""
 from __future__ import annotations
 
-from typing import Callable, Dict, List, Set, Tuple
+from typing import Dict, List, Sequence, Set, Tuple
 
-from learn.own_node.raft.node import Entry, Log
+from learn.own_node.raft.configuration import is_quorum, members_of
+from learn.own_node.raft.node import Entry, Log, fields_of
 from learn.own_node.verdict import Fields
 
 
 class Peer:
-    """A simulated node of the same cluster, which follows Figure 2."""
+    """A simulated node of the same cluster, which follows Figure 2 and §6."""
 
-    def __init__(self, node_id: int) -> None:
+    def __init__(self, node_id: int, founders: Sequence[int]) -> None:
         self.id = node_id
         self.term = self.voted_for = self.commit_index = 0
-        self.log = Log()
+        self.log = Log(founders=founders)
         self.leads = False
-        self.votes: Set[int] = set()
+        self.votes: Set[int] = set()  # empty unless it is a candidate
         self.match_index: Dict[int, int] = {}
         # The term and prev_log_index of each request with entries that has not arrived here.
         self.missed: Set[Tuple[int, int]] = set()
@@ -30,6 +31,7 @@ class Peer:
         """Adopts `term` if it is later. Returns whether `term` is now the current term."""
         if term > self.term:
             self.term, self.voted_for, self.leads = term, 0, False
+            self.votes = set()
         return term == self.term
 
     def handle_request(self, request: Fields) -> Fields:
@@ -42,6 +44,8 @@ class Peer:
                 (request["last_log_term"], request["last_log_index"]) >= self.last_term_and_index())
             if answer["vote_granted"]:
                 self.voted_for = request["from"]
+        elif is_current:
+            self.votes = set()  # Another node has won this term.
         if request["type"] == "append_entries":
             answer["success"] = is_current and self.log.matches(request["prev_log_index"],
                                                                 request["prev_log_term"])
@@ -66,14 +70,15 @@ class Peer:
         last_term, last_index = self.last_term_and_index()
         return request_vote(self.id, term, (last_index, last_term))
 
-    def handle_result(self, result: Fields, is_majority: Callable[[Set[int]], bool]) -> None:
+    def handle_result(self, result: Fields) -> None:
         """Counts a vote or a replica. The peer may become the leader, or commit entries."""
         if not self.update_term(result["term"]):
             return
-        if result.get("vote_granted"):
+        configuration = self.log.configuration()
+        if result.get("vote_granted") and self.votes:
             self.votes.add(result["from"])
-            if not self.leads and is_majority(self.votes):
-                self.leads = True
+            if is_quorum(configuration, self.votes):
+                self.leads, self.votes = True, set()
                 self.log.entries.append((self.term, ""))
         if self.leads and result.get("success", "match_index" in result):
             self.match_index[result["from"]] = max(self.match_index.get(result["from"], 0),
@@ -81,8 +86,16 @@ class Peer:
             for index in range(self.commit_index + 1, result["match_index"] + 1):
                 replicas = {peer for peer, match in self.match_index.items() if match >= index}
                 is_of_this_term = self.log.entries[index - 1][0] == self.term
-                if is_of_this_term and is_majority({self.id, *replicas}):
+                if is_of_this_term and is_quorum(configuration, {self.id, *replicas}):
                     self.commit_index = index
+
+    def has_committed_configuration(self) -> bool:
+        return self.log.configuration_index() <= self.commit_index
+
+    def is_removed(self) -> bool:
+        """Returns whether it knows that it is no member, and that this is committed."""
+        return (self.has_committed_configuration() and
+                self.id not in members_of(self.log.configuration()))
 
     def append_entries(self, prev: int, end: int) -> Fields:
         """Returns an AppendEntries with the entries in (prev, end]."""
@@ -107,5 +120,5 @@ def append_entries(leader: int, term: int, prev: Tuple[int, int], entries: List[
     """Returns an AppendEntries event. `prev` is the index and term before the new entries."""
     return {"type": "append_entries", "from": leader, "term": term, "leader_id": leader,
             "prev_log_index": prev[0], "prev_log_term": prev[1],
-            "entries": [{"term": term, "command": text} for term, text in entries],
+            "entries": [fields_of(entry) for entry in entries],
             "leader_commit": commit, "read_round": 0}

@@ -44,10 +44,17 @@ def conclusion(verdicts: List[Verdict], command: List[str], is_again: bool) -> s
     if is_again:
         return paragraphs("No saved failure occurs again.",
                           "Next: run the whole exam, without --again.")
-    return paragraphs(f"Your node passes all {len(verdicts)} rules, and the fuzzing.",
+    play = f"    {quote(['./play', '--node', '3', quote(command)])}"
+    passed = sum(not verdict.skipped for verdict in verdicts)
+    if passed < len(verdicts):
+        return paragraphs(
+            f"Your node passes all {passed} rules for fixed members, and the fuzzing.",
+            'Next: joint consensus. Add "joint_consensus": true to your response to "start", and '
+            'read "Changing the members" in docs/own_node.md. Or run your node in a real cluster, '
+            "in a checkout of the course:") + f"\n{play}"
+    return paragraphs(f"Your node passes all {passed} rules, and the fuzzing.",
                       "Next: try other random test cases with --seed 2. Then run your node in a "
-                      "real cluster, in a checkout of the course:"
-                      ) + f"\n    {quote(['./play', '--node', '3', quote(command)])}"
+                      "real cluster, in a checkout of the course:") + f"\n{play}"
 
 
 def paragraphs(*texts: str) -> str:

@@ -2,12 +2,13 @@
 responses."""
 from __future__ import annotations
 
-from typing import Callable, List, NamedTuple, Optional
+from typing import Callable, List, NamedTuple, Optional, Set
 
+from learn.own_node.raft.configuration import members_of
 from learn.own_node.raft.conversation import Conversation
 from learn.own_node.raft.judge import Judge
 from learn.own_node.raft.known_node import NEVER
-from learn.own_node.raft.node import Node, Program, entries_of
+from learn.own_node.raft.node import Entry, Node, Program, entries_of, entry_of
 from learn.own_node.verdict import Fields, Mistake
 
 
@@ -27,12 +28,18 @@ def replay(events: List[Fields], launch: Callable[[], Program], seed: int) -> Op
         return None  # The events depend on files from an earlier run, which are gone.
     node = Node(launch())
     node.first_event = {**events[0], "directory": node.program.directory}
-    conversation = Conversation(node)
+    joining = nodes_of_changes(events)
+    is_about_members = bool(joining) or events[0]["id"] not in events[0]["nodes"]
+    senders = {event["from"] for event in events if "from" in event}
+    spares = {events[0]["id"], *joining, *senders} - {*events[0]["nodes"]}
+    conversation = Conversation(node, sorted(spares))
     try:
         for event in events:
             if event["type"] == "start":
                 node.first_event["seed"] = event["seed"] - 1 + seed  # start() adds one.
                 conversation.start()
+                if is_about_members and not conversation.knows_joint_consensus:
+                    return None
             elif is_possible(event, conversation.judge):
                 conversation.tell(event)
             conversation.take_requests()  # Discards the node's RPCs: `events` has their results.
@@ -41,6 +48,25 @@ def replay(events: List[Fields], launch: Callable[[], Program], seed: int) -> Op
     finally:
         node.program.kill()
     return None
+
+
+def nodes_of_changes(events: List[Fields]) -> Set[int]:
+    """Returns the ids that the events name in a change of members, or in a configuration."""
+    nodes: Set[int] = set()
+    for event in events:
+        if event["type"] == "change_members":
+            nodes.update(event["nodes"])
+        for _, content in entries_in(event):
+            if not isinstance(content, str):
+                nodes |= members_of(content)
+    return nodes
+
+
+def entries_in(event: Fields) -> List[Entry]:
+    """Returns the entries that a leader sends in `event`, also those of a snapshot."""
+    if event["type"] == "install_snapshot":
+        return entries_of(event)
+    return [entry_of(fields) for fields in event.get("entries", ())]
 
 
 def is_possible(event: Fields, judge: Judge) -> bool:
@@ -52,8 +78,7 @@ def is_possible(event: Fields, judge: Judge) -> bool:
                 event["data"] == judge.log.snapshot(index)["data"])
     if event["type"] in ("append_entries", "install_snapshot"):
         prev = event.get("prev_log_index", 0)
-        sent_entries = entries_of(event) if "data" in event else [
-            (entry["term"], entry["command"]) for entry in event["entries"]]
+        sent_entries = entries_in(event)
         if event["term"] == judge.term and judge.role == "leader":
             return False  # A term has only one leader.
         for index, (entry, own_entry) in enumerate(zip(sent_entries, own_entries[prev:]), prev + 1):

@@ -17,7 +17,9 @@ REQUESTS: Dict[str, Dict[str, type]] = {
 }
 # The fields that a response may have, and their types.
 ANSWER: Dict[str, type] = {"term": int, "vote_granted": bool, "success": bool, "commit_index": int,
-                           "index": int, "log": list, "snapshot": dict, "reads": list, "send": list}
+                           "index": int, "log": list, "snapshot": dict, "reads": list, "send": list,
+                           "joint_consensus": bool, "c_new_index": int}
+# An entry and a snapshot, also the one in an install_snapshot, may have a "configuration" besides.
 ENTRY = {"term": int, "command": str}
 SNAPSHOT = {"last_included_index": int, "last_included_term": int, "data": str}
 TYPES = {int: "a whole number", bool: "true or false", list: "a list", str: "a string",
@@ -43,9 +45,10 @@ def parse_answer(line: str) -> Dict[str, Any]:
     if not isinstance(value, dict):
         raise BadResponse("that is not a JSON object. Write debug output to stderr")
     answer = parse_fields(value, ANSWER, "the response", are_required=False)
-    answer["log"] = [parse_fields(entry, ENTRY, 'an entry in "log"') for entry in answer["log"]]
+    answer["log"] = [parse_with_configuration(entry, ENTRY, 'an entry in "log"')
+                     for entry in answer["log"]]
     if "snapshot" in answer:
-        answer["snapshot"] = parse_fields(answer["snapshot"], SNAPSHOT, '"snapshot"')
+        answer["snapshot"] = parse_with_configuration(answer["snapshot"], SNAPSHOT, '"snapshot"')
     answer["reads"] = [parse_value(read, int, '"reads" has an id') for read in answer["reads"]]
     answer["send"] = [parse_request(request) for request in answer["send"]]
     return answer
@@ -57,11 +60,25 @@ def parse_request(value: Any) -> Dict[str, Any]:
         raise BadResponse(f'"send" is a list of objects whose "type" is {", ".join(REQUESTS)}')
     if value.get("read_round") is None:
         value["read_round"] = 0
-    request = {"type": kind, **parse_fields(value, REQUESTS[kind], f'in "send", {kind}')}
+    parse = parse_with_configuration if kind == "install_snapshot" else parse_fields
+    request = {"type": kind, **parse(value, REQUESTS[kind], f'in "send", {kind}')}
     if kind == "append_entries":
-        request["entries"] = [parse_fields(entry, ENTRY, 'an entry in "entries"')
+        request["entries"] = [parse_with_configuration(entry, ENTRY, 'an entry in "entries"')
                               for entry in request["entries"]]
     return request
+
+
+def parse_with_configuration(value: Any, types: Dict[str, type], name: str) -> Dict[str, Any]:
+    """Like parse_fields(), but keeps a "configuration" unless it is null or empty."""
+    fields = parse_fields(value, types, name)
+    sets = value.get("configuration")
+    if sets is None or sets == []:
+        return fields
+    if not isinstance(sets, list) or not all(isinstance(nodes, list) for nodes in sets):
+        raise BadResponse(f'{name} has a "configuration" that is not a list of lists of node ids')
+    place = f'{name} has in its "configuration" an id'
+    return {**fields, "configuration": [[parse_value(node, int, place) for node in nodes]
+                                        for nodes in sets]}
 
 
 def parse_fields(value: Any, types: Dict[str, type], name: str,

@@ -10,7 +10,7 @@ from typing import Any, List, Tuple
 
 from learn.own_node.raft.conversation import Conversation
 from learn.own_node.raft.known_log import expect
-from learn.own_node.raft.node import ELECTION_TICKS, Log
+from learn.own_node.raft.node import ELECTION_TICKS, Entry, Log
 from learn.own_node.raft.peer import append_entries, request_vote
 from learn.own_node.verdict import NoAnswer
 
@@ -124,8 +124,11 @@ class ScriptedTest(Conversation):
 
     def install(self, term: int, *terms: int) -> None:
         """Sends the node a snapshot from node 2 that covers entries of `terms`."""
-        self.tell({**Log(entries_of(terms)).snapshot(len(terms)), "type": "install_snapshot",
-                   "from": 2, "term": term, "leader_id": 2, "last_included_term": terms[-1]})
+        self.send_snapshot(term, entries_of(terms))
+
+    def send_snapshot(self, term: int, entries: List[Entry]) -> None:
+        self.tell({**Log(entries).snapshot(len(entries)), "type": "install_snapshot",
+                   "from": 2, "term": term, "leader_id": 2, "last_included_term": entries[-1][0]})
 
     def compact(self, index: int) -> None:
         """Lets the node replace its log up to `index` with a snapshot."""
@@ -209,7 +212,7 @@ class ScriptedTest(Conversation):
         self.deliver(self.held[::-1], *reachable)
 
 
-def entries_of(terms: Any, prev: int = 0, command: str = "") -> List[Tuple[int, str]]:
+def entries_of(terms: Any, prev: int = 0, command: str = "") -> List[Entry]:
     """Returns an entry for each of `terms`, starting at the index prev + 1."""
     return [(term, command or f"entry {index} of term {term}")
             for index, term in enumerate(terms, prev + 1)]

@@ -1,5 +1,7 @@
 #!/usr/bin/env python3
-"""A complete Raft node for docs/own_node.md: Figure 2, and snapshots. Write your own first."""
+"""A complete Raft node for docs/own_node.md: Figure 2, snapshots and joint consensus.
+
+Write your own first."""
 import contextlib
 import json
 import os
@@ -13,7 +15,6 @@ ENTRIES_MAX = 100  # in one AppendEntries
 class Node:
     def __init__(self, start: dict) -> None:
         self.id = start["id"]
-        self.peers = [node for node in start["nodes"] if node != self.id]
         self.election_ticks = start["election_ticks"]
         self.heartbeat_ticks = start["heartbeat_ticks"]
         self.random = random.Random(start["seed"])
@@ -24,7 +25,9 @@ class Node:
         self.voted_for: Optional[int] = None
         self.log: List[dict] = []  # {"term": …, "command": …} for each entry after the snapshot
         self.snapshot: Dict[str, Any] = {
-            "last_included_index": 0, "last_included_term": 0, "data": ""}
+            "last_included_index": 0, "last_included_term": 0, "data": "",
+            "configuration": [start["nodes"]]}
+        self.configuration_indexes: List[int] = []  # of the configurations in `log`
         self.file = open(start["directory"] + "/state", "a+" if start["restart"] else "w+",
                          encoding="utf-8")
         self.file.seek(0)
@@ -43,10 +46,15 @@ class Node:
             self.current_term, self.voted_for = term, vote
         if after is not None:
             self.log[after - self.first():] = entries
+            kept = [index for index in self.configuration_indexes if index <= after]
+            self.configuration_indexes = kept + [
+                index for index, entry in enumerate(entries, after + 1) if "configuration" in entry]
         if snapshot is not None:
             index = snapshot["last_included_index"]
             matches = self.matches(index, snapshot["last_included_term"])
             self.log = self.log[index - self.first():] if matches else []
+            self.configuration_indexes = [
+                later for later in self.configuration_indexes if matches and later > index]
             self.snapshot = snapshot
 
     def store(self, **change: Any) -> None:
@@ -62,6 +70,8 @@ class Node:
             self.store(term=event["term"])
             self.become_follower()
         result = getattr(self, "on_" + event["type"])(event) or {}
+        if self.role == "leader" and self.is_configuration_committed():
+            result.update(self.continue_change())
         return {"term": self.current_term, "commit_index": self.commit_index,
                 "send": self.sent, **result}
 
@@ -70,7 +80,8 @@ class Node:
         if self.ticks_left <= 0:
             if self.role == "leader":
                 self.send_heartbeats()
-            else:
+            elif self.id in self.members() or not self.is_configuration_committed():
+                # A removed node may be needed until its removal is committed (diss. §4.2.2).
                 self.become_candidate()
 
     def on_request_vote(self, event: dict) -> Any:
@@ -120,7 +131,7 @@ class Node:
 
     def on_append_entries_result(self, event: dict) -> Any:
         peer = event["from"]
-        if self.role != "leader" or event["term"] != self.current_term:
+        if self.role != "leader" or event["term"] != self.current_term or peer not in self.peers():
             return {}
         if event["success"]:
             self.match_index[peer] = max(self.match_index[peer], event["match_index"])
@@ -138,9 +149,28 @@ class Node:
     def on_command(self, event: dict) -> Any:
         if self.role != "leader":
             return {}
-        self.append(event["command"])
-        self.send_heartbeats()
+        self.append(command=event["command"])
         return {"index": self.last()}
+
+    def on_change_members(self, event: dict) -> Any:
+        configuration = self.configuration_at(self.last())
+        is_changing = len(configuration) > 1 or not self.is_configuration_committed()
+        if self.role != "leader" or is_changing:
+            return {}
+        self.append(configuration=[configuration[0], event["nodes"]])
+        return {"index": self.last()}
+
+    def continue_change(self) -> dict:
+        """Takes the leader's next step, once its latest configuration is committed (Fig. 11).
+
+        The step depends on the log alone, so a leader also finishes its predecessor's change."""
+        configuration = self.configuration_at(self.last())
+        if len(configuration) > 1:
+            self.append(configuration=configuration[1:])
+            return {"c_new_index": self.last()}
+        if self.id not in self.members():
+            self.become_follower()
+        return {}
 
     def on_read(self, event: dict) -> Any:
         if self.role != "leader":
@@ -153,7 +183,8 @@ class Node:
     def on_snapshot(self, event: dict) -> Any:
         index = event["last_included_index"]
         self.store(snapshot={"last_included_index": index, "data": event["data"],
-                             "last_included_term": self.term_at(index)})
+                             "last_included_term": self.term_at(index),
+                             "configuration": self.configuration_at(index)})
 
     def become_follower(self) -> None:
         if self.role == "leader":
@@ -165,34 +196,40 @@ class Node:
         self.store(term=self.current_term + 1, vote=self.id)
         self.votes: Set[int] = set()
         self.reset_election_timer()
-        for peer in self.peers:
+        for peer in self.peers():
             self.send(peer, "request_vote", candidate_id=self.id,
                       last_log_index=self.last(), last_log_term=self.term_at(self.last()))
         self.count_vote(self.id)  # In a cluster of one, this vote decides.
 
     def count_vote(self, voter: int) -> None:
         self.votes.add(voter)
-        if self.is_majority(len(self.votes)):
+        if self.is_majority(self.votes):
             self.become_leader()
 
     def become_leader(self) -> None:
         self.role = "leader"
-        self.next_index = {peer: self.last() + 1 for peer in self.peers}
-        self.match_index = {peer: 0 for peer in self.peers}
+        self.next_index: Dict[int, int] = {}
+        self.match_index: Dict[int, int] = {}
         # Each read begins a new round. `read_rounds` has the latest that each peer has answered.
         self.read_round = 0
-        self.read_rounds = {peer: 0 for peer in self.peers}
+        self.read_rounds: Dict[int, int] = {}
         self.reads: Dict[int, int] = {}  # the read_round of each waiting read, by its id
-        self.append("")  # a no-op (§8)
-        self.send_heartbeats()
+        self.append()  # a no-op (§8)
 
-    def append(self, command: str) -> None:
-        self.store(after=self.last(), entries=[{"term": self.current_term, "command": command}])
+    def append(self, **fields: Any) -> None:
+        """Appends an entry as the leader, and sends it to the members, which it may change."""
+        self.store(after=self.last(),
+                   entries=[{"term": self.current_term, "command": "", **fields}])
+        for peer in self.peers():
+            self.next_index.setdefault(peer, self.last())
+            self.match_index.setdefault(peer, 0)
+            self.read_rounds.setdefault(peer, 0)
         self.advance_commit_index()  # In a cluster of one, this replica is a majority.
+        self.send_heartbeats()
 
     def send_heartbeats(self) -> None:
         self.ticks_left = self.heartbeat_ticks
-        for peer in self.peers:
+        for peer in self.peers():
             self.send_entries(peer)
 
     def send_entries(self, peer: int) -> None:
@@ -210,8 +247,8 @@ class Node:
 
     def advance_commit_index(self) -> None:
         for index in range(self.last(), self.commit_index, -1):
-            copies = 1 + sum(match >= index for match in self.match_index.values())
-            if self.is_majority(copies) and self.term_at(index) == self.current_term:
+            replicas = {peer for peer, match in self.match_index.items() if match >= index}
+            if self.is_majority({self.id, *replicas}) and self.term_at(index) == self.current_term:
                 self.commit_index = index
                 break
 
@@ -220,7 +257,7 @@ class Node:
         if self.term_at(self.commit_index) != self.current_term:
             return []
         done = [read for read, read_round in self.reads.items() if self.is_majority(
-            1 + sum(other >= read_round for other in self.read_rounds.values()))]
+            {self.id, *(peer for peer, other in self.read_rounds.items() if other >= read_round)})]
         for read in done:
             del self.reads[read]
         return done
@@ -243,8 +280,27 @@ class Node:
             return self.snapshot["last_included_term"]
         return self.log[index - self.first() - 1]["term"]
 
-    def is_majority(self, nodes: int) -> bool:
-        return 2 * nodes > len(self.peers) + 1
+    def configuration_at(self, index: int) -> List[List[int]]:
+        """Returns the latest configuration up to entry `index`, committed or not (§6)."""
+        for earlier in reversed(self.configuration_indexes):
+            if earlier <= index:
+                return self.log[earlier - self.first() - 1]["configuration"]
+        return self.snapshot["configuration"]
+
+    def is_configuration_committed(self) -> bool:
+        return all(index <= self.commit_index for index in self.configuration_indexes)
+
+    def members(self) -> Set[int]:
+        return {node for nodes in self.configuration_at(self.last()) for node in nodes}
+
+    def peers(self) -> List[int]:
+        return sorted(self.members() - {self.id})
+
+    def is_majority(self, voters: Set[int]) -> bool:
+        """Returns whether `voters` include a majority of each set of members. A node, also this
+        one, counts only in the sets that have it."""
+        return all(2 * len(voters.intersection(nodes)) > len(nodes)
+                   for nodes in self.configuration_at(self.last()))
 
     def reset_election_timer(self) -> None:
         self.ticks_left = self.random.randint(*self.election_ticks)
@@ -256,7 +312,7 @@ def answers(lines: Iterable[str]) -> Iterator[str]:
         if event["type"] == "start":
             node = Node(event)
             yield json.dumps({"term": node.current_term, "log": node.log,
-                              "snapshot": node.snapshot})
+                              "snapshot": node.snapshot, "joint_consensus": True})
         else:
             yield json.dumps(node.handle(event))
 
