@@ -57,7 +57,8 @@ MISTAKES = [
      "self.next_index[peer] += len(entries); "
      "index = index if entries else max(self.match_index[peer], self.first())"),
     ("Leaders 4", "is_majority({self.id, *replicas})", "is_majority({self.id, 5, *replicas})"),
-    ("Leaders 4", "match_index: Dict[int, int] = {}", "match_index = getattr(self, 'match_index', {})"),
+    ("Leaders 4", "match_index: Dict[int, int] = {}",
+     "match_index = getattr(self, 'match_index', {})"),
     ("§5.4.2, Fig. 8", "and self.term_at(index) == self.current_term", ""),
     ("§8, a new leader", "self.append()  # a no-op (§8)",
      "self.next_index = dict.fromkeys(self.peers(), self.last() + 1); "
@@ -86,7 +87,8 @@ MEMBERSHIP_MISTAKES = [
     ("strangers", "is_up_to_date and", 'is_up_to_date and event["from"] in self.members() and'),
     ("joint_election", "return all(2 * len", "return any(2 * len"),
     ("joint_election", LATEST, "for nodes in [self.members()])"),
-    ("joint_election", LATEST, "for nodes in [*self.configuration_at(self.last()), self.members()])"),
+    ("joint_election", LATEST,
+     "for nodes in [*self.configuration_at(self.last()), self.members()])"),
     ("latest_configuration", LATEST, "for nodes in self.configuration_at(self.commit_index))"),
     ("deleted_configuration", "in self.configuration_indexes if index <= after]",
      "in self.configuration_indexes if index <= after == self.last() - len(entries) "
@@ -130,7 +132,8 @@ CAMPAIGNS = "elif self.id in self.members() or not self.is_configuration_committ
 CHOICES = {
     "replicates to removed nodes": [
         ("in self.peers():\n            self.send_entries", "in self.next_index:\n"
-         "            self.send_entries"), ("peer not in self.peers()", "peer not in self.next_index")],
+         "            self.send_entries"),
+        ("peer not in self.peers()", "peer not in self.next_index")],
     "steps down as late as it may": [
         (LEAVES, "self.outside = (self.id not in self.members()) * (self.outside + self.is_tick)\n"
          "        if self.outside >= self.election_ticks[1]:"),

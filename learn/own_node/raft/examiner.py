@@ -126,6 +126,8 @@ def try_membership_rule(names: List[str], program: Program, seed: int) -> Option
             test.run(steps)
         except Mistake as mistake:
             if mistake.rule not in names[1:]:
+                if mistake.rule and mistake.rule not in SCRIPTS:
+                    mistake.hint = ""  # It names mistakes that the node has shown not to make.
                 mistake.rule = names[0]
                 return Failure(test.node, mistake)
         finally:

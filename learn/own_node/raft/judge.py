@@ -211,7 +211,8 @@ class Judge(KnownMember):
                     f"in append_entries as entry {index} {json.dumps(fields_of(right))}",
                     'takes the old members from "nodes" and not from its log, takes the new ones '
                     "from a refused change, swaps the two sets, or skips C_old,new")
-        return Diagnosis("repair", f"in append_entries the entries after {prev}: {json.dumps(mine)}",
+        return Diagnosis("repair",
+                         f"in append_entries the entries after {prev}: {json.dumps(mine)}",
                          "reads them from the wrong place in its log, alters their text, or "
                          "changes or deletes entries when it wins")
 
@@ -337,8 +338,8 @@ class Judge(KnownMember):
         if read in self.earned_reads:
             return
         expect(self.role == "leader", rule, wanted + "it does not lead", "keeps old reads")
-        unconfirmed = (f"{wanted}{self.only(self.confirmed_by(self.reads[read]))} have responded to "
-                       "a request that it sent after the read arrived")
+        unconfirmed = (f"{wanted}{self.only(self.confirmed_by(self.reads[read]))} have responded "
+                       "to a request that it sent after the read arrived")
         if self.has_seen_change:
             expect(self.is_confirmed(read), *self.why_no_quorum("joint_commit", unconfirmed))
         expect(self.is_confirmed(read), rule, unconfirmed,

@@ -52,7 +52,8 @@ class KnownMember(KnownNode):
         joint, joint_index = self.log.configuration(), self.log.configuration_index()
         expect(is_joint(joint), "c_new",
                f'no "c_new_index": its latest configuration, {as_json(joint)}, is no C_old,new',
-               "appends C_new twice, reports it twice, or remembers a change whose entry was deleted")
+               "appends C_new twice, reports it twice, or remembers a change whose entry was "
+               "deleted")
         expect(joint_index <= self.commit_allowed, "c_new",
                f'no "c_new_index" yet: C_old,new, entry {joint_index}, is not committed',
                "appends C_new at once, at any commit, when it is elected, or when only one of the "
@@ -83,7 +84,9 @@ class KnownMember(KnownNode):
             return
         if index <= self.commit_allowed:
             self.may_step_down = self.others.may_leave = True
-        is_known = 0 < index <= max(self.commit_due, self.commit_index)
+        # A new leader may first commit an entry of its own term.
+        committed = max(self.commit_due, self.commit_index)
+        is_known = 0 < index <= committed and self.log.term_at(committed) == self.term
         if not is_known or is_joint(self.log.configuration()):
             self.others.removed_tick = None
         elif self.others.removed_tick is None:
@@ -91,12 +94,17 @@ class KnownMember(KnownNode):
 
     def check_not_removed(self, wanted: str) -> None:
         """Checks that a leader has not outstayed its removal. `wanted` starts the expectation."""
-        if self.others.removed_tick is not None:
-            waited = self.now - self.others.removed_tick
-            expect(waited <= self.ticks_max + LEAVING_GRACE_TICKS, "steps_down",
-                   f"{wanted}it is not in {as_json(self.log.configuration())}, which was committed "
-                   f"{waited} ticks ago", "does not step down, or only after a change that it has "
-                   "started itself, or only if the commit index equals the index of C_new")
+        if self.others.removed_tick is None:
+            return
+        waited = self.now - self.others.removed_tick
+        if self.commit_index < self.log.configuration_index():
+            hint = "does not commit C_new, although a majority of its members has it"
+        else:
+            hint = ("does not step down, only after a change that it has started itself, or only "
+                    "if the commit index equals the index of C_new")
+        expect(waited <= self.ticks_max + LEAVING_GRACE_TICKS, "steps_down",
+               f"{wanted}it is not in {as_json(self.log.configuration())}, which was committed "
+               f"{waited} ticks ago", hint)
 
     # --- Explanations ---
 
@@ -113,7 +121,8 @@ class KnownMember(KnownNode):
             return Diagnosis("leader_outside", wanted, "counts itself although it is no member, "
                              "or uses another configuration than the latest in its log")
         return Diagnosis(rule, wanted, "uses another configuration than the latest in its log, "
-                         "needs only one of two majorities, or counts a node in a set that lacks it")
+                         "needs only one of two majorities, or counts a node in a set that lacks "
+                         "it")
 
     def unless_changed(self, diagnosis: Diagnosis, rule: str) -> Diagnosis:
         """Returns `diagnosis`, which explains why the node fails to act. Once the members have

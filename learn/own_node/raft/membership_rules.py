@@ -25,8 +25,8 @@ SCRIPTS = {
     "strangers": [
         "234: tick 40, receive x C234,125 C125 commit=2, receive x after=3 commit=4",
         "123: receive x C123,145 C145 commit=2 leader=5, receive x after=3 commit=4 leader=2",
-        "123: receive C123,23 C23 commit=2, receive x after=2 commit=3",
-        "123: receive x, vote 4 +1 3:1"],
+        "123: receive C123,23 C23 commit=2, receive x after=2 commit=3, tick 13, resend 3, tick 13",
+        "123: receive x, vote 4 +1 3:1, receive C123,456 after=1, vote 2 +1 2:3, vote 5 +1 2:3"],
     "joint_election": [
         "123: receive x C123,145 commit=2, elections",
         "123: receive C123,456 commit=1, elections",
@@ -69,7 +69,8 @@ SCRIPTS = {
         "123: win, converge 2 3, command x, tick 1, hold, change 1 2 4, release 2, tick 6",
         "123: win, converge 2 3, change 1 4 5, command x, settle 2 4, command y, read, "
         "replicate 2 3, settle 4",
-        "123: win, converge 2 3, change 1 4 5, reach_c_new 2 4, settle 4, replicate 4 rounds=7",
+        "123: win, converge 2 3, change 1 4 5, reach_c_new 2 4, command x, settle 4, "
+        "replicate 4 rounds=7",
         "12345: win, converge 2 3, change 1 2, reach_c_new 2 3, replicate 3 4 5, settle 2"],
     "one_change": [
         "123: win, converge 2 3, change 1 4 5, change 1 6 7, reach_c_new 2 4, change 1 6 7, "
@@ -103,9 +104,10 @@ SCRIPTS = {
         "elections",
         "123: receive x C123,145 commit=1, compact 1, start, undo, elections",
         "123: receive C123,145 C145 commit=1, compact 1, undo, elections, settle 2 4 5",
-        "123: receive x C123,145 C145 commit=3, compact 1, elections",
+        "123: receive x C123,145 C145 commit=3, compact 1, elections, start",
         "234: receive_snapshot C234,156 C156 x, elections, start, elections",
         "123: receive x C123,167 x x, receive_snapshot x x x, elections",
+        "145: receive_snapshot C145,123 C123, start",
         "123: receive C123,145 C145, resend_as_snapshot 1, elections",
         "123: receive_snapshot C123,145, win, settle 2 4, change 1 6 7, settle 4 6",
         "123: win, converge 2 3, change 1 4 5, reach_c_new 2 4, compact_committed, settle 4 5"],
