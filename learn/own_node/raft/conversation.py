@@ -1,7 +1,7 @@
 """Drives the node under test, and simulates the other nodes of its cluster.
 
 A conversation is a sequence of events that the node gets, with its responses. The judge (judge.py)
-checks every response. rules.py and fuzz.py build their test cases on this class."""
+checks every response. rules.py and fuzz_case.py build their test cases on this class."""
 from __future__ import annotations
 
 import contextlib

@@ -9,9 +9,10 @@ import json
 from typing import Dict, List, Set
 
 from learn.own_node.raft.configuration import is_joint
+from learn.own_node.raft.followers import Followers, peers_with
 from learn.own_node.raft.known_log import Diagnosis, expect
 from learn.own_node.raft.known_member import KnownMember
-from learn.own_node.raft.known_node import NEVER, Followers, peers_with
+from learn.own_node.raft.known_node import NEVER
 from learn.own_node.raft.node import Entry, entry_of, fields_of
 from learn.own_node.raft.response import REQUESTS
 from learn.own_node.verdict import Fields
