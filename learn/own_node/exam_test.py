@@ -411,7 +411,8 @@ class AnswerTest(unittest.TestCase):
                 if text is not None:
                     pathlib.Path(directory, name).write_bytes(text.encode())
                     pathlib.Path(directory, name).chmod(mode)
-                with contextlib.chdir(directory), self.assertRaisesRegex(NoAnswer, sentence):
+                with contextlib.chdir(directory), self.assertRaisesRegex(NoAnswer, sentence), \
+                        unittest.mock.patch.dict(os.environ, PATH="/usr/bin"):  # Bazel's has ".".
                     program.Child([name]).spawn([name], errors=None)
 
 
