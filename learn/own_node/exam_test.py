@@ -23,6 +23,7 @@ from learn.own_node.raft.membership_rules import SCRIPTS
 from learn.own_node.raft.node import Node
 from learn.own_node.raft.process import Process
 from learn.own_node.raft.response import ANSWER, REQUESTS, BadResponse, parse_answer
+from learn.own_node.raft.rules import ScriptedTest
 from learn.own_node.verdict import NoAnswer
 
 # The source of a correct node.
@@ -286,6 +287,17 @@ class ExamTest(unittest.TestCase):
                 mistakes.append(
                     replay.replay(events, lambda: InThisProcess(wrong, directory), seed=0))
             self.assertIn('expected "commit_index": ', str(mistakes))
+
+    def test_a_replay_skips_what_follows_a_no_op_that_was_never_sent(self, _fsync: object) -> None:
+        with tempfile.TemporaryDirectory() as directory:
+            test = ScriptedTest(Node(InThisProcess(RIGHT, directory)))
+            test.run("lead, append +1 1:1")
+            events = [event for event, _ in test.node.transcript]
+            # This node would send its no-op at the next tick, which never comes.
+            lazy = edited((RETURN, LATER_RETURN))
+            events.insert(-3, {"type": "tick"})  # It also defers its RequestVotes.
+
+            self.assertIsNone(replay.replay(events, lambda: InThisProcess(lazy, directory), seed=0))
 
 
 def output_of_exam(source: str, *options: str) -> tuple[int, str]:

@@ -81,6 +81,9 @@ def is_possible(event: Fields, judge: Judge) -> bool:
         sent_entries = entries_in(event)
         if event["term"] == judge.term and judge.role == "leader":
             return False  # A term has only one leader.
+        follows_own_entry = event.get("prev_log_term") == judge.log.noops_term
+        if judge.log.noops and prev > len(own_entries) and follows_own_entry:
+            return False  # No other node has a no-op that this one has not sent.
         for index, (entry, own_entry) in enumerate(zip(sent_entries, own_entries[prev:]), prev + 1):
             # Only an uncommitted entry can be replaced, and only by an entry of another term.
             if entry != own_entry and (entry[0] == own_entry[0] or index <= committed):
