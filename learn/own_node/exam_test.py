@@ -204,11 +204,10 @@ class InThisProcess:
         return next(self.answers)
 
 
-def examine(source: str, seed: int = 0) -> str:
+def examine(source: str) -> str:
     """Returns the claim, the name and the report of the first failure, or "" if none."""
     with tempfile.TemporaryDirectory() as directory:
-        for verdict in examiner.examine(lambda: InThisProcess(source, directory), exam.read,
-                                        seed=seed):
+        for verdict in examiner.examine(lambda: InThisProcess(source, directory), exam.read):
             if verdict.report:
                 return f"{verdict.claim} ({verdict.name})\n{verdict.report}"
     return ""
