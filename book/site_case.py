@@ -14,9 +14,11 @@ SEEN = "[...document.querySelectorAll('%s')].filter((one) => one.checkVisibility
 
 
 class SiteTest(headless.PageTest):  # type: ignore[misc]
+    directory = SITE
+
     def setUp(self) -> None:
         # A new port is a new origin, so its localStorage is empty.
-        self.site = headless.serve(str(SITE), self.addCleanup)
+        self.site = headless.serve(self.directory, self.addCleanup)
         self.browser.begin_anew(headless.LAPTOP)
 
     def find(self, selector: str) -> Any:

@@ -33,6 +33,7 @@ play() {
   "$tree/learn/console/page_lint_test.sh" {main,controls,../ask/ask,../ask/worker}.js
   mkdir docs && touch favicon.ico docs/plans.html  # The last scene leads to the map.
   echo '{"type": "module"}' >package.json
+  cp "$tree/learn/web/kept_test.mjs" . && node --test kept_test.mjs
   for one in stage*.wasm; do STAGE=${one:5:1} node --test "$tree"/tests/console/*_test.mjs; done
   python "$book/live/page_test.py" "${@/#/LivePageTest.test_}"
   python "$book/ask/page_test.py" ..
@@ -113,6 +114,12 @@ walk_test() {
   whole_site
   python "$book/read_test.py" "$site"
   python "$book/walk_test.py" "$site"
+}
+
+# Tests that no page loses a visitor's work, and that a link carries all of it.
+kept_test() {
+  whole_site
+  python "$book/kept_test.py" "$site"
 }
 
 "$1"

@@ -58,8 +58,12 @@ class PageTest(unittest.TestCase):
         visitor.open_file(self.hunt["solution"])
         self.assertRegex(self.run_tests(), r"Found: 4 of 4\. Done\.$")
         self.assertTrue(visitor.kept("hunt-1")["isDone"])
+        browser.click("#anew")  # An experiment that fails does not undo the hunt.
+        self.assertNotIn("Done", self.run_tests())
         visitor.visit("1")
         self.assertEqual("Found: 4 of 4. Done.", visitor.verdict())
+        browser.click("#restore")
+        self.assertEqual(self.hunt["solution"], visitor.kept("hunt-1")["text"])
         self.assertEqual(f"Next: {site.next_of('hunt-1')['title']}",
                          browser.value("document.querySelector('#verdict .next').text"))
 

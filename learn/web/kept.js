@@ -118,7 +118,8 @@ const gameOf = (id) => asGame(parsed("raft-levels")[id]);
 /** Stores `game`, with the better one of the stored win and a win in `moves` moves, if not 0. */
 function storeGame(id, game, moves) {
   const wins = [gameOf(id).best, moves].filter(Boolean), best = wins.length && Math.min(...wins);
-  store("raft-levels", JSON.stringify({...parsed("raft-levels"), [id]: {...game, best}}));
+  const games = {...parsed("raft-levels"), [id]: asGame({...game, best})};
+  store("raft-levels", JSON.stringify(games));
 }
 
 /** Stores a win, unless the stored one is of a later edition, or of the same and no longer. */
