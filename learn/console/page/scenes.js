@@ -115,7 +115,7 @@ function close() {
   $("scenes-button").focus();
 }
 
-// Shows a text, as a string or as DOM nodes, and buttons in the scene's panel. The first button
+// Shows a text, as a string or as elements, and buttons in the scene's panel. The first button
 // gets the focus, unless the learner is using another control.
 function show(text, ...more) {
   const {data, step, phase} = scene;
@@ -133,7 +133,7 @@ function show(text, ...more) {
   if (text) {
     // A screen reader says it with the first answer, which gets the focus.
     const question = tag("p", "", "", box);
-    question.append(text);
+    question.append(...[text].flat());
     question.id = "scene-text";
     if (!takesFocus || !more.length) question.setAttribute("role", "status");
     choice.setAttribute("role", "group");
@@ -307,13 +307,12 @@ function showResult() {
   }
   // The step's own text for a failure ("or") is more specific than that of failureOfNode().
   const failure = step.or && isShown(step.or[0], scene) ? step.or[1] : failureOfNode();
-  const text = new DocumentFragment();
+  const text = [tag("span", fill(failure || step.then))];
   if (guess) {
-    tag("span", `${guess.question} `, "asked", text);
     // A failure is not what the scene's question expects, so it has no right answer.
-    tag("span", `You said “${guess.answer}”${failure ? "." : judgementOf(guess)} `, "guess", text);
+    text.unshift(tag("span", `${guess.question} `, "asked"),
+      tag("span", `You said “${guess.answer}”${failure ? "." : judgementOf(guess)} `, "guess"));
   }
-  tag("span", fill(failure || step.then), "", text);
   const isLast = scene.step + 1 === data.steps.length;
   show(text, button(!isLast ? "Continue"
     : view.isSaved ? "Replay" : "Next", nextStep, "go"));
