@@ -1,6 +1,6 @@
 // Computes the positions in a picture of a cluster. Nodes stand on an ellipse. A node
-// that joins later takes the widest gap, so the others keep their places. A node's "words" are
-// its labels. Sizes are in pixels.
+// that joins later takes the widest gap, so the others keep their places, unless the picture
+// is too small for that. A node's "words" are its labels. Sizes are in pixels.
 
 // `isHigh` marks a node in the upper part of the ellipse, except at its very top.
 /** @typedef {{x: number, y: number, isHigh?: boolean}} Point */
@@ -8,6 +8,14 @@
 /** @typedef {{length: number, at: (part: number) => Point}} Way */
 
 const TURN = 2 * Math.PI;  // A full circle.
+const UNEVEN_MAX = 5;  // In a small picture, the labels of more nodes fit only if gaps are equal.
+
+// Returns the angle of each id, with equal gaps. No node stands at the bottom, where its labels
+// would cross its links.
+function evenAngles(ids) {
+  const shift = ids.length % 2 ? 0 : 0.5;
+  return new Map(ids.map((id, i) => [id, ((i + shift) / ids.length - 0.25) * TURN]));
+}
 
 export class Layout {
   width = 0;
@@ -40,8 +48,8 @@ export class Layout {
     const high = height / 2 - radius - (isSmall ? 24 : 22);
     // Words beside a node need more room than words below it.
     this.#findAngles(ids, size, isSmall ? wide : wide / 2, high);
-    const spots = {};
-    for (const [id, angle] of this.#angles) {
+    const spots = {}, isCrowded = isSmall && this.#angles.size > UNEVEN_MAX;
+    for (const [id, angle] of isCrowded ? evenAngles(this.#clockwise()) : this.#angles) {
       spots[id] = {x: width / 2 + wide * Math.cos(angle),
         y: height / 2 - (isSmall ? 8 : 6) + high * Math.sin(angle),
         isHigh: Math.sin(angle) < -0.25 && Math.abs(Math.cos(angle)) > 0.1};
@@ -109,14 +117,18 @@ export class Layout {
       (id) => founders.includes(id) || ids.includes(id));
     if (!isOld) {
       this.#laidFounders = `${founders}`;
-      // No node stands at the bottom, where its labels would cross its links.
-      const shift = founders.length % 2 ? 0 : 0.5;
-      this.#angles = new Map(founders.map((id, i) =>
-        [id, ((i + shift) / founders.length - 0.25) * TURN]));
+      this.#angles = evenAngles(founders);
     }
     for (const id of ids) {
       if (!this.#angles.has(id)) this.#angles.set(id, this.#widestGap(wide, high));
     }
+  }
+
+  // Returns the ids in their order around the ellipse, from the first founder on.
+  #clockwise() {
+    const [first] = this.#angles.values();
+    const turned = (id) => (this.#angles.get(id) - first + TURN) % TURN;
+    return [...this.#angles.keys()].sort((a, b) => turned(a) - turned(b));
   }
 
   // Returns the angle in the middle of the widest gap between two neighbours.
