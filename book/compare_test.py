@@ -61,6 +61,20 @@ class CompareTest(SiteTest):
             f"{SEEN % 'td.add'}.filter((one) => one.getBoundingClientRect().bottom < innerHeight)"
             ".map((one) => one.textContent).join()"))
 
+    def test_a_part_marks_the_lines_of_earlier_parts_and_where_it_leaves_lines_out(self):
+        self.browser.driver.get(self.site + "diff/6.html#part2")
+        self.says("#part2 .about", "The left side is the earlier stage with the earlier parts")
+        left = "[...document.querySelectorAll('#part2 td:nth-child(2):nth-last-child(3)%s')]"
+        self.assertEqual({"earlier"}, set(self.browser.value(
+            f"{left % ''}.filter((one) => /set_leader/.test(one.textContent) && "
+            "one.className !== 'none').map((one) => one.className)")))
+        self.assertIn("that a later part adds", self.find("#part2 .skipped").text)
+        # Within a table, the line numbers of each side have no gap.
+        self.assertEqual([], self.browser.value("""[...document.querySelectorAll("#part2 table")]
+          .flatMap((table) => [1, 3].map((column) => [...table.querySelectorAll(
+            `td:nth-child(${column})`)].map((one) => Number(one.textContent)).filter(Boolean)))
+          .filter((numbers) => numbers.some((number, i) => number !== numbers[0] + i))"""))
+
     def test_membership_comes_first_and_one_entry_leads_to_the_code_for_operators(self):
         self.browser.driver.get(self.site + "diff/8.html")
         self.says("#parts [aria-current]", "1: Two majorities")

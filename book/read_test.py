@@ -170,6 +170,12 @@ class ReadTest(SiteTest):
                 self.assertIn(anchor, address, words)
         self.assertEqual({""}, set(self.first_results(["§5.42", "5.4.9", "Figure 80"]).values()))
 
+    def test_a_search_for_a_chapter_or_a_detour_begins_with_it(self):
+        pages = {"chapter 6": "stage6_election/README", "Chapter 0": "stage0_kv/README",
+                 "chapter8": "stage8_membership/README", "detour 1": "docs/detour_stream"}
+        for words, address in self.first_results(pages).items():
+            self.assertIn(f"/{pages[words]}.html#", address)
+
     def test_a_search_finds_other_words_with_numbers_as_text(self):
         first = self.first_results(["S1", "127.0.0", "--ttl-s 5", "§5"])
 

@@ -48,6 +48,8 @@ live_test() {
     the_programs_card_explains_a_replay_and_can_start_over \
     each_node_is_seen_on_each_screen_from_the_first_frame_on \
     a_scene_leads_to_the_next_one_and_is_marked_as_played \
+    the_front_page_shows_the_code_that_it_offers \
+    a_reload_or_back_returns_to_the_front_page_and_its_next \
     each_control_of_speed_says_what_it_slows a_page_that_is_opened_as_a_file_says_what_it_needs
 }
 

@@ -257,6 +257,28 @@ class WalkTest(SiteTest):
         self.find(".committed")
         self.assertEqual(["cluster", "level-2", "level-6", "6.5"], self.done())
 
+    def test_an_address_with_an_unknown_name_says_so(self):
+        for address, words in [("write/?exercise=9.9", "no exercise \u201c9.9"),
+                               ("write/hunt.html?hunt=99", "no hunt \u201c99"),
+                               ("playground/?mission=nothing", "no mission \u201cnothing"),
+                               ("playground/?stage=1", "no stage \u201c1")]:
+            self.browser.driver.get(self.site + address)
+            self.assertIn(words, self.find(".unknown").text)
+            self.assertEqual([], self.browser.off_screen(".unknown"))
+
+    def test_arrow_keys_go_through_a_menu_of_pages_and_enter_opens_one(self):
+        for address, menu in [("write/?exercise=6.4", "steps"), ("playground/?stage=6", "places"),
+                              ("live/?stage=6", "stages")]:
+            self.browser.driver.get(self.site + address)
+            wanted = self.browser.wait_for(f"{menu}.options[{menu}.selectedIndex + 2].value")
+            self.browser.value(f"(window.isOld = true, {menu}.focus())")
+
+            self.browser.press(headless.Keys.ARROW_DOWN, headless.Keys.ARROW_DOWN)
+            self.assertEqual([True, wanted], self.browser.value(f"[window.isOld, {menu}.value]"))
+
+            self.browser.press(headless.Keys.ENTER)
+            self.browser.wait_for(f"!window.isOld && {menu}.value === {json.dumps(wanted)}")
+
     def test_the_editor_has_each_step_that_it_lists(self):
         offered = [one["id"] for file in ("exercises", "hunts") for one in json.loads((SITE / f"write/{file}.json").read_bytes())]
         listed = [one["id"] for one in json.loads((SITE / "write/steps.json").read_bytes())]

@@ -151,6 +151,80 @@ class ConsoleCases(headless.PageTest):
         self.assertTrue(browser.value(
             "document.activeElement === old[old.length - 1]"))
 
+    def begin_scene(self, title: str) -> None:
+        """Begins the scene whose title starts with `title`, without slow motion."""
+        self.browser.click("#pace input")
+        self.browser.click("#scenes-button")
+        self.browser.wait_for("[...document.querySelectorAll('#scene li button')].filter((one) => "
+                              f"one.textContent.startsWith('{title}')).map((one) => one.click())"
+                              ".length")
+
+    def act_on(self, node: int, key: str, outcome: str) -> None:
+        """Presses a key for a node, and waits until its card matches `outcome`."""
+        self.browser.press(str(node), key)
+        self.browser.wait_for(f"/Node {node}, .*{outcome}/s.test({text_of('node')})")
+
+    def test_a_command_that_has_failed_does_not_spoil_a_later_scene(self) -> None:
+        self.open(console_process.STAGES[-1])
+        for node in 1, 2, 3:
+            self.act_on(node, "x", "killed")
+        self.assertRegex(self.browser.ask("put n 1"), "^(failed|outcome unknown)")
+
+        self.begin_scene("The leader dies")
+
+        self.assertIn("leads", self.play_scene(steps_max=1))
+
+    def test_a_wrong_guess_is_shown_with_its_question_and_the_right_answer(self) -> None:
+        self.open(console_process.STAGES[-1])
+        self.begin_scene("A write to a leader that is cut off")
+        self.play_scene(steps_max=1)
+
+        self.browser.click("#scene div button", 1)  # "No"
+
+        self.browser.wait_for("scene.dataset.phase === 'told'", 90)
+        self.assertRegex(self.browser.value(text_of("scene-text")), r"Is the write there\? "
+                         r"You said \u201cNo\u201d, but the right answer is \u201cYes\u201d\. Node")
+
+    def test_the_cluster_fails_over_after_a_scene_with_long_timeouts(self) -> None:
+        self.open(console_process.STAGES[-1])
+        browser, headline = self.browser, text_of("headline")
+        self.begin_scene("Figure 8")
+        self.play_scene(steps_max=2)  # Node 1 is dead, and node 5 leads.
+
+        browser.click("#scene h2 button")
+
+        browser.wait_for(f"/Nodes 2, 3 and 4 restarted/.test({text_of('command')})")
+        # The scene's timeout would also end before a wait does, so the test asks the nodes.
+        browser.wait_for("import('./recording.js').then(({recording: {last: {nodes}}}) => "
+                         "[2, 3, 4, 5].every((id) => nodes[id].timeout[1] === 600))")
+        leader = browser.wait_for(f"{headline}.match(/^Node (.) leads/)?.[1]")
+        self.act_on(int(leader), "x", "killed")
+        browser.wait_for(f"/^Node [^{leader}] leads/.test({headline})")
+
+    def test_a_node_stays_cut_off_when_a_machine_joins_and_all_links_heal_at_once(self) -> None:
+        self.open(console_process.STAGES[-1])
+        browser, cut = self.browser, "document.querySelectorAll('#picture .link.cut').length"
+        browser.click("#pace input")  # turns slow motion off
+        self.act_on(2, "i", "Heali")
+
+        browser.click("[data-act=join]")
+        browser.wait_for(f"{cut} === 5 && /Heali/.test({text_of('acts')})")
+        browser.press("i")
+        browser.wait_for(f"{cut} === 0 && heal.disabled")
+
+        for node in 2, 3:
+            self.act_on(node, "i", "Heali")
+        browser.wait_for(f"{cut} === 9")
+        browser.click("#heal")
+        browser.wait_for(f"{cut} === 0 && heal.disabled")
+
+    def test_help_lists_the_commands_that_the_page_can_run(self) -> None:
+        self.open(console_process.STAGES[-1])
+        self.browser.value("(line.value = 'help', client.requestSubmit())")
+        listed = self.browser.wait_for("document.querySelector('dialog[open]').innerText")
+        self.assertRegex(listed, "(?s)get K.*cas K EXPECTED NEW.*remove-member ID")
+        self.assertNotIn("watch", listed)
+
     def test_scenes(self) -> None:
         for stage in console_process.STAGES:
             self.open(stage)

@@ -29,9 +29,13 @@ class Console:
         self.ports = Ports()
         self.base = self.ports.base
         self.temporary = tempfile.TemporaryDirectory()  # for the data that the cluster keeps
+        self.options = options
+        self._start()
+
+    def _start(self) -> None:
         self.process = Process(
-            [os.path.join(stage, self.server), "--console", "--base-port",
-             str(self.base), *options],
+            [os.path.join(self.stage, self.server), "--console", "--base-port",
+             str(self.base), *self.options],
             log=pathlib.Path(self.temporary.name, "stdout"), stderr=None,
             env={**os.environ, "TMPDIR": self.temporary.name})
         found = self.process.prints_before_exit(r"^(http://127\.0\.0\.1:(\d+)/#(\w+))\n")
@@ -51,6 +55,12 @@ class Console:
         status = self.process.stop(signal.SIGINT, DEADLINE_S)
         self.ports.release()
         return status
+
+    def restart(self) -> None:
+        """Stops the cluster, and starts a new one on the same ports."""
+        self.process.stop(signal.SIGINT, DEADLINE_S)
+        pathlib.Path(self.temporary.name, "stdout").unlink()
+        self._start()
 
     def ask(self, method: str, path: str, body: object = None,
             **headers: str | None) -> tuple[int, Any, Any]:

@@ -224,11 +224,11 @@ class PageTest(unittest.TestCase):
         self.assertEqual([error for error in self.browser.errors()
                           if "400 (Bad Request)" not in error], [])
 
-    def play_scene(self, number: int | None = None) -> str:
+    def play_scene(self, number: int | None = None, steps_max: int | None = None) -> str:
         """Plays one of the console's scenes, and answers each of its questions correctly.
 
-        `number` is the scene's position in the list; None is for a saved page, which has only one
-        scene. Returns the text of the last step.
+        `number` is the scene's position in the list; None is for a scene that has begun, as on a
+        saved page. Returns the text of the last step, which `steps_max` makes an earlier one.
         """
         browser = self.browser
         scene = "document.getElementById('scene').dataset"
@@ -249,7 +249,7 @@ class PageTest(unittest.TestCase):
             text = browser.value(text_of("scene"))
             self.assertEqual(phase, "told", text)
             self.assertNotRegex(text, "the right answer is|undefined|\\?\\?")
-            steps = browser.value(
+            steps = steps_max or browser.value(
                 "document.querySelectorAll('#scene .dots i').length")
             browser.click("#scene div button")
             step += 1
