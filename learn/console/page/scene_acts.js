@@ -57,7 +57,7 @@ scene);
 
 const timeoutOf = (word) => word === "lenient" ? LENIENT_TIMEOUT : word;
 
-const retimed = new Set();  // The nodes to which a scene has given an unusual election timeout.
+const retimed = new Set();  // The nodes that a scene keeps running with an unusual timeout.
 
 function noteTimeout(id, word) {
   const isUsual = !word || timeoutOf(word) === cluster.info.election_timeout_ms.join(":");
@@ -86,7 +86,7 @@ async function actOnNode(what, [node, timeout], scene) {
   const id = nodeOf(node, scene);
   const result = await call("POST", `nodes/${id}/${what}`,
     {election_timeout_ms: timeoutOf(timeout)});
-  if (what === "restart") noteTimeout(id, timeout);
+  if (what === "kill" || what === "restart") noteTimeout(id, timeout);
   await waitUntil(
     () => recording.last.nodes[id]?.process === STATES[what], scene);
   return result;
@@ -181,7 +181,7 @@ export const act = (line, scene) => inTurn(() => perform(line, scene));
 export const restoreTimeouts = () => inTurn(async () => {
   const restarted = [];
   for (const id of [...retimed].sort()) {
-    // This fails for a node that is down, which gets the usual timeout at its next start anyway.
+    // This fails if the learner has killed the node, whose next start has the usual timeout.
     const isKilled = await call("POST", `nodes/${id}/kill`).then(() => true, () => false);
     if (!isKilled) continue;
     await call("POST", `nodes/${id}/restart`, {});
