@@ -105,7 +105,8 @@ def sections_of(new, groups, url_of):
         links = links_of(new, part, url_of) if part else ""
         if part and part.number > 1:
             about += (" The left side is the earlier stage with the earlier parts. The stage "
-                      'itself lacks <span class="earlier">their lines</span>, which have no number.')
+                      'itself lacks <span class="earlier">their lines</span>, which have no '
+                      "number.")
         yield (f"part{part.number - 1}" if part else "part-none", title.removeprefix("Part "),
                f'<h2>{title}</h2>\n<p>{links}</p><p class="about">{about}</p>\n'
                + "\n".join(map(file_html, files)))
