@@ -162,7 +162,7 @@ class KeptTest(SiteTest):
         first, second = site.more_raft()[:2]
         self.open(site.CLOSING, "[data-way=more] .next").click()
         self.says("#title", first.title)
-        self.click("#onward[class=''], a.next")  # Skips the step.
+        self.click("#next a")  # Skips the mission.
         self.says("#title", second.title)
 
         source = self.site
