@@ -22,16 +22,6 @@ _COMMANDS = re.compile(r"^## Run it in 60 seconds\n(.*?)(?=^## |^\*\*Predict|^<p
 _DIAGRAMS = {"full-buffers": "buffer"}
 _TOCTREE = "\n```{toctree}\n:hidden:\n:glob:\n%s\n\n%s\n```\n"
 TESTS_OF_STAGES = _TOCTREE % ("", "../stage*/TESTS")  # The menu folds them into one entry.
-# Pages that the table in docs/README.md leaves out, by their group.
-_UNLISTED = {
-    "Networks": ["common/net/README"],
-    "Testing": ["tests/*", "tests/playground/README", "tests/sim/README"],
-    "Reference": [
-        "operations/own_program", "stage*/EXTRAS",
-        "book/scenes", "learn/levels/README", "learn/practice/exercises/README", "common/README",
-        "learn/README", "book/README", "tools/README", "library/README", "docs/README",
-        "packaging/README", "third_party/README", "examples/README", "examples/*/*"],
-}
 
 
 def with_steps(name: str, page: str) -> str:
@@ -103,16 +93,15 @@ def _folded(chapter: str) -> str:
 
 
 def menu() -> str:
-    """Returns a Sphinx toctree for each group of the table in docs/README.md. A group begins with
-    the pages of the path, in their order. Sphinx warns about a page that is in no toctree."""
-    trees = ""
-    index = (site.COURSE.root / "docs/README.md").read_text(encoding="utf-8")
-    groups = re.findall(r"^\| \*\*(\w+)\*\*(.*?)(?=^\| \*\*|\Z)", index, re.MULTILINE | re.DOTALL)
-    for group, rows in groups:
-        on_path = [step.page for step in site.path() if step.stretch and step.subject == group.lower()]
-        listed = [posixpath.normpath(f"docs/{link}") for link in re.findall(r"\]\((\S+)\)", rows)]
-        pages = re.findall(r"(\S+)\.md", " ".join(on_path + listed))
-        pages = list(dict.fromkeys([page for page in pages if "EXTRAS" not in page] + _UNLISTED.get(group, [])))
-        map_first = sorted(pages, key=lambda page: f"{page}.html" != site.MAP)
-        trees += _TOCTREE % (f":caption: {group}", "\n".join(map_first))
-    return trees
+    """Returns a Sphinx toctree for each section of the index, docs/README.md, with the pages that
+    the section links to. Sphinx warns about a page that is in no toctree."""
+    groups: dict[str, list[str]] = {}
+    for block in markdown.parse((site.COURSE.root / "docs/README.md").read_text(encoding="utf-8")):
+        if block.level == 2:
+            pages = groups[block.text] = []
+        for link in markdown.links(block):
+            if not link.endswith("/TESTS.md"):  # TESTS_OF_STAGES has these.
+                pages.append(posixpath.normpath(f"docs/{link}").removesuffix(".md"))
+    groups["To look up"].append("docs/README")
+    return "".join(_TOCTREE % (f":caption: {caption}", "\n".join(pages))
+                   for caption, pages in groups.items())

@@ -102,10 +102,12 @@ class ReadTest(SiteTest):
         browser.press(headless.Keys.ARROW_RIGHT)
         browser.wait_for("/stage7/.test(location.href)")
 
-    def test_the_menu_has_four_groups_and_a_search(self):
+    def test_the_menu_has_the_groups_of_the_index_and_a_search(self):
         self.open("README.html")
         self.click("#menu summary")
-        self.assertEqual(["Raft", "Networks", "Testing", "Reference"], self.browser.value(
+        groups = ["For a learner", "Lessons", "Optional projects", "To look up", "For a teacher",
+                  "For an operator", "For a maintainer"]
+        self.assertEqual(groups, self.browser.value(
             f"{SEEN % '.pages .caption'}.map((one) => one.textContent)"))
         self.find("header input").send_keys("backpressure", headless.Keys.ENTER)
         self.find('#search-results a[href*="detour_stream.html#a-frozen-follower"]')
