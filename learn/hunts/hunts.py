@@ -12,6 +12,7 @@
                                for your checker of hunt 9
 
 Your files are in mine/hunts/. Delete one to start over. See docs/hunts.md.
+Outside a terminal, a hunt gives one verdict, and exits with 0 if it is done.
 """
 import concurrent.futures
 import dataclasses

@@ -1,6 +1,6 @@
 """Loads the sequence of hunts from hunts.bzl, and manages the learner's file for each hunt.
 
-docs/hunts.md describes the hunts."""
+Each file in tasks/ opens with the description of its hunt."""
 from __future__ import annotations
 
 import dataclasses

@@ -62,10 +62,9 @@ class LadderTest(unittest.TestCase):
             self.assertLess(len(hunt.start), len(hunt.solution))
             self.assertNotRegex(hunt.start + hunt.solution, r"// (solution|end)\n")
 
-    def test_the_page_leads_through_each_hunt(self):
-        page = (ROOT / "docs/hunts.md").read_text(encoding="utf-8").lower()
+    def test_each_file_opens_with_its_task(self):
         for hunt in ladder.HUNTS:
-            self.assertIn(f"## hunt {hunt.label.lower()}: {hunt.title.lower()}\n", page)
+            self.assertRegex(hunt.start, rf"\A// Hunt {hunt.label}: .+\n//\n// \w")
 
     def test_a_file_that_is_there_is_not_changed(self):
         self.work.begin(FIRST).write_text("mine")
