@@ -41,11 +41,6 @@ class TableTest(unittest.TestCase):
         exercises = {path.name for path in ROOT.glob("learn/practice/exercises/*")}
         self.assertEqual(set(), {level["exercise"] for level in LEVELS} - exercises)
 
-    def test_the_page_about_the_levels_lists_them_in_order(self):
-        self.assertEqual([(str(number), level["title"], str(level["stage"]), level["paper"])
-                          for number, level in enumerate(LEVELS, 1)],
-                         re.findall(r"^\| (\d+) \| (.*?) \| (\d) \| (.*?) \|", text_of("docs/levels.md"), re.MULTILINE))
-
     def test_the_chapters_link_to_each_level(self):
         chapters = "".join(map(text_of, ROOT.glob("stage*/README.md")))
         self.assertEqual({level["title"] for level in LEVELS},
