@@ -4,10 +4,7 @@ Real servers of stages 6, 7 and 8 run with the learner's functions through three
 scripts of finale_acts.py. Then the learner's linearizability checker judges the clients' history.
 The learner has written that checker in hunt 9.
 
-Where the learner has written nothing, the course's code runs, and the output says so. A function
-that is written but has not passed its exercise runs too, unless --done-only is given.
-
-One run can't prove a function right. So the finale is done only if its exercises are done.
+_HELP says whose code runs, and when the finale is done.
 """
 import contextlib
 import dataclasses
@@ -19,7 +16,7 @@ from learn.hunts.recordings import Operation
 from learn.path import chaos_run, table
 from learn.path.finale_acts import ACTS, Act
 from learn.practice import functions, play, written
-from learn.practice.course import Exercise, Failure, in_one_program
+from learn.practice.course import Course, Exercise, Failure, in_one_program
 from learn.practice.kits import Bazel, BuildError, Kits, Workbench
 from learn.practice.mine import Mine, write_atomically
 from learn.practice.progress import Progress, State
@@ -34,10 +31,33 @@ _PATRONI = ("Let it fail over a real PostgreSQL, with Patroni", "examples/patron
 # The ids of the exercises that are on the path; the others are optional.
 _PATH_EXERCISES = {row.name for length in table.LENGTHS.values() for rows in length.values()
                    for row in rows if row.kind == "exercise"}
+_HELP = f"""\
+./practice play finale [{_DONE_ONLY}]
+
+Real servers run your functions through three acts, while clients put and get:
+
+{{acts}}
+
+Your checker of hunt 9 then judges what the clients saw, and the course's
+checker verifies each of its verdicts. The finale fails if a node ends by
+itself, the cluster makes no progress for a minute, both sides of a partition
+commit, a history is not linearizable, or your checker errs.
+
+The course's code stands in for what you have not written. A function or
+checker that is written but not done runs too, unless you add {_DONE_ONLY}.
+
+One run can't prove a function right. So the finale gets its tick only if each
+of your functions in it is done, and so are the path's exercises of these
+stages. For some of those, it also accepts smaller ones:
+
+{{smaller}}"""
 
 
 def main(mine: Mine, terminal: Terminal, options: list[str]) -> int:
     """Returns the exit status, which is 0 if Finale.run() returns true."""
+    if options in (["-h"], ["--help"], ["help"]):
+        print(_help(mine.course))
+        return 0
     if options not in ([], [_DONE_ONLY]):
         raise Failure(f"the finale takes only {_DONE_ONLY}")
     print("Building the finale's three servers and its checker.", flush=True)
@@ -48,6 +68,15 @@ def main(mine: Mine, terminal: Terminal, options: list[str]) -> int:
     except BuildError as error:
         raise Failure(f"the finale does not build:\n{error}") from None
     return 0 if Finale(mine, terminal, is_done_only=bool(options)).run(acts, checker_kits) else 1
+
+
+def _help(course: Course) -> str:
+    stages = [play.stage_of(course, act.stage) for act in ACTS]
+    return _HELP.format(
+        acts="\n".join(f"  {act.title}, on stage {act.stage}" for act in ACTS),
+        smaller="\n".join(f"  {' and '.join(one.replaces)} in place of {one.id}"
+                          for one in course.exercises
+                          if one.id in _PATH_EXERCISES and one.replaces and one.stage in stages))
 
 
 class Finale:

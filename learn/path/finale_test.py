@@ -74,6 +74,16 @@ class FinaleTest(unittest.TestCase):
         for pattern in patterns:
             self.assertRegex(printed, pattern)
 
+    def test_the_help_names_the_acts_and_the_smaller_exercises_that_count(self):
+        with contextlib.redirect_stdout(io.StringIO()) as text:
+            status = finale.main(self.mine, Terminal(), ["--help"])
+
+        self.assertEqual(0, status)
+        self.assertEqual(
+            ["Elections, on stage 6", "Snapshots, on stage 7", "Membership changes, on stage 8",
+             "6.2 and 6.6 in place of 6.14", "7.10 in place of 7.12", "8.1 in place of 8.15"],
+            [line.strip() for line in text.getvalue().splitlines() if line.startswith("  ")])
+
     def test_the_learners_functions_of_three_stages_pass_and_are_named(self):
         self.write_all_of_the_path("6", "7", "8")
         self.write("0.3", is_done=True)

@@ -12,7 +12,7 @@
   ./practice again [6.4]     starts one over; by default one whose solution you saw
   ./practice hunt [1]        you write the tests: see ./practice hunt --help
   ./practice play 6 [...]    starts stage 6 with your functions in it
-  ./practice play finale     your Raft survives crashes and partitions, and your checker judges it
+  ./practice play finale     the last step: see ./practice play finale --help
   ./practice playground 6    a simulated cluster of stage 6: you kill, cut and nominate
   ./practice mission [NAME]  such a cluster, with a goal to reach
   ./practice break [NAME]    shows what one mistake does to a real cluster
@@ -22,7 +22,8 @@
   ./practice server COMMAND  tests a server (likewise: client, relay): see docs/own_network.md
 
 Your solutions are in mine/, your own git repository. A `git pull` of the
-course leaves it alone.
+course leaves it alone. Outside a terminal, ./practice gives one verdict on the
+next exercise, and exits with 0 if that is done.
 """
 import contextlib
 import functools
