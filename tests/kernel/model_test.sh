@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # The same calls give the same results on Linux and in the model: see scenes.h.
+# No scene has a signal or EMFILE, so there the model is not compared.
 set -euo pipefail
 
 on_linux=$(tests/kernel/scenes_on_linux)
