@@ -20,6 +20,7 @@ layer(
     files = [
         "client_guarantees",
         "crashes",
+        "details",
         "elected_leader_missions",
         "fixed_leader_missions",
         "guarantees",

@@ -78,6 +78,7 @@ class Report(TypedDict):
     story: list[dict[str, str]]  # sentences, each under the key "text"
     answers: list[Answer]
     help: list[dict[str, str]]  # each with the keys "form" and "meaning"
+    details: str  # of "help COMMAND", with a line for each paragraph
     cluster: Cluster
     verdict: Verdict
     is_forced: bool

@@ -67,7 +67,7 @@ constexpr Usage kUsages[] = {
     {Verb::kUndo, "undo",
      "takes back the last command", "undo"},
     {Verb::kHelp, "help",
-     "shows this list", "help"},
+     "shows this list; help cut explains one command", "help"},
 };
 // clang-format on
 

@@ -1,6 +1,6 @@
 // Parses the playground's commands, such as "put color red at 2", into Actions.
-// docs/playground.md is the manual of this language. The parser knows no
-// cluster, so actions.h checks whether a node exists or is running.
+// The command "help" explains this language. The parser knows no cluster, so
+// actions.h checks whether a node exists or is running.
 #pragma once
 
 #include <cstdint>

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <set>
 
+#include "learn/playground/details.h"
 #include "tests/sim/parts/sim_random.h"
 #include "tests/support/equal.h"
 #include "tests/support/seeds.h"
@@ -235,6 +236,26 @@ TEST(each_example_of_the_help_is_right_from_its_first_stage_on) {
     CPPUNIT_ASSERT(mistake_in(example, usage.first_stage - 1).find(needs) !=
                    std::string::npos);
   }
+}
+
+TEST(each_command_has_details_in_each_of_its_stages) {
+  for (int stage = 2; stage <= kLastStage; ++stage) {
+    for (const Usage& usage : usages_in(stage)) {
+      CPPUNIT_ASSERT_MESSAGE(std::string(usage.form),
+                             !details_of(usage.verb, stage).empty());
+    }
+  }
+}
+
+TEST(details_say_only_what_holds_in_the_stage) {
+  ASSERT_EQUAL(
+      "A node that runs is killed first.\n"
+      "Nodes have no disks, so a restart empties them.",
+      details_of(Verb::kRestart, 2));
+  ASSERT_EQUAL(
+      "A node that runs is killed first.\n"
+      "A node keeps only what its disk has.",
+      details_of(Verb::kRestart, 3));
 }
 
 TEST(a_line_has_commands_and_a_comment) {

@@ -135,6 +135,16 @@ class PlaygroundTest(unittest.TestCase):
         self.assertLessEqual(len(lines) + 3 + len(["prompt"]), 24)
         self.assertLess(max(map(len, lines)), 80)
 
+    def test_the_help_of_one_command_has_its_details_and_fits_the_window(self):
+        self.start()
+
+        self.assertIn("to freeze a node, cut it off", self.said("help cut"))
+        self.assertNotIn("freeze", self.said("help"))
+        for command in "put", "cas", "nominate", "cluster", "help":
+            lines = self.shown(f"help {command}").splitlines()
+            self.assertLessEqual(len(lines) + len(["prompt"]), 24)
+            self.assertLess(max(map(len, lines)), 80)
+
     def test_a_new_table_replaces_the_old_one_but_not_the_story(self):
         self.start()
         self.terminal.can_clear = True

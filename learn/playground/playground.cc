@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "learn/playground/actions.h"
+#include "learn/playground/details.h"
 #include "learn/playground/shows.h"
 #include "learn/playground/stage.h"
 
@@ -97,6 +98,7 @@ Report Playground::help(const std::string& command,
     if (judge_ && !judge_->permits(usage.verb)) continue;
     report.help.push_back(judge_ ? judge_->permitted_part(usage) : usage);
   }
+  if (topic) report.details = details_of(*topic, kStage);
   return report;
 }
 

@@ -45,4 +45,4 @@ def _welcome(functions_phrase: str, has_elections: bool) -> str:
     first = ("No election begins until you say so: try nominate 1." if has_elections else
              "Node 1 always leads. Try: put color red")
     return (f"These nodes are simulated. They run the stage's real code, with {functions_phrase}. "
-            f"Type help for the commands, and quit to leave.\n{first}")
+            f"Type help for the commands, help cut for one of them, and quit to leave.\n{first}")

@@ -165,6 +165,7 @@ std::string json_of(const Report& report) {
       .add_objects("waves", objects_of(report.waves, wave_object))
       .add_objects("answers", objects_of(report.answers, answer_object))
       .add_objects("help", objects_of(report.help, usage_object))
+      .add("details", report.details)
       .add_json("cluster", cluster_object(report.cluster).text())
       .add_json("verdict", verdict_object(report.verdict).text())
       .add("is_forced", report.is_forced)

@@ -146,6 +146,7 @@ struct Report {
   std::vector<Wave> waves = {};  // in the order of the story
   std::vector<Answer> answers = {};
   std::vector<Usage> help = {};  // the rows that "help" prints
+  std::string details = {};  // what "help COMMAND" adds: see details.h
   ClusterView cluster = {};  // after the command
   Verdict verdict = {};  // after the command
   bool is_forced = false;  // a mission, not the player, gave the command

@@ -48,8 +48,9 @@ def _text_of(answer: Answer) -> str:
 def _help(report: Report, width: int, paint: Paint) -> list[str]:
     if not report["help"]:
         return []
-    rows = [(row["form"], row["meaning"]) for row in report["help"] if row["form"] != "help"]
-    rows.append(("quit", "leaves the playground"))
+    rows = [(row["form"], row["meaning"]) for row in report["help"]]
+    if not report["details"]:  # The whole list has no room for both help and quit.
+        rows = [*(row for row in rows if row[0] != "help"), ("quit", "leaves the playground")]
     column = len(PROMPT) + max(len(form) for form, _ in rows) + 2
     lines = []
     for form, meaning in rows:
@@ -59,4 +60,8 @@ def _help(report: Report, width: int, paint: Paint) -> list[str]:
         else:
             lines += [shown, *textwrap.wrap(meaning, width, initial_indent=" " * 6,
                                             subsequent_indent=" " * 6)]
+    margin = " " * len(PROMPT)
+    for paragraph in report["details"].splitlines():
+        lines += ["", *textwrap.wrap(paragraph, width - 1, initial_indent=margin,
+                                     subsequent_indent=margin)]
     return lines

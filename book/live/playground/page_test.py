@@ -105,6 +105,7 @@ class PlaygroundTest(Visitor):
         self.assertIn("takes back", self.type("help"))
         self.assertIn("before \"cut 1\"", self.type(headless.Keys.UP * 3 + headless.Keys.DOWN))
         self.assertIn("There is no command", self.type(headless.MARKUP))
+        self.assertIn("to freeze a node, cut it off", self.type("help cut"))
         self.check_page()
 
     def test_the_table_names_the_sides_of_a_partition(self):

@@ -5,7 +5,8 @@ import {tag} from "./dom.js";
  * Returns the new `row`, and the elements of its `sentences` and its `answers`. An answer `is_late`
  * if it is to a past command.
  */
-export function drawReport(box, {command, mistake, story, answers, help, is_forced: isForced}) {
+export function drawReport(box, report) {
+  const {command, mistake, story, answers, help, details, is_forced: isForced} = report;
   const row = tag("div", "", "report", box), [typed, ...comment] = command.split("#");
   const left = tag("div", "", "typed", row), right = tag("div", "", "caused", row);
   tag("b", typed, "", left);
@@ -19,6 +20,7 @@ export function drawReport(box, {command, mistake, story, answers, help, is_forc
   for (const {form, meaning} of help) {
     tag("p", "", "usage", right).append(tag("b", form), ` ${meaning}`);
   }
+  if (details) for (const paragraph of details.split("\n")) tag("p", paragraph, "", right);
   if (!right.firstChild) right.remove();
   return {row, sentences, answers: results};
 }
