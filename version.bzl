@@ -1,3 +1,3 @@
 """The release that this tree becomes: --version and the packages have it."""
 
-VERSION = "0.9.0"
+VERSION = "1.0.0"
