@@ -5,7 +5,7 @@
 //
 // A follower may never call the node again. So a request of that node also ends
 // the outage, without a line. But not while calls keep failing: then the link
-// works in only one direction.
+// works in only one direction. With rare calls, it counts as flaky.
 //
 // A *flaky* link has several short outages a second. So after a few of these,
 // only long outages are logged, until no call has failed for a minute.
@@ -37,6 +37,7 @@ class Outage {
       logged_reasons_.clear();
     }
     if (has_called_.exchange(false) && now >= last_failure_ + kPauseOfCalls) {
+      if (!logged_reasons_.empty()) ++short_outages_;
       began_.reset();
       logged_reasons_.clear();
     }

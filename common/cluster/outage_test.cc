@@ -78,6 +78,16 @@ TEST(a_link_that_works_in_one_direction_has_one_outage) {
   expect_lines({kFails + "refused", kResponds});
 }
 
+TEST(rare_calls_over_such_a_link_get_only_a_few_lines) {
+  for (int call = 0; call < 20; ++call) {
+    outage_.note_failure(2, "refused", now_);
+    outage_.note_request();
+    now_ += 2s;
+  }
+
+  expect_lines({kFails + "refused", kFails + "refused", kFails + "refused"});
+}
+
 // A reason is logged once per outage, so the next outage logs it again.
 TEST(each_reason_is_said_once) {
   respond_for(1s);
