@@ -86,7 +86,8 @@ Result<JsonObject> parse_response(const std::string& line) {
   static ChildProcess& parser =
       *new ChildProcess({.command = {"/usr/bin/env", "python3", "-Ic", kParser},
                          .captures_stdout = true,
-                         .has_input = true});
+                         .has_input = true,
+                         .leads_session = true});
   parser.write_input(line);
   std::string normal_form;
   if (!read_line(parser, normal_form, deadline_in_ms(60'000))) {
