@@ -18,7 +18,7 @@ import unittest.mock
 import xml.etree.ElementTree as xml
 
 from learn.own_node import exam, pack, program, starter
-from learn.own_node.raft import examiner, fuzz, replay
+from learn.own_node.raft import examiner, fuzz, progress, replay
 from learn.own_node.raft.membership_rules import SCRIPTS
 from learn.own_node.raft.node import Node
 from learn.own_node.raft.process import Process
@@ -270,6 +270,8 @@ class ExamTest(unittest.TestCase):
             [verdict] = examiner.examine(lambda: InThisProcess(RIGHT, directory), exam.read, again)
             self.assertEqual("", verdict.report)
             self.assertIn("only node", verdict.skipped)
+            self.assertIn("could not be examined: alone",
+                          progress.conclusion([verdict], ["node"], is_again=True))
 
     def test_replayed_events_fail_only_a_broken_node(self, _fsync: object) -> None:
         with tempfile.TemporaryDirectory() as directory:

@@ -41,6 +41,10 @@ def conclusion(verdicts: List[Verdict], command: List[str], is_again: bool) -> s
         return paragraphs(f"Your node fails {', '.join(broken)}.",
                           "Next: fix it, and run the examiner again. With --again before your "
                           "node's command, it examines only what has failed.")
+    skipped = [verdict.name for verdict in verdicts if verdict.skipped]
+    if is_again and skipped:
+        return paragraphs(f"These saved failures could not be examined: {', '.join(skipped)}.",
+                          "Next: run the whole exam, without --again.")
     if is_again:
         return paragraphs("No saved failure occurs again.",
                           "Next: run the whole exam, without --again.")
