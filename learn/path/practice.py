@@ -141,7 +141,11 @@ class Practice:
         last = next((one for one in self.route if one.stop == stop), None)
         if last and which in ("all", *SUBJECTS):
             return last.chapter
-        if stage := re.match(r"(\d)\.", stop):  # an exercise that was taken by its number
+        # An exercise that was taken by its number belongs to the last chapter that has it.
+        having = [one for one in self.route if one.stop in (stop, f"again-{stop}")]
+        if having:
+            return having[-1].chapter
+        if stage := re.match(r"(\d)\.", stop):  # It is off the path.
             return f"chapter-{stage[1]}"
         return (self.walk(self.route).first_open() or self.route[-1]).chapter
 
