@@ -30,9 +30,10 @@ const isLater = (time, other) => other > 0 && time > other;
 
 /**
  * `text` is the editor's code, and `at` the time of its last change. `passed` is the latest code
- * that has passed the tests. `former` has the replaced versions, the latest first.
+ * that has passed the tests. `former` has the replaced versions, the latest first. One that
+ * `isOutdone` has passed, and a later solution has taken its place.
  * @typedef {{text?: string, at: number, isDone: boolean, passed?: string,
- *   former: {text: string, at: number}[]}} Code
+ *   former: {text: string, at: number, isOutdone?: boolean}[]}} Code
  */
 
 const FORMER_MAX = 20;
@@ -43,20 +44,24 @@ function asCode(record) {
   return {text: asText(text), at: asNumber(at), isDone: isDone === true,
     passed: isDone === true ? asText(passed) : undefined,
     former: asList(former).filter((one) => asText(one?.text))
-      .map((one) => ({text: one.text, at: asNumber(one.at)}))};
+      .map((one) => ({text: one.text, at: asNumber(one.at),
+        ...(one.isOutdone ? {isOutdone: true} : {})}))};
 }
 
 export const keptCode = (id) => asCode(parsed(`write ${id}`));
 
 /**
  * Stores `code`. The texts in `replaced` become former versions, unless `code` still has them. If
- * there are too many versions, the last ones of `code.former` go.
+ * there are too many versions, the outdone ones go first, and then the last ones of `code.former`.
  * @type {(id: string, code: Code, replaced: (string | undefined)[]) => void}
  */
 function storeCode(id, code, replaced) {
   const lost = replaced.filter((text) => text?.trim() && ![code.text, code.passed].includes(text));
-  const former = [...lost.map((text) => ({text, at: Date.now()})), ...code.former]
-    .filter(({text}, place, all) => all.findIndex((one) => one.text === text) === place)
+  /** @type {Code["former"]} */
+  const versions = [...lost.map((text) => ({text, at: Date.now()})), ...code.former];
+  const former = versions
+    .filter(({text}, place) => versions.findIndex((one) => one.text === text) === place)
+    .sort((a, b) => Number(a.isOutdone ?? false) - Number(b.isOutdone ?? false))
     .slice(0, FORMER_MAX).sort((a, b) => b.at - a.at);
   store(`write ${id}`, JSON.stringify({...code, former}));
 }
@@ -74,7 +79,9 @@ export function keepText(id, text, origin = "") {
 /** Records that `text` has passed the tests. A failure is not recorded, so it undoes nothing. */
 export function keepPass(id, text) {
   const old = keptCode(id);
-  storeCode(id, {...old, isDone: true, passed: text}, [old.passed]);
+  const isOutdone = old.passed?.trim() && ![old.text, text].includes(old.passed);
+  const outdone = isOutdone ? [{text: old.passed, at: Date.now(), isOutdone: true}] : [];
+  storeCode(id, {...old, isDone: true, passed: text, former: [...outdone, ...old.former]}, []);
 }
 
 /** Keeps `text` as a former version, and leaves the editor's code alone. */

@@ -44,6 +44,14 @@ test("a second solution leaves the first one as a former version", () => {
   assert.deepEqual([keptCode("6.4").passed, formerOf("6.4")], ["second", ["first"]]);
 });
 
+test("many solutions push no draft out of the former versions", () => {
+  keepText("6.4", "a draft");
+  keepText("6.4", "the start");
+  for (let i = 0; i < 50; i++) keepPass("6.4", `solution ${i}`);
+  keepText("6.4", "another start");
+  assert.ok(formerOf("6.4").includes("a draft") && formerOf("6.4").includes("solution 48"));
+});
+
 test("a done exercise of a record without `passed` keeps its text as the solution", () => {
   useBrowser({"write 6.4": '{"text":"right","isDone":true}'});
   keepText("6.4", "wrong", "right");
