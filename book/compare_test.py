@@ -80,8 +80,8 @@ class CompareTest(SiteTest):
         self.says("#parts [aria-current]", "1: Two majorities")
         self.assertEqual(1, self.find("#parts").get_property("innerText").count("optional"))
 
-        self.browser.click("#parts a[href='#optional']")
-        self.browser.click("#optional a[href='#guard']")
+        self.browser.click('#parts a[href="#optional"]')
+        self.browser.click('#optional a[href="#guard"]')
 
         self.says("#guard h3", "guard/")
         self.says("#parts [aria-current]", "For operators")

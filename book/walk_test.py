@@ -270,6 +270,8 @@ class WalkTest(SiteTest):
         for address, menu in [("write/?exercise=6.4", "steps"), ("playground/?stage=6", "places"),
                               ("live/?stage=6", "stages")]:
             self.browser.driver.get(self.site + address)
+            if menu == "places":  # The playground takes the focus once it has loaded.
+                self.browser.wait_for("document.activeElement.matches('.prompt input')")
             wanted = self.browser.wait_for(f"{menu}.options[{menu}.selectedIndex + 2].value")
             self.browser.value(f"(window.isOld = true, {menu}.focus())")
 
