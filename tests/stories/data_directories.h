@@ -43,17 +43,16 @@ inline std::map<std::string, std::string> files_in(const std::string& path) {
   return files;
 }
 
-// Unpacks an archive of release fadf0825 from tests/parts/stored. Python does
-// that, because tar would need the package of xz.
+// Unpacks a release's archive from tests/parts/stored. Python does that,
+// because tar would need the package of xz.
 inline void unpack_stored(const std::string& name, const std::string& path) {
-  const Finished python =
-      run_to_end({"/usr/bin/env",
-                  "python3",
-                  "-m",
-                  "tarfile",
-                  "--extract",
-                  "tests/parts/stored/" + name + "_fadf0825.tar.xz",
-                  path});
+  const Finished python = run_to_end({"/usr/bin/env",
+                                      "python3",
+                                      "-m",
+                                      "tarfile",
+                                      "--extract",
+                                      "tests/parts/stored/" + name + ".tar.xz",
+                                      path});
   CPPUNIT_ASSERT_MESSAGE(python.error, python.status == ExitStatus{});
 }
 

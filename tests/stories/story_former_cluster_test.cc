@@ -31,7 +31,9 @@ const std::string kData = "a\t1\nb\t2\n";
 const std::string kRestored = "a\t1\nc\t3\nd\t4\ne\t5\n";
 
 struct Fixture : Test {
-  void setUp() override { unpack_stored("stage7_cluster", files_.path()); }
+  void setUp() override {
+    unpack_stored("stage7_cluster_fadf0825", files_.path());
+  }
 
   Words command(const std::string& program, const std::string& data) const {
     return {program,
