@@ -190,20 +190,34 @@ class KeptTest(SiteTest):
         Select(self.find("#former")).select_by_visible_text("The code that has passed")
         self.assertEqual(solution, self.code())
 
-    def test_a_link_of_release_fadf0825_opens_whole(self):
-        # That release's carryLink() made it from browser_fadf0825.json.
-        link = (STORED / "link_fadf0825.txt").read_text().strip()
-        items = json.loads((STORED / "browser_fadf0825.json").read_bytes())
+    def expect_link_opens_whole(self, release):
+        """Imports the link that a release's carryLink() has made from its stored items, and
+        returns those. learn/path/former_work_test.py has their history."""
+        link = (STORED / f"link_{release}.txt").read_text().strip()
+        items = json.loads((STORED / f"browser_{release}.json").read_bytes())
 
         self.bring(link)
 
         self.assertEqual(json.loads(items["write 6.4"])["text"], self.code())
         self.edit("4.1")
         self.says("#verdict", "You have done this exercise")
-        self.assertEqual(json.loads(items["write 4.1"])["passed"], self.code())
+        self.assertEqual(json.loads(items["write 4.1"])["text"], self.code())
         self.open("levels/#lost-message", "#board .node")
         self.says("#verdict", "Solved in 3 moves")
         self.assertCountEqual(["cluster", "level-1", "chapter-4a", "4.1"], self.done_on_map())
+        return items
+
+    def test_a_link_of_release_fadf0825_opens_whole(self):
+        self.expect_link_opens_whole("fadf0825")
+
+    def test_a_link_of_release_1_0_0_opens_whole(self):
+        items = self.expect_link_opens_whole("1.0.0")
+
+        # This release's links also have earlier versions, times, games, scenes and the way.
+        here = self.browser.value("({...localStorage})")
+        for key in "write 4.1", "write 6.4", "raft-levels", "win lost-message":
+            self.assertEqual(json.loads(items[key]), json.loads(here[key]))
+        self.assertEqual(("more", "played"), (here["way"], here["scene The leader dies"]))
 
     def test_a_friends_code_says_so_and_neither_a_key_nor_a_run_makes_it_the_visitors(self):
         link, theirs = self.friends_link("6.4")
