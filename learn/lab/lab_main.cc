@@ -65,8 +65,8 @@ int compare(const Experiment& experiment, const std::string& self) {
     print_line((is_cured ? "=== With the fix: " : "=== Without the fix: ") +
                core.difference);
     if (!core.mutant.empty()) {
-      print_line("    changed core: " + core.mutant +
-                 ", in tests/sim/mutants/mutants.bzl");
+      print_line("    changed core: " + core.mutant + ",");
+      print_line("    in tests/sim/mutants/mutants.bzl");
     }
     print_line("");
     std::fflush(stdout);
