@@ -167,7 +167,7 @@ TEST(without_a_free_descriptor_the_others_are_served) {
   HttpServer server(http_on_any_port());
   Client first(server.port());
   CPPUNIT_ASSERT_EQUAL(kA, get_a(first));
-  log_debug("");  // UBSan's first look at the log takes a descriptor
+  log_warning("a first line");  // for which UBSan takes a descriptor
   rlimit limit{};
   CPPUNIT_ASSERT_EQUAL(0, getrlimit(RLIMIT_NOFILE, &limit));
   // The one descriptor that is left is the client's.
