@@ -60,8 +60,8 @@ def parse_request(value: Any) -> Dict[str, Any]:
         raise BadResponse(f'"send" is a list of objects whose "type" is {", ".join(REQUESTS)}')
     if value.get("read_round") is None:
         value["read_round"] = 0
-    parse = parse_with_configuration if kind == "install_snapshot" else parse_fields
-    request = {"type": kind, **parse(value, REQUESTS[kind], f'in "send", {kind}')}
+    parse: Any = parse_with_configuration if kind == "install_snapshot" else parse_fields
+    request: Dict[str, Any] = {"type": kind, **parse(value, REQUESTS[kind], f'in "send", {kind}')}
     if kind == "append_entries":
         request["entries"] = [parse_with_configuration(entry, ENTRY, 'an entry in "entries"')
                               for entry in request["entries"]]
@@ -104,7 +104,7 @@ def parse_value(value: Any, wanted: type, place: str) -> Any:
         value = int(value)
     if type(value) is not wanted:
         raise BadResponse(f"{place} that is not {TYPES[wanted]}")
-    if wanted is int and not 0 <= value <= NUMBER_MAX:
+    if isinstance(value, int) and not 0 <= value <= NUMBER_MAX:
         raise BadResponse(f"{place} that is not from 0 to {NUMBER_MAX}",
                           "uses 32-bit integers" if value < 0 else "")
     return value
