@@ -1,11 +1,12 @@
 // Each call of the store holds the lock whenever it uses the map, and never
 // deadlocks. One thread is enough to show that, so no test needs luck.
+#include "tests/parts/kv_store_lock_test.h"
+
 #include <functional>
 #include <string>
 #include <vector>
 
 #include "store/kv_store.h"
-#include "tests/parts/watched_store.h"
 #include "tests/support/death.h"
 #include "tests/support/test.h"
 
