@@ -114,10 +114,10 @@ void add(SimReport& sum, const SimReport& report) {
 }
 
 void limit_time_of_run(const SimOptions& options) {
-  // A usual run takes some milliseconds. A stuck cluster's takes seconds,
-  // because it goes on until the deadline for liveness.
+  // A usual run takes some milliseconds. A stuck cluster's can take ten
+  // seconds, because it goes on until the deadline for liveness.
   const auto seconds =
-      static_cast<time_t>(kSlowdown * (10 + options.chaos_ms / 100));
+      static_cast<time_t>(kSlowdown * (30 + options.chaos_ms / 100));
   const itimerval timer{.it_interval = {},
                         .it_value = {.tv_sec = seconds, .tv_usec = 0}};
   CHECK(::setitimer(ITIMER_PROF, &timer, nullptr) == 0);
