@@ -3,9 +3,11 @@
 // says that a message was lost, because a call may fail after its request has
 // arrived.
 //
-// A follower may never call the node again. So a request of that node also ends
-// the outage, without a line. But not while calls keep failing: then the link
-// works in only one direction. With rare calls, it counts as flaky.
+// A follower may never call the node again, and so get no result. Therefore a
+// request of that node also ends the outage, without a line, provided that no
+// call fails for a second. If calls keep failing, the link works in only one
+// direction, and its outage goes on. If they fail less often, each failure
+// begins a new short outage, as on a flaky link.
 //
 // A *flaky* link has several short outages a second. So after a few of these,
 // only long outages are logged, until no call has failed for a minute.
