@@ -273,6 +273,17 @@ class ExamTest(unittest.TestCase):
             self.assertIn("could not be examined: alone",
                           progress.conclusion([verdict], ["node"], is_again=True))
 
+    def test_a_saved_change_of_members_is_skipped_for_a_node_without_it(
+            self, _fsync: object) -> None:
+        with tempfile.TemporaryDirectory() as directory, \
+                unittest.mock.patch.object(examiner, "knows_joint_consensus", return_value=False):
+            start = Node(InThisProcess(RIGHT, directory)).first_event
+            again = {"repair": [start, {"type": "change_members", "nodes": [1, 2]}]}
+
+            [verdict] = examiner.examine(lambda: InThisProcess(RIGHT, directory), exam.read, again)
+
+            self.assertEqual(examiner.NO_JOINT_CONSENSUS, verdict.skipped)
+
     def test_replayed_events_fail_only_a_broken_node(self, _fsync: object) -> None:
         with tempfile.TemporaryDirectory() as directory:
             wrong = RIGHT.replace("if match >= index}", "}")

@@ -13,7 +13,7 @@ from learn.own_node.raft.fuzz import LAST_RULE, LAST_RULE_WITH_FIXED_MEMBERS, MO
 from learn.own_node.raft.membership_rules import SCRIPTS, MembershipTest
 from learn.own_node.raft.node import Node, Program
 from learn.own_node.raft.progress import Progress
-from learn.own_node.raft.replay import Failure, replay
+from learn.own_node.raft.replay import Failure, is_about_members, replay
 from learn.own_node.raft.rules import STEPS, ScriptedTest
 from learn.own_node.verdict import Fields, Mistake, NoAnswer, Verdict, plain
 
@@ -56,7 +56,8 @@ def examine(launch: Callable[[], Program], read: Callable[[str], str],
         if again and again[name] and len(again[name][0].get("nodes", ())) == 1:
             yield Verdict(claims[name], name, "", [], skipped=ALONE)
             continue
-        if name in SCRIPTS and last_rule() != LAST_RULE:
+        needs_joint_consensus = name in SCRIPTS or (again and is_about_members(again[name]))
+        if needs_joint_consensus and last_rule() != LAST_RULE:
             yield Verdict(claims[name], name, "", [], skipped=NO_JOINT_CONSENSUS)
             continue
         try_scripts = try_membership_rule if name in SCRIPTS else try_rule

@@ -29,7 +29,6 @@ def replay(events: List[Fields], launch: Callable[[], Program], seed: int) -> Op
     node = Node(launch())
     node.first_event = {**events[0], "directory": node.program.directory}
     joining = nodes_of_changes(events)
-    is_about_members = bool(joining) or events[0]["id"] not in events[0]["nodes"]
     senders = {event["from"] for event in events if "from" in event}
     spares = {events[0]["id"], *joining, *senders} - {*events[0]["nodes"]}
     conversation = Conversation(node, sorted(spares))
@@ -38,8 +37,6 @@ def replay(events: List[Fields], launch: Callable[[], Program], seed: int) -> Op
             if event["type"] == "start":
                 node.first_event["seed"] = event["seed"] - 1 + seed  # start() adds one.
                 conversation.start()
-                if is_about_members and not conversation.knows_joint_consensus:
-                    return None
             elif is_possible(event, conversation.judge):
                 conversation.tell(event)
             conversation.take_requests()  # Discards the node's RPCs: `events` has their results.
@@ -48,6 +45,13 @@ def replay(events: List[Fields], launch: Callable[[], Program], seed: int) -> Op
     finally:
         node.program.kill()
     return None
+
+
+def is_about_members(events: List[Fields]) -> bool:
+    """Returns whether only a node that knows joint consensus can replay these events."""
+    joins_later = any(event["type"] == "start" and event["id"] not in event["nodes"]
+                      for event in events)
+    return joins_later or bool(nodes_of_changes(events))
 
 
 def nodes_of_changes(events: List[Fields]) -> Set[int]:
