@@ -115,10 +115,10 @@ def main(words: List[str]) -> int:
 def events_of(file: pathlib.Path) -> List[Fields]:
     """Reads a saved failure, which has one JSON object on each line."""
     try:
-        return [json.loads(line) for line in utf8.decode(file.read_bytes()).splitlines() if line]
+        lines = utf8.decode(file.read_bytes()).splitlines()
+        return [json.loads(line) for line in lines if line.strip()]
     except ValueError as error:
-        print(f"{file} is not a file of events: {error}", file=sys.stderr)
-        return []
+        sys.exit(f"{file} is not a file of events: {error}. Correct it, or remove it.")
 
 
 def own_command() -> str:

@@ -284,6 +284,35 @@ class ExamTest(unittest.TestCase):
 
             self.assertEqual(examiner.NO_JOINT_CONSENSUS, verdict.skipped)
 
+    def test_saved_events_without_a_first_start_are_not_called_cured(self, _fsync: object) -> None:
+        with tempfile.TemporaryDirectory() as directory:
+            start = Node(InThisProcess(RIGHT, directory)).first_event
+            for name, events, reason in [
+                    ("node-1", [{**start, "restart": True}], "begin with a restart"),
+                    ("one_vote", [{"type": "tick"}, start], 'begin with "start"'),
+                    ("node-1", [], 'begin with "start"')]:
+                [verdict] = examiner.examine(lambda: InThisProcess(RIGHT, directory), exam.read,
+                                             {name: events})
+
+                self.assertIn(reason, verdict.skipped)
+
+    def test_a_program_that_did_not_start_is_examined_again(self, _fsync: object) -> None:
+        with tempfile.TemporaryDirectory() as directory:
+            [verdict] = examiner.examine(lambda: InThisProcess(RIGHT, directory), exam.read,
+                                         {"late_candidate": []})
+
+            self.assertEqual(("", ""), (verdict.report, verdict.skipped))
+
+    def test_a_damaged_file_of_events_is_refused(self, _fsync: object) -> None:
+        with tempfile.TemporaryDirectory() as directory:
+            file = pathlib.Path(directory, "one_vote.jsonl")
+            file.write_text('{"type": "tick"}\r\n \r\n', encoding="utf-8-sig")
+            self.assertEqual([{"type": "tick"}], exam.events_of(file))
+
+            file.write_text('{"type": "ti', encoding="utf-8")
+            with self.assertRaisesRegex(SystemExit, "one_vote.jsonl is not a file of events"):
+                exam.events_of(file)
+
     def test_replayed_events_fail_only_a_broken_node(self, _fsync: object) -> None:
         with tempfile.TemporaryDirectory() as directory:
             wrong = RIGHT.replace("if match >= index}", "}")

@@ -13,14 +13,13 @@ from learn.own_node.raft.fuzz import LAST_RULE, LAST_RULE_WITH_FIXED_MEMBERS, MO
 from learn.own_node.raft.membership_rules import SCRIPTS, MembershipTest
 from learn.own_node.raft.node import Node, Program
 from learn.own_node.raft.progress import Progress
-from learn.own_node.raft.replay import Failure, is_about_members, replay
+from learn.own_node.raft.replay import Failure, is_about_members, replay, why_no_replay
 from learn.own_node.raft.rules import STEPS, ScriptedTest
 from learn.own_node.verdict import Fields, Mistake, NoAnswer, Verdict, plain
 
 EVENTS_MAX = 12  # A report shows only this many events, the last ones.
 CHARACTERS_MAX = 1500  # A report cuts a longer line.
 NO_JOINT_CONSENSUS = 'its response to "start" has no "joint_consensus": true'
-ALONE = "the only node of a cluster sends no messages, so the examiner can't tell what it decides"
 
 
 class Rule(NamedTuple):
@@ -53,17 +52,18 @@ def examine(launch: Callable[[], Program], read: Callable[[str], str],
     for number, name in enumerate(claims):
         if again and name not in again:
             continue
-        if again and again[name] and len(again[name][0].get("nodes", ())) == 1:
-            yield Verdict(claims[name], name, "", [], skipped=ALONE)
+        saved = again[name] if again else []
+        # A program that did not even start has left no events. The rule's script examines it.
+        if again and (saved or name not in STEPS) and why_no_replay(saved):
+            yield Verdict(claims[name], name, "", [], skipped=why_no_replay(saved))
             continue
-        needs_joint_consensus = name in SCRIPTS or (again and is_about_members(again[name]))
-        if needs_joint_consensus and last_rule() != LAST_RULE:
+        if (name in SCRIPTS or is_about_members(saved)) and last_rule() != LAST_RULE:
             yield Verdict(claims[name], name, "", [], skipped=NO_JOINT_CONSENSUS)
             continue
         try_scripts = try_membership_rule if name in SCRIPTS else try_rule
         failure = try_scripts(names[number:], program, seed)
         if again and not failure:
-            failure = replay(again[name], launch, seed)
+            failure = replay(saved, launch, seed)
         elif not failure and name in MOVES_AFTER_RULE:
             is_final = name in (LAST_RULE_WITH_FIXED_MEMBERS, LAST_RULE) and name == last_rule()
             failure = fuzz(launch, seed, names[:number + 1], is_final, progress)

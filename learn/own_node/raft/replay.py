@@ -18,14 +18,27 @@ class Failure(NamedTuple):
     mistake: Mistake
 
 
+def why_no_replay(events: List[Fields]) -> str:
+    """Returns why no node can be examined with these saved events, or "" if one can."""
+    if not events or events[0].get("type") != "start":
+        return 'the saved events don\'t begin with "start"'
+    if events[0]["restart"]:
+        return "the saved events begin with a restart, and the node's earlier files are gone"
+    if len(events[0]["nodes"]) == 1:
+        return ("the only node of a cluster sends no messages, so the examiner can't tell what it "
+                "decides")
+    return ""
+
+
 def replay(events: List[Fields], launch: Callable[[], Program], seed: int) -> Optional[Failure]:
-    """Sends `events` to a new node, and returns its first mistake, or None.
+    """Sends `events` to a new node, and returns its first mistake, or None. Ask why_no_replay()
+    first.
 
     The program may have changed since the events were saved, and some may be missing. So this skips
     events that have become impossible, such as the result of a request that the node has not
     sent. `seed` is added to the seed in each saved "start" event."""
-    if not events or events[0]["type"] != "start" or events[0]["restart"]:
-        return None  # The events depend on files from an earlier run, which are gone.
+    if not events:
+        return None
     node = Node(launch())
     node.first_event = {**events[0], "directory": node.program.directory}
     joining = nodes_of_changes(events)
