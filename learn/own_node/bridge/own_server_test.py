@@ -3,6 +3,7 @@ stops only its own node."""
 import os
 import pathlib
 import shutil
+import signal
 import subprocess
 import sys
 import tempfile
@@ -146,6 +147,15 @@ class OwnServerTest(unittest.TestCase):
         told = (self.directory / "failures/node-1.jsonl").read_text(encoding="utf-8")
         self.assertTrue(told.startswith('{"type":"start"'), told)
         self.ask("put", "greeting", "hello")
+
+    def test_ctrl_c_ends_the_cluster_without_a_traceback(self) -> None:
+        server = self.start("all", COMPLETE_NODE, nodes=1)
+        self.ask("--nodes=1", "put", "greeting", "hello")
+
+        os.killpg(server.pid, signal.SIGINT)  # as a terminal does
+
+        self.assertEqual(0, server.wait(DEADLINE_S))
+        self.assertNotIn("KeyboardInterrupt", self.log.read_text())
 
     def test_the_cluster_ends_at_once_when_a_program_hangs(self) -> None:
         program = self.directory / "hangs.py"
