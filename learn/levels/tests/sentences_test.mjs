@@ -282,6 +282,8 @@ const RARE_GAMES = {
   "stale-read": ["write 1, drop 1 2, drop 1 3"],
   "slow-disk": ["timeout 3, write 1, deliver 3 2, restart 2, deliver 1 2, deliver 2 3, deliver 2 1",
     "write 1, drop 1 3, deliver 1 2, restart 2, timeout 2, store 2, deliver 2 1, deliver 2 3, deliver 3 2"],
+  "late-snapshot": ["deliver 1 3, timeout 3, deliver 3 1 1, deliver 1 3, deliver 3 1 1, deliver 1 3, snapshot 3, " +
+    "deliver 3 2 1, deliver 3 1, deliver 2 3"],
   "raft": ["crash 2"],
 };
 
