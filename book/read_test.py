@@ -299,14 +299,15 @@ class ReadTest(SiteTest):
 
     def test_a_chapter_begins_without_its_card_and_its_commands(self):
         # The card is the table "What this stage can do", which links to TESTS.md. It starts folded.
+        commands = "bazel run|source learn/shell.sh"
         firsts = {step.page: step for step in reversed(site.path()) if step.page.startswith("stage")}
         for step in (one for page, one in firsts.items() if page.endswith("README.md")):
             self.open(site.address(step))
             self.find(".options")
-            self.assertNotRegex(self.text(), "bazel run|TESTS.md", step.id)
+            self.assertNotRegex(self.text(), f"{commands}|TESTS.md", step.id)
             for fold in self.browser.value(SEEN % ".aside summary"):
                 self.browser.driver.execute_script("arguments[0].click()", fold)
-            self.assertRegex(self.text(), "TESTS.md.*bazel run", step.id)
+            self.assertRegex(self.text(), f"TESTS.md.*({commands})", step.id)
 
     def test_an_experiment_asks_and_then_shows_its_recorded_run(self):
         # By experiment: its runs, each a list of [action, result].
