@@ -34,6 +34,20 @@ TEST(configuration_is_read_back) {
   }
 }
 
+TEST(valid_configuration_has_proper_ids_and_no_empty_c_old) {
+  for (const Configuration& valid : {Configuration{}, kSingle, kJoint}) {
+    CPPUNIT_ASSERT(valid.is_valid());
+  }
+  for (const Configuration& invalid : {
+           Configuration{.new_members = {member(1)}},
+           Configuration{.members = {member(1), member(1, "other")}},
+           Configuration{.members = {member(1)},
+           .new_members = {member(kNoNode)}},
+       }) {
+    CPPUNIT_ASSERT(!invalid.is_valid());
+  }
+}
+
 // Files outlive programs: this text must stay readable.
 TEST(configuration_is_this_text) {
   CPPUNIT_ASSERT_EQUAL("1:7,1:2,1:1,4:h:71,4:h:81,2:20,5:h:720,5:h:820,"s,
