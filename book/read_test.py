@@ -299,7 +299,7 @@ class ReadTest(SiteTest):
 
     def test_a_chapter_begins_without_its_card_and_its_commands(self):
         # The card is the table "What this stage can do", which links to TESTS.md. It starts folded.
-        commands = "bazel run|source learn/shell.sh"
+        commands = "bazel run|client add-member"
         firsts = {step.page: step for step in reversed(site.path()) if step.page.startswith("stage")}
         for step in (one for page, one in firsts.items() if page.endswith("README.md")):
             self.open(site.address(step))
