@@ -63,8 +63,11 @@ class SlowDisks {
       return cluster_.node(id).log().find("has not returned") !=
              std::string::npos;
     });
-    expect_part("waits for its disk",
-                http_.ask(id, get_request("/readyz")).body);
+    // On a busy machine, that warning may be about an earlier sync.
+    wait_until("the check of readiness names the disk", [&] {
+      return http_.ask(id, get_request("/readyz"))
+                 .body.find("waits for its disk") != std::string::npos;
+    });
   }
 
   void check_no_election() {
