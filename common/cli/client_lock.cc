@@ -97,19 +97,27 @@ class Lock {
   //
   // It also renews when the server has closed the connection, because the
   // cluster may have been restored from a backup that does not know this owner,
-  // and would give the lock to another client.
+  // and would give the lock to another client. It tries that until it succeeds:
+  // a new connection alone says nothing about the lock.
   void keep(const std::atomic<bool>& is_stopped) {
     constexpr std::int64_t kLookMs = 500;
-    Client client = new_client(ttl_ms_ / 2);
-    client.members();  // connects to the leader
+    // A request reports another cluster only at its timeout, so none is long.
+    const std::int64_t renewal_ms = std::min(ttl_ms_ / 2, options_.timeout_ms);
+    Client client = new_client(kLookMs);
+    // This request connects to the leader.
+    bool is_confirmed = client.members().outcome == Outcome::kDone;
     for (;; ::nanosleep(&kPause, nullptr)) {
       const bool is_due = end_ms_ - now_ms() <= ttl_ms_ * 3 / 4;
-      if (is_stopped || (!is_due && client.is_connected())) continue;
-      client.set_timeout(is_due ? ttl_ms_ / 2 : kLookMs);
+      is_confirmed = is_confirmed && client.is_connected();
+      if (is_stopped || (is_confirmed && !is_due)) continue;
+      client.set_timeout(is_due ? renewal_ms : kLookMs);
+      const Reply reply = set(client, owner_);
+      is_confirmed = reply.outcome == Outcome::kDone;
       // After a conflict, the lock has another owner, or none. And a cluster
       // that has taken the place of ours may give it to anybody.
-      const std::string error = set(client, owner_).error;
-      if (error == "conflict" || error == "other_cluster") end_ms_ = 0;
+      if (reply.error == "conflict" || reply.error == "other_cluster") {
+        end_ms_ = 0;
+      }
       remember_servers(client);
     }
   }
