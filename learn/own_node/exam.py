@@ -115,7 +115,7 @@ def main(words: List[str]) -> int:
 def events_of(file: pathlib.Path) -> List[Fields]:
     """Reads a saved failure, which has one JSON object on each line."""
     try:
-        lines = utf8.decode(file.read_bytes()).splitlines()
+        lines = utf8.decode(file.read_bytes()).split("\n")
         return [json.loads(line) for line in lines if line.strip()]
     except ValueError as error:
         sys.exit(f"{file} is not a file of events: {error}. Correct it, or remove it.")

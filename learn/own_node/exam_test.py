@@ -306,8 +306,8 @@ class ExamTest(unittest.TestCase):
     def test_a_damaged_file_of_events_is_refused(self, _fsync: object) -> None:
         with tempfile.TemporaryDirectory() as directory:
             file = pathlib.Path(directory, "one_vote.jsonl")
-            file.write_text('{"type": "tick"}\r\n \r\n', encoding="utf-8-sig")
-            self.assertEqual([{"type": "tick"}], exam.events_of(file))
+            file.write_text('{"command": "a\u2028b"}\r\n \r\n', encoding="utf-8-sig")
+            self.assertEqual([{"command": "a\u2028b"}], exam.events_of(file))
 
             file.write_text('{"type": "ti', encoding="utf-8")
             with self.assertRaisesRegex(SystemExit, "one_vote.jsonl is not a file of events"):
