@@ -102,10 +102,13 @@ class Lock {
   void keep(const std::atomic<bool>& is_stopped) {
     constexpr std::int64_t kLookMs = 500;
     // A request reports another cluster only at its timeout, so none is long.
-    const std::int64_t renewal_ms = std::min(ttl_ms_ / 2, options_.timeout_ms);
-    Client client = new_client(kLookMs);
-    // This request connects to the leader.
-    bool is_confirmed = client.members().outcome == Outcome::kDone;
+    constexpr std::int64_t kPerServerMs = 5000;
+    const std::int64_t renewal_ms =
+        std::min(ttl_ms_ / 2, kPerServerMs * std::ssize(options_.servers));
+    Client client = new_client(renewal_ms);
+    // This read also connects to the leader.
+    const HttpRequest read{.target = "/v1/kv/" + percent_encode(key_)};
+    bool is_confirmed = client.ask_leader(read).value == owner_;
     for (;; ::nanosleep(&kPause, nullptr)) {
       const bool is_due = end_ms_ - now_ms() <= ttl_ms_ * 3 / 4;
       is_confirmed = is_confirmed && client.is_connected();

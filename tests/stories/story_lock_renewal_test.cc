@@ -1,9 +1,11 @@
 // The holder of a lock soon learns that the lock is gone, however long its
 // lease is. A scripted node decides which of its requests fail.
 #include <functional>
+#include <mutex>
 #include <string>
-#include <vector>
+#include <utility>
 
+#include "common/json.h"
 #include "tests/support/client_program.h"
 #include "tests/support/http_script.h"
 #include "tests/support/test.h"
@@ -13,8 +15,8 @@ namespace raft::story_lock_renewal_test {
 
 constexpr int kLockIsLost = 4;  // the client's exit status
 
-HttpResponse done() {
-  return {.body = R"({"ok":true,"index":1})"};
+HttpResponse with_value(const std::string& value) {
+  return {.body = JsonWriter().add("ok", true).add("value", value).text()};
 }
 
 HttpResponse unavailable() {
@@ -27,68 +29,86 @@ HttpResponse conflict() {
   return {.status = 409, .body = R"({"ok":false,"error":"conflict"})"};
 }
 
-bool is_renewal(const HttpRequest& request) {
-  return request.method == "POST" &&
-         request.body.find(R"("expected":null)") == std::string::npos;
-}
+// A node that gives the lock, and takes it back. In between, the holder reads
+// the lock once, and then renews it. Its renewals count from 1.
+class LockingNode {
+ public:
+  using OnRead = std::function<HttpResponse(const std::string& owner)>;
+  using OnRenewal = std::function<HttpResponse(int serial)>;
 
-// Returns a node's script that gives the lock, and takes it back. The holder
-// first asks for the members, to connect to the leader. `on_renewal` gets a
-// renewal's serial number, which counts from 1.
-ScriptedServer::Script node_with(
-    const HttpResponse& members,
-    const std::function<HttpResponse(int)>& on_renewal) {
-  return [=](ScriptedServer::Connection& connection) {
-    while (const auto request = receive_request(connection)) {
-      HttpResponse response = done();
-      if (request->target == "/v1/members") response = members;
-      if (is_renewal(*request)) {
-        const auto serial = header_in(request->headers, "Raft-Serial");
-        response = on_renewal(std::stoi(serial.value_or("0")));
-      }
-      connection.send(bytes_of(response));
+  LockingNode(OnRead on_read, OnRenewal on_renewal)
+      : on_read_(std::move(on_read)), on_renewal_(std::move(on_renewal)) {}
+
+  ClientProgram start_holder(const std::string& ttl_s) const {
+    return {RAFT_STAGE,
+            node_.address(),
+            {"lock", "--ttl-s", ttl_s, "l", "--", "sleep", "3600"}};
+  }
+
+  bool has_got_renewal(int serial) const {
+    return !lines_with(node_, "Raft-Serial: " + std::to_string(serial)).empty();
+  }
+
+ private:
+  HttpResponse respond_to(const HttpRequest& request) {
+    const std::lock_guard lock(mutex_);
+    if (request.method == "GET") return on_read_(owner_);
+    if (request.method == "DELETE") return with_value("");
+    const auto body = JsonObject::parse(request.body);
+    if (body->string("expected")) {
+      const auto serial = header_in(request.headers, "Raft-Serial");
+      return on_renewal_(std::stoi(serial.value_or("0")));
     }
-  };
-}
+    owner_ = body->string("value").value_or("");
+    return with_value(owner_);
+  }
 
-ClientProgram hold_lock(const ScriptedNode& node,
-                        std::vector<std::string> options) {
-  options.insert(options.end(), {"lock", "l", "--", "sleep", "3600"});
-  return {RAFT_STAGE, node.address(), options};
-}
+  const OnRead on_read_;
+  const OnRenewal on_renewal_;
+  std::mutex mutex_;  // guards owner_
+  std::string owner_;
+  const ScriptedNode node_{{[this](ScriptedServer::Connection& connection) {
+    while (const auto request = receive_request(connection)) {
+      connection.send(bytes_of(respond_to(*request)));
+    }
+  }}};
+};
 
 // So it is with a restored cluster that has no leader yet.
 TEST(a_new_connection_counts_only_when_a_renewal_has_succeeded) {
-  HttpResponse last_response = done();
-  last_response.headers = {{"Connection", "close"}};
-  const ScriptedNode node({node_with(last_response, [](int serial) {
+  const auto respond_and_close = [](const std::string& owner) {
+    HttpResponse response = with_value(owner);
+    response.headers = {{"Connection", "close"}};
+    return response;
+  };
+  LockingNode node(respond_and_close, [](int serial) {
     return serial == 1 ? unavailable() : conflict();
-  })});
+  });
 
-  ClientProgram lock = hold_lock(node, {"--ttl-s=3600"});
-
-  CPPUNIT_ASSERT_EQUAL(kLockIsLost, lock.wait().status);
+  CPPUNIT_ASSERT_EQUAL(kLockIsLost, node.start_holder("3600").wait().status);
 }
 
 TEST(the_cluster_may_fail_as_soon_as_it_has_given_the_lock) {
-  const ScriptedNode node(
-      {node_with(unavailable(), [](int /*serial*/) { return conflict(); })});
+  LockingNode node([](const std::string&) { return unavailable(); },
+                   [](int) { return conflict(); });
 
-  ClientProgram lock = hold_lock(node, {"--ttl-s=3600"});
-
-  CPPUNIT_ASSERT_EQUAL(kLockIsLost, lock.wait().status);
+  CPPUNIT_ASSERT_EQUAL(kLockIsLost, node.start_holder("3600").wait().status);
 }
 
-// With half of the lease for each renewal, the lock would end in the second.
-TEST(a_renewal_that_is_due_ends_at_the_clients_timeout) {
-  const ScriptedNode node(
-      {node_with(done(), [](int /*serial*/) { return unavailable(); })});
+TEST(the_cluster_may_be_restored_as_soon_as_it_has_given_the_lock) {
+  LockingNode node([](const std::string&) { return with_value("another"); },
+                   [](int) { return conflict(); });
 
-  const ClientProgram lock =
-      hold_lock(node, {"--ttl-s=20", "--timeout-ms=2000"});
+  CPPUNIT_ASSERT_EQUAL(kLockIsLost, node.start_holder("3600").wait().status);
+}
 
-  wait_until("a third renewal",
-             [&] { return !lines_with(node, "Raft-Serial: 3").empty(); });
+// With half of the lease for each renewal, the lock would end before the third.
+TEST(a_renewal_that_is_due_waits_only_seconds_for_a_server) {
+  LockingNode node(with_value, [](int) { return unavailable(); });
+
+  const ClientProgram holder = node.start_holder("32");
+
+  wait_until("a third renewal", [&] { return node.has_got_renewal(3); });
 }
 
 }  // namespace raft::story_lock_renewal_test
