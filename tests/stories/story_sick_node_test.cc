@@ -1,6 +1,7 @@
 // The client's commands beside one sick node: a frozen one, one that is cut
 // off, or one of another cluster.
 #include <atomic>
+#include <csignal>
 #include <filesystem>
 #include <string>
 #include <vector>
