@@ -38,12 +38,11 @@ TEST(valid_configuration_has_proper_ids_and_no_empty_c_old) {
   for (const Configuration& valid : {Configuration{}, kSingle, kJoint}) {
     CPPUNIT_ASSERT(valid.is_valid());
   }
-  for (const Configuration& invalid : {
-           Configuration{.new_members = {member(1)}},
-           Configuration{.members = {member(1), member(1, "other")}},
-           Configuration{.members = {member(1)},
-           .new_members = {member(kNoNode)}},
-       }) {
+  const Configuration empty_c_old{.new_members = {member(1)}};
+  const Configuration repeated_id{.members = {member(1), member(1, "other")}};
+  const Configuration no_id{.members = {member(1)},
+                            .new_members = {member(kNoNode)}};
+  for (const Configuration& invalid : {empty_c_old, repeated_id, no_id}) {
     CPPUNIT_ASSERT(!invalid.is_valid());
   }
 }
