@@ -107,8 +107,7 @@ class Lock {
         std::min(ttl_ms_ / 2, kPerServerMs * std::ssize(options_.servers));
     Client client = new_client(renewal_ms);
     // This read also connects to the leader.
-    const HttpRequest read{.target = "/v1/kv/" + percent_encode(key_)};
-    bool is_confirmed = client.ask_leader(read).value == owner_;
+    bool is_confirmed = client.get_at_leader(key_).value == owner_;
     for (;; ::nanosleep(&kPause, nullptr)) {
       const bool is_due = end_ms_ - now_ms() <= ttl_ms_ * 3 / 4;
       is_confirmed = is_confirmed && client.is_connected();
