@@ -116,7 +116,10 @@ def events_of(file: pathlib.Path) -> List[Fields]:
     """Reads a saved failure, which has one JSON object on each line."""
     try:
         lines = utf8.decode(file.read_bytes()).split("\n")
-        return [json.loads(line) for line in lines if line.strip()]
+        events = [json.loads(line) for line in lines if line.strip()]
+        if not all(isinstance(event, dict) for event in events):
+            raise ValueError("a line is not a JSON object")
+        return events
     except ValueError as error:
         sys.exit(f"{file} is not a file of events: {error}. Correct it, or remove it.")
 

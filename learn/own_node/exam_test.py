@@ -309,9 +309,30 @@ class ExamTest(unittest.TestCase):
             file.write_text('{"command": "a\u2028b"}\r\n \r\n', encoding="utf-8-sig")
             self.assertEqual([{"command": "a\u2028b"}], exam.events_of(file))
 
-            file.write_text('{"type": "ti', encoding="utf-8")
-            with self.assertRaisesRegex(SystemExit, "one_vote.jsonl is not a file of events"):
-                exam.events_of(file)
+            for damaged in '{"type": "ti', '["tick"]':
+                file.write_text(damaged, encoding="utf-8")
+                with self.assertRaisesRegex(SystemExit, "one_vote.jsonl is not a file of events"):
+                    exam.events_of(file)
+
+    def test_a_replay_names_a_missing_field_or_does_without_it(self, _fsync: object) -> None:
+        with tempfile.TemporaryDirectory() as directory:
+            tried = set()
+            for seed in range(40):
+                case = fuzz.generate_case(InThisProcess(RIGHT, directory), seed, 80, fuzz.LAST_RULE)
+                self.assertIsNone(case.run())
+                events = [event for event, _ in case.node.transcript]
+                self.assertNotIn("has no", replay.why_no_replay(events))
+                for place, event in enumerate(events):
+                    for field in [field for field in event if (event["type"], field) not in tried]:
+                        tried.add((event["type"], field))
+                        rest = {name: event[name] for name in event if name != field}
+                        told = [*events[:place], rest, *events[place + 1:]]
+
+                        if reason := replay.why_no_replay(told):
+                            self.assertRegex(reason, f'"{field}"|begin with "start"')
+                        else:
+                            replay.replay(told, lambda: InThisProcess(RIGHT, directory), seed=0)
+            self.assertEqual({*replay.NEEDED_FIELDS}, {kind for kind, _ in tried})
 
     def test_replayed_events_fail_only_a_broken_node(self, _fsync: object) -> None:
         with tempfile.TemporaryDirectory() as directory:

@@ -1,5 +1,6 @@
 """Tests learners' programs as nodes and relays of a real cluster. A program that breaks a rule
 stops only its own node."""
+import json
 import os
 import pathlib
 import shutil
@@ -11,7 +12,8 @@ import unittest
 
 TREE = pathlib.Path(__file__).resolve().parents[3]
 sys.path.insert(0, str(TREE))
-from learn.ports import Ports  # noqa: E402 (The path comes first.)
+from learn.own_node.raft.replay import why_no_replay  # noqa: E402 (The path comes first.)
+from learn.ports import Ports  # noqa: E402
 from tests.support.servers import Process, wait_for  # noqa: E402
 
 DEADLINE_S = 60
@@ -99,6 +101,17 @@ class OwnServerTest(unittest.TestCase):
         self.start("all", COMPLETE_NODE)
         self.ask("put", "greeting", "hello")
         self.assertEqual("hello\n", self.ask("get", "greeting"))
+
+    def test_the_examiner_can_replay_a_cluster_s_events(self) -> None:
+        self.start("all", COMPLETE_NODE)
+        self.ask("put", "greeting", "hello")
+        self.ask("get", "greeting")
+
+        files = [*self.directory.rglob("told")]
+        self.assertEqual(3, len(files))
+        for file in files:
+            whole_lines = file.read_text(encoding="utf-8").split("\n")[:-1]
+            self.assertEqual("", why_no_replay([json.loads(line) for line in whole_lines]))
 
     def test_a_program_serves_as_a_cluster_of_one(self) -> None:
         self.start("all", COMPLETE_NODE, nodes=1)

@@ -11,6 +11,23 @@ from learn.own_node.raft.known_node import NEVER
 from learn.own_node.raft.node import Entry, Node, Program, entries_of, entry_of
 from learn.own_node.verdict import Fields, Mistake
 
+# The fields that a replay needs in each type of event. docs/own_node.md describes them.
+NEEDED_FIELDS = {
+    "start": "id nodes restart election_ticks heartbeat_ticks seed",
+    "tick": "",
+    "request_vote": "from term candidate_id last_log_index last_log_term",
+    "append_entries":
+        "from term leader_id prev_log_index prev_log_term entries leader_commit read_round",
+    "install_snapshot": "from term leader_id last_included_index last_included_term data",
+    "request_vote_result": "from term vote_granted",
+    "append_entries_result": "from term success match_index read_round",
+    "install_snapshot_result": "from term match_index",
+    "command": "command",
+    "read": "id",
+    "snapshot": "last_included_index data",
+    "change_members": "nodes",
+}
+
 
 class Failure(NamedTuple):
     """A failed test case: the node, which holds the transcript, and its mistake."""
@@ -22,6 +39,12 @@ def why_no_replay(events: List[Fields]) -> str:
     """Returns why no node can be examined with these saved events, or "" if one can."""
     if not events or events[0].get("type") != "start":
         return 'the saved events don\'t begin with "start"'
+    for number, event in enumerate(events, 1):
+        if event.get("type") not in NEEDED_FIELDS:
+            return f'saved event {number} has no "type" that the examiner knows'
+        for field in NEEDED_FIELDS[event["type"]].split():
+            if field not in event:
+                return f'saved event {number} has no "{field}"'
     if events[0]["restart"]:
         return "the saved events begin with a restart, and the node's earlier files are gone"
     if len(events[0]["nodes"]) == 1:
