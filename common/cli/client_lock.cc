@@ -101,11 +101,9 @@ class Lock {
   // a new connection alone says nothing about the lock.
   void keep(const std::atomic<bool>& is_stopped) {
     constexpr std::int64_t kLookMs = 500;
-    // A request reports another cluster only at its timeout, so none is long.
-    constexpr std::int64_t kPerServerMs = 5000;
-    const std::int64_t renewal_ms =
-        std::min(ttl_ms_ / 2, kPerServerMs * std::ssize(options_.servers));
+    const std::int64_t renewal_ms = ttl_ms_ / 2;
     Client client = new_client(renewal_ms);
+    client.give_up_when_replaced();
     // This read also connects to the leader.
     bool is_confirmed = client.get_at_leader(key_).value == owner_;
     for (;; ::nanosleep(&kPause, nullptr)) {
@@ -117,7 +115,7 @@ class Lock {
       is_confirmed = reply.outcome == Outcome::kDone;
       // After a conflict, the lock has another owner, or none. And a cluster
       // that has taken the place of ours may give it to anybody.
-      if (reply.error == "conflict" || reply.error == "other_cluster") {
+      if (reply.error == "conflict" || reply.error == kClusterReplaced) {
         end_ms_ = 0;
       }
       remember_servers(client);

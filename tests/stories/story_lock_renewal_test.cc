@@ -1,15 +1,16 @@
-// The holder of a lock soon learns that the lock is gone, however long its
-// lease is. A scripted node decides which of its requests fail.
+// The holder of a lock waits for a slow cluster, but soon learns that the lock
+// is gone. A scripted node decides which of its requests fail.
+#include <chrono>
 #include <functional>
 #include <mutex>
 #include <string>
+#include <thread>
 #include <utility>
 
 #include "common/json.h"
 #include "tests/support/client_program.h"
 #include "tests/support/http_script.h"
 #include "tests/support/test.h"
-#include "tests/support/wait_until.h"
 
 namespace raft::story_lock_renewal_test {
 
@@ -23,6 +24,10 @@ HttpResponse unavailable() {
   return {
       .status = 503,
       .body = R"({"ok":false,"error":"unavailable","outcome":"not_executed"})"};
+}
+
+HttpResponse other_cluster() {
+  return {.status = 421, .body = R"({"ok":false,"error":"other_cluster"})"};
 }
 
 HttpResponse conflict() {
@@ -39,14 +44,11 @@ class LockingNode {
   LockingNode(OnRead on_read, OnRenewal on_renewal)
       : on_read_(std::move(on_read)), on_renewal_(std::move(on_renewal)) {}
 
-  ClientProgram start_holder(const std::string& ttl_s) const {
+  ClientProgram start_holder(const std::string& ttl_s,
+                             const std::string& sleep_s = "3600") const {
     return {RAFT_STAGE,
             node_.address(),
-            {"lock", "--ttl-s", ttl_s, "l", "--", "sleep", "3600"}};
-  }
-
-  bool has_got_renewal(int serial) const {
-    return !lines_with(node_, "Raft-Serial: " + std::to_string(serial)).empty();
+            {"lock", "--ttl-s", ttl_s, "l", "--", "sleep", sleep_s}};
   }
 
  private:
@@ -88,9 +90,9 @@ TEST(a_new_connection_counts_only_when_a_renewal_has_succeeded) {
   CPPUNIT_ASSERT_EQUAL(kLockIsLost, node.start_holder("3600").wait().status);
 }
 
-TEST(the_cluster_may_fail_as_soon_as_it_has_given_the_lock) {
-  LockingNode node([](const std::string&) { return unavailable(); },
-                   [](int) { return conflict(); });
+TEST(the_cluster_may_be_replaced_as_soon_as_it_has_given_the_lock) {
+  LockingNode node([](const std::string&) { return other_cluster(); },
+                   [](int) { return other_cluster(); });
 
   CPPUNIT_ASSERT_EQUAL(kLockIsLost, node.start_holder("3600").wait().status);
 }
@@ -102,13 +104,15 @@ TEST(the_cluster_may_be_restored_as_soon_as_it_has_given_the_lock) {
   CPPUNIT_ASSERT_EQUAL(kLockIsLost, node.start_holder("3600").wait().status);
 }
 
-// With half of the lease for each renewal, the lock would end before the third.
-TEST(a_renewal_that_is_due_waits_only_seconds_for_a_server) {
-  LockingNode node(with_value, [](int) { return unavailable(); });
+// The first renewal is due after 6 s. Without it, the command would get SIGTERM
+// after 18 s.
+TEST(a_renewal_may_take_many_seconds) {
+  LockingNode node(with_value, [](int) {
+    std::this_thread::sleep_for(std::chrono::seconds(6));  // a slow disk
+    return with_value("");
+  });
 
-  const ClientProgram holder = node.start_holder("32");
-
-  wait_until("a third renewal", [&] { return node.has_got_renewal(3); });
+  CPPUNIT_ASSERT_EQUAL(0, node.start_holder("24", "19").wait().status);
 }
 
 }  // namespace raft::story_lock_renewal_test
