@@ -98,9 +98,14 @@ class OperatedNodes {
   }
 
   // Checks that the node refuses the client's command, with `why` in the error.
+  // Until a leader is elected, it refuses for another reason.
   void expect_refused(int id, Words command, const std::string& why) const {
     command.insert(command.begin(), {"--timeout-ms", "2000"});
-    expect_part(why, client(ports_.address(id), command).error);
+    wait_until(why, [&] {
+      const ClientResult result = client(ports_.address(id), command);
+      CPPUNIT_ASSERT(result.status != 0);
+      return result.error.find(why) != std::string::npos;
+    });
   }
 
   // Repeats an HTTP request until the node's response contains `why`. This is
