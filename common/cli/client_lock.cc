@@ -115,7 +115,7 @@ class Lock {
       is_confirmed = reply.outcome == Outcome::kDone;
       // After a conflict, the lock has another owner, or none. And a cluster
       // that has taken the place of ours may give it to anybody.
-      if (reply.error == "conflict" || reply.error == kClusterReplaced) {
+      if (reply.error == "conflict" || client.is_replaced()) {
         end_ms_ = 0;
       }
       remember_servers(client);

@@ -71,7 +71,6 @@ void report_outage(const Reply& failed) {
 Reply watch(const ClientOptions& options,
             const std::function<void(const Reply&)>& show) {
   Client client = with_lookout(Client(options.servers), options.servers);
-  client.give_up_when_replaced();
   std::optional<Reply> last;
   bool is_in_outage = false;
   const auto show_if_new = [&](Reply reply) {
@@ -89,7 +88,7 @@ Reply watch(const ClientOptions& options,
     Reply failed = poll_until_failure(client, options, show_if_new);
     if (failed.outcome != Outcome::kNotExecuted) return failed;
     // The watched cluster is gone, and its last value must not seem current.
-    if (failed.error == kClusterReplaced) return failed;
+    if (client.is_replaced()) return failed;
     if (!last && is_wrong_set_up(failed)) return failed;
     if (!std::exchange(is_in_outage, true)) report_outage(failed);
     pause.wait(Deadline::max());

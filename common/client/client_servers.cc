@@ -44,22 +44,19 @@ std::optional<Reply> Client::meet_servers(Deadline deadline) {
 
 // Another cluster at one address proves nothing: the address may be out of
 // date, while this cluster elects a leader at the others.
-std::optional<Reply> Client::refusal_if_replaced() const {
-  if (!gives_up_when_replaced_) return std::nullopt;
-  std::optional<Reply> refusal;
+bool Client::is_replaced() const {
+  bool has_met_another = false;
   for (const std::string& server : servers_) {
     const auto found = failures_.find(server);
-    if (found == failures_.end()) return std::nullopt;
+    if (found == failures_.end()) return false;
     const Reply& failure = found->second;
     const bool has_reached_no_node =
         failure.error.empty() && failure.outcome == Outcome::kNotExecuted;
     if (has_reached_no_node) continue;
-    if (failure.error != "other_cluster") return std::nullopt;
-    refusal = failure;
-    refusal->error = kClusterReplaced;
-    refusal->outcome = Outcome::kNotExecuted;
+    if (failure.error != "other_cluster") return false;
+    has_met_another = true;
   }
-  return refusal;
+  return has_met_another;
 }
 
 Result<HttpResponse> Client::exchange(const std::string& server,

@@ -47,8 +47,25 @@ TEST(a_client_gives_up_when_only_another_cluster_responds) {
 
   const Reply reply = scene.client.put("k", "2");
 
-  ASSERT_EQUAL(std::string(kClusterReplaced), reply.error);
-  ASSERT_EQUAL(Outcome::kNotExecuted, reply.outcome);
+  CPPUNIT_ASSERT(scene.client.is_replaced());
+  CPPUNIT_ASSERT(reply.message.find("gave up") == std::string::npos);
+}
+
+TEST(a_proxy_whose_node_has_gone_hides_no_replacement) {
+  Scene scene;
+  const ScriptedServer::Script losing_its_node = [](auto& connection) {
+    receive_request(connection);
+    connection.send(
+        bytes_of({.body = R"({"id":1,"cluster_id":"c","commit_index":1})"}));
+    answering_always({.status = 502})(connection);
+  };
+  const ScriptedServer proxy(
+      {losing_its_node, answering_always({.status = 502})},
+      scene.own.address());
+
+  scene.client.put("k", "2");
+
+  CPPUNIT_ASSERT(scene.client.is_replaced());
 }
 
 TEST(a_stranger_does_not_replace_a_cluster_that_still_has_a_node) {
