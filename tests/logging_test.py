@@ -300,6 +300,8 @@ class LoggingTest(unittest.TestCase):
             cluster.put("color", "blue")
             cluster.wait_for_value(3, "color", "blue")
             cluster.wait_until(lambda: cluster.client(3, "snapshot").returncode == 0)
+            # Until the node has deleted its old log, it may still start from that.
+            cluster.wait_until(lambda: not any(cluster.directory.glob("*/node-3/00000001.log")))
 
             cluster.start(["/bin/sh", "-c", cluster.kill(3)])
 
