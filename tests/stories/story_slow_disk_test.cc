@@ -173,8 +173,9 @@ TEST(a_vote_counts_although_its_sync_takes_longer_than_other_calls_5_2) {
   for (NodeId id : {2, 3}) cluster.node(id).start();
 
   CPPUNIT_ASSERT_EQUAL(NodeId{2}, http.leader());
-  // On a busy machine, the warning may be about an earlier call than the sync.
-  expect_part("the disk is slow", cluster.node(3).log());
+  expect_part("the disk is slow, or this process was paused: a sync of " +
+                  cluster.data_directory(3),
+              cluster.node(3).log());
 }
 
 // Whoever spreads requests over the nodes can leave it out.
