@@ -101,8 +101,10 @@ class Lock {
   // a new connection alone says nothing about the lock.
   void keep(const std::atomic<bool>& is_stopped) {
     constexpr std::int64_t kLookMs = 500;
+    // If the first read fails, renewals take over, so it need not wait long.
+    constexpr std::int64_t kFirstReadMs = 5000;
     const std::int64_t renewal_ms = ttl_ms_ / 2;
-    Client client = new_client(renewal_ms);
+    Client client = new_client(std::min(renewal_ms, kFirstReadMs));
     client.give_up_when_replaced();
     // This read also connects to the leader.
     bool is_confirmed = client.get_at_leader(key_).value == owner_;

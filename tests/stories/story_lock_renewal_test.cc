@@ -90,6 +90,13 @@ TEST(a_new_connection_counts_only_when_a_renewal_has_succeeded) {
   CPPUNIT_ASSERT_EQUAL(kLockIsLost, node.start_holder("3600").wait().status);
 }
 
+TEST(the_cluster_may_fail_as_soon_as_it_has_given_the_lock) {
+  LockingNode node([](const std::string&) { return unavailable(); },
+                   [](int) { return conflict(); });
+
+  CPPUNIT_ASSERT_EQUAL(kLockIsLost, node.start_holder("3600").wait().status);
+}
+
 TEST(the_cluster_may_be_replaced_as_soon_as_it_has_given_the_lock) {
   LockingNode node([](const std::string&) { return other_cluster(); },
                    [](int) { return other_cluster(); });
