@@ -18,13 +18,20 @@ std::atomic<void (*)(double)> sync_observer = nullptr;
 // A longer wait is slow, because another node's RPC times out after this time.
 constexpr std::chrono::milliseconds kSlowWait(500);
 
+constexpr std::string_view kSync = "a sync";
+
 // Other nodes see only responses that are late, as they would be on a slow
-// network. So this node names its disk, once a minute at most. But the clock
-// also runs while the process or its virtual machine is paused.
+// network. So this node names its disk. But the clock also runs while the
+// process or its virtual machine is paused.
+//
+// Syncs get one line a minute, and all other calls another. So a slow read at
+// the start does not hide the syncs, for which each write and vote waits.
 void log_slow_wait(std::string_view call,
                    std::string_view path,
                    DiskSeconds waited) {
-  static std::atomic<TimePoint> next_line = TimePoint::min();
+  static std::atomic<TimePoint> next_of_syncs = TimePoint::min();
+  static std::atomic<TimePoint> next_of_others = TimePoint::min();
+  auto& next_line = call == kSync ? next_of_syncs : next_of_others;
   const TimePoint now = Clock::now();
   if (now < next_line.load()) return;
   next_line = now + std::chrono::minutes(1);
@@ -96,7 +103,7 @@ DiskWait::~DiskWait() {
 }
 
 void report_sync(std::string_view path, DiskSeconds waited) {
-  report_wait("a sync", path, waited);
+  report_wait(kSync, path, waited);
 }
 
 void observe_syncs(void (*observe)(double seconds)) {

@@ -161,6 +161,21 @@ TEST(each_slow_call_on_a_directory_is_reported) {
       "fsync", [this] { directory_.sync(); }, "a sync of " + place_.path());
 }
 
+TEST(slow_syncs_have_one_warning_a_minute_and_other_slow_calls_another) {
+  now_ms += 60'000;
+  const CapturedStderr log;
+
+  for (int i = 0; i < 2; ++i) {
+    next_call_ms = {{"pread", 750}, {"fdatasync", 750}};
+    file_->read(0, 1);
+    file_->sync();
+  }
+
+  expect_part("a read of " + path_, log.text());
+  expect_part("a sync of " + path_, log.text());
+  CPPUNIT_ASSERT_EQUAL(std::size_t{2}, log.lines().size());
+}
+
 // The allocation, the write and the sync are each fast enough, but a client
 // waits for their sum.
 TEST(a_sync_includes_the_writes_since_the_last_one) {
