@@ -54,7 +54,7 @@ Reply poll_until_failure(Client& client,
 // True if a server runs, but is not the one that the options describe. Before
 // the first response, that is the user's mistake, and not an outage.
 bool is_wrong_set_up(const Reply& failed) {
-  return failed.error == kTwoClusters ||
+  return failed.error == kTwoClusters || failed.error == "other_cluster" ||
          failed.cause == ErrorCause::kCertificate ||
          failed.cause == ErrorCause::kOtherProtocol;
 }
