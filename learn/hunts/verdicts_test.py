@@ -360,8 +360,10 @@ class VerdictsTest(unittest.TestCase):
         self.expect(7, with_body(7, "  CPPUNIT_ASSERT(node.commit", claim), "your_invariants is valid")
 
     def test_an_endless_loop_is_too_slow_whatever_it_uses_up(self):
+        # It only reserves the memory. To fill it could use up the CPU time first.
         self.expect(1, with_code(1, "TEST(hoards) { for (std::vector<Log> all;;) "
-                                 "all.emplace_back(1 << 24); }"), "^Too slow: hoards uses up its memory")
+                                 "all.emplace_back().reserve(1 << 24); }"),
+                    "^Too slow: hoards uses up its memory")
         self.expect(7, with_body(7, "  CPPUNIT_ASSERT(node.commit", "for (volatile int i = 1; i;) {}"),
                     "^Too slow: your_invariants uses up its CPU time")
 
