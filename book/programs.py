@@ -154,8 +154,8 @@ def _hunt_kit(builder: Builder, stage: str, out: pathlib.Path) -> dict[str, Obje
     # Cluster::settle() may never return with a faulty core.
     objects = {f"{folder}/runner.o": builder.compile(
         f"{folder}/runner.o", stage, files(kit.sources, "book/hunt/*.cc"), *options,
-        "-D_LIBCPP_ENABLE_ASSERTIONS=1", "-Xclang", "-fsanitize-coverage-type=1",
-        "-Xclang", "-fsanitize-coverage-trace-pc")}
+        "-D_LIBCPP_HARDENING_MODE=_LIBCPP_HARDENING_MODE_DEBUG",
+        "-Xclang", "-fsanitize-coverage-type=1", "-Xclang", "-fsanitize-coverage-trace-pc")}
     options += ["-include-pch", str(builder.compile(
         f"{folder}/core.pch", stage, [f"{stage}/raft/raft_node.h"], *options, "-Xclang",
         "-emit-pch", "-Xclang", "-fno-pch-timestamp", "-fpch-instantiate-templates").result())]
@@ -175,7 +175,8 @@ def _make_write(builder: Builder, out: pathlib.Path, work: pathlib.Path) -> None
     """Builds write/. The distribution's clang compiles the course's code now. A clang that runs in
     the browser compiles the learner's code later, with the same standard library."""
     def make(page: pathlib.Path) -> None:
-        run("npm", "ci", "--prefix", "book/write", "--no-audit", "--no-fund", "--loglevel=error")
+        run("npm", "ci", "--prefix", "book/write", "--no-audit", "--no-fund", "--loglevel=error",
+            "--engine-strict")
         shutil.rmtree(page, ignore_errors=True)
         shutil.copytree(work / "page", page)
         kits = [_kit(builder, stage, work / "overlay") for stage in reversed(STAGES)]

@@ -1,10 +1,10 @@
-// A value, or an error that says why there is none: C++23's std::expected, here
-// by tl::expected. A function returns Result<T> when its caller must handle a
-// failure. Exceptions stay inside common/.
+// A value, or an error that says why there is none. A function returns
+// Result<T> when its caller must handle a failure. Exceptions stay inside
+// common/.
 #pragma once
 
+#include <expected>
 #include <string>
-#include <tl/expected.hpp>
 #include <utility>
 
 namespace raft {
@@ -23,16 +23,16 @@ struct Error {
 };
 
 template <typename T>
-using Result = tl::expected<T, Error>;
+using Result = std::expected<T, Error>;
 
-inline tl::unexpected<Error> failure(std::string message,
-                                     ErrorCause cause = ErrorCause::kOther) {
-  return tl::make_unexpected(Error{std::move(message), cause});
+inline std::unexpected<Error> failure(std::string message,
+                                      ErrorCause cause = ErrorCause::kOther) {
+  return std::unexpected(Error{std::move(message), cause});
 }
 
 // Passes an error on, with `context` before its message.
-inline tl::unexpected<Error> failure(const std::string& context,
-                                     const Error& error) {
+inline std::unexpected<Error> failure(const std::string& context,
+                                      const Error& error) {
   return failure(context + ": " + error.message, error.cause);
 }
 

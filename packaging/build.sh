@@ -6,7 +6,8 @@ here=$PWD
 # shellcheck source=tools/setup.sh
 source "$(dirname "${BASH_SOURCE[0]}")/../tools/setup.sh"
 
-install_packages
+# The package depends on this system's libraries, so conda-forge's or a container's won't do.
+{ has_compiler && install_by_apt; } || die "this needs Debian or Ubuntu with GCC 16$trouble"
 enter_tree "$tree"
 bazel build --config=opt //packaging:deb //packaging:tar
 install -m 644 bazel-bin/packaging/raft-kv.{deb,tar.gz} "$here"

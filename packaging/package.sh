@@ -5,6 +5,7 @@
 # reproducible: the same files give the same bytes. Different files give a .deb of a
 # different version, because apt skips a package whose version is installed already.
 set -euo pipefail
+shopt -s inherit_errexit
 umask 022
 
 # All files get the date of the Raft paper, because lintian rejects dates before 1975.
@@ -28,14 +29,30 @@ for item in "$@"; do
 done
 strip --remove-section=.comment --remove-section=.note "${programs[@]}"
 
-# Prints a .deb's Depends: the packages of the shared libraries that the programs need, in
-# at least the version on this machine. They differ between Debian and Ubuntu.
+# The compiler's own libraries. Each package has them, because a distribution's are too old.
+readonly runtime='^lib(stdc[+][+]|gcc_s)[.]'
+
+# tools/stage.bzl makes the programs look for their libraries here.
+readonly libraries=$root/usr/lib/raft-kv
+
+# Copies those of the programs' shared libraries whose names match the regular expression $1.
+add_libraries() {
+  local library files
+  mapfile -t files < <(ldd "${programs[@]}" |
+    awk -v names="$1" '$2 == "=>" && $1 ~ names { print $3 }' | sort -u)
+  for library in "${files[@]}"; do
+    install -D -m 644 -t "$libraries" "$library"
+    strip "$libraries/${library##*/}"
+  done
+}
+
+# Prints a .deb's Depends: the packages of the other shared libraries that the programs need,
+# in at least the version on this machine. They differ between Debian and Ubuntu.
 depends() {
-  local folder names package version
-  folder=$(gcc -print-multiarch)
+  local names package version
   mapfile -t names < <(objdump -p "${programs[@]}" |
-    awk -v folder="$folder" '$1 == "NEEDED" { print "*/" folder "/" $2 }' |
-    sort -u)
+    awk -v folder="$HOSTTYPE-linux-gnu" -v runtime="$runtime" \
+      '$1 == "NEEDED" && $2 !~ runtime { print "*/" folder "/" $2 }' | sort -u)
   dpkg-query -S "${names[@]}" | sed 's/: .*//' | sort -u |
     xargs dpkg-query -W -f='${Package} ${Version}\n' |
     while read -r package version; do
@@ -44,20 +61,13 @@ depends() {
   echo "systemd-standalone-sysusers | systemd"
 }
 
-# Copies the shared libraries into the tarball. tools/stage.bzl makes the programs look for
-# them in usr/lib/raft-kv. The C library is included, because an older one lacks symbols
+# The tarball has all libraries. The C library is included, because an older one lacks symbols
 # that the other libraries need. So the programs also need its dynamic loader. Perl patches
 # that path into them, which works because the new path is shorter.
-add_libraries() {
-  local folder=$root/usr/lib/raft-kv library loader
-  mkdir -p "$folder"
-  ldd "${programs[@]}" | awk '$2 == "=>" { print $3 }' | sort -u |
-    while read -r library; do
-      install -m 644 "$library" "$folder"
-      strip "$folder/${library##*/}"
-    done
+add_loader() {
+  local loader
   loader=$(ldd "$root/usr/bin/raft-server" | awk '$1 ~ /ld-linux/ { print $1 }')
-  install -m 755 "$loader" "$folder/ld.so"
+  install -m 755 "$loader" "$libraries/ld.so"
   # shellcheck disable=SC2016 # Perl's variables.
   LOADER=$loader perl -0777 -pi -e '
     my $own = "/usr/lib/raft-kv/ld.so";
@@ -66,11 +76,14 @@ add_libraries() {
 }
 
 if [[ $format == tar ]]; then
-  add_libraries
+  add_libraries .
+  add_loader
   tar -C "$root" --sort=name --owner=0 --group=0 --numeric-owner \
     --mtime=@$SOURCE_DATE_EPOCH -cf - . | gzip -9n >"$output"
   exit
 fi
+
+add_libraries "$runtime"
 
 # The full version is VERSION+TIME.CHECKSUM. The time comes from tools/commit.sh, and the
 # checksum from the package's files.
@@ -79,6 +92,7 @@ time=$(sed -n 's/^STABLE_PACKAGE_TIME //p' bazel-out/stable-status.txt 2>/dev/nu
 content=$(cd "$root" && find . -type f | sort | xargs sha256sum | sha256sum)
 version+=+${time:-0}.${content:0:7}
 
+packages=$(depends)
 documents=$root/usr/share/doc/raft-kv
 printf 'raft-kv (%s) stable; urgency=medium\n\n  * %s\n\n -- %s  %s\n' \
   "$version" "CHANGELOG.md, beside this file, says what has changed." \
@@ -94,7 +108,7 @@ Version: $version
 Architecture: $(dpkg --print-architecture)
 Maintainer: The Raft course <course@example.org>
 Installed-Size: $(du -k --apparent-size -s --exclude=DEBIAN "$root" | cut -f1)
-Depends: $(depends)
+Depends: $packages
 Section: database
 Priority: optional
 Description: replicated key/value store on three or five machines

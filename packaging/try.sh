@@ -19,6 +19,13 @@ for unpacked in root tarball; do
     "$unpacked/usr/share/doc/raft-kv"
 done
 
+# An operator's machine lacks the compiler's C++ library, so each program must use the package's.
+for program in root/usr/bin/raft-{server,client} root/usr/lib/raft-kv/console/launcher; do
+  library=$(ldd "$program" | awk '$1 ~ /^libstdc/ { print $3 }')
+  [[ $library -ef root/usr/lib/raft-kv/libstdc++.so.6 ]] ||
+    { echo "$program uses $library." >&2; exit 1; }
+done
+
 # Two free ports, which the kernel picks.
 python3 - >cluster.json <<'END'
 import json, socket

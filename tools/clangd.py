@@ -29,7 +29,9 @@ HEADER = """\
 # Generated: do not edit. To update it, run python3 tools/clangd.py --write
 # clangd takes a path as relative to the source's folder, so each one is given for each depth.
 # A stage's raft.pb.h is in bazel-bin after the stage's first build.
+# .bazelrc says why clang reads Poco/Format.h first.
 CompileFlags:
+  Compiler: g++
   Add: {flags}
 """
 FRAGMENT = """\
@@ -57,7 +59,8 @@ def text() -> str:
     *earlier, last = STAGES
     last_stage_of = {suite.path: stage for stage in STAGES
                      for suite in suites_of(ROOT, stage)}
-    result = HEADER.format(flags=json.dumps(["-std=c++20", *searched("-iquote", "")]))
+    result = HEADER.format(flags=json.dumps(
+        ["-std=c++23", "--include=Poco/Format.h", *searched("-iquote", "")]))
     taken: list[str] = []
     for stage in earlier:
         shared = [path for path, one in last_stage_of.items() if one == stage]

@@ -8,6 +8,8 @@ trap 'chmod -R u+w "$HOME"; find "$HOME" -mindepth 1 -delete' EXIT
 command -v micromamba >/dev/null || { echo "SKIPPED: micromamba is not installed"; exit; }
 install_by_conda
 enter_tree "$tree"
+# ./practice links in this way: see learn/practice/kit.bzl.
+echo 'int main() {}' | g++ -fuse-ld=gold -Wl,--start-lib,--end-lib -o "$HOME/linked" -x c++ -
 # --symlink_prefix=/ creates no bazel-* links: those in the tree belong to the user's Bazel.
 bazel build --symlink_prefix=/ //stage6_election:server
 cd "$(bazel info bazel-bin)"

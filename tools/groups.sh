@@ -10,9 +10,10 @@ groups_usage() {
 Usage: ./check --all [GROUP...]
 
 Runs the groups that you name, or all, and prints each one's result, time and skips.
-It needs Debian 12. Run it as root, because it installs missing packages and some
-checks start containers. All groups take up to five hours on two cores of a 2 GHz Xeon,
-and over an hour more without a build cache. So name only those that a change touches.
+It needs Debian 12 with GCC 16, CMake 4.4 and Node.js 26.
+Run it as root, because it installs missing packages and some checks start containers.
+All groups take up to five hours on two cores of a 2 GHz Xeon, and over an hour more
+without a build cache. So name only those that a change touches.
 
   lint       the linters pass, also on the workflows, and each test is in a group
   tests      bazel test //..., a node's memory bound under a thousand greedy clients,
@@ -112,10 +113,10 @@ run_group() {
       run bazel build $(stages | sed 's|.*|//&:server //&:client|')
       run python3 -B tests/chapters.py --nightly
       run examples/patroni/demo.sh ;;
-    builds) require_packages cmake; run packaging/try.sh ;;
+    builds) run packaging/try.sh ;;
     # Each source file must also compile alone, and not only as a part of its library's unit.
     apart) run bazel build --config=ci --keep_going --define=files=apart //... ;;
-    bazels) require_packages ${npm:+npm}; run check_later_bazels ;;
+    bazels) run check_later_bazels ;;
     asan | tsan) options+=("--config=$1") ;;
     coverage) for stage in $(stages); do ./check --strict --coverage "$stage" || status=1; done ;;
     root)

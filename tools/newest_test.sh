@@ -10,12 +10,12 @@ trap 'chmod -R u+w "$HOME"; find "$HOME" -mindepth 1 -delete' EXIT
 command -v micromamba >/dev/null || { echo "SKIPPED: micromamba is not installed"; exit; }
 newest=$HOME/newest
 micromamba create -y -p "$newest" --override-channels -c conda-forge \
-  conda-gcc-specs cpp-expected cppunit gxx libedit libprotobuf openssl pkg-config poco \
+  conda-gcc-specs cppunit gxx libedit libprotobuf openssl pkg-config poco \
   prometheus-cpp zlib
 enter_tree "$tree"
 # --symlink_prefix=/ creates no bazel-* links: those in the tree belong to the user's Bazel.
 options=(--symlink_prefix=/ --config=werror "--repo_env=CC=$newest/bin/gcc"
-  "--action_env=PATH=$newest/bin:/usr/bin:/bin")
+  --{repo,action,test}_env=PATH="$newest/bin:/usr/bin:/bin")
 bazel test --keep_going "${options[@]}" //common/... //stage8_membership:server
 cd "$(bazel info bazel-bin)"
 PYTHONPATH=$tree/tests/console python3 -B - <<'END'

@@ -5,23 +5,24 @@ compilation's flags, and otherwise reads the headers as usual. A source must sti
 what it uses: other workspaces, the linter and --config=opt compile it without them.
 """
 
+load("@raft_headers//:flags.bzl", "COMPILER")
 load("@rules_cc//cc:defs.bzl", "cc_library")
 
 _HEADERS = """
-    algorithm array atomic chrono condition_variable deque filesystem fstream functional future map
-    memory mutex optional random set sstream string thread unordered_map variant vector tl/expected.hpp
+    algorithm array atomic chrono condition_variable deque expected filesystem fstream functional future
+    map memory mutex optional random set sstream string thread unordered_map variant vector
 """
 
 # The flags from .bazelrc and from Bazel's defaults that must match for g++ to use the file.
-_FLAGS = "-std=c++20 -Og -fPIC -fstack-protector"
+_FLAGS = "-std=c++23 -Og -fPIC -fstack-protector"
 
 def precompiled_header(name):
     """A library with NAME.h and NAME.h.gch. It is empty without --define=files=precompiled."""
     native.genrule(
         name = name + "_files",
         outs = [name + ".h", name + ".h.gch"],
-        cmd = "printf '#include <%s>\\n' {headers} >{header} && g++ {flags} {header}".format(
-            flags = _FLAGS,
+        cmd = "printf '#include <%s>\\n' {headers} >{header} && {compile} {header}".format(
+            compile = "%s -x c++-header %s" % (COMPILER, _FLAGS),
             header = "$(location %s.h)" % name,
             headers = _HEADERS.replace("\n", ""),
         ),

@@ -8,7 +8,7 @@ OPENING = "# Raft, up to stage "
 
 TEXT = OPENING + """{number}
 
-This is the tag `{stage}` of a course on the Raft consensus algorithm, in C++20. It has the
+This is the tag `{stage}` of a course on the Raft consensus algorithm, in C++23. It has the
 course's files without any stage after this one. The manual and the tools are those of the whole
 course, so they may name a stage that is not here. `git switch main` takes you to all stages.
 

@@ -25,6 +25,8 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/configure-pages@v6
         id: pages
+      - uses: mamba-org/setup-micromamba@v3
+        with: {micromamba-binary-path: /tmp/micromamba}
       - run: >-
           .ci/container -e SITE="${{ steps.pages.outputs.base_url }}"
           -e COURSE="${{ github.server_url }}/${{ github.repository }}"

@@ -19,7 +19,7 @@ jobs:
         with: {fetch-depth: 0}
       - uses: mamba-org/setup-micromamba@v3
         with: {micromamba-binary-path: /tmp/micromamba}
-      - run: .ci/container --privileged -v /tmp/micromamba:/usr/local/bin/micromamba debian:12 ./check --all ${{ matrix.group }}
+      - run: .ci/container --privileged debian:12 ./check --all ${{ matrix.group }}
   systems:
     runs-on: ${{ matrix.runner }}
     timeout-minutes: 60
@@ -27,9 +27,11 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - {runner: ubuntu-24.04-arm, image: "debian:12"} # as the container on Apple Silicon
+          - {runner: ubuntu-24.04-arm, image: "debian:13"} # like the container on Apple Silicon
           - {runner: ubuntu-24.04, image: "debian:13"}
           - {runner: ubuntu-24.04, image: "ubuntu:26.04"}
     steps:
       - uses: actions/checkout@v5
+      - uses: mamba-org/setup-micromamba@v3
+        with: {micromamba-binary-path: /tmp/micromamba}
       - run: .ci/container --privileged ${{ matrix.image }} ./check stage6_election common

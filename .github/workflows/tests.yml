@@ -10,5 +10,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with: {fetch-depth: 0}
+      - uses: mamba-org/setup-micromamba@v3
+        with: {micromamba-binary-path: /tmp/micromamba}
       # Some tests make namespaces, which needs the privileges.
       - run: .ci/container --privileged debian:12 .ci/run

@@ -42,7 +42,7 @@ PAGE_SPECIFIC_TESTS = [
 
 # Patterns for messages that differ because the page has another compiler and standard library.
 TOOL_MESSAGES = [r"(?<=^It does not compile:\n)(?s:.*)", r"(?<=An exception is not caught: ).*",
-            r"/usr/.*/c\+\+/.*"]
+            r"/\S*/c\+\+/.*"]
 
 
 def answers():

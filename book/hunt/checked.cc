@@ -2,6 +2,7 @@
 // a learner's test, as in ./practice. The learner's tests are compiled without
 // the standard library's assertions. This file instantiates the same templates
 // with them, and the linker prefers these instances, because they come first.
+// Both have the same names only with _LIBCPP_NO_ABI_TAG.
 #include <optional>
 #include <string>
 #include <utility>

@@ -69,8 +69,7 @@ const given = {
   common: folder("common"),
   operations: folder("operations"),
   system: {"c++": folder(`${llvm}/include/wasm32-wasi/c++/v1`),
-    linux: folder("book/write/linux"), c: folder("/usr/include/wasm32-wasi"),
-    tl: folder("/usr/include/tl")},
+    linux: folder("book/write/linux"), c: folder("/usr/include/wasm32-wasi")},
   ...Object.fromEntries(stages.map((stage) =>
     [stage, {...folder(stage), course: folder(`${work}/${stage}/course`)}])),
 };
@@ -78,7 +77,7 @@ write("system/headers", JSON.stringify(given));
 write("system/given", await compileGiven(tools, given));
 for (const name of LIBRARY) {  // the C and C++ runtime libraries
   write(`system/${name}`, readFileSync(execFileSync(`${llvm}/bin/clang`,
-    ["--target=wasm32-wasi", `-print-file-name=${name}`], {encoding: "utf8"}).trim()));
+    ["--target=wasm32-wasi", "-w", `-print-file-name=${name}`], {encoding: "utf8"}).trim()));
 }
 
 // An exercise's `answers` are stored solutions, wrong and right. A mistake's `scene` shows its

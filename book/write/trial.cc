@@ -93,3 +93,11 @@ void __cxa_end_catch() {}
   __builtin_wasm_throw(0, thrown);
 }
 }
+
+// The tag by which WebAssembly tells C++'s exceptions from others. From version
+// 22 on, clang leaves it to its runtime library, but Debian's lacks it.
+#if __clang_major__ >= 22
+asm(".globl __cpp_exception\n"
+    ".tagtype __cpp_exception i32\n"
+    "__cpp_exception:\n");
+#endif

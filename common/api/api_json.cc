@@ -5,7 +5,7 @@
 namespace raft {
 namespace {
 
-tl::unexpected<Error> too_long(const std::string& name, std::size_t size) {
+std::unexpected<Error> too_long(const std::string& name, std::size_t size) {
   return failure("field \"" + name +
                  "\" must have at most 1048576 bytes, not " +
                  std::to_string(size));

@@ -76,12 +76,12 @@ Result<void> take_body(const HttpRequest& request,
         "Content-Length; if not, leave out the Content-Type");
   }
   const auto body = JsonObject::parse(request.body);
-  if (!body) return tl::make_unexpected(body.error());
+  if (!body) return std::unexpected(body.error());
   const auto known = body->has_only(fields);
   if (!known) return known;
   if (!write.is_delete) {
     auto value = value_in(*body);
-    if (!value) return tl::make_unexpected(value.error());
+    if (!value) return std::unexpected(value.error());
     write.value = std::move(*value);
   }
   if (body->has("ttl_s")) {
@@ -94,7 +94,7 @@ Result<void> take_body(const HttpRequest& request,
   }
   if (!body->has("expected")) return {};
   auto expected = expected_in(*body);
-  if (!expected) return tl::make_unexpected(expected.error());
+  if (!expected) return std::unexpected(expected.error());
   if (write.is_delete && !*expected) {
     return failure("a DELETE cannot expect an absent key");
   }
@@ -120,7 +120,7 @@ Result<std::optional<std::string>> query_value(const HttpRequest& request,
 Result<std::uint64_t> query_number(const HttpRequest& request,
                                    std::string_view name) {
   const auto value = query_value(request, name);
-  if (!value) return tl::make_unexpected(value.error());
+  if (!value) return std::unexpected(value.error());
   const auto number = number_in(value->value_or("0"));
   if (!number) return failure(std::string(name) + " must be a number");
   return *number;
@@ -176,7 +176,7 @@ Result<WriteRequest> write_in(const HttpRequest& request,
   }
   for (const auto& taken :
        {take_body(request, fields, write), take_session(request, write)}) {
-    if (!taken) return tl::make_unexpected(taken.error());
+    if (!taken) return std::unexpected(taken.error());
   }
   return write;
 }
@@ -190,11 +190,13 @@ Result<WriteRequest> command_in(const HttpRequest& request) {
   if (first_bad_utf8(write.value)) {
     return failure("the command is not valid UTF-8");
   }
-  return take_session(request, write).map([&] { return std::move(write); });
+  return take_session(request, write).transform([&] {
+    return std::move(write);
+  });
 }
 
 Result<std::string> query_in(const HttpRequest& request) {
-  return query_value(request, "query").map([](const auto& text) {
+  return query_value(request, "query").transform([](const auto& text) {
     return without_line_end(text.value_or(""));
   });
 }
@@ -202,7 +204,7 @@ Result<std::string> query_in(const HttpRequest& request) {
 Result<Consistency> consistency_in(const HttpRequest& request,
                                    Consistency by_default) {
   const auto value = query_value(request, "consistency");
-  if (!value) return tl::make_unexpected(value.error());
+  if (!value) return std::unexpected(value.error());
   if (!*value) return by_default;
   if (*value == "stale") return Consistency::kStale;
   if (*value == "linearizable") return Consistency::kLinearizable;
@@ -212,9 +214,9 @@ Result<Consistency> consistency_in(const HttpRequest& request,
 
 Result<WatchTime> watch_time_in(const HttpRequest& request) {
   const auto index = query_number(request, "changed_after");
-  if (!index) return tl::make_unexpected(index.error());
+  if (!index) return std::unexpected(index.error());
   const auto wait_s = query_value(request, "wait_s");
-  if (!wait_s) return tl::make_unexpected(wait_s.error());
+  if (!wait_s) return std::unexpected(wait_s.error());
   WatchTime time{.changed_after = *index, .wait_s = kWaitS};
   time.is_given = query_value(request, "changed_after")->has_value();
   if (!*wait_s) return time;
@@ -227,17 +229,17 @@ Result<WatchTime> watch_time_in(const HttpRequest& request) {
 Result<ListRange> list_range_in(const HttpRequest& request) {
   ListRange range;
   const auto prefix = query_value(request, "prefix");
-  if (!prefix) return tl::make_unexpected(prefix.error());
+  if (!prefix) return std::unexpected(prefix.error());
   // No key is longer, so the rest changes nothing. A long poll would keep it.
   range.prefix = prefix->value_or("").substr(0, kKeyBytesMax + 1);
   const auto after = query_value(request, "after");
-  if (!after) return tl::make_unexpected(after.error());
+  if (!after) return std::unexpected(after.error());
   range.after = after->value_or("").substr(0, kKeyBytesMax + 1);
   const auto index = query_number(request, "index");
-  if (!index) return tl::make_unexpected(index.error());
+  if (!index) return std::unexpected(index.error());
   range.index = *index;
   const auto limit = query_value(request, "limit");
-  if (!limit) return tl::make_unexpected(limit.error());
+  if (!limit) return std::unexpected(limit.error());
   if (!*limit) return range;
   const auto number = number_in(**limit, 1, kListLimitMax);
   if (!number) return failure("limit must be a number from 1 to 1000");
@@ -247,9 +249,9 @@ Result<ListRange> list_range_in(const HttpRequest& request) {
 
 Result<SnapshotPart> snapshot_part_in(const HttpRequest& request) {
   const auto index = query_number(request, "index");
-  if (!index) return tl::make_unexpected(index.error());
+  if (!index) return std::unexpected(index.error());
   const auto offset = query_number(request, "offset");
-  if (!offset) return tl::make_unexpected(offset.error());
+  if (!offset) return std::unexpected(offset.error());
   const bool has_offset = query_value(request, "offset")->has_value();
   return SnapshotPart{.index = *index,
                       .offset = *offset,

@@ -31,7 +31,8 @@ Result<WriteRequest> written(const HttpRequest& request) {
 TEST(a_ttl_is_a_whole_number_however_it_is_written) {
   const auto ttl_of = [](const std::string& number) {
     const std::string body = R"({"value":"v","ttl_s":)" + number + "}";
-    return write_in(put(body), "value ttl_s").map(&WriteRequest::ttl_s);
+    return write_in(put(body), "value ttl_s")
+        .transform([](const WriteRequest& write) { return write.ttl_s; });
   };
   CPPUNIT_ASSERT_EQUAL(std::uint32_t{30}, ttl_of("30").value());
   CPPUNIT_ASSERT_EQUAL(std::uint32_t{30}, ttl_of("30.0").value());

@@ -39,7 +39,7 @@ struct ApiRoute {
 
 // Returns the handler of the matching route, or else the error response.
 template <typename Api, std::size_t kSize>
-tl::expected<typename ApiRoute<Api>::Handler, HttpResponse> handler_for(
+std::expected<typename ApiRoute<Api>::Handler, HttpResponse> handler_for(
     const HttpRequest& request, const ApiRoute<Api> (&routes)[kSize]) {
   const std::string_view path = request.path();
   std::string allowed;
@@ -51,14 +51,14 @@ tl::expected<typename ApiRoute<Api>::Handler, HttpResponse> handler_for(
     if (route.method == request.method) {
       const auto known = check_query(request, route.parameters);
       if (known) return route.handler;
-      return tl::make_unexpected(bad_request(known.error().message));
+      return std::unexpected(bad_request(known.error().message));
     }
     if (!allowed.empty()) allowed += ", ";
     allowed += route.method == "GET" ? "GET, HEAD" : route.method;
   }
-  return tl::make_unexpected(allowed.empty()
-                                 ? no_such_path()
-                                 : method_not_allowed(request.method, allowed));
+  return std::unexpected(allowed.empty()
+                             ? no_such_path()
+                             : method_not_allowed(request.method, allowed));
 }
 
 // The options of a server at `address`. `handle` gets its requests, HEAD as

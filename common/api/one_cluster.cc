@@ -9,10 +9,10 @@
 namespace raft {
 namespace {
 
-tl::unexpected<Reply> not_sent(const Error& why) {
-  return tl::make_unexpected(Reply{.outcome = Outcome::kNotExecuted,
-                                   .message = why.message,
-                                   .cause = why.cause});
+std::unexpected<Reply> not_sent(const Error& why) {
+  return std::unexpected(Reply{.outcome = Outcome::kNotExecuted,
+                               .message = why.message,
+                               .cause = why.cause});
 }
 
 }  // namespace
@@ -65,7 +65,7 @@ std::vector<std::string> OneCluster::take_latecomers() {
   return ready;
 }
 
-tl::expected<HttpConnection*, Reply> OneCluster::connection_to(
+std::expected<HttpConnection*, Reply> OneCluster::connection_to(
     const std::string& server, Connections& connections, const Line& line) {
   std::erase(unused_, server);
   // A server that restarted has ended the connection: that is better noticed
@@ -79,9 +79,9 @@ tl::expected<HttpConnection*, Reply> OneCluster::connection_to(
   if (!connection) return not_sent(connection.error());
   const auto status =
       line.exchange(*connection, named({.target = "/v1/status"}));
-  if (!status) return not_sent(failure(server, status.error()).value());
+  if (!status) return not_sent(failure(server, status.error()).error());
   if (auto refusal = admit(*status, server, connections)) {
-    return tl::make_unexpected(std::move(*refusal));
+    return std::unexpected(std::move(*refusal));
   }
   // A proxy may close the connection after each response (RFC 9112 §9.6).
   if (!connection->is_quiet()) connection = line.connect();

@@ -65,9 +65,9 @@ class OneCluster {
   // Returns the one of `connections` that leads to `server`, and makes it if
   // there is none. Fails with kNotExecuted if the server does not respond, or
   // is not of this cluster. May close other connections.
-  tl::expected<HttpConnection*, Reply> connection_to(const std::string& server,
-                                                     Connections& connections,
-                                                     const Line& line);
+  std::expected<HttpConnection*, Reply> connection_to(const std::string& server,
+                                                      Connections& connections,
+                                                      const Line& line);
 
   // Closes those connections of the round that no request has used. Otherwise
   // each client would take a place at every node.

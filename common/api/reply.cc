@@ -94,7 +94,7 @@ std::string without_claim_of_no_change(std::string message) {
 Result<bool> take_page(const std::string& json,
                        std::vector<ListEntry>& entries) {
   const auto page = JsonObject::parse(json);
-  if (!page) return tl::make_unexpected(page.error());
+  if (!page) return std::unexpected(page.error());
   JsonFields fields(*page);
   const auto objects = fields.objects("entries");
   for (const JsonObject& object : objects) {
@@ -104,7 +104,7 @@ Result<bool> take_page(const std::string& json,
     fields.note(entry.error());
   }
   const bool has_more = fields.boolean("more") && !objects.empty();
-  if (fields.error()) return tl::make_unexpected(*fields.error());
+  if (fields.error()) return std::unexpected(*fields.error());
   return has_more;
 }
 

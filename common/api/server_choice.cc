@@ -124,7 +124,7 @@ void wait_for_round(Survey& survey,
 
 Result<ServerChoice> choose_among(const std::vector<NodeStatus>& nodes) {
   const auto checked = check_one_cluster(nodes);
-  if (!checked) return tl::make_unexpected(checked.error());
+  if (!checked) return std::unexpected(checked.error());
   const NodeStatus* best = best_informed(nodes);
   const auto is_preferred = [&](const NodeStatus& node) {
     if (best != nullptr) {

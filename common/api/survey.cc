@@ -113,7 +113,7 @@ Result<void> Survey::advance(Probe& probe) {
       if (!sent) return sent;
     }
     const auto response = probe.connection->receive_now();
-    if (!response) return tl::make_unexpected(response.error());
+    if (!response) return std::unexpected(response.error());
     if (!response->has_value()) break;
     take_response(probe, **response);
   }
@@ -124,12 +124,12 @@ Result<void> Survey::advance(Probe& probe) {
 Result<void> Survey::connect(Probe& probe) {
   if (!probe.pending) {
     auto begun = HttpConnection::begin(probe.node.address);
-    if (!begun) return tl::make_unexpected(begun.error());
+    if (!begun) return std::unexpected(begun.error());
     probe.pending = std::move(*begun);
     probe.has_reconnected = probe.has_response;
   }
   auto stream = probe.pending->advance();
-  if (!stream) return tl::make_unexpected(stream.error());
+  if (!stream) return std::unexpected(stream.error());
   if (*stream == nullptr) return {};
   probe.connection.emplace(std::move(*stream), probe.node.address);
   probe.pending.reset();

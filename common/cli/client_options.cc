@@ -246,7 +246,7 @@ Result<ClientOptions> add_command(const std::string& stage,
   }
   if (given.has("ttl-s")) {
     const auto ttl_s = given.number("ttl-s", 1, 1, 86'400);
-    if (!ttl_s) return tl::make_unexpected(ttl_s.error());
+    if (!ttl_s) return std::unexpected(ttl_s.error());
     result.ttl_s = static_cast<std::int64_t>(*ttl_s);
   }
   result.json = result.json || given.has("json");
@@ -259,7 +259,7 @@ Result<ClientOptions> add_command(const std::string& stage,
         "a backup is not for a terminal; redirect it, or give --output a FILE");
   }
   const auto keep = given.number("keep", 0, 1, 1'000'000);
-  if (!keep) return tl::make_unexpected(keep.error());
+  if (!keep) return std::unexpected(keep.error());
   result.keep = *keep;
   std::error_code error;
   if (result.keep > 0 &&
@@ -283,7 +283,7 @@ Result<ClientOptions> parse_command(const std::string& stage,
                                     const std::vector<std::string>& words,
                                     const ClientOptions& options) {
   const auto given = Options::parse(specs(), stage, words);
-  if (!given) return tl::make_unexpected(given.error());
+  if (!given) return std::unexpected(given.error());
   if (given->words().empty()) return failure("a command is missing");
   for (const OptionSpec& spec : specs()) {
     const bool is_of_command =

@@ -221,12 +221,12 @@ std::optional<Result<std::vector<std::string>>> CommandReader::next() {
   do {
     const bool is_continuation = !exact.is_whole();
     auto read = next_line_(is_continuation);
-    if (!read) return tl::make_unexpected(read.error());
+    if (!read) return std::unexpected(read.error());
     if (read->empty() && !is_continuation) return std::nullopt;
     if (read->empty()) break;
     ++lines_read_;
     const auto checked = check_utf8(*read);
-    if (!checked) return tl::make_unexpected(checked.error());
+    if (!checked) return std::unexpected(checked.error());
     if (!is_continuation) Poco::UTF8::removeBOM(*read);
     std::string_view line = *read;
     const bool has_newline = line.ends_with('\n');

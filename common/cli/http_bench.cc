@@ -71,7 +71,7 @@ class HttpBenchConnection : public BenchConnection {
       auto response = connection->second.receive(deadline_);
       if (!response) {
         connections_.clear();
-        return tl::make_unexpected(response.error());
+        return std::unexpected(response.error());
       }
       if (is_done(*response, oldest.request)) return {};
       const std::string leader = redirected_to(*response);
@@ -129,7 +129,7 @@ class HttpBenchConnection : public BenchConnection {
     auto found = connections_.find(server);
     if (found == connections_.end()) {
       auto connection = connect(server);
-      if (!connection) return tl::make_unexpected(connection.error());
+      if (!connection) return std::unexpected(connection.error());
       found = connections_.emplace(server, std::move(*connection)).first;
     }
     auto sent = found->second.send_all(requests, deadline_);

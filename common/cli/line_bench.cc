@@ -25,7 +25,7 @@ class LineBenchConnection : public BenchConnection {
     deadline_ = deadline_in_ms(timeout_ms_);
     if (!connection_) {
       auto connection = LineConnection::connect(address_, deadline_);
-      if (!connection) return tl::make_unexpected(connection.error());
+      if (!connection) return std::unexpected(connection.error());
       connection_ = std::move(*connection);
     }
     JsonWriter line;
@@ -38,7 +38,7 @@ class LineBenchConnection : public BenchConnection {
   Result<void> receive() override {
     was_not_executed_ = false;
     const auto line = connection_->receive(deadline_);
-    if (!line) return tl::make_unexpected(line.error());
+    if (!line) return std::unexpected(line.error());
     const auto response = JsonObject::parse(*line);
     if (!response) return failure(reply_to(*line).message);
     if (response->boolean("ok") == true) return {};

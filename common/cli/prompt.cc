@@ -190,7 +190,7 @@ Result<ClientOptions> read_command(const std::string& stage,
   }
   if (!command->value_file.empty()) {
     const auto value = read_value(command->value_file);
-    if (!value) return tl::make_unexpected(value.error());
+    if (!value) return std::unexpected(value.error());
     command->command.back() = *value;
   }
   return command;

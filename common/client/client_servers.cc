@@ -68,7 +68,7 @@ Result<HttpResponse> Client::exchange(const std::string& server,
   connection.set_silence_max(per_server_timeout_ms_);
   if (!should_leave_) return connection.exchange(request, deadline);
   const auto sent = connection.send(request, deadline);
-  if (!sent) return tl::make_unexpected(sent.error());
+  if (!sent) return std::unexpected(sent.error());
   const Deadline end =
       std::min(deadline, deadline_in_ms(per_server_timeout_ms_));
   const int socket = connection.descriptor();

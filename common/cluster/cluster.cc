@@ -72,12 +72,12 @@ Cluster built_in_cluster(std::uint64_t nodes, std::uint64_t base_port) {
 
 Result<NodeAddress> node_in(const JsonObject& json) {
   const auto id = json.number("id");
-  if (!id) return tl::make_unexpected(id.error());
+  if (!id) return std::unexpected(id.error());
   if (*id == kNoNode) return failure("a node's id must be 1 or more");
   const auto client = json.string("client");
-  if (!client) return tl::make_unexpected(client.error());
+  if (!client) return std::unexpected(client.error());
   const auto peer = json.string("peer");
-  if (!peer) return tl::make_unexpected(peer.error());
+  if (!peer) return std::unexpected(peer.error());
   for (const std::string& address : {*client, *peer}) {
     if (!is_address(address)) {
       return failure(
@@ -104,16 +104,16 @@ std::vector<JsonWriter> json_of(const std::vector<NodeAddress>& nodes) {
 Result<std::vector<NodeAddress>> nodes_in(const JsonObject& json,
                                           const std::string& name) {
   const auto objects = json.objects(name);
-  if (!objects) return tl::make_unexpected(objects.error());
+  if (!objects) return std::unexpected(objects.error());
   if (objects->empty()) return failure("\"" + name + "\" is empty");
   std::vector<NodeAddress> nodes;
   for (const JsonObject& object : *objects) {
     const auto node = node_in(object);
-    if (!node) return tl::make_unexpected(node.error());
+    if (!node) return std::unexpected(node.error());
     nodes.push_back(*node);
   }
   const auto checked = check_nodes(nodes);
-  if (!checked) return tl::make_unexpected(checked.error());
+  if (!checked) return std::unexpected(checked.error());
   std::ranges::sort(nodes, {}, &NodeAddress::id);
   return nodes;
 }
@@ -164,17 +164,17 @@ Result<void> check_local_hosts(const std::vector<NodeAddress>& nodes) {
 
 Result<Cluster> parse_cluster(const std::string& text) {
   const auto json = JsonObject::parse(text);
-  if (!json) return tl::make_unexpected(json.error());
+  if (!json) return std::unexpected(json.error());
   const auto cluster_id = json->string("cluster_id");
-  if (!cluster_id) return tl::make_unexpected(cluster_id.error());
+  if (!cluster_id) return std::unexpected(cluster_id.error());
   if (cluster_id->empty()) return failure("\"cluster_id\" is empty");
   const auto nodes = nodes_in(*json, "nodes");
-  if (!nodes) return tl::make_unexpected(nodes.error());
+  if (!nodes) return std::unexpected(nodes.error());
   Cluster cluster{.cluster_id = *cluster_id, .nodes = *nodes};
   cluster.leader = cluster.nodes.front().id;
   if (json->has("leader")) {
     const auto leader = json->number("leader");
-    if (!leader) return tl::make_unexpected(leader.error());
+    if (!leader) return std::unexpected(leader.error());
     if (cluster.find(*leader) == nullptr) {
       return failure("\"leader\" is " + std::to_string(*leader) +
                      ", which is not among the nodes");

@@ -12,7 +12,7 @@ Result<std::set<NodeId>> ids_in(const JsonObject& document,
                                 const std::string& name) {
   if (!document.has(name)) return std::set<NodeId>{};
   const auto ids = document.numbers(name);
-  if (!ids) return tl::make_unexpected(ids.error());
+  if (!ids) return std::unexpected(ids.error());
   return std::set<NodeId>(ids->begin(), ids->end());
 }
 
@@ -47,13 +47,13 @@ Result<void> Faults::set(const JsonObject& document) {
   const auto known = document.has_only("drop_to drop_from loss delay_ms");
   if (!known) return known;
   const auto drop_to = ids_in(document, "drop_to");
-  if (!drop_to) return tl::make_unexpected(drop_to.error());
+  if (!drop_to) return std::unexpected(drop_to.error());
   const auto drop_from = ids_in(document, "drop_from");
-  if (!drop_from) return tl::make_unexpected(drop_from.error());
+  if (!drop_from) return std::unexpected(drop_from.error());
   const auto loss = loss_in(document);
-  if (!loss) return tl::make_unexpected(loss.error());
+  if (!loss) return std::unexpected(loss.error());
   const auto delay = delay_in(document);
-  if (!delay) return tl::make_unexpected(delay.error());
+  if (!delay) return std::unexpected(delay.error());
   const std::lock_guard lock(mutex_);
   drop_to_ = *drop_to;
   drop_from_ = *drop_from;

@@ -19,7 +19,7 @@ namespace {
 constexpr char kPart[] = ".part";
 
 // REQUIRES: errno says why.
-tl::unexpected<Error> cannot_write(const std::string& path) {
+std::unexpected<Error> cannot_write(const std::string& path) {
   const int error = errno;
   return failure(
       "cannot write " + path + ": " +

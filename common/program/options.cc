@@ -264,13 +264,13 @@ Result<Options> Options::parse(const std::vector<OptionSpec>& specs,
   }
   if (!waiting.empty()) return failure(needs_value(waiting));
   auto checked = check_paths(specs, options.values_);
-  if (!checked) return tl::make_unexpected(checked.error());
+  if (!checked) return std::unexpected(checked.error());
   if (options.has("config")) {
     auto config =
         read_config(specs, stage, in_user_directory(options.values_["config"]));
-    if (!config) return tl::make_unexpected(config.error());
+    if (!config) return std::unexpected(config.error());
     checked = check_paths(specs, *config);
-    if (!checked) return tl::make_unexpected(checked.error());
+    if (!checked) return std::unexpected(checked.error());
     for (const auto& [name, value] : *config) {
       if (!options.has(name)) options.in_file_.insert(name);
     }

@@ -110,7 +110,7 @@ Result<TlsOptions> server_tls_options(const Options& options) {
   for (const char* list : kLists) {
     if (!options.has(list)) continue;
     const auto checked = check_list(options, list, tls);
-    if (!checked) return tl::make_unexpected(checked.error());
+    if (!checked) return std::unexpected(checked.error());
   }
   return tls;
 }

@@ -49,7 +49,7 @@ Result<std::string> run(const Options& options) {
       options.number("seed", kFirstSheet, kFirstSheet, kLastSheet);
   const auto students = options.number("students", 1, 1, 500);
   for (const auto& one : {count, seed, students}) {
-    if (!one) return tl::make_unexpected(one.error());
+    if (!one) return std::unexpected(one.error());
   }
   if (*count > 0) {
     const Exam exam{.questions = unsigned(*count),
@@ -77,8 +77,7 @@ int main(int argc, char** argv) {
   using namespace raft;
   const auto options =
       Options::parse(kOptions, RAFT_STAGE, {argv + 1, argv + argc});
-  const auto text =
-      options ? run(*options) : tl::make_unexpected(options.error());
+  const auto text = options ? run(*options) : std::unexpected(options.error());
   if (text)
     std::fputs(text->c_str(), stdout);
   else

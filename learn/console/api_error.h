@@ -1,8 +1,8 @@
 // The errors of the console's HTTP API. The page shows them to the learner.
 #pragma once
 
+#include <expected>
 #include <string>
-#include <tl/expected.hpp>
 #include <utility>
 
 namespace raft {
@@ -14,11 +14,11 @@ struct ApiError {
 
 // A value, or the reason why there is none.
 template <typename T>
-using ApiResult = tl::expected<T, ApiError>;
+using ApiResult = std::expected<T, ApiError>;
 
 // Returns a failed ApiResult.
-inline tl::unexpected<ApiError> refusal(int status, std::string message) {
-  return tl::make_unexpected(ApiError{status, std::move(message)});
+inline std::unexpected<ApiError> refusal(int status, std::string message) {
+  return std::unexpected(ApiError{status, std::move(message)});
 }
 
 }  // namespace raft

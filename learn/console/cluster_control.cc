@@ -42,8 +42,8 @@ NodeAddress built_in_address(std::uint64_t base_port, NodeId id) {
 }
 
 // Returns the error that `ability` needs the first stage that has `feature`.
-tl::unexpected<ApiError> needs_later_stage(const std::string& ability,
-                                           const std::string& feature) {
+std::unexpected<ApiError> needs_later_stage(const std::string& ability,
+                                            const std::string& feature) {
   const std::string stage = std::to_string(first_with().at(feature));
   return refusal(409, ability + " from stage " + stage + " on");
 }
@@ -99,12 +99,12 @@ ApiResult<std::string> ClusterControl::renew(const NewCluster& wanted) {
   for (NodeId id = 1; id <= wanted.nodes; ++id) {
     if (known_.contains(id)) continue;
     const auto free = check_free(built_in_address(*options_.base_port, id));
-    if (!free) return tl::make_unexpected(free.error());
+    if (!free) return std::unexpected(free.error());
   }
   for (const auto& [id, node] : known_) {
     if (is_alive(node)) continue;
     const auto unused = check_data_unused(id);
-    if (!unused) return tl::make_unexpected(unused.error());
+    if (!unused) return std::unexpected(unused.error());
   }
   nodes_.clear();
   options_.on_renewal(wanted.nodes);
@@ -143,7 +143,7 @@ ApiResult<std::string> ClusterControl::signal(NodeId id,
                                               int signal,
                                               State state) {
   const auto node = find(id);
-  if (!node) return tl::make_unexpected(node.error());
+  if (!node) return std::unexpected(node.error());
   if (!is_alive(**node)) {
     return refusal(409, "node " + std::to_string(id) + " is not running");
   }
@@ -168,7 +168,7 @@ ApiResult<std::string> ClusterControl::signal(NodeId id,
 ApiResult<std::string> ClusterControl::restart(
     NodeId id, const std::string& election_timeout_ms) {
   const auto node = find(id);
-  if (!node) return tl::make_unexpected(node.error());
+  if (!node) return std::unexpected(node.error());
   if (is_alive(**node)) {
     return refusal(409, "node " + std::to_string(id) + " is already running");
   }
@@ -192,9 +192,9 @@ ApiResult<std::string> ClusterControl::join(NodeId id) {
   }
   const NodeAddress address = built_in_address(*options_.base_port, id);
   const auto free = check_free(address);
-  if (!free) return tl::make_unexpected(free.error());
+  if (!free) return std::unexpected(free.error());
   const auto unused = check_data_unused(id);
-  if (!unused) return tl::make_unexpected(unused.error());
+  if (!unused) return std::unexpected(unused.error());
   remove_data(id);
   Node& node = known_[id];
   node = {.address = address, .joins = true, .faults = no_faults()};
@@ -226,7 +226,7 @@ ApiResult<std::string> ClusterControl::set_faults(NodeId id,
                                                   const JsonObject& change) {
   if (!has("http")) return needs_later_stage("links can be cut", "http");
   const auto node = find(id);
-  if (!node) return tl::make_unexpected(node.error());
+  if (!node) return std::unexpected(node.error());
   auto faults = changed_faults((*node)->faults, change);
   if (!faults) return refusal(400, faults.error().message);
   change_faults(**node, std::move(*faults));
@@ -239,9 +239,9 @@ ApiResult<std::string> ClusterControl::set_link(NodeId one,
   if (!has("http")) return needs_later_stage("links can be cut", "http");
   if (one == other) return refusal(400, "a link needs two different nodes");
   const auto here = find(one);
-  if (!here) return tl::make_unexpected(here.error());
+  if (!here) return std::unexpected(here.error());
   const auto there = find(other);
-  if (!there) return tl::make_unexpected(there.error());
+  if (!there) return std::unexpected(there.error());
   change_faults(**here, faults_with_link((*here)->faults, other, is_cut));
   change_faults(**there, faults_with_link((*there)->faults, one, is_cut));
   return curl_command(faults_request(**here));
@@ -283,7 +283,7 @@ ApiResult<std::string> ClusterControl::preset_log(NodeId id,
     return needs_later_stage("a log can be dictated", "elections");
   }
   const auto node = find(id);
-  if (!node) return tl::make_unexpected(node.error());
+  if (!node) return std::unexpected(node.error());
   const auto requests =
       preset_log_requests((*node)->address, history, has("members"));
   if (!requests) return refusal(400, requests.error().message);

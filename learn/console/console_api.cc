@@ -25,7 +25,7 @@ ApiResult<std::uint64_t> read_number(const std::string& text) {
   return refusal(400, "\"" + text + "\" is not a number");
 }
 
-tl::unexpected<ApiError> no_such_request() {
+std::unexpected<ApiError> no_such_request() {
   return refusal(404, "there is no such request");
 }
 
@@ -41,7 +41,7 @@ ApiResult<std::string> election_timeout_in(const JsonObject& body) {
 
 ApiResult<void> respond_with(const ApiResult<std::string>& command,
                              const ConsoleApi::Respond& respond) {
-  if (!command) return tl::make_unexpected(command.error());
+  if (!command) return std::unexpected(command.error());
   respond(console_response(
       200, JsonWriter().add("command", *command).text(), kJson));
   return {};
@@ -139,7 +139,7 @@ ApiResult<void> ConsoleApi::get(const HttpRequest& request,
     const std::string query(request.query());
     if (!query.starts_with(kAfter)) return refusal(400, "after=N is missing");
     const auto after = read_number(query.substr(kAfter.size()));
-    if (!after) return tl::make_unexpected(after.error());
+    if (!after) return std::unexpected(after.error());
     Poll poll{.after = *after, .since = Clock::now(), .respond = respond};
     if (!answer_poll(poll)) polls_.push_back(std::move(poll));
   } else {
@@ -180,7 +180,7 @@ bool ConsoleApi::answer_poll(const Poll& poll) {
 ApiResult<void> ConsoleApi::renew(const JsonObject& body,
                                   const Respond& respond) {
   const auto timeout = election_timeout_in(body);
-  if (!timeout) return tl::make_unexpected(timeout.error());
+  if (!timeout) return std::unexpected(timeout.error());
   NewCluster wanted{.election_timeout_ms = *timeout};
   JsonFields fields(body);
   if (body.has("nodes")) wanted.nodes = fields.number("nodes");
@@ -189,7 +189,7 @@ ApiResult<void> ConsoleApi::renew(const JsonObject& body,
   }
   if (fields.error()) return refusal(400, fields.error()->message);
   const auto command = control_.renew(wanted);
-  if (!command) return tl::make_unexpected(command.error());
+  if (!command) return std::unexpected(command.error());
   PendingStart start{.deadline = deadline_in_ms(kStartTimeoutMs),
                      .command = *command,
                      .respond = respond};
@@ -209,7 +209,7 @@ ApiResult<void> ConsoleApi::run_client(const HttpRequest& request,
     if (name == "word") words.push_back(value);
   }
   const auto command = clients_.command_line(words, control_.addresses());
-  if (!command) return tl::make_unexpected(command.error());
+  if (!command) return std::unexpected(command.error());
   JsonWriter event;
   event.add("id", ++commands_started_).add_json("arguments", json_list(words));
   const auto on_finished = [this, post = post_, event, respond](
@@ -237,7 +237,7 @@ ApiResult<void> ConsoleApi::act_on_node(const HttpRequest& request,
                                         const JsonObject& body,
                                         const Respond& respond) {
   const auto id = read_number(node);
-  if (!id) return tl::make_unexpected(id.error());
+  if (!id) return std::unexpected(id.error());
   if (request.method == "PUT") {
     if (what == "faults") {
       return respond_with(control_.set_faults(*id, body), respond);
@@ -253,10 +253,10 @@ ApiResult<void> ConsoleApi::act_on_node(const HttpRequest& request,
   if (what == "continue") return respond_with(control_.resume(*id), respond);
   if (what != "restart" && what != "join") return no_such_request();
   const auto timeout = election_timeout_in(body);
-  if (!timeout) return tl::make_unexpected(timeout.error());
+  if (!timeout) return std::unexpected(timeout.error());
   const auto command =
       what == "join" ? control_.join(*id) : control_.restart(*id, *timeout);
-  if (!command) return tl::make_unexpected(command.error());
+  if (!command) return std::unexpected(command.error());
   starts_.push_back({.nodes = {*id},
                      .deadline = deadline_in_ms(kStartTimeoutMs),
                      .command = *command,
@@ -270,9 +270,9 @@ ApiResult<void> ConsoleApi::set_link(const std::string& ends,
   const Poco::StringTokenizer ids(ends, "-");
   if (ids.count() != 2) return refusal(400, "invalid link: expected A-B");
   const auto one = read_number(ids[0]);
-  if (!one) return tl::make_unexpected(one.error());
+  if (!one) return std::unexpected(one.error());
   const auto other = read_number(ids[1]);
-  if (!other) return tl::make_unexpected(other.error());
+  if (!other) return std::unexpected(other.error());
   const auto is_cut = body.boolean("cut");
   if (!is_cut) return refusal(400, is_cut.error().message);
   return respond_with(control_.set_link(*one, *other, *is_cut), respond);

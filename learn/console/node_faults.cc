@@ -30,18 +30,18 @@ Result<std::string> changed_faults(const std::string& faults,
   JsonWriter merged;
   for (const char* name : {"drop_to", "drop_from"}) {
     const auto ids = source(name).numbers(name);
-    if (!ids) return tl::make_unexpected(ids.error());
+    if (!ids) return std::unexpected(ids.error());
     merged.add_numbers(name, *ids);
   }
   const auto loss = source("loss").real("loss");
-  if (!loss) return tl::make_unexpected(loss.error());
+  if (!loss) return std::unexpected(loss.error());
   merged.add_json("loss", std::to_string(*loss));
   const auto delay_ms = source("delay_ms").number("delay_ms");
-  if (!delay_ms) return tl::make_unexpected(delay_ms.error());
+  if (!delay_ms) return std::unexpected(delay_ms.error());
   merged.add("delay_ms", *delay_ms);
   Faults checked;
   const auto is_valid = checked.set(parsed(merged.text()));
-  if (!is_valid) return tl::make_unexpected(is_valid.error());
+  if (!is_valid) return std::unexpected(is_valid.error());
   return checked.document();
 }
 

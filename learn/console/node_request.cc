@@ -9,7 +9,7 @@ namespace raft {
 Result<void> call_node(const NodeRequest& request) {
   const Deadline deadline = deadline_in_ms(request.timeout_ms);
   auto connection = HttpConnection::connect(request.address, deadline);
-  if (!connection) return tl::make_unexpected(connection.error());
+  if (!connection) return std::unexpected(connection.error());
   const auto sent =
       connection->send({.method = request.method,
                         .target = request.target,
@@ -18,7 +18,7 @@ Result<void> call_node(const NodeRequest& request) {
                        deadline);
   if (!sent) return sent;
   const auto response = connection->receive(deadline);
-  if (!response) return tl::make_unexpected(response.error());
+  if (!response) return std::unexpected(response.error());
   if (response->status == 200) return {};
   return failure("status " + std::to_string(response->status) + ": " +
                  response->body);

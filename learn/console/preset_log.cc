@@ -28,7 +28,7 @@ Result<std::vector<NodeRequest>> preset_log_requests(const NodeAddress& node,
   JsonFields fields(history);
   const NodeId leader = fields.number("leader");
   const auto terms = history.numbers("terms");
-  if (!terms) return tl::make_unexpected(terms.error());
+  if (!terms) return std::unexpected(terms.error());
   if (terms->empty() || terms->size() > kEntriesMax) {
     return failure("a dictated log has 1 to 50 entries");
   }
@@ -65,7 +65,7 @@ Result<std::vector<NodeRequest>> preset_log_requests(const NodeAddress& node,
                         .json = vote.text(),
                         .timeout_ms = kTimeoutMs});
   }
-  if (fields.error()) return tl::make_unexpected(*fields.error());
+  if (fields.error()) return std::unexpected(*fields.error());
   return requests;
 }
 

@@ -528,7 +528,7 @@ class PackedTest(unittest.TestCase):
             (environment / "include").mkdir(parents=True)
             (environment / header).touch()
             advice = starter.write_starter(pathlib.Path(home, "b.cpp"), exam.read, "exam")
-            self.assertIn(f"    {environment}/bin/g++ -std=c++20 ", advice)
+            self.assertIn(f"    {environment}/bin/g++ -std=c++23 ", advice)
             self.assertNotIn("libpoco-dev", advice)
 
 

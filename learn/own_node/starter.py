@@ -34,7 +34,7 @@ def write_starter(file: pathlib.Path, read: Callable[[str], str], examiner: str)
     lines = [f"{file} is a node that can vote. docs/own_node.md says how to go on."]
     if suffix == ".cc" and not poco_prefix():
         lines += ["It needs g++ and Poco. On Debian or Ubuntu, apt-get installs them as g++ and",
-                  "libpoco-dev. In a checkout of the course, ./practice does that."]
+                  "libpoco-dev."]
     if commands.compile:
         lines += ["Compile it:", f"    {quote(commands.compile)}"]
     return "\n".join([*lines, "Examine it:", f"    {examiner} {quote(commands.start)}"])
@@ -44,7 +44,7 @@ def commands_for(file: pathlib.Path, suffix: str) -> Commands:
     source = str(file)
     program = os.path.join(".", file.with_suffix(".exe" if os.name == "nt" else ""))
     if suffix == ".cc":
-        return Commands([compiler(), "-std=c++20", "-g", source, "-o", program,
+        return Commands([compiler(), "-std=c++23", "-g", source, "-o", program,
                          "-lPocoJSON", "-lPocoFoundation"], [program])
     if suffix == ".go":
         return Commands(["go", "build", "-o", program, source], [program])

@@ -13,7 +13,7 @@ import re
 from learn import utf8
 from learn.hunts import ladder
 from learn.path.steps import Step
-from learn.practice import functions, written
+from learn.practice import functions, migrating, written
 from learn.practice.course import Exercise, Failure
 from learn.practice.mine import Mine, Source, write_atomically
 from learn.practice.progress import Progress
@@ -46,7 +46,7 @@ def read(file: pathlib.Path) -> Saved:
         match len(data) <= _BYTES_MAX and json.loads(utf8.decode(data)):
             case {"levels": list(levels), "steps": list(steps), "written": dict(works),
                   "next": str(following)}:
-                texts = {name: work["text"] for name, work in works.items()}
+                texts = {name: migrating.migrated(work["text"]) for name, work in works.items()}
                 # This raises an error unless all of these are strings of valid Unicode.
                 "".join([*levels, *steps, *texts.values()]).encode()
                 done = {name for name, work in works.items() if work["isDone"] is True}

@@ -69,6 +69,15 @@ class ImportingTest(unittest.TestCase):
         # This file says where ./practice continues: the selection of steps, and the step.
         self.assertEqual("all chapter-0a\n", self.practice.last.read_text())
 
+    def test_a_solution_for_tl_expected_arrives_with_the_standards_names(self):
+        exercise = COURSE.get("0.4")
+        old = solution(exercise).replace("std::unexpected", "tl::make_unexpected")
+
+        self.run_import(written=passed({"0.4": old}))
+
+        self.assertIn("std::unexpected(", self.mine.text_of(exercise))
+        self.assertEqual(State.DONE, self.progress.state(exercise))
+
     def test_each_exercise_arrives_beside_the_others_and_a_second_import_changes_nothing(self):
         written = passed({one.id: solution(one) for one in COURSE.exercises
                           if one.stage == VOTE.stage or one.detour})

@@ -43,7 +43,7 @@ from learn.path.steps import Step
 from learn.path.table import NETWORKS, SUBJECTS, TESTING, WHOLE_COURSE
 from learn.path.walk import Walk
 from learn.playground import playground
-from learn.practice import breaking, play, verify
+from learn.practice import breaking, migrating, play, verify
 from learn.practice.course import Course, Exercise, Failure
 from learn.practice.mine import Mine, write_atomically
 from learn.practice.progress import Progress, State
@@ -69,6 +69,8 @@ class Practice:
         self.course = Course(tree)
         self.mine = Mine(home / "mine", self.course)
         self.mine.prepare()
+        migrating.migrate(self.mine, self.course.exercises + self.course.whole_files)
+        migrating.migrate(ladder.Work(self.mine), [hunt.exercise for hunt in ladder.HUNTS])
         self.progress = Progress(self.mine)
         self.last = self.mine.build / _LAST
         self.terminal = Terminal()

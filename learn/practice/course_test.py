@@ -25,7 +25,7 @@ COURSE = Course(ROOT)
 # These patterns apply to the result of functions.code_of(), which has spaces between all tokens.
 # NOT_OURS matches literals, names of the standard library and of the system, and macros.
 NOT_OURS = re.compile(
-    r'"(?:\\.|[^"\\])*"|\'\\?.\'|\b(?:std|tl)(?: :: \w+)+|(?<!\w) :: \w+|\b[A-Z_]{2,}\b')
+    r'"(?:\\.|[^"\\])*"|\'\\?.\'|\bstd(?: :: \w+)+|(?<!\w) :: \w+|\b[A-Z_]{2,}\b')
 # LOCAL matches the names that a declaration or a structured binding introduces.
 LOCAL = re.compile(r"(?:(?<=[\w>&*] )(?<!return )(?<!case )(?<!else )\w+(?= [=:;({,)])"
                    r"|(?<=auto )[& ]*\[[^]]*)")

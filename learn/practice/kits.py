@@ -28,8 +28,9 @@ _POLL_SECONDS = 0.05
 _PROGRESS = re.compile(r"^\[([\d,]+) / ([\d,]+)\]")
 
 
-# Each learner's file gets these includes, for debugging and for std::views.
-_EXTRA_INCLUDES = "#include <cassert>\n#include <iostream>\n#include <ranges>\n"
+# Each learner's file gets these includes, for debugging, for the algorithms and for std::views.
+_EXTRA_INCLUDES = "".join(f"#include <{name}>\n"
+                          for name in ("algorithm", "cassert", "iostream", "ranges"))
 
 
 class BuildError(Exception):
@@ -171,7 +172,7 @@ class Workbench:
                 *(f"-D{define}" for define in defines_of(kits.stage))]
 
     def flags(self, kits: Kits) -> list[str]:
-        return [*kits.copts, "-std=c++20", "-fPIC", "-O0", *WARNINGS,
+        return [*kits.copts, "-std=c++23", "-fPIC", "-O0", *WARNINGS,
                 # With DWARF 5, addr2line 2.40 misses the file's name in a #line.
                 "-gdwarf-4", "-g1",
                 # Undefined behaviour, such as back() of an empty vector, could pass by luck.

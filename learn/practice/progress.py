@@ -56,6 +56,11 @@ class Progress:
         """Records that `written` has failed. Code that once passed may fail in a newer course."""
         self._change(exercise.id, lambda notes: notes - {_done_note(written)})
 
+    def share_tick(self, exercise: Exercise, written: str, rewritten: str) -> None:
+        """Records that the code `rewritten` counts as done, if `written` has passed."""
+        if _done_note(written) in self._read()[exercise.id]:
+            self._change(exercise.id, lambda notes: notes | {_done_note(rewritten)})
+
     def mark_seen(self, exercise: Exercise) -> None:
         """Records that the learner has seen the solution, unless the exercise is done."""
         if self.state(exercise) == State.OPEN:

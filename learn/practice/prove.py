@@ -30,7 +30,7 @@ from collections.abc import Iterable
 if not __package__:  # It was started by its path.
     sys.path[0] = str(pathlib.Path(__file__).resolve().parents[2])
 
-from learn.practice import functions, mistakes, released, surviving_mutants, traces
+from learn.practice import functions, migrating, mistakes, released, surviving_mutants, traces
 from learn.practice.course import Course, Exercise, Failure
 from learn.practice.kits import BuildError, Kits, Workbench, load_kits
 from learn.practice.regression import RegressionSuites
@@ -43,12 +43,13 @@ Bodies = dict[str, str]  # of an exercise's functions, by signature
 
 def released_answers(course: Course, exercise: Exercise,
                      solutions: released.Solutions) -> dict[str, Bodies]:
-    """Returns the exercise's solution in `solutions`, by a label; {} if it is the current one, or
-    if the release lacks the exercise."""
+    """Returns the exercise's solution in `solutions`, migrated as a learner's file is, by a
+    label; {} if it is the current one, or if the release lacks the exercise."""
     def code(bodies: Bodies) -> str:
         return functions.code_of("\n".join(map("".join, bodies.items())))
 
-    bodies = solutions.get(exercise.id)
+    bodies = {migrating.migrated(signature): migrating.migrated(body)
+              for signature, body in solutions.get(exercise.id, {}).items()}
     if not bodies or code(bodies) == code(course.bodies(exercise)):
         return {}
     return {"the released solution": bodies}

@@ -38,24 +38,31 @@ const isLater = (time, other) => other > 0 && time > other;
 
 const FORMER_MAX = 20;
 
+const NAME_OF_TL = /\btl\s*::\s*(?:make_)?(expected|unexpected|unexpect|in_place)\b/g;
+
+/** Migrates stored code from tl::expected to std::expected, as learn/practice/migrating.py does. */
+export const migrated = (text) =>
+  text?.replace(NAME_OF_TL, "std::$1").replace(/[<"]tl\/expected\.hpp[>"]/g, "<expected>");
+
 /** Completes a record from the storage or from a link. @returns {Code} */
 function asCode(record) {
   const {text, at, isDone, passed = text, former} = asObject(record);
-  return {text: asText(text), at: asNumber(at), isDone: isDone === true,
-    passed: isDone === true ? asText(passed) : undefined,
+  return {text: migrated(asText(text)), at: asNumber(at), isDone: isDone === true,
+    passed: isDone === true ? migrated(asText(passed)) : undefined,
     former: asList(former).filter((one) => asText(one?.text))
-      .map((one) => ({text: one.text, at: asNumber(one.at),
+      .map((one) => ({text: migrated(one.text), at: asNumber(one.at),
         ...(one.isOutdone ? {isOutdone: true} : {})}))};
 }
 
 export const keptCode = (id) => asCode(parsed(`write ${id}`));
 
 /**
- * Stores `code`. The texts in `replaced` become former versions, unless `code` still has them. If
- * there are too many versions, the outdone ones go first, and then the last ones of `code.former`.
- * @type {(id: string, code: Code, replaced: (string | undefined)[]) => void}
+ * Stores `record`. The texts in `replaced` become former versions, unless it still has them. If
+ * there are too many versions, the outdone ones go first, and then the last ones of its `former`.
+ * @type {(id: string, record: Code, replaced: (string | undefined)[]) => void}
  */
-function storeCode(id, code, replaced) {
+function storeCode(id, record, replaced) {
+  const code = asCode(record);  // Pasted code may not be migrated yet.
   const lost = replaced.filter((text) => text?.trim() && ![code.text, code.passed].includes(text));
   /** @type {Code["former"]} */
   const versions = [...lost.map((text) => ({text, at: Date.now()})), ...code.former];
@@ -72,14 +79,14 @@ function storeCode(id, code, replaced) {
  */
 export function keepText(id, text, origin = "") {
   const old = keptCode(id);
-  storeCode(id, {...old, text, at: Date.now()}, old.text === origin ? [] : [old.text]);
+  storeCode(id, {...old, text, at: Date.now()}, old.text === migrated(origin) ? [] : [old.text]);
   if (!id.startsWith("hunt-")) store("write ", id);
 }
 
 /** Records that `text` has passed the tests. A failure is not recorded, so it undoes nothing. */
 export function keepPass(id, text) {
   const old = keptCode(id);
-  const isOutdone = old.passed?.trim() && ![old.text, text].includes(old.passed);
+  const isOutdone = old.passed?.trim() && ![old.text, migrated(text)].includes(old.passed);
   const outdone = isOutdone ? [{text: old.passed, at: Date.now(), isOutdone: true}] : [];
   storeCode(id, {...old, isDone: true, passed: text, former: [...outdone, ...old.former]}, []);
 }

@@ -24,6 +24,31 @@ const advised = (work) => conflictsWith(work).filter((one) => one.isAdvised).map
 const importAsAdvised = (work) => importWork(work, advised(work));
 const TWICE = {id: "twice"};
 
+test("stored code for tl::expected is read with the standard's names, and stays done", () => {
+  const old = "#include <tl/expected.hpp>\ntl::expected<int, E> r = tl::make_unexpected(ttl::e);";
+  const now = "#include <expected>\nstd::expected<int, E> r = std::unexpected(ttl::e);";
+  const record = {text: old, isDone: true, former: [{text: `${old} `}]};
+  useBrowser({"write 0.4": JSON.stringify(record)});
+
+  for (const code of [keptCode("0.4"), asWork({written: {"0.4": record}}).written["0.4"]]) {
+    assert.deepEqual([code.text, code.passed, code.former[0].text, code.isDone],
+      [now, now, `${now} `, true]);
+  }
+});
+
+test("edits of pasted code for tl::expected push out no former version", () => {
+  keepText("0.4", "an earlier try");
+  let text = "tl::make_unexpected(e);";
+  keepText("0.4", text, "another tab's");
+
+  for (let key = 0; key < 30; ++key) {
+    keepText("0.4", `${text} `, text);
+    text += " ";
+  }
+
+  assert.deepEqual(formerOf("0.4"), ["an earlier try"]);
+});
+
 test("a text that another tab replaces becomes a former version", () => {
   keepText("6.4", "mine, an hour", "mine");
   keepText("6.4", "an older tab", "mine");

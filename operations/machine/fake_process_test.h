@@ -72,7 +72,7 @@ class FakeProcess : public PlainChannel {
 
   Response receive(const Wait& wait) override {
     const std::size_t end = output_.find('\n');
-    if (end == std::string::npos) return tl::make_unexpected(failure(wait));
+    if (end == std::string::npos) return std::unexpected(failure(wait));
     const std::string line = output_.substr(0, end);
     output_.erase(0, end + 1);
     return line;

@@ -48,7 +48,7 @@ Result<std::uint64_t> id_in(const JsonObject& response) {
 // Fails if the object is no response, but for example a line of logging.
 Result<Response> response_in(const JsonObject& object, std::string_view line) {
   const auto declined = [](const std::string& why) {
-    return Result<Response>(tl::in_place,
+    return Result<Response>(std::in_place,
                             failed(ProgramFailure::kDeclined, why));
   };
   const auto error = object.string_or_null("error");
@@ -61,13 +61,13 @@ Result<Response> response_in(const JsonObject& object, std::string_view line) {
         excerpt(line, 1000));
   }
   const auto result = object.string_or_null("result");
-  if (result) return Result<Response>(tl::in_place, result->value_or(""));
+  if (result) return Result<Response>(std::in_place, result->value_or(""));
   if (object.has("result")) {
     return declined("in the program's response, " + result.error().message);
   }
   // Go's omitempty leaves out an empty result.
-  if (object.has_only("id error")) return Result<Response>(tl::in_place, "");
-  return tl::make_unexpected(result.error());
+  if (object.has_only("id error")) return Result<Response>(std::in_place, "");
+  return std::unexpected(result.error());
 }
 
 // Whether `line` begins like a response, however malformed: it has one of its
@@ -128,11 +128,11 @@ std::vector<Response> JsonProgram::apply(
     if (commands.size() > 1 && failure.cause == ProgramFailure::kRequest) {
       failure.cause = ProgramFailure::kUnclear;
     }
-    responses.back() = tl::make_unexpected(std::move(failure));
+    responses.back() = std::unexpected(std::move(failure));
     return responses;
   }
   if (auto failure = channel_->wait_until_idle(wait)) {
-    responses.back() = tl::make_unexpected(std::move(*failure));
+    responses.back() = std::unexpected(std::move(*failure));
   }
   return responses;
 }
@@ -167,7 +167,7 @@ Response JsonProgram::restore(const std::string& dump,
     response = response_to(last_id_, wait);
     const auto failure =
         response ? channel_->wait_until_idle(wait) : std::nullopt;
-    if (failure) response = tl::make_unexpected(*failure);
+    if (failure) response = std::unexpected(*failure);
   }
   std::remove(file_.c_str());
   return response;
@@ -231,9 +231,9 @@ Result<void> JsonProgram::take_response(std::string_view line,
                    object.error().message + ")");
   }
   const auto id = id_in(*object);
-  if (!id) return tl::make_unexpected(id.error());
+  if (!id) return std::unexpected(id.error());
   auto response = response_in(*object, line);
-  if (!response) return tl::make_unexpected(response.error());
+  if (!response) return std::unexpected(response.error());
   const bool is_pending = first_id <= *id && *id <= last_id_;
   if (is_pending && responses_.emplace(*id, std::move(*response)).second) {
     return {};

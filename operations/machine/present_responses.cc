@@ -48,7 +48,7 @@ Result<std::uint32_t> accept_present_responses(const ProgramKind& kind,
     present[&command] = outcome_of(reply);
   });
   if (auto ran = executor.catch_up_and_confirm(); !ran) {
-    return tl::make_unexpected(ran.error());
+    return std::unexpected(ran.error());
   }
   std::size_t differences = 0;
   std::string changes;

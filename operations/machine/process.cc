@@ -60,7 +60,7 @@ Response Process::receive(const Wait& wait) {
     return end < text.size() || end > kLineBytesMax;
   };
   if (auto failure = wait_until(has_line, wait, Wake::kNothing)) {
-    return tl::make_unexpected(std::move(*failure));
+    return std::unexpected(std::move(*failure));
   }
   if (end == text.size()) {
     return failed(ProgramFailure::kRequest,

@@ -36,11 +36,11 @@ struct ProgramFailure {
   std::string why = {};  // part of a line: "the program exited with status 1"
 };
 
-using Response = tl::expected<std::string, ProgramFailure>;
+using Response = std::expected<std::string, ProgramFailure>;
 
-inline tl::unexpected<ProgramFailure> failed(ProgramFailure::Cause cause,
-                                             std::string why) {
-  return tl::make_unexpected(ProgramFailure{cause, std::move(why)});
+inline std::unexpected<ProgramFailure> failed(ProgramFailure::Cause cause,
+                                              std::string why) {
+  return std::unexpected(ProgramFailure{cause, std::move(why)});
 }
 
 // Whether the log has already decided the commands that a program is given.

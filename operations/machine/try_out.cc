@@ -69,7 +69,7 @@ Result<ProgramKind> try_out(const ServerOptions& options,
                         .supervision = &supervision};
   const TimePoint began = Clock::now();
   std::optional<Process> trial;
-  tl::expected<Manners, ProgramFailure> manners;
+  std::expected<Manners, ProgramFailure> manners;
   for (int tries = 0; tries < 2; ++tries) {
     Process::Spec quiet = spec;
     quiet.input = PipedChild::Input::kSmallPipe;

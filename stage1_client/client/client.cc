@@ -101,7 +101,7 @@ Reply Client::attempt(const JsonWriter& request, Deadline deadline) {
   }
   const auto sent = connection_->send(request.text(), deadline);
   const auto line =
-      sent ? connection_->receive(deadline) : tl::make_unexpected(sent.error());
+      sent ? connection_->receive(deadline) : std::unexpected(sent.error());
   if (line) return reply_to(*line);
   // An answer that comes late must not be taken for the next one.
   connection_.reset();

@@ -90,7 +90,7 @@ Result<void> Transport::connect(NodeId to) {
   }
   auto connection = LineConnection::connect(members_.peer_address(to),
                                             deadline_in_ms(kCallTimeoutMs));
-  if (!connection) return tl::make_unexpected(connection.error());
+  if (!connection) return std::unexpected(connection.error());
   connections_.emplace(to, std::move(*connection));
   return {};
 }
@@ -99,9 +99,9 @@ Result<Envelope> Transport::exchange(const Envelope& request) {
   const Deadline deadline = deadline_in_ms(kCallTimeoutMs);
   LineConnection& connection = connections_.at(request.to);
   const auto sent = connection.send(encode(request), deadline);
-  if (!sent) return tl::make_unexpected(sent.error());
+  if (!sent) return std::unexpected(sent.error());
   const auto line = connection.receive(deadline);
-  if (!line) return tl::make_unexpected(line.error());
+  if (!line) return std::unexpected(line.error());
   auto result = decode(*line);
   if (result && result->from != request.to) {
     return failure("node " + std::to_string(result->from) + " responded");
@@ -184,7 +184,7 @@ std::string Transport::encode(const Envelope& envelope) {
 // its cluster.
 Result<Envelope> Transport::decode(std::string_view line) {
   const auto json = JsonObject::parse(line);
-  if (!json) return tl::make_unexpected(json.error());
+  if (!json) return std::unexpected(json.error());
   if (json->has("error")) {
     return failure("it rejected the request: " +
                    json->string("message").value_or("why?"));
@@ -195,7 +195,7 @@ Result<Envelope> Transport::decode(std::string_view line) {
   const std::uint64_t clock = fields.number("clock");
   const std::string type = fields.string("type");
   envelope.message = message_of(type, fields);
-  if (fields.error()) return tl::make_unexpected(*fields.error());
+  if (fields.error()) return std::unexpected(*fields.error());
   if (type != "append_entries" && type != "append_entries_result") {
     return failure("unknown type of message");
   }

@@ -22,17 +22,17 @@ std::string bad_line(const std::string& message) {
 
 Result<Command> command_of(const JsonObject& request, const std::string& op) {
   const auto key = key_in(request);
-  if (!key) return tl::make_unexpected(key.error());
+  if (!key) return std::unexpected(key.error());
   if (op == "delete") {
     return Command{.operation = Operation::kDelete, .key = *key};
   }
   const auto value = value_in(request);
-  if (!value) return tl::make_unexpected(value.error());
+  if (!value) return std::unexpected(value.error());
   if (op == "put") {
     return Command{.operation = Operation::kPut, .key = *key, .value = *value};
   }
   const auto expected = expected_in(request);
-  if (!expected) return tl::make_unexpected(expected.error());
+  if (!expected) return std::unexpected(expected.error());
   return Command{.operation = Operation::kCas,
                  .key = *key,
                  .value = *value,

@@ -138,7 +138,7 @@ Result<KvSnapshot> read_snapshot(Directory& directory,
   const auto file = directory.open(name);
   RecordReader reader(*file);
   auto stored = decode(reader, path);
-  if (!stored) return tl::make_unexpected(stored.error());
+  if (!stored) return std::unexpected(stored.error());
   const bool is_right = stored->cluster_id == owner.cluster_id &&
                         stored->members == members_of(owner) &&
                         stored->last == last;

@@ -85,10 +85,10 @@ FileHeader read_header(Directory& directory, std::uint64_t number) {
 
 Result<LogFiles> find_log_files(Directory& directory) {
   const auto logs = list_logs(directory);
-  if (!logs) return tl::make_unexpected(logs.error());
+  if (!logs) return std::unexpected(logs.error());
   const auto whole =
       check_directory(directory, advice_on_last_copy(directory.path()));
-  if (!whole) return tl::make_unexpected(whole.error());
+  if (!whole) return std::unexpected(whole.error());
   LogFiles found;
   auto last = logs->end();
   if (last != logs->begin() &&
@@ -113,7 +113,7 @@ Result<LogFiles> find_log_files(Directory& directory) {
   }
   found.end = found.first + static_cast<std::uint64_t>(last - first);
   const auto checked = check_snapshot(directory, found);
-  if (!checked) return tl::make_unexpected(checked.error());
+  if (!checked) return std::unexpected(checked.error());
   return found;
 }
 

@@ -22,30 +22,30 @@ Result<MembersUpdate> members_update_in(const HttpRequest& request) {
         JsonObject::parse(request.body).and_then([](const JsonObject& body) {
           return body.has_only("");
         });
-    if (!known) return tl::make_unexpected(known.error());
+    if (!known) return std::unexpected(known.error());
     return update;
   }
   const auto body = JsonObject::parse(request.body);
-  if (!body) return tl::make_unexpected(body.error());
+  if (!body) return std::unexpected(body.error());
   update.replaces_all = request.method == "PUT";
   // A PUT may contain all the fields that a GET returns.
   const auto known = body->has_only(
       update.replaces_all
           ? "members config_index joint new_members non_voting last_log_index"
           : "id client peer");
-  if (!known) return tl::make_unexpected(known.error());
+  if (!known) return std::unexpected(known.error());
   if (!update.replaces_all) {
     const auto member = node_in(*body);
-    if (!member) return tl::make_unexpected(member.error());
+    if (!member) return std::unexpected(member.error());
     update.members = {*member};
     return update;
   }
   auto members = nodes_in(*body, "members");
-  if (!members) return tl::make_unexpected(members.error());
+  if (!members) return std::unexpected(members.error());
   update.members = std::move(*members);
   if (!body->has("config_index")) return update;
   const auto index = body->number("config_index");
-  if (!index) return tl::make_unexpected(index.error());
+  if (!index) return std::unexpected(index.error());
   update.config_index = *index;
   return update;
 }
@@ -66,7 +66,7 @@ Result<std::vector<NodeAddress>> updated(std::vector<NodeAddress> members,
           "nodes there, and remove the old ones");
     }
     const auto checked = check_local_hosts(update.members);
-    if (!checked) return tl::make_unexpected(checked.error());
+    if (!checked) return std::unexpected(checked.error());
     return update.members;
   }
   std::erase_if(members, [&](const NodeAddress& member) {
@@ -95,15 +95,15 @@ Result<std::vector<NodeAddress>> updated(std::vector<NodeAddress> members,
   auto checked = check_nodes(members);
   // A removal adds no address, so it skips the check for loopback hosts.
   if (checked && !update.members.empty()) checked = check_local_hosts(members);
-  if (!checked) return tl::make_unexpected(checked.error());
+  if (!checked) return std::unexpected(checked.error());
   return members;
 }
 
 Result<NodeId> new_leader_in(const HttpRequest& request) {
   const auto body = JsonObject::parse(request.body);
-  if (!body) return tl::make_unexpected(body.error());
+  if (!body) return std::unexpected(body.error());
   const auto known = body->has_only("to");
-  if (!known) return tl::make_unexpected(known.error());
+  if (!known) return std::unexpected(known.error());
   return body->number("to");
 }
 

@@ -130,7 +130,7 @@ ChaosClient::Answer ChaosClient::try_at(const std::string& server,
   HttpConnection& connection = found->second;
   const auto sent = connection.send(request, deadline);
   const auto answer =
-      sent ? connection.receive(deadline) : tl::make_unexpected(sent.error());
+      sent ? connection.receive(deadline) : std::unexpected(sent.error());
   if (answer) return understand(*answer, operation);
   connections_.erase(found);
   return {.outcome = Outcome::kUnknown};

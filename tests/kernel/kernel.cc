@@ -35,7 +35,7 @@ void advance_to(Time time) {
 }
 
 bool means(const Error& failure, int error) {
-  return failure.message == failure_of(error).value().message ||
+  return failure.message == failure_of(error).error().message ||
          failure.message == std::strerror(error);
 }
 

@@ -87,7 +87,7 @@ struct Calls {
       google::protobuf::StringValue response;
       request.set_value("ping");
       const auto done = client.call("Ping", request, response, patience());
-      if (!done) return tl::make_unexpected(done.error());
+      if (!done) return std::unexpected(done.error());
       return response.value();
     });
   }

@@ -34,7 +34,7 @@ inline const std::string kSleeps = "it sleeps";
 // its own words, but not the message of another errno.
 inline bool is_failure_with(int error, const std::string& does) {
   const auto names = [&](int one) {
-    return does == "it fails: " + failure_of(one).value().message;
+    return does == "it fails: " + failure_of(one).error().message;
   };
   if (names(error)) return true;
   for (int other = 0; other <= EHWPOISON; ++other) {

@@ -37,7 +37,7 @@ std::vector<NodeAddress> members_with(const std::vector<NodeId>& ids) {
 // The members {1, 2} after the request.
 Result<std::vector<NodeAddress>> after(const HttpRequest& request) {
   const auto update = members_update_in(request);
-  if (!update) return tl::make_unexpected(update.error());
+  if (!update) return std::unexpected(update.error());
   return updated(members_with({1, 2}), *update);
 }
 

@@ -7,6 +7,7 @@
 #include <string>
 #include <sys/stat.h>
 #include <thread>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -109,7 +110,8 @@ TEST(a_large_snapshot_is_written_in_pieces) {
   SimDisk disk(1);
   const auto directory = disk.directory();
   const auto before = disk.changes();
-  store_snapshot(*directory, owner_in("c"), kLast, store.snapshot());
+  CPPUNIT_ASSERT(
+      store_snapshot(*directory, owner_in("c"), kLast, store.snapshot()));
   CPPUNIT_ASSERT(disk.changes() - before > 3 * 3);
   disk.lose_power();
   CPPUNIT_ASSERT_EQUAL(std::size_t{10}, found_on(disk)->values.size());
@@ -346,7 +348,8 @@ TEST(a_crash_leaves_all_of_it_or_nothing_that_counts_C_14) {
       disk.crash_at(change);
       try {
         const auto directory = disk.directory();
-        store_snapshot(*directory, owner_in("c"), kLast, snapshot_of(5));
+        CPPUNIT_ASSERT(
+            store_snapshot(*directory, owner_in("c"), kLast, snapshot_of(5)));
         is_done = true;
       } catch (const SimCrash&) {
       }
@@ -386,7 +389,7 @@ bool check_beside(EntryId earlier, std::uint64_t seed, std::uint64_t change) {
   SimDisk disk(seed);
   const auto directory = disk.directory();
   directory->create(kFirstFile);
-  store_snapshot(*directory, owner_in("c"), earlier, snapshot);
+  CPPUNIT_ASSERT(store_snapshot(*directory, owner_in("c"), earlier, snapshot));
   directory->create("taken.part");  // A crash has left it behind.
   directory->sync();
   const auto files = disk.contents();
@@ -428,7 +431,8 @@ TEST(a_snapshot_replaces_a_damaged_file_of_its_name_C_15) {
   SimDisk disk = disk_with_snapshot(5);
   disk.flip_bit(kName, 200, 3);
 
-  store_snapshot(*disk.directory(), owner_in("c"), kLast, snapshot_of(5));
+  CPPUNIT_ASSERT(
+      store_snapshot(*disk.directory(), owner_in("c"), kLast, snapshot_of(5)));
 
   disk.lose_power();
   const auto found = found_on(disk);
@@ -444,11 +448,11 @@ TEST(a_failed_attempt_leaves_the_other_files_as_they_are_D_12) {
       const std::atomic<bool> gives_up = !is_full;
       if (is_full) disk.set_bytes_left(0);
 
-      store_snapshot(*disk.directory(),
-                     owner_in("c"),
-                     {index, kLast.term},
-                     snapshot_of(5),
-                     &gives_up);
+      std::ignore = store_snapshot(*disk.directory(),
+                                   owner_in("c"),
+                                   {index, kLast.term},
+                                   snapshot_of(5),
+                                   &gives_up);
 
       CPPUNIT_ASSERT_MESSAGE(
           std::string(is_full ? "The disk is full" : "The node gives up") +
@@ -491,7 +495,8 @@ TEST(giving_up_late_leaves_one_of_the_two_files_C_14) {
   SimDisk disk = disk_with_snapshot(5);
   GivingUpAtRename directory(disk);
 
-  store_snapshot(
+  // It may succeed or fail.
+  std::ignore = store_snapshot(
       directory, owner_in("c"), kLast, snapshot_of(5), directory.gives_up());
 
   CPPUNIT_ASSERT_MESSAGE("No file has the snapshot's name.",

@@ -4,9 +4,9 @@
 import {withLongOfLinux} from "./linux.js";
 
 // These must match the flags of learn/web/builder.py. A std::size_t has 32 bits here.
-const FLAGS = ["--target=wasm32-wasi", "-std=c++20", "-fno-rtti", "-fignore-exceptions",
-  "-Wno-c++11-narrowing", "-nostdinc++", "-nostdlibinc", ...["c++", "linux", "c", ""].flatMap(
-    (folder) => ["-isystem", `system/${folder}`]), "-iquote", "."];
+const FLAGS = ["--target=wasm32-wasi", "-std=c++23", "-fno-rtti", "-fignore-exceptions",
+  "-D_LIBCPP_NO_ABI_TAG", "-Wno-c++11-narrowing", "-nostdinc++", "-nostdlibinc", "-iquote", ".",
+  ...["c++", "linux", "c"].flatMap((folder) => ["-isystem", `system/${folder}`])];
 
 export const LIBRARY = ["crt1-reactor.o", "libc++.a", "libc++abi.a", "libc.a",
   "libclang_rt.builtins-wasm32.a"];

@@ -5,7 +5,8 @@ import {carryLink} from "../live/carry.js";
 import {$, makeMenu, tag} from "./dom.js";
 import {makeEditor} from "./editor.js";
 import {decode} from "./files.js";
-import {hasCompiler, keepPass, keepText, keptCode, noteCompiler} from "../live/kept.js";
+import {hasCompiler, keepPass, keepText, keptCode, migrated,
+  noteCompiler} from "../live/kept.js";
 import {nextLink, onWay, placeOf} from "../live/path.js";
 import {folded, offerHints} from "./prose.js";
 import {copyOnClick} from "../live/share.js";
@@ -104,7 +105,7 @@ export class Workbench {
     $("file").onchange = async () => {
       const [file] = $("file").files, text = decode(await file.arrayBuffer());
       if (text === null) say(`${file.name} is not UTF-8. Save it as UTF-8, and open it again.`);
-      else this.takeFile(text);
+      else this.takeFile(migrated(text));
       $("file").value = "";  // The same file can be opened again.
     };
     $("anew").onclick = () => this.replace(task.start);  // "Start over"

@@ -57,7 +57,7 @@ void append_head(std::string& message,
 
 // An address becomes the Host header, so it must fit on a line. Besides, the
 // resolver ignores what follows a null byte.
-tl::unexpected<Error> invalid_address(const std::string& address) {
+std::unexpected<Error> invalid_address(const std::string& address) {
   return failure("invalid address " + quoted_for_log(address) +
                  ": expected HOST:PORT without control characters");
 }
@@ -73,7 +73,7 @@ Result<HttpConnection> HttpConnection::connect(const std::string& address,
                                                const TlsHandshake& tls) {
   if (!fits_on_a_line(address)) return invalid_address(address);
   auto stream = connect_by_tls_mode(address, deadline, tls);
-  if (!stream) return tl::make_unexpected(stream.error());
+  if (!stream) return std::unexpected(stream.error());
   return HttpConnection(std::move(*stream), address);
 }
 
@@ -106,27 +106,27 @@ Result<HttpResponse> HttpConnection::receive(Deadline deadline) {
     auto response = reader_.next();
     if (response) return std::move(*response);
     const Error& error = reader_.error();
-    if (!error.message.empty()) return tl::make_unexpected(error);
+    if (!error.message.empty()) return std::unexpected(error);
     const auto size = stream_->receive(reader_.input(), deadline);
-    if (!size) return tl::make_unexpected(size.error());
+    if (!size) return std::unexpected(size.error());
     if (*size == 0) reader_.end();
   }
 }
 
 Result<std::optional<HttpResponse>> HttpConnection::receive_now() {
   const auto goes_on = stream_->receive_now(reader_.input());
-  if (!goes_on) return tl::make_unexpected(goes_on.error());
+  if (!goes_on) return std::unexpected(goes_on.error());
   if (!*goes_on) reader_.end();
   auto response = reader_.next();
   const Error& error = reader_.error();
-  if (!response && !error.message.empty()) return tl::make_unexpected(error);
+  if (!response && !error.message.empty()) return std::unexpected(error);
   return response;
 }
 
 Result<HttpResponse> HttpConnection::exchange(const HttpRequest& request,
                                               Deadline deadline) {
   const auto sent = send(request, deadline);
-  if (!sent) return tl::make_unexpected(sent.error());
+  if (!sent) return std::unexpected(sent.error());
   return receive(deadline);
 }
 

@@ -7,7 +7,7 @@ namespace raft {
 Result<LineConnection> LineConnection::connect(const std::string& address,
                                                Deadline deadline) {
   auto stream = connect_by_tcp(address, deadline);
-  if (!stream) return tl::make_unexpected(stream.error());
+  if (!stream) return std::unexpected(stream.error());
   return LineConnection(std::move(*stream));
 }
 
@@ -30,7 +30,7 @@ Result<std::string> LineConnection::receive(Deadline deadline) {
     }
     searched = input_.size();
     const auto size = stream_->receive(input_, deadline);
-    if (!size) return tl::make_unexpected(size.error());
+    if (!size) return std::unexpected(size.error());
     if (*size == 0) return failure("the server closed the connection");
   }
 }

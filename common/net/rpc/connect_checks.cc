@@ -136,7 +136,7 @@ Result<void> check_binary_body(std::string_view body, const Descriptor& type) {
 // the depth: ten seconds for 40 kB of brackets.
 Result<void> check_json_body(std::string_view body, const Descriptor& type) {
   const auto tree = parse_json_tree(body, kBatchValuesMax);
-  if (!tree) return tl::make_unexpected(tree.error());
+  if (!tree) return std::unexpected(tree.error());
   return check_names(*tree->as<JsonTree::Object>(), type);
 }
 

@@ -19,7 +19,7 @@ constexpr std::int64_t kHandshakeMs = 2'000;
 // Fills `response` from `answer`, or says why the call has failed.
 Result<void> decode(const Result<HttpResponse>& answer,
                     google::protobuf::Message& response) {
-  if (!answer) return tl::make_unexpected(answer.error());
+  if (!answer) return std::unexpected(answer.error());
   if (answer->status != 200) return failure(describe_error(*answer));
   const auto type = header_in(answer->headers, "Content-Type");
   if (encoding_of(type.value_or("")) != ConnectEncoding::kProto) {
@@ -77,13 +77,13 @@ Result<HttpResponse> ConnectClient::exchange(const HttpRequest& request,
                                              Deadline deadline) {
   if (!can_reuse(deadline)) {
     const auto connected = connect(deadline);
-    if (!connected) return tl::make_unexpected(connected.error());
+    if (!connected) return std::unexpected(connected.error());
   }
   if (Clock::now() >= deadline) return failure("connected too late");
   const auto sent = connection_->send(request, deadline);
   if (!sent) {
     disconnect();
-    return tl::make_unexpected(sent.error());
+    return std::unexpected(sent.error());
   }
   auto response = receive(deadline);
   constexpr int kUpgradeRequired = 426;
@@ -124,7 +124,7 @@ Result<void> ConnectClient::connect(Deadline deadline) {
       address_, deadline, {.is_needed = needs_tls_, .ms_min = kHandshakeMs});
   if (!connection) {
     needs_tls_ = false;  // it may have restarted without TLS
-    return tl::make_unexpected(connection.error());
+    return std::unexpected(connection.error());
   }
   return keep(std::move(*connection));
 }

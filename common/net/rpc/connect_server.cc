@@ -15,7 +15,7 @@
 namespace raft {
 namespace {
 
-using Failure = tl::unexpected<HttpResponse>;
+using Failure = std::unexpected<HttpResponse>;
 
 // Calls `function` after `delay_ms`, on the timer's thread.
 template <typename Function>
@@ -27,7 +27,7 @@ void call_later(Poco::Util::Timer& timer,
 }
 
 Failure fail(ConnectCode code, const std::string& message) {
-  return tl::make_unexpected(error_response({code, message}));
+  return std::unexpected(error_response({code, message}));
 }
 
 // The same with the status and the header that HTTP has for it.
@@ -37,7 +37,7 @@ Failure fail(int status,
   HttpResponse answer = error_response({ConnectCode::kUnimplemented, message});
   answer.status = status;
   answer.headers.insert(answer.headers.end(), headers.begin(), headers.end());
-  return tl::make_unexpected(std::move(answer));
+  return std::unexpected(std::move(answer));
 }
 
 // The headers of a call that matter here.
@@ -46,7 +46,7 @@ struct CallTerms {
   std::optional<std::int64_t> timeout_ms = {};
 };
 
-tl::expected<CallTerms, HttpResponse> read_terms(const HttpHeaders& headers) {
+std::expected<CallTerms, HttpResponse> read_terms(const HttpHeaders& headers) {
   const auto type = header_in(headers, "Content-Type");
   const auto encoding = encoding_of(type.value_or(""));
   if (!encoding) {
@@ -186,7 +186,7 @@ void ConnectServer::serve(const HttpRequest& http,
   (*method)->handler(*request, ConnectResponder(call));
 }
 
-tl::expected<const ConnectMethod*, HttpResponse> ConnectServer::find_method(
+std::expected<const ConnectMethod*, HttpResponse> ConnectServer::find_method(
     const HttpRequest& http) const {
   const std::string path(http.path());
   if (!path.starts_with(prefix_)) {

@@ -97,7 +97,7 @@ class ConnectServer {
 
  private:
   void serve(const HttpRequest& http, HttpServerOptions::Respond responder);
-  tl::expected<const ConnectMethod*, HttpResponse> find_method(
+  std::expected<const ConnectMethod*, HttpResponse> find_method(
       const HttpRequest& http) const;
 
   const std::string prefix_;

@@ -39,7 +39,7 @@ class TcpStream : public Stream {
         if (errno == EINPROGRESS || errno == EALREADY) return false;
         if (errno != EISCONN) return failure_of(errno);
       }
-      return refuse_itself(to).map([] { return true; });
+      return refuse_itself(to).transform([] { return true; });
     } catch (const Poco::Exception& exception) {
       return failure(why_of(exception));
     }

@@ -67,7 +67,7 @@ Result<std::size_t> receive_some(int socket,
   }
 }
 
-tl::unexpected<Error> failure_of(int error) {
+std::unexpected<Error> failure_of(int error) {
   switch (error) {
     case ETIMEDOUT:
       return failure("timed out", ErrorCause::kTimeout);

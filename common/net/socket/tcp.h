@@ -39,6 +39,6 @@ Result<std::size_t> receive_some(int socket,
                                  Deadline deadline);
 
 // The failure for a value of errno, in words for the user of a program.
-tl::unexpected<Error> failure_of(int error);
+std::unexpected<Error> failure_of(int error);
 
 }  // namespace raft

@@ -42,7 +42,7 @@ std::string for_another(const TlsOptions& options, const std::string& host) {
 
 Result<Loaded> load(const TlsOptions& options, const TlsTexts& texts) {
   const auto context = make_tls_context(options, texts);
-  if (!context) return tl::make_unexpected(context.error());
+  if (!context) return std::unexpected(context.error());
   Loaded loaded{.texts = texts, .context = *context};
   if (!options.is_server) return loaded;
   const std::string& host = options.host_for_nodes;
@@ -88,9 +88,9 @@ class Tls {
  public:
   Result<void> init(const TlsOptions& options) {
     const auto texts = read_tls_files(options);
-    if (!texts) return tl::make_unexpected(texts.error());
+    if (!texts) return std::unexpected(texts.error());
     const auto loaded = load(options, *texts);
-    if (!loaded) return tl::make_unexpected(loaded.error());
+    if (!loaded) return std::unexpected(loaded.error());
     const std::lock_guard lock(mutex_);
     options_ = options;
     use(*loaded);
@@ -166,7 +166,7 @@ class Tls {
     const auto texts = read_tls_files(options_);
     if (texts && *texts == loaded_.texts) return;
     const auto loaded =
-        texts ? load(options_, *texts) : tl::make_unexpected(texts.error());
+        texts ? load(options_, *texts) : std::unexpected(texts.error());
     const std::string complaint =
         loaded ? why_worse(*loaded) : loaded.error().message;
     if (complaint.empty()) {

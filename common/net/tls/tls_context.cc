@@ -26,11 +26,11 @@ Result<void> use_certificate(SSL_CTX* context,
                              const TlsTexts& texts) {
   const std::string& file = options.certificate_file;
   auto chain = certificates_in(texts[0], file);
-  if (!chain) return tl::make_unexpected(chain.error());
+  if (!chain) return std::unexpected(chain.error());
   const std::string& key_file =
       options.key_file.empty() ? file : options.key_file;
   const auto key = private_key_in(texts[1], key_file);
-  if (!key) return tl::make_unexpected(key.error());
+  if (!key) return std::unexpected(key.error());
   const auto own = std::ranges::find_if(
       *chain, [&](const auto& one) { return is_key_of(one, *key); });
   if (own == chain->end()) {
@@ -92,11 +92,11 @@ Result<std::shared_ptr<SSL_CTX>> make_tls_context(const TlsOptions& options,
   SSL_CTX_set_num_tickets(raw, 0);
   if (!options.certificate_file.empty()) {
     const auto used = use_certificate(raw, options, texts);
-    if (!used) return tl::make_unexpected(used.error());
+    if (!used) return std::unexpected(used.error());
   }
   const std::string& file = options.authority_file;
   const auto authorities = certificates_in(texts[2], file);
-  if (!authorities) return tl::make_unexpected(authorities.error());
+  if (!authorities) return std::unexpected(authorities.error());
   X509_STORE* const store = SSL_CTX_get_cert_store(raw);
   for (const auto& authority : *authorities) {
     if (X509_STORE_add_cert(store, authority.get()) == 1) continue;

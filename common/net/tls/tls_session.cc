@@ -200,7 +200,7 @@ Result<void> TlsSession::read_all(std::string& data) {
         has_ended_ = true;
         return {};
       default:
-        return tl::make_unexpected(describe_error());
+        return std::unexpected(describe_error());
     }
   }
 }

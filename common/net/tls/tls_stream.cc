@@ -55,7 +55,7 @@ class TlsStream : public Stream {
       if (!size || *size == 0) {
         Error error = size ? Error{"it ended the handshake"} : size.error();
         if (is_first) error.message += "; does it use TLS?";
-        return tl::make_unexpected(error);
+        return std::unexpected(error);
       }
     }
   }
@@ -80,7 +80,7 @@ class TlsStream : public Stream {
       const auto received = session_->receive(bytes, input, output);
       const auto sent = tcp_->send(output, deadline);
       if (!received) return failure("no response", received.error());
-      if (!sent) return tl::make_unexpected(sent.error());
+      if (!sent) return std::unexpected(sent.error());
     }
     return input.size() - before;
   }
@@ -95,8 +95,8 @@ class TlsStream : public Stream {
     const auto received = session_->receive(bytes, input, output);
     // A few records fit into the kernel's buffer, so this does not wait.
     const auto sent = tcp_->send(output, deadline_in_ms(kApprovalMs));
-    if (!received) return tl::make_unexpected(received.error());
-    if (!sent) return tl::make_unexpected(sent.error());
+    if (!received) return std::unexpected(received.error());
+    if (!sent) return std::unexpected(sent.error());
     return !session_->has_ended();
   }
 

@@ -14,7 +14,7 @@ Reply run_snapshot_command(Client& client, const ClientOptions& options) {
   const auto read = [](const std::string& file) -> Result<BackupOrigin> {
     // Only the beginning of the backup is needed to identify it.
     const auto backup = read_backup(file, /*is_whole=*/false);
-    if (!backup) return tl::make_unexpected(backup.error());
+    if (!backup) return std::unexpected(backup.error());
     return BackupOrigin{
         backup->cluster_id, backup->last.term, backup->last.index};
   };

@@ -34,7 +34,7 @@ Result<void> download(HttpConnection& server, AtomicFile& file) {
     const auto sent = server.send({.target = target}, Deadline::max());
     if (!sent) return sent;
     const auto part = server.receive(Deadline::max());
-    if (!part) return tl::make_unexpected(part.error());
+    if (!part) return std::unexpected(part.error());
     index = header_number(*part, "Raft-Snapshot-Index");
     size = header_number(*part, "Raft-Snapshot-Bytes");
     if (part->status != 200 || part->body.empty()) {
@@ -161,7 +161,7 @@ Result<void> Client::choose_latest_log() {
   });
   if (nodes.empty()) return {};
   const auto latest = latest_of(nodes, servers_.size() == 1);
-  if (!latest) return tl::make_unexpected(latest.error());
+  if (!latest) return std::unexpected(latest.error());
   last_server_ = *latest;
   return {};
 }

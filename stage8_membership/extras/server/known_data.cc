@@ -32,7 +32,7 @@ std::string state_directory() {
 // index or the new one.
 Result<void> save(const std::string& path, std::uint64_t stored) {
   const auto file = AtomicFile::create(path);
-  if (!file) return tl::make_unexpected(file.error());
+  if (!file) return std::unexpected(file.error());
   const auto written = (*file)->append(std::to_string(stored) + "\n");
   return written ? (*file)->publish() : written;
 }

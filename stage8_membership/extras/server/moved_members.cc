@@ -26,7 +26,7 @@ std::vector<Move>& moves() {
 
 Result<void> choose_moves(const std::string& former_file, const Cluster& now) {
   const auto former = read_cluster(former_file);
-  if (!former) return tl::make_unexpected(former.error());
+  if (!former) return std::unexpected(former.error());
   if (former->cluster_id != now.cluster_id) return {};
   for (const NodeAddress& from : former->nodes) {
     const NodeAddress* to = now.find(from.id);
