@@ -32,7 +32,6 @@ play() {
   cd "$site/live"
   "$tree/learn/console/page_lint_test.sh" {main,controls,../ask/ask,../ask/worker}.js
   mkdir docs && touch favicon.ico docs/plans.html  # The last scene leads to the map.
-  echo '{"type": "module"}' >package.json
   cp "$tree/learn/web/kept_test.mjs" . && node --test kept_test.mjs
   for one in stage*.wasm; do STAGE=${one:5:1} node --test "$tree"/tests/console/*_test.mjs; done
   python "$book/live/page_test.py" "${@/#/LivePageTest.test_}"
@@ -106,7 +105,7 @@ pictures_test() {
   python "$book/live/playground/picture_test.py" "$site"
   python "$book/live/playground/address_test.py" "$site"
   python "$book/compare_test.py" "$site"
-  npm install --prefix "$TEST_TMPDIR" --no-audit --no-fund --loglevel=error axe-core@4.14.1
+  npm install --prefix "$TEST_TMPDIR" --no-audit --no-fund --loglevel=error axe-core@4.14.2
   AXE=$TEST_TMPDIR/node_modules/axe-core/axe.min.js python "$book/accessibility_test.py" "$site"
 }
 

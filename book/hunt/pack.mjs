@@ -17,11 +17,13 @@ const system = (name) => gunzipSync(readFileSync(`${out}/system/${name}.bin`));
 const hunts = JSON.parse(text(`${out}/hunts.json`));
 // A kit is the folder with the files that all hunts of one stage share.
 // `name` is the file in learn/hunts/ with the API for their tests.
+const common = JSON.parse(system("headers"));
 for (const [kit, name] of new Map(hunts.map(({kit, header}) => [kit, header.name]))) {
   const write = (part, data) => writeFileSync(`${out}/${kit}/${part}.bin`, gzipSync(data));
   const headers = {
     "hunt_given.h": text("book/hunt/given.h"),
-    learn: {hunts: files("learn/hunts", "assertion.h", name)},
+    // This folder hides the common headers' one, whose files the precompiled header still needs.
+    learn: {...common.learn, hunts: files("learn/hunts", "assertion.h", name)},
     raft: files("stage6_election/raft", "raft_log.h", "raft_message.h", "raft_state.h"),
     // Small replacements for CppUnit and for the course's test support.
     stand_ins: {cppunit: files("book/hunt/stand_ins/cppunit", "TestAssert.h"),
@@ -30,7 +32,7 @@ for (const [kit, name] of new Map(hunts.map(({kit, header}) => [kit, header.name
   write("headers", JSON.stringify(headers));
   // Precompiles the API on top of the common precompiled header.
   write("given", await compileOn(tools, "given.pch",
-    {...JSON.parse(system("headers")), ...headers, "given.pch": system("given")},
+    {...common, ...headers, "given.pch": system("given")},
     "-isystem", "stand_ins", "-fpch-instantiate-templates", "-x", "c++-header",
     name === "hunt.h" ? "hunt_given.h" : `learn/hunts/${name}`));
 }

@@ -2,15 +2,10 @@
 # Runs page_test.mjs, the first argument, with Node.js.
 set -euo pipefail
 
-if ! command -v node >/dev/null; then
-  echo "SKIPPED: nodejs is not installed"
+if ! printf 'v26\n%s\n' "$(node --version 2>/dev/null)" | sort -VC; then
+  echo "SKIPPED: Node.js 26 is not installed"
   exit 0
 fi
 
-# Without package.json, Node.js would load the page's ES modules as CommonJS.
-copy=$TEST_TMPDIR/page_test
-mkdir -p "$copy"
-cp -RL "$(dirname "$1")"/{page,page_test.mjs} "$copy"
-echo '{"type": "module"}' >"$copy/package.json"
-cd "$copy"
+cd "$(dirname "$1")"
 exec node --test page_test.mjs

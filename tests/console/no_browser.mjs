@@ -2,8 +2,6 @@
 // without a browser. Time is virtual, so an hour takes seconds. The working directory must be the
 // site's live/, and $STAGE the stage's number.
 import {readFileSync} from "node:fs";
-import {Duplex} from "node:stream";
-import {createDeflateRaw, createInflateRaw} from "node:zlib";
 
 const element = {setAttribute() {}, addEventListener() {}};
 let clock = 0;
@@ -13,11 +11,8 @@ Object.assign(globalThis, {
   matchMedia: () => ({matches: true}),
   fetch: async (name) => new Response(readFileSync(String(name))),
   setTimeout: (next, _, ...more) => setImmediate(() => next(...more)),
-  // Node 18 lacks "deflate-raw", the compression format of the page's links.
-  CompressionStream: function() { return Duplex.toWeb(createDeflateRaw()); },
-  DecompressionStream: function() { return Duplex.toWeb(createInflateRaw()); },
 });
-Object.defineProperty(performance, "now", {value: () => clock});  // Node 18 refuses an assignment.
+performance.now = () => clock;
 
 // Math.random() is seeded, so each run is the same. $SEED changes the seed, except in
 // runRandomHistory().

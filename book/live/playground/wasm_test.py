@@ -55,7 +55,6 @@ class WasmTest(unittest.TestCase):
         page = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         for file in "book/live/playground/engine.js", "learn/web/system.js":
             shutil.copy(ROOT / file, page)
-        (page / "package.json").write_text('{"type": "module"}')
         (page / "main.js").write_text(MAIN)
         builder = self.enterContext(contextlib.closing(Builder()))
 
@@ -81,9 +80,12 @@ if __name__ == "__main__":
     # skip_without prints a line if a package is missing. Then the test is skipped.
     if skip := subprocess.check_output(
             ["bash", "-c",
-             'source tools/setup.sh; skip_without "${wasm_packages[@]}" binaryen nodejs'],
+             'source tools/setup.sh; skip_without "${wasm_packages[@]}" binaryen'],
             cwd=ROOT, text=True):
         print(skip)
+        sys.exit(0)
+    if not shutil.which("node"):
+        print("SKIPPED: nodejs is not installed")
         sys.exit(0)
     PROGRAMS = list(map(pathlib.Path, sys.argv[1:]))
     unittest.main(argv=sys.argv[:1])

@@ -11,7 +11,6 @@ export PYTHONPATH=$tree:$tree/tests/console PYTHONDONTWRITEBYTECODE=1
 /usr/bin/python3 "$tests/../make.py" "$page" "$@"
 "$tree/learn/console/page_lint_test.sh" "$page"/{main,worker}.js
 cp "$tests"/*.{mjs,txt} "$page"
-echo '{"type": "module"}' >"$page/package.json"
 (cd "$page" && node --test ./*_test.mjs)
 /usr/bin/python3 "$tests/page_test.py" "$page"
 if [[ ${NIGHTLY:-} ]]; then
