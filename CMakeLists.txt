@@ -1,6 +1,6 @@
 # The library of docs/library.md, as the target raft::raft, for FetchContent and
 # add_subdirectory. The course itself is built by Bazel: see README.md.
-cmake_minimum_required(VERSION 3.16)
+cmake_minimum_required(VERSION 4.4)
 project(raft CXX)
 
 find_package(Python3 3.9 REQUIRED COMPONENTS Interpreter)

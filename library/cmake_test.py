@@ -11,7 +11,7 @@ import unittest
 import amalgamate
 
 PROJECT = f"""
-cmake_minimum_required(VERSION 3.16)
+cmake_minimum_required(VERSION 4.4)
 project(app CXX)
 set(CMAKE_UNITY_BUILD ON)
 add_compile_options(-Wall -Wextra -Wconversion $ENV{{WERROR}} -fno-rtti)
