@@ -18,7 +18,7 @@ bool is_name(const std::string& host) {
   constexpr std::string_view kSyntaxOfUrls = ":/?#[]@%,";
   return !host.empty() && std::ranges::none_of(host, [&](unsigned char c) {
     return c <= ' ' || c == 0x7F ||
-           kSyntaxOfUrls.find(static_cast<char>(c)) != std::string::npos;
+           kSyntaxOfUrls.contains(static_cast<char>(c));
   });
 }
 

@@ -94,7 +94,7 @@ class JsonTreeBuilder : public Poco::JSON::Handler {
 // which is JSON, outside of a string.
 bool has_misread_number(std::string_view text) {
   constexpr std::string_view kBegin = "1844674407370955161";
-  if (text.find(kBegin) == std::string_view::npos) return false;
+  if (!text.contains(kBegin)) return false;
   for (std::size_t at = 0; at < text.size(); ++at) {
     if (text[at] == '"') {
       while (text[++at] != '"') {
@@ -135,8 +135,7 @@ std::string why_not_json(std::string_view text, const Poco::Exception& error) {
   const auto start = text.find_first_not_of(" \t\r\n");
   if (start == std::string_view::npos) return "empty, not JSON";
   const bool is_scalar =
-      std::string_view("\"-0123456789tfn").find(text[start]) !=
-      std::string_view::npos;
+      std::string_view("\"-0123456789tfn").contains(text[start]);
   if (is_scalar) return "must be a JSON object";
   return "not JSON: " + printable_excerpt(error.message());
 }

@@ -106,7 +106,7 @@ TEST(each_refusal_of_a_retry_has_a_claim_that_a_client_can_remove) {
 
     const std::string rest = without_claim_of_no_change(message);
 
-    CPPUNIT_ASSERT_MESSAGE(rest, rest.find("changed") == std::string::npos);
+    CPPUNIT_ASSERT_MESSAGE(rest, !rest.contains("changed"));
     CPPUNIT_ASSERT_EQUAL(message.substr(0, 20), rest.substr(0, 20));
   }
 }

@@ -26,8 +26,7 @@ class RequestMeter {
   // A client may send any method, but must not make up new labels.
   static std::string label_of(const HttpRequest& request) {
     // Watches get their own label, because they are slow by design: they wait.
-    const bool is_watch =
-        request.query().find("changed_after=") != std::string::npos;
+    const bool is_watch = request.query().contains("changed_after=");
     if (is_watch) return "watch";
     const std::string& method = request.method;
     const bool is_known = method == "GET" || method == "HEAD" ||

@@ -198,7 +198,7 @@ void read_servers(const Options& options,
   const bool knows_all = stage_has(stage, "sessions");
   check_exclusions(options);
   const std::string list = options.text("server", "");
-  if (!knows_all && list.find(',') != std::string::npos) {
+  if (!knows_all && list.contains(',')) {
     usage_error("--server takes one address in " + stage +
                 "; stage4_cluster_client brings lists");
   }

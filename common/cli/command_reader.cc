@@ -119,7 +119,7 @@ class WordSplitter {
   static constexpr char kNoQuote = '\0';
 
   void take_unquoted(std::string_view& line) {
-    if (kBlanks.find(line.front()) != std::string_view::npos) {
+    if (kBlanks.contains(line.front())) {
       line.remove_prefix(1);
       return end_word();
     }

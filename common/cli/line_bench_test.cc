@@ -69,7 +69,7 @@ TEST(the_report_agrees_with_what_the_server_has_seen) {
   CPPUNIT_ASSERT(p99 <= p999);
   CPPUNIT_ASSERT(p999 <= max);
   CPPUNIT_ASSERT(finished.error.starts_with("storing 5 keys first\n"));
-  CPPUNIT_ASSERT(finished.error.find("  1 of 1 s: ") != std::string::npos);
+  CPPUNIT_ASSERT(finished.error.contains("  1 of 1 s: "));
 }
 
 // With the first of them, and its outcome as the status.

@@ -107,8 +107,8 @@ TEST(node_that_applies_all_the_time_is_not_behind) {
 
   const std::string table = table_of({dead.address(), one.address().client});
 
-  CPPUNIT_ASSERT(table.find(" 150 0 7 2\n") != std::string::npos);
-  CPPUNIT_ASSERT(table.find(" 100 0 7 2\n") != std::string::npos);
+  CPPUNIT_ASSERT(table.contains(" 150 0 7 2\n"));
+  CPPUNIT_ASSERT(table.contains(" 100 0 7 2\n"));
 }
 
 TEST(columns_begin_at_the_same_place) {
@@ -132,10 +132,9 @@ TEST(silent_member_has_a_row_with_the_reason) {
   const std::string row =
       "\n2 no response " + dead.address() + " connection refused";
 
-  CPPUNIT_ASSERT(table_of({one.address().client}).find(row) !=
-                 std::string::npos);
-  CPPUNIT_ASSERT(table_of({dead.address(), one.address().client}).find(row) !=
-                 std::string::npos);
+  CPPUNIT_ASSERT(table_of({one.address().client}).contains(row));
+  CPPUNIT_ASSERT(
+      table_of({dead.address(), one.address().client}).contains(row));
 }
 
 // This happens with the five built-in addresses and a cluster of three nodes.
@@ -158,7 +157,7 @@ TEST(node_that_is_no_member_says_so) {
   const std::string table =
       table_of({one.address().client, two.address().client});
 
-  CPPUNIT_ASSERT(table.find("\n2 no member ") != std::string::npos);
+  CPPUNIT_ASSERT(table.contains("\n2 no member "));
 }
 
 // Nodes 1 and 4 are a restored cluster, and node 2 of the old one is back. Its
@@ -289,8 +288,8 @@ TEST(without_an_answer_each_address_has_its_reason) {
   const std::string text = words_of(table.error().message);
   CPPUNIT_ASSERT(text.starts_with("no node responds\nnode role clients "));
   for (const ReservedPort* port : {&one, &two}) {
-    CPPUNIT_ASSERT(text.find("\n? no response " + port->address() +
-                             " connection refused") != std::string::npos);
+    CPPUNIT_ASSERT(text.contains("\n? no response " + port->address() +
+                                 " connection refused"));
   }
 }
 

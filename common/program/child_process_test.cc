@@ -23,7 +23,7 @@ void await_output(ChildProcess& process,
                   std::string& text,
                   const std::string& part) {
   const Deadline deadline = patience();
-  while (text.find(part) == std::string::npos) {
+  while (!text.contains(part)) {
     CPPUNIT_ASSERT_MESSAGE("no \"" + part + "\" in the output: " + text,
                            process.read_output(text, deadline));
   }

@@ -163,7 +163,7 @@ Result<std::map<std::string, std::string>> read_config(
       // A comment after a flag may have an equals sign, too.
       const std::string raw = key == line ? config->getRawString(line) : "";
       const auto value = value_in(raw);
-      if (value.value_or(raw).find(kLoneBackslash) != std::string::npos) {
+      if (value.value_or(raw).contains(kLoneBackslash)) {
         return failure(file + ": the value of " + key +
                        " has a single backslash; write each one twice: \\\\");
       }
@@ -320,9 +320,8 @@ std::string help_text(const std::vector<OptionSpec>& specs,
   formatter.format(options);
   // Without Poco's first lines, which are about the usage, as ours are.
   const std::string text = options.str();
-  out << text.substr(text.find("--") == std::string::npos
-                         ? text.size()
-                         : text.rfind('\n', text.find("--")));
+  out << text.substr(!text.contains("--") ? text.size()
+                                          : text.rfind('\n', text.find("--")));
   return out.str();
 }
 

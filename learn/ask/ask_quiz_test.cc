@@ -64,7 +64,7 @@ TEST(a_sheets_number_determines_its_seed) {
        {std::pair(5'000'001U, 1'000'001'000U), {5'027'001U, 1'027'001'000U}}) {
     const std::string page =
         text_of(Exam{.questions = 1, .seed = sheet, .has_answers = true});
-    CPPUNIT_ASSERT(page.find(quiz(1, seed).answer.text()) != std::string::npos);
+    CPPUNIT_ASSERT(page.contains(quiz(1, seed).answer.text()));
   }
 }
 

@@ -87,7 +87,7 @@ bool needs_server(Asks asks) {
 
 bool allows_condition(Asks asks, const std::string& condition) {
   const std::string all = kTexts[static_cast<std::size_t>(asks)].conditions;
-  return all.find(condition) != std::string::npos;
+  return all.contains(condition);
 }
 
 std::string text_of(const Question& question) {

@@ -50,7 +50,7 @@ std::string question_of(const Quiz& quiz) {
   std::string text = rows_of(quiz.answer.asked.logs) + "\n" + quiz.question +
                      " " + quiz.hint +
                      "\nType none, or all that apply:" + listed(quiz.choices);
-  if (quiz.choices[0].find('/') != std::string::npos) {
+  if (quiz.choices[0].contains('/')) {
     text += "\n(2/3 is the entry at index 2 that has term 3.)";
   }
   return text;

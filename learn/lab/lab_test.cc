@@ -103,8 +103,7 @@ TEST(list_names_every_experiment) {
                            "leader-leaves",
                            "one-at-a-time",
                            "half-connected"}) {
-    CPPUNIT_ASSERT(list.find("\n  " + std::string(name) + " ") !=
-                   std::string::npos);
+    CPPUNIT_ASSERT(list.contains("\n  " + std::string(name) + " "));
   }
 }
 

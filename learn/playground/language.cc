@@ -332,7 +332,7 @@ std::vector<std::string> commands_in(std::string_view line) {
 }
 
 std::variant<Action, Mistake> parse(const std::string& command, int stage) {
-  if (command.find(kNotAscii) != std::string::npos) {
+  if (command.contains(kNotAscii)) {
     return Mistake{"A command takes only ASCII. Retype what stands at " +
                    std::string(kNotAscii) + " in: " + command};
   }

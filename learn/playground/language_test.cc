@@ -233,8 +233,7 @@ TEST(each_example_of_the_help_is_right_from_its_first_stage_on) {
     if (usage.first_stage == 2) continue;  // the playground's first stage
     const std::string needs =
         "needs stage " + std::to_string(usage.first_stage);
-    CPPUNIT_ASSERT(mistake_in(example, usage.first_stage - 1).find(needs) !=
-                   std::string::npos);
+    CPPUNIT_ASSERT(mistake_in(example, usage.first_stage - 1).contains(needs));
   }
 }
 

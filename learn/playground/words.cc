@@ -33,7 +33,7 @@ bool is_name_character(unsigned char letter) {
 std::string as_ascii(std::string_view text) {
   std::string ascii;
   for (const char byte : text) {
-    if (kSeparators.find(byte) != std::string_view::npos) {
+    if (kSeparators.contains(byte)) {
       ascii += ' ';
     } else if (byte >= ' ' && byte <= '~') {
       ascii += byte;

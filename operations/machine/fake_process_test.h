@@ -63,7 +63,7 @@ class FakeProcess : public PlainChannel {
 
   void send_more(std::string_view text) override {
     input_ += text;
-    while (state_ == kRuns && input_.find('\n') != std::string::npos) {
+    while (state_ == kRuns && input_.contains('\n')) {
       const std::string line = input_.substr(0, input_.find('\n'));
       input_.erase(0, line.size() + 1);
       is_plain_ ? take_line(line) : take_request(line);

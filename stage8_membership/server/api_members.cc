@@ -33,7 +33,7 @@ std::string unreached(const std::vector<NodeAddress>& wanted,
     if (is_reached) continue;
     names += (names.empty() ? "" : ", ") + std::to_string(member.id);
   }
-  return (names.find(',') == std::string::npos ? "node " : "nodes ") + names;
+  return (!names.contains(',') ? "node " : "nodes ") + names;
 }
 
 }  // namespace

@@ -29,7 +29,7 @@ class StoryOnStage : public CppUnit::TestCase {
 TEST(the_front_page_has_the_table) {
   const std::string page = text_of_file("README.md");
   CPPUNIT_ASSERT_MESSAGE("the front page should have:\n" + table(),
-                         page.find(table()) != std::string::npos);
+                         page.contains(table()));
 }
 
 class CompareTest {

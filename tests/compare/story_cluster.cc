@@ -159,8 +159,7 @@ bool StoryCluster::was_unanswered_when_applied(NodeId follower,
     }
     if (kind == "receive" && event.number("from") == follower) --in_flight;
     if (kind != "apply") continue;
-    if (event.string("command")->find(key) != std::string::npos)
-      return in_flight > 0;
+    if (event.string("command")->contains(key)) return in_flight > 0;
   }
   CPPUNIT_FAIL("no write of " + key + " was applied");
   return false;

@@ -288,7 +288,7 @@ TEST(healthy_node_does_not_advise_to_delete_its_data) {
   const std::string reason = next_output(node).objection.value().reason;
 
   expect_part("node 2 has the data of another cluster than node 3", reason);
-  CPPUNIT_ASSERT(reason.find("Start this node") == std::string::npos);
+  CPPUNIT_ASSERT(!reason.contains("Start this node"));
 }
 
 // A node adopts the later term of a first leader that failed before it

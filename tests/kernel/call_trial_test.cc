@@ -99,7 +99,7 @@ void check_result(bool is_success, const std::string& got, bool is_connected) {
   if (is_success != has_worked) {
     broken(Rule::kTruth, "That is not the result of the last exchange.");
   }
-  if (got.find(last.text) == std::string::npos && (is_success || !is_late())) {
+  if (!got.contains(last.text) && (is_success || !is_late())) {
     broken(Rule::kTruth, "The caller does not get \"" + last.text + "\".");
   }
   if (has_worked && !is_connected) {

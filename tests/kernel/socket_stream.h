@@ -40,7 +40,7 @@ struct SocketStream : Stream {
 
   void check_passed_on(const Error* got) const {
     if (error.empty()) return;
-    if (got && got->message.find(error) != std::string::npos) return;
+    if (got && got->message.contains(error)) return;
     broken(Rule::kTruth,
            "The stream has failed with \"" + error +
                "\", but your function does not pass that on.");

@@ -119,7 +119,7 @@ TEST(a_line_that_is_late_is_given_up_at_the_deadline) {
 
   const std::string does = lines.receive(deadline_in_ms(50)).end();
 
-  CPPUNIT_ASSERT_MESSAGE(does, does.find("timed out") != std::string::npos);
+  CPPUNIT_ASSERT_MESSAGE(does, does.contains("timed out"));
 }
 
 // Without a limit, the peer decides how much memory we need. Most of the line

@@ -40,8 +40,7 @@ void check_ended_by_second_leader(NodeId id) {
   });
   CPPUNIT_ASSERT(!words.empty());
 #if RAFT_HAS_SNAPSHOTS  // A learner's follow() may use other words.
-  CPPUNIT_ASSERT(words.find("node 3 leads term 2, but node 1 does") !=
-                 std::string::npos);
+  CPPUNIT_ASSERT(words.contains("node 3 leads term 2, but node 1 does"));
 #endif
 }
 

@@ -345,7 +345,7 @@ TEST(K_03_a_refusal_to_an_old_term_of_mine_confirms_nothing) {
 
   CPPUNIT_ASSERT_EQUAL(cluster.term(1), result_in(refusal).term);
   CPPUNIT_ASSERT_EQUAL(std::uint64_t{0}, result_in(refusal).read_round);
-  CPPUNIT_ASSERT(cluster.reads(1).find("100") == std::string::npos);
+  CPPUNIT_ASSERT(!cluster.reads(1).contains("100"));
 }
 
 // The same term, the same leader, but node 2 has restarted in between.

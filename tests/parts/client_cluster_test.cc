@@ -154,7 +154,7 @@ TEST(a_leader_that_was_found_by_chance_is_remembered) {
 // a busy machine. Then the test repeats the put.
 bool is_refused_in_time(const Reply& reply) {
   return reply.outcome != Outcome::kUnknown &&
-         reply.message.find("timed out") == std::string::npos;
+         !reply.message.contains("timed out");
 }
 
 // Pauses keep them from being asked more than about ten times each.
@@ -177,7 +177,7 @@ TEST(servers_that_point_at_each_other_are_not_followed_for_ever) {
   CPPUNIT_ASSERT_EQUAL("not_leader"s, reply.error);
   CPPUNIT_ASSERT_MESSAGE(
       "The message does not say \"gave up\": " + reply.message,
-      reply.message.find("gave up") != std::string::npos);
+      reply.message.contains("gave up"));
   CPPUNIT_ASSERT(attempts >= 6);
   CPPUNIT_ASSERT(attempts < 100);
 }
@@ -356,7 +356,7 @@ TEST(an_earlier_try_leaves_its_doubt_8) {
   }
 
   ASSERT_EQUAL(Outcome::kUnknown, reply.outcome);
-  CPPUNIT_ASSERT(reply.message.find("may or may not") != std::string::npos);
+  CPPUNIT_ASSERT(reply.message.contains("may or may not"));
   CPPUNIT_ASSERT_EQUAL(""s, reply.json);
   CPPUNIT_ASSERT(tries > 1);
 }

@@ -19,7 +19,7 @@ TEST(where_nobody_listens_nothing_is_executed) {
 TEST(a_refused_connection_is_named) {
   const ReservedPort port;
   const Reply reply = Client(port.address()).put("k", "v");
-  CPPUNIT_ASSERT(reply.message.find("refused") != std::string::npos);
+  CPPUNIT_ASSERT(reply.message.contains("refused"));
 }
 
 TEST(a_client_can_connect_when_the_server_is_there) {

@@ -48,7 +48,7 @@ TEST(a_client_gives_up_when_only_another_cluster_responds) {
   const Reply reply = scene.client.put("k", "2");
 
   CPPUNIT_ASSERT(scene.client.is_replaced());
-  CPPUNIT_ASSERT(reply.message.find("gave up") == std::string::npos);
+  CPPUNIT_ASSERT(!reply.message.contains("gave up"));
 }
 
 TEST(a_proxy_whose_node_has_gone_hides_no_replacement) {

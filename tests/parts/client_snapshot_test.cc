@@ -220,7 +220,7 @@ TEST(without_a_majority_a_stale_backup_can_be_had) {
   const Reply taken = Client({server.address()}, kTimeoutMs).snapshot("", true);
 
   CPPUNIT_ASSERT(refused.outcome == Outcome::kNotExecuted);
-  CPPUNIT_ASSERT(refused.message.find("; with --stale, ") != std::string::npos);
+  CPPUNIT_ASSERT(refused.message.contains("; with --stale, "));
   CPPUNIT_ASSERT(taken.outcome == Outcome::kDone);
   CPPUNIT_ASSERT(taken.value.has_value() || !taken.json.empty());
 }

@@ -88,7 +88,7 @@ bool looks_new(const Row& row) {
 }
 
 bool has(const std::string& text, const std::string& part) {
-  return text.find(part) != std::string::npos;
+  return text.contains(part);
 }
 
 // Uses /dev/shm if possible, because the tests need thousands of syncs, which

@@ -99,7 +99,7 @@ struct Table {
       hear_from(static_cast<char>('A' + count));
       for (const char client : clients) {
         if (has_session(client)) continue;
-        if (evicted.find(client) == std::string::npos) evicted += client;
+        if (!evicted.contains(client)) evicted += client;
       }
     }
     expect("The order in which new clients then evict them", clients, evicted);

@@ -9,7 +9,7 @@
 namespace raft::raft_log_test {
 
 bool is_fatal(void (*act)()) {
-  return death_message(act).find("CHECK failed") != std::string::npos;
+  return death_message(act).contains("CHECK failed");
 }
 
 // An empty log after the entry at `index`.

@@ -142,7 +142,7 @@ TEST(another_version_or_encoding_is_refused) {
         with_header("Content-Encoding", coding), 501, "unimplemented");
     CPPUNIT_ASSERT_EQUAL("identity"s,
                          header_in(answer.headers, "Accept-Encoding").value());
-    CPPUNIT_ASSERT(answer.body.find("identity") != std::string::npos);
+    CPPUNIT_ASSERT(answer.body.contains("identity"));
   }
 }
 

@@ -179,7 +179,7 @@ struct Fixture : Test {
     HttpResponse response;
     wait_until(words, [&] {
       response = ask(request);
-      return response.body.find(words) != std::string::npos;
+      return response.body.contains(words);
     });
     return response;
   }
@@ -212,7 +212,7 @@ struct Fixture : Test {
 
   void expect_one_line(const std::string& words) {
     const auto has_words = [&](const std::string& line) {
-      return line.find(words) != std::string::npos;
+      return line.contains(words);
     };
     CPPUNIT_ASSERT_EQUAL(std::ptrdiff_t{1},
                          std::ranges::count_if(log_.take_lines(), has_words));

@@ -241,7 +241,7 @@ TEST(two_backups_in_one_file_are_refused) {
   CPPUNIT_ASSERT(!two);
   const std::string reason = "has more data after a complete backup of " +
                              std::to_string(bytes.size()) + " bytes";
-  CPPUNIT_ASSERT(two.error().message.find(reason) != std::string::npos);
+  CPPUNIT_ASSERT(two.error().message.contains(reason));
 }
 
 // Who counts backups need not read them all.

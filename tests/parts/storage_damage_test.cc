@@ -37,8 +37,8 @@ bool refuses(SimDisk& disk, const std::string& name, std::size_t offset) {
   const std::string refusal = start_on(disk, kFileBytes).refusal;
   const std::string place =
       "disk/" + name + " at offset " + std::to_string(offset) + ",";
-  return refusal.find(place) != std::string::npos &&
-         before == disk.contents() && changes == disk.changes();
+  return refusal.contains(place) && before == disk.contents() &&
+         changes == disk.changes();
 }
 
 void check_whole_or_refused(SimDisk& disk,
@@ -51,7 +51,7 @@ void check_whole_or_refused(SimDisk& disk,
     CPPUNIT_ASSERT_MESSAGE(where, entries_in_three_files() == log.entries);
     return;
   }
-  CPPUNIT_ASSERT_MESSAGE(where, log.refusal.find(name) != std::string::npos);
+  CPPUNIT_ASSERT_MESSAGE(where, log.refusal.contains(name));
   CPPUNIT_ASSERT_MESSAGE(where, before == disk.contents());
 }
 
@@ -179,7 +179,7 @@ TEST(a_missing_file_is_missed_D_02) {
     const auto before = disk.contents();
 
     const std::string refusal = start_on(disk, kFileBytes).refusal;
-    CPPUNIT_ASSERT(refusal.find(name) != std::string::npos);
+    CPPUNIT_ASSERT(refusal.contains(name));
     CPPUNIT_ASSERT(before == disk.contents());
   }
 }

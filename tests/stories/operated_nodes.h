@@ -83,7 +83,7 @@ class OperatedNodes {
     ClientResult done;
     wait_until("a put that finds one cluster", [&] {
       done = client(ports_.servers(), {"put", key, value});
-      return done.error.find("two clusters") == std::string::npos;
+      return !done.error.contains("two clusters");
     });
     CPPUNIT_ASSERT_EQUAL(printed(""), done);
   }
@@ -104,7 +104,7 @@ class OperatedNodes {
     wait_until(why, [&] {
       const ClientResult result = client(ports_.address(id), command);
       CPPUNIT_ASSERT(result.status != 0);
-      return result.error.find(why) != std::string::npos;
+      return result.error.contains(why);
     });
   }
 
@@ -114,8 +114,7 @@ class OperatedNodes {
                           const HttpRequest& request,
                           const std::string& why) const {
     wait_until(why, [&] {
-      return ask(ports_.address(id), request).body.find(why) !=
-             std::string::npos;
+      return ask(ports_.address(id), request).body.contains(why);
     });
   }
 

@@ -81,7 +81,7 @@ struct Fixture : Test {
     std::string logs;
     wait_until("the leader warns", [&] {
       for (NodeId id : {1, 2, 3}) logs += cluster_.node(id).log();
-      return logs.find("cannot send a snapshot: ") != std::string::npos;
+      return logs.contains("cannot send a snapshot: ");
     });
     expect_part(warning, logs);
   }
@@ -132,8 +132,7 @@ TEST(a_node_without_room_for_the_snapshot_waits_for_it_7) {
   disk_.fill();
   cluster_.node(4).start();
   wait_until("the snapshot comes", [this] {
-    return cluster_.node(4).log().find("no room for the leader's snapshot") !=
-           std::string::npos;
+    return cluster_.node(4).log().contains("no room for the leader's snapshot");
   });
   put("after", "v");
   CPPUNIT_ASSERT_EQUAL(200, http_.ask(4, get_request("/healthz")).status);

@@ -52,8 +52,7 @@ void expect_opens_whole(const std::string& name,
     CPPUNIT_ASSERT_EQUAL(printed(known), client({"list"}));
     CPPUNIT_ASSERT_EQUAL(printed(""), client({"put", "z", "new"}));
     end(server);
-    CPPUNIT_ASSERT_MESSAGE(server.error(),
-                           server.error().find("/lock") == std::string::npos);
+    CPPUNIT_ASSERT_MESSAGE(server.error(), !server.error().contains("/lock"));
   }
 }
 

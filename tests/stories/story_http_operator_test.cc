@@ -28,7 +28,7 @@ double sample_in(const std::string& text,
   for (std::string line; std::getline(lines, line);) {
     const bool has_all =
         std::all_of(parts.begin(), parts.end(), [&](const std::string& part) {
-          return line.find(part) != std::string::npos;
+          return line.contains(part);
         });
     if (line.starts_with(begin) && has_all) {
       return std::stod(line.substr(line.rfind(' ')));
@@ -206,7 +206,7 @@ TEST(metrics_are_prometheus_text_and_count) {
   const HttpResponse answer = http_->ask(leader, get_request("/metrics"));
   CPPUNIT_ASSERT_EQUAL(200, answer.status);
   // A health check is no request of a client.
-  CPPUNIT_ASSERT(answer.body.find("method=\"POST\"") == std::string::npos);
+  CPPUNIT_ASSERT(!answer.body.contains("method=\"POST\""));
   CPPUNIT_ASSERT_EQUAL("text/plain; version=0.0.4"s,
                        header_in(answer.headers, "Content-Type").value());
   CPPUNIT_ASSERT_EQUAL(3.0,

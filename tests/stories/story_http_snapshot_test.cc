@@ -400,7 +400,7 @@ TEST(a_full_disk_costs_a_snapshot_and_no_write) {
 
   const HttpResponse refused = http_->ask(1, kTake);
   CPPUNIT_ASSERT_EQUAL("503 unavailable not_executed"s, summary_of(refused));
-  CPPUNIT_ASSERT(refused.body.find("no room") != std::string::npos);
+  CPPUNIT_ASSERT(refused.body.contains("no room"));
   put("k", "w");
   CPPUNIT_ASSERT_EQUAL(std::uint64_t{0}, http_->number_at(1, "snapshot_index"));
   const std::string metrics = http_->ask(1, get_request("/metrics")).body;

@@ -25,7 +25,7 @@ struct Fixture : Test {
     std::istringstream log(cluster_.node(id).log());
     for (std::string line; std::getline(log, line);) {
       const std::size_t level = line.find_first_of("IW");
-      if (line.find(part) != std::string::npos) {
+      if (line.contains(part)) {
         found.push_back(line.substr(level));
       }
     }

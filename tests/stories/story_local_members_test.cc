@@ -73,7 +73,7 @@ TEST(local_cluster_starts_with_the_members_that_its_log_names) {
   expect_part("cluster with members {2, 3, 4}", launcher.error());
   const std::string table = launcher.output();
   for (const int id : {2, 3, 4}) expect_part(ports_.address(id), table);
-  CPPUNIT_ASSERT(table.find(ports_.address(1)) == std::string::npos);
+  CPPUNIT_ASSERT(!table.contains(ports_.address(1)));
   CPPUNIT_ASSERT_EQUAL(printed("v\n"),
                        run_client(RAFT_STAGE, ports_.address(4), {"get", "k"}));
   end(launcher);
@@ -147,7 +147,7 @@ TEST(port_that_is_taken_can_not_be_changed_by_an_option) {
   expect_part("error: cannot listen on " + ports_.address(1), launcher.error());
   expect_part("the data in " + directory_.path() + " names this address",
               launcher.error());
-  CPPUNIT_ASSERT(launcher.error().find("--base-port") == std::string::npos);
+  CPPUNIT_ASSERT(!launcher.error().contains("--base-port"));
 }
 
 }  // namespace raft::story_local_members_test

@@ -14,7 +14,7 @@ const std::string kMembers = "Information the members are now ";
 
 struct Fixture : Test {
   bool logs(NodeId id, const std::string& line) {
-    return cluster_.node(id).log().find(line + "\n") != std::string::npos;
+    return cluster_.node(id).log().contains(line + "\n");
   }
 
   void wait_until_logged(const std::string& members,
@@ -33,7 +33,7 @@ struct Fixture : Test {
 TEST(each_member_logs_a_change_that_is_complete) {
   http_.start();
   for (NodeId id = 1; id <= 3; ++id) {
-    CPPUNIT_ASSERT(cluster_.node(id).log().find(kMembers) == std::string::npos);
+    CPPUNIT_ASSERT(!cluster_.node(id).log().contains(kMembers));
   }
   cluster_.node(4).start();
 
@@ -53,8 +53,7 @@ TEST(each_member_logs_a_change_that_is_complete) {
   });
   cluster_.node(3).start();
   wait_until("the removed node says what may be the matter", [&] {
-    return cluster_.node(3).log().find("or have removed it") !=
-           std::string::npos;
+    return cluster_.node(3).log().contains("or have removed it");
   });
 }
 

@@ -145,9 +145,8 @@ TEST(a_version_that_changes_the_past_shows_at_once_and_answers_nobody) {
 
   start("10", {"--dump-query=state"});
 
-  wait_until("it is not ready", [&] {
-    return get("/readyz").find("diverged") != std::string::npos;
-  });
+  wait_until("it is not ready",
+             [&] { return get("/readyz").contains("diverged"); });
   expect_part("diverged", get("/v1/status"));
   expect_part("diverged", client({"status"}).output);
   expect_part("diverged", get("/v1/ask?query=state"));
@@ -236,9 +235,8 @@ TEST(a_restore_that_accepts_responses_lists_the_differences_and_is_healthy) {
   CPPUNIT_ASSERT_EQUAL(printed("set 1\n"), client({"run", "add"}));
   end(*server);
   start("10", {});
-  wait_until("it is not ready", [&] {
-    return get("/readyz").find("diverged") != std::string::npos;
-  });
+  wait_until("it is not ready",
+             [&] { return get("/readyz").contains("diverged"); });
   client({"snapshot", "--output", other.file("backup")});
   server.reset();
   std::filesystem::remove_all(data.file("node-1"));
@@ -376,7 +374,7 @@ TEST(a_retry_gets_the_response_that_came_too_late) {
     HttpResponse response;
     wait_until(part, [&] {
       response = http.ask(1, sent);
-      return response.body.find(part) != std::string::npos;
+      return response.body.contains(part);
     });
     return summary_of(response);
   };

@@ -156,7 +156,7 @@ TEST(members_shows_the_leaders_list_or_says_whose_it_is) {
   });
 
   expect_part(cluster_.client_address(leader_), of_all.output);
-  CPPUNIT_ASSERT(of_all.output.find(removed) == std::string::npos);
+  CPPUNIT_ASSERT(!of_all.output.contains(removed));
   expect_part(removed, of_removed.output);
   expect_part("the list of node " + std::to_string(follower_),
               of_removed.error);

@@ -60,8 +60,7 @@ class SlowDisks {
 
   void wait_until_it_names_its_disk(NodeId id) {
     wait_until("a warning", [&] {
-      return cluster_.node(id).log().find("has not returned") !=
-             std::string::npos;
+      return cluster_.node(id).log().contains("has not returned");
     });
     // On a busy machine, that warning may be about an earlier sync.
     wait_until("the check of readiness names the disk", [&] {
@@ -203,8 +202,7 @@ TEST(a_single_node_names_its_stalled_disk_to_a_check_and_to_a_put) {
 
   const std::string reason = "leads, but waits for its disk";
   wait_until("a put's error names the disk", [&] {
-    return http.ask(1, put_request("k", "v")).body.find(reason) !=
-           std::string::npos;
+    return http.ask(1, put_request("k", "v")).body.contains(reason);
   });
   expect_part(reason, http.ask(1, get_request("/readyz")).body);
   disk.go_on();

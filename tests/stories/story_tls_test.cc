@@ -67,9 +67,7 @@ struct Fixture : Test {
   }
 
   void expect_one_line(const std::string& line) {
-    wait_until(line, [&] {
-      return cluster_.node(1).log().find(line) != std::string::npos;
-    });
+    wait_until(line, [&] { return cluster_.node(1).log().contains(line); });
     const std::string log = cluster_.node(1).log();
     CPPUNIT_ASSERT_MESSAGE(log, log.find(line) == log.rfind(line));
   }

@@ -119,10 +119,10 @@ TEST(K_19_a_thousand_writers_without_a_majority) {
     if (expected == "200 ok") ++done;
     // Whoever was away may have won an election first. Then a writer that has
     // waited for memory finds no leader here.
-    CPPUNIT_ASSERT_MESSAGE(
-        expected,
-        expected == "200 ok" || expected == "503 leadership_lost unknown" ||
-            expected.find(" not_executed") != std::string::npos);
+    CPPUNIT_ASSERT_MESSAGE(expected,
+                           expected == "200 ok" ||
+                               expected == "503 leadership_lost unknown" ||
+                               expected.contains(" not_executed"));
   }
   CPPUNIT_ASSERT_EQUAL(200,
                        http().ask_leader(put_request("one", "more")).status);

@@ -22,9 +22,8 @@ TEST(a_write_finds_the_leader_from_any_server_8) {
       CPPUNIT_ASSERT_EQUAL(printed(""), put);
     } else {
       CPPUNIT_ASSERT_EQUAL(failed(exit_status(Outcome::kNotExecuted)), put);
-      CPPUNIT_ASSERT(put.error.find("send writes to the leader at " +
-                                    cluster.client_address(1)) !=
-                     std::string::npos);
+      CPPUNIT_ASSERT(put.error.contains("send writes to the leader at " +
+                                        cluster.client_address(1)));
     }
   }
 }

@@ -8,7 +8,7 @@ namespace raft {
 
 inline void expect_part(const std::string& part, const std::string& text) {
   CPPUNIT_ASSERT_MESSAGE("no \"" + part + "\" in: " + text,
-                         text.find(part) != std::string::npos);
+                         text.contains(part));
 }
 
 }  // namespace raft

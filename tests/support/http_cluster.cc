@@ -30,8 +30,7 @@ HttpResponse next_answer(HttpConnection& connection) {
 
 // One that may be executed twice: the second time changes nothing.
 bool is_plain_put(const HttpRequest& request) {
-  return request.method == "PUT" &&
-         request.body.find("\"expected\"") == std::string::npos;
+  return request.method == "PUT" && !request.body.contains("\"expected\"");
 }
 
 }  // namespace

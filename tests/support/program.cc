@@ -89,7 +89,7 @@ std::string Program::Stream::text() const {
 
 void Program::Stream::wait_for(const std::string& text) const {
   std::unique_lock lock(mutex_);
-  const auto has_it = [&] { return text_.find(text) != std::string::npos; };
+  const auto has_it = [&] { return text_.contains(text); };
   changed_.wait_until(lock, patience(), [&] { return has_ended_ || has_it(); });
   CPPUNIT_ASSERT_MESSAGE("\"" + text + "\" was not printed, only:\n" + text_,
                          has_it());

@@ -80,7 +80,7 @@ void Gate::release() {
 bool Gate::admit(std::string_view bytes) {
   std::unique_lock lock(mutex_);
   bytes_ += bytes;
-  const bool is_meant = bytes.find(part_) != std::string_view::npos;
+  const bool is_meant = bytes.contains(part_);
   if (mode_ == Mode::kPass || !is_meant) return true;
   ++(mode_ == Mode::kHold ? held_ : dropped_);
   changed_.notify_all();

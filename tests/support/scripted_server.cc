@@ -63,12 +63,12 @@ std::optional<std::string> ScriptedServer::Connection::receive(
 }
 
 bool ScriptedServer::Connection::drop_head(std::string_view begin) {
-  while (input_.find('\n') == std::string::npos) {
+  while (!input_.contains('\n')) {
     if (!receive_more()) return false;
   }
   if (!input_.starts_with(begin)) return false;
   constexpr std::string_view kEnd = "\r\n\r\n";
-  while (input_.find(kEnd) == std::string::npos) {
+  while (!input_.contains(kEnd)) {
     if (!receive_more()) return false;
   }
   input_.erase(0, input_.find(kEnd) + kEnd.size());

@@ -36,7 +36,7 @@ void append_head(std::string& message,
   constexpr std::size_t kHeadBytes = 512;  // about
   CHECK(fits_on_a_line(request.method));
   CHECK(fits_on_a_line(request.target));
-  CHECK(request.target.find(' ') == std::string::npos);
+  CHECK(!request.target.contains(' '));
   message.reserve(message.size() + kHeadBytes + request.body.size());
   message.append(request.method).append(" ").append(request.target);
   message += " HTTP/1.1\r\n";

@@ -132,7 +132,7 @@ bool HttpResponseReader::read_chunks() {
     if (line.size() > kChunkLineBytesMax) {
       return fail("a chunk of the server's response has no size");
     }
-    if (rest.find('\n') == std::string_view::npos) break;
+    if (!rest.contains('\n')) break;
     if (has_last_chunk_) {
       is_whole = line.empty();
       rest = after;

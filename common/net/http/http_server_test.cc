@@ -179,7 +179,7 @@ TEST(an_error_response_to_head_has_no_body) {
     CPPUNIT_ASSERT_EQUAL("200 GET /a "s, client.answer());
     const std::string error = client.rest();
     CPPUNIT_ASSERT_EQUAL("HTTP/1.1 "s, error.substr(0, 9));
-    CPPUNIT_ASSERT(error.find("Content-Length: ") != std::string::npos);
+    CPPUNIT_ASSERT(error.contains("Content-Length: "));
     CPPUNIT_ASSERT_EQUAL(error.size() - 4, error.find("\r\n\r\n"));
   }
 }
@@ -211,8 +211,7 @@ TEST(a_long_body_is_read_as_the_client_takes_it) {
   client.send("HEAD / HTTP/1.1\r\nHost: h\r\n\r\n" + http_get("/short"));
   client.half_close();
   const std::string answers = client.rest();
-  CPPUNIT_ASSERT(answers.find("Content-Length: 2500005\r\n") !=
-                 std::string::npos);
+  CPPUNIT_ASSERT(answers.contains("Content-Length: 2500005\r\n"));
   CPPUNIT_ASSERT(answers.ends_with("\r\n\r\nshort"));
   CPPUNIT_ASSERT_EQUAL(std::size_t{3}, left.size());
 }
@@ -230,7 +229,7 @@ TEST(a_long_body_that_breaks_off_is_too_short) {
   client.send(http_get("/"));
 
   const std::string answer = client.rest();
-  CPPUNIT_ASSERT(answer.find("Content-Length: 10\r\n") != std::string::npos);
+  CPPUNIT_ASSERT(answer.contains("Content-Length: 10\r\n"));
   CPPUNIT_ASSERT(answer.ends_with("\r\n\r\nbegin"));
 }
 

@@ -12,7 +12,7 @@ Result<LineConnection> LineConnection::connect(const std::string& address,
 }
 
 Result<void> LineConnection::send(std::string_view line, Deadline deadline) {
-  CHECK(line.find('\n') == std::string_view::npos);
+  CHECK(!line.contains('\n'));
   return stream_->send(std::string(line) + '\n', deadline);
 }
 

@@ -141,7 +141,7 @@ TEST(both_ends_hear_each_other) {
 
   pair.client.session->send("question", pair.client.output);
   pair.server.session->send(much, pair.server.output);
-  CPPUNIT_ASSERT(pair.client.output.find("question") == std::string::npos);
+  CPPUNIT_ASSERT(!pair.client.output.contains("question"));
   pair.talk();
 
   CPPUNIT_ASSERT_EQUAL("question"s, pair.server.data);

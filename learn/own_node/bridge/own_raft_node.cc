@@ -119,8 +119,7 @@ JsonObject ask_program(const JsonWriter& event) {
   }
   timeout_ms = 10'000;
   answer.pop_back();
-  require(answer.find('\n') == std::string::npos,
-          "prints several lines for " + event.text());
+  require(!answer.contains('\n'), "prints several lines for " + event.text());
   auto object = parse_response(answer + "\n");
   if (!object) {
     stop("responds to " + event.text() + " with " + answer.substr(0, 300) +

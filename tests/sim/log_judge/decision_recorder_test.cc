@@ -152,7 +152,7 @@ TEST(a_campaign_soon_after_a_heartbeat_is_not_blamed_on_the_leader) {
 
   const std::string said = empty_follower.said();
   expect_part("term 2", said);
-  CPPUNIT_ASSERT_MESSAGE(said, said.find(':') == std::string::npos);
+  CPPUNIT_ASSERT_MESSAGE(said, !said.contains(':'));
 }
 
 TEST(the_refusal_of_a_damaged_request_has_its_reason) {
@@ -202,7 +202,7 @@ class CompactedLeader : public RecordedReplica {
 
 TEST(a_leader_reports_a_transfer_once_when_the_follower_returns) {
   CompactedLeader compacted;
-  CPPUNIT_ASSERT(compacted.said().find("sends") == std::string::npos);
+  CPPUNIT_ASSERT(!compacted.said().contains("sends"));
 
   compacted.hear_node_3({.term = 1, .match_index = 1, .match_term = 1}, 300);
 

@@ -40,7 +40,7 @@ void expect_refused(const std::string& truth, const std::string& lie) {
 
 void drop(Lines& lines, const std::string& part) {
   std::erase_if(lines, [&](const DecisionLog::Line& line) {
-    return line.text.find(part) != std::string::npos;
+    return line.text.contains(part);
   });
 }
 
@@ -134,14 +134,12 @@ TEST(the_judge_refuses_a_false_sentence_about_an_election) {
 }
 
 TEST(the_judge_refuses_a_decision_without_its_reason) {
-  expect_part(
-      "false: ", first_fault([](Lines& lines, bool) {
-        for (DecisionLog::Line& line : lines) {
-          if (line.text.find("becomes a candidate") == std::string::npos)
-            continue;
-          line.text.resize(line.text.find(':'));
-        }
-      }));
+  expect_part("false: ", first_fault([](Lines& lines, bool) {
+                for (DecisionLog::Line& line : lines) {
+                  if (!line.text.contains("becomes a candidate")) continue;
+                  line.text.resize(line.text.find(':'));
+                }
+              }));
 }
 #endif
 

@@ -137,7 +137,7 @@ void CauseFinder::remark_on(const RunEvent& event,
                             const std::string& sentence) {
   tell(&event, importance);
   std::string& remark = story_.steps[event.number].remark;
-  if (remark.find(sentence) == std::string::npos) remark += " " + sentence;
+  if (!remark.contains(sentence)) remark += " " + sentence;
 }
 
 const RunEvent* CauseFinder::win_before(const RunEvent& leaders_event) const {

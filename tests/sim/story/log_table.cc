@@ -121,8 +121,7 @@ std::string log_table(const std::map<NodeId, NodeState>& nodes, Index focus) {
   }
   std::string legend = "Under each index is the term of that entry.";
   if (shows_snapshot) legend += " An s stands for the snapshot.";
-  if (table.find('|') != std::string::npos)
-    legend += " At a bar, indexes are left out.";
+  if (table.contains('|')) legend += " At a bar, indexes are left out.";
   return table + paragraph(legend, "  ") +
          (RAFT_HAS_MEMBERS ? configurations_of(nodes) : "");
 }
