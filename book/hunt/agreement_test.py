@@ -3,6 +3,7 @@
 learner writes tests that must find hidden bugs. site_test.sh starts this with the site's directory
 as its argument, in a directory that has Bazel's programs for the hunts."""
 import json
+import os
 import pathlib
 import re
 import subprocess
@@ -40,9 +41,17 @@ PAGE_SPECIFIC_TESTS = [
     ("1", "Follower early({.term = 1, .log = {2}});"),
     ("1", "TEST(types) { CPPUNIT_ASSERT_EQUAL(1, Follower({}).state().current_term); }")]
 
+
+def gcc_headers():
+    """Returns the folder of g++'s C++ headers, as its messages name it."""
+    text = subprocess.check_output(["g++", "-E", "-x", "c++", "-"], input="#include <version>\n",
+                                   text=True)
+    return os.path.normpath(re.search(r'"(/[^"]*)/version"', text)[1])
+
+
 # Patterns for messages that differ because the page has another compiler and standard library.
 TOOL_MESSAGES = [r"(?<=^It does not compile:\n)(?s:.*)", r"(?<=An exception is not caught: ).*",
-            r"/\S*/c\+\+/.*"]
+            r"/usr/.*/c\+\+/.*", re.escape(gcc_headers()) + r"/.*"]
 
 
 def answers():
