@@ -14,10 +14,10 @@ cpSync("book/hunt/page", out, {recursive: true});
 // write/pack.mjs has made these files for the exercises: "headers" has the common headers as JSON,
 // and "given" is their precompiled form. The hunts' own two files have the same names.
 const system = (name) => gunzipSync(readFileSync(`${out}/system/${name}.bin`));
+const common = JSON.parse(system("headers"));
 const hunts = JSON.parse(text(`${out}/hunts.json`));
 // A kit is the folder with the files that all hunts of one stage share.
 // `name` is the file in learn/hunts/ with the API for their tests.
-const common = JSON.parse(system("headers"));
 for (const [kit, name] of new Map(hunts.map(({kit, header}) => [kit, header.name]))) {
   const write = (part, data) => writeFileSync(`${out}/${kit}/${part}.bin`, gzipSync(data));
   const headers = {
