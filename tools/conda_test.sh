@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Builds and runs a cluster with conda-forge's packages, as a user without root does.
+# Runs a cluster and the socket exercises' tests with conda-forge's packages, as a user without
+# root does.
 set -euo pipefail
 # shellcheck source=tools/setup.sh
 source "$(dirname "$(realpath "${BASH_SOURCE[0]}")")/setup.sh"
@@ -12,6 +13,8 @@ enter_tree "$tree"
 echo 'int main() {}' | g++ -fuse-ld=gold -Wl,--start-lib,--end-lib -o "$HOME/linked" -x c++ -
 # --symlink_prefix=/ creates no bazel-* links: those in the tree belong to the user's Bazel.
 bazel build --symlink_prefix=/ //stage6_election:server
+# The simulated kernel, which judges the socket exercises, needs the most of the C library.
+bazel test --symlink_prefix=/ //tests/kernel:all //stage0_kv:kernel_trials_test
 cd "$(bazel info bazel-bin)"
 PYTHONPATH=$tree/tests/console python3 -B - <<'END'
 from console_process import Console

@@ -7,6 +7,7 @@
 #include <cstdio>
 #include <cstring>
 #include <poll.h>
+#include <sys/socket.h>
 #include <utility>
 
 #include "common/net/socket/tcp.h"
@@ -24,6 +25,27 @@ constexpr Time kLateMax = 20 * kMs;
 constexpr int kFruitlessCallsMax = 300;
 constexpr int kCallsMax = 2000;
 constexpr int kReactorCallsMax = 5000;  // enough to accept 1,025 clients
+
+// The errors that calls on sockets can report. The C library's own function for
+// their names, strerrorname_np(), is missing before glibc 2.32.
+#define NAMED(error) \
+  { error, #error }
+constexpr std::pair<int, const char*> kErrorNames[] = {
+    NAMED(EACCES),       NAMED(EADDRINUSE),   NAMED(EADDRNOTAVAIL),
+    NAMED(EAFNOSUPPORT), NAMED(EAGAIN),       NAMED(EALREADY),
+    NAMED(EBADF),        NAMED(EBADMSG),      NAMED(EBUSY),
+    NAMED(ECANCELED),    NAMED(ECONNABORTED), NAMED(ECONNREFUSED),
+    NAMED(ECONNRESET),   NAMED(EEXIST),       NAMED(EFAULT),
+    NAMED(EHOSTDOWN),    NAMED(EHOSTUNREACH), NAMED(EINPROGRESS),
+    NAMED(EINTR),        NAMED(EINVAL),       NAMED(EIO),
+    NAMED(EISCONN),      NAMED(EMFILE),       NAMED(EMSGSIZE),
+    NAMED(ENETDOWN),     NAMED(ENETRESET),    NAMED(ENETUNREACH),
+    NAMED(ENFILE),       NAMED(ENOBUFS),      NAMED(ENOENT),
+    NAMED(ENOMEM),       NAMED(ENOPROTOOPT),  NAMED(ENOSPC),
+    NAMED(ENOTCONN),     NAMED(ENOTSOCK),     NAMED(EOPNOTSUPP),
+    NAMED(EPERM),        NAMED(EPIPE),        NAMED(EPROTO),
+    NAMED(ESHUTDOWN),    NAMED(ETIMEDOUT)};
+#undef NAMED
 
 int epolls_left_open = 0;  // in all trials
 
@@ -241,8 +263,10 @@ void note(const std::string& text) {
 }
 
 std::string name_of(int error) {
-  const char* const name = error > 0 ? ::strerrorname_np(error) : nullptr;
-  return name ? name : std::to_string(error);
+  for (const auto& [number, name] : kErrorNames) {
+    if (number == error) return name;
+  }
+  return std::to_string(error);
 }
 
 void spend_a_call() {

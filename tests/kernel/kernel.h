@@ -119,7 +119,8 @@ void at(Time time, std::function<void()> event);
 // Adds a line with the time to the trace.
 void note(const std::string& text);
 
-// Returns the name of an errno value, such as "EAGAIN".
+// Returns the name of an errno value, such as "EAGAIN". For a value that has
+// nothing to do with sockets, it returns the number.
 std::string name_of(int error);
 
 // Advances the clock by the time of one system call. Fails the trial after too

@@ -37,12 +37,16 @@ constexpr std::array kHarmless = {
     SYS_getpid,       SYS_gettid,       SYS_tgkill,
     SYS_sched_yield,  SYS_exit_group};
 
+// The number of clone3(), on every architecture. The headers of Linux 4.18,
+// which conda-forge's compiler has, lack SYS_clone3.
+constexpr int kClone3 = 435;
+
 // Names for the system calls that are not simulated, but that a learner's
 // function is likely to make.
 constexpr std::pair<int, const char*> kLacking[] = {
     {SYS_clock_nanosleep, "clock_nanosleep()"},
     {SYS_clone, "a new thread"},
-    {SYS_clone3, "a new thread"},
+    {kClone3, "a new thread"},
     {SYS_dup, "dup()"},
     {SYS_epoll_pwait, "epoll_pwait()"},
     {SYS_futex, "a wait for a lock"},

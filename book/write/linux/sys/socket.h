@@ -39,5 +39,4 @@ ssize_t sendmsg(int, const msghdr*, int);
 ssize_t recvmsg(int, msghdr*, int);
 ssize_t sendto(int, const void*, size_t, int, const sockaddr*, socklen_t);
 ssize_t recvfrom(int, void*, size_t, int, sockaddr*, socklen_t*);
-const char* strerrorname_np(int);
 }
