@@ -28,9 +28,10 @@ _POLL_SECONDS = 0.05
 _PROGRESS = re.compile(r"^\[([\d,]+) / ([\d,]+)\]")
 
 
-# Each learner's file gets these includes, for debugging, for the algorithms and for std::views.
+# Each learner's file gets these includes: for debugging, the algorithms, std::function and
+# std::views.
 _EXTRA_INCLUDES = "".join(f"#include <{name}>\n"
-                          for name in ("algorithm", "cassert", "iostream", "ranges"))
+                          for name in ("algorithm", "cassert", "functional", "iostream", "ranges"))
 
 
 class BuildError(Exception):

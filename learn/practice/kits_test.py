@@ -47,6 +47,18 @@ class KitsTest(unittest.TestCase):
             "};", " private:\n  char pulled_[64];\n};"))
         self.compile("copy", size=64)
 
+    def test_a_solution_may_use_common_standard_headers_without_including_them(self):
+        tree = self.root / "raft"
+        bench, kits = self.bench_and_kits(tree)
+        bench.precompile(kits, "node.cc")
+        source = tree / "mine/node.cc"
+        source.write_text('#include "course/node_head.h"\n'
+                          "std::function<int()> larger = [] { return std::max(1, 2); };\n")
+
+        warnings = bench.compile(kits, source, tree / "mine/node.o")
+
+        self.assertEqual("", warnings)
+
     def test_a_file_that_a_question_has_changed_gets_the_macros_of_its_stage(self):
         bench, kits = self.bench_and_kits(self.root / "raft")
         source = self.root / "changed.cc"
