@@ -13,8 +13,10 @@ enter_tree "$tree"
 echo 'int main() {}' | g++ -fuse-ld=gold -Wl,--start-lib,--end-lib -o "$HOME/linked" -x c++ -
 # --symlink_prefix=/ creates no bazel-* links: those in the tree belong to the user's Bazel.
 bazel build --symlink_prefix=/ //stage6_election:server
-# The simulated kernel, which judges the socket exercises, needs the most of the C library.
-bazel test --symlink_prefix=/ //tests/kernel:all //stage0_kv:kernel_trials_test
+# Compared with Debian, these packages have an older C library, which the simulated kernel of the
+# socket exercises must fit, and a newer SQLite.
+bazel test --symlink_prefix=/ //tests/kernel:all //stage0_kv:kernel_trials_test \
+  //tests:sql_example_test
 cd "$(bazel info bazel-bin)"
 PYTHONPATH=$tree/tests/console python3 -B - <<'END'
 from console_process import Console

@@ -70,6 +70,7 @@ class SqlExampleTest(unittest.TestCase):
 
     def test_what_would_differ_between_nodes_is_refused(self):
         commands = ["insert into t default values", "select random()", "select date('NOW')", "select strftime('%s')",
+                    "select if(1, 2, 3)",  # only later versions of SQLite have it
                     "select last_insert_rowid()", "create table temp.u(a)", "create temp view v as select 1",
                     "attach ':memory:' as other", "pragma case_sensitive_like = on", "explain select * from t",
                     "-- \n EXPLAIN QUERY PLAN select 1", "select fts3_tokenizer('simple')", "select sqlite_version()",
