@@ -113,7 +113,9 @@ run_group() {
       run bazel build $(stages | sed 's|.*|//&:server //&:client|')
       run python3 -B tests/chapters.py --nightly
       run examples/patroni/demo.sh ;;
-    builds) run packaging/try.sh ;;
+    builds)
+      require_packages libexpected-dev # for the last release, which mixed_cluster_test builds
+      run packaging/try.sh ;;
     # Each source file must also compile alone, and not only as a part of its library's unit.
     apart) run bazel build --config=ci --keep_going --define=files=apart //... ;;
     bazels) run check_later_bazels ;;

@@ -5,7 +5,8 @@ The release comes from git's history, and is built by a Bazel of its own. Each t
 the old build in the majority, and then with the new one. Those without the guard also run for
 stage 7.
 
-`bazel test //tests:mixed_cluster_test` takes some minutes, most of them for the compiler.
+`bazel test //tests:mixed_cluster_test` takes some minutes, most of them for the compiler. The
+release needs Debian's libexpected-dev, which `./check --all builds` installs.
 """
 import contextlib
 import http.client
@@ -125,6 +126,8 @@ class MixedCluster(contextlib.ExitStack):
 class MixedClusterTest(CourseByGitTest):
     @classmethod
     def setUpClass(cls):
+        if not pathlib.Path("/usr/include/tl/expected.hpp").exists():
+            raise unittest.SkipTest("the release needs libexpected-dev, which is not installed")
         super().setUpClass()
         cls.workspace = cls.scratch / "release"
         cls.workspace.mkdir()
