@@ -12,8 +12,8 @@ Usage: ./check --all [GROUP...]
 Runs the groups that you name, or all, and prints each one's result, time and skips.
 It needs Debian 12 with GCC 16, CMake 4.4 and Node.js 26.
 Run it as root, because it installs missing packages and some checks start containers.
-All groups take up to five hours on two cores of a 2 GHz Xeon, and over an hour more
-without a build cache. So name only those that a change touches.
+On two cores, one group can take an hour, and all of them take many hours. So name only
+those that a change touches.
 
   lint       the linters pass, also on the workflows, and each test is in a group
   tests      bazel test //..., a node's memory bound under a thousand greedy clients,
