@@ -119,7 +119,7 @@ class ServiceTest(unittest.TestCase):
         # With this stack size, no thread can be created.
         server = self.start(["sh", "-c", 'ulimit -s 1000000000000; exec "$@"', "sh"])
         server.wait()
-        if "Sanitizer: unexpected memory mapping" in self.journal.read_text():
+        if "ThreadSanitizer: memory layout is incompatible" in self.journal.read_text():
             print("SKIPPED: a sanitizer can't start with so large a stack")
             return
         self.assertEqual(1, server.returncode)
