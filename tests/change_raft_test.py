@@ -150,8 +150,10 @@ class ChangeRaftTest(CourseByGitTest):
         with self.patched(WALKTHROUGH):
             self.insert_before("raft/raft_election.cc", "  role_ = Role::kLeader;",
                                "  for (volatile bool forever = true; forever;) {}")
+            said = self.bazel(*SEARCH, status=1)
 
-            self.assertIn("never reaches the end of a run", self.bazel(*SEARCH, status=1))
+        self.assertIn("never reaches the end of a run", said)
+        self.assertIn("The cluster has", said)  # the beginning of its story
 
 
 if __name__ == "__main__":

@@ -113,11 +113,11 @@ void add(SimReport& sum, const SimReport& report) {
   sum.trace_hash = hash;
 }
 
-void limit_time_of_run(const SimOptions& options) {
-  // A usual run takes some milliseconds. A stuck cluster's can take ten
-  // seconds, because it goes on until the deadline for liveness.
+void limit_time_of_run(const SimOptions& options, std::uint64_t factor) {
+  // A usual run takes some milliseconds. A stuck cluster's can take 15 seconds
+  // on a busy machine, because it goes on until the deadline for liveness.
   const auto seconds =
-      static_cast<time_t>(kSlowdown * (30 + options.chaos_ms / 100));
+      static_cast<time_t>(factor * kSlowdown * (60 + options.chaos_ms / 100));
   const itimerval timer{.it_interval = {},
                         .it_value = {.tv_sec = seconds, .tv_usec = 0}};
   CHECK(::setitimer(ITIMER_PROF, &timer, nullptr) == 0);

@@ -31,8 +31,8 @@ void add(SimReport& sum, const SimReport& report);
 SimReport run_and_judge(Sim& sim);
 
 // From now on, this process is ended by SIGPROF if it uses far more CPU time
-// than one run needs, as in an endless loop.
-void limit_time_of_run(const SimOptions& options);
+// than one run needs, as in an endless loop. `factor` multiplies that limit.
+void limit_time_of_run(const SimOptions& options, std::uint64_t factor = 1);
 
 // A child of this process that runs `options` with its seed and those that
 // follow, `count` of them. REQUIRES: this process has one thread.

@@ -20,6 +20,10 @@ namespace {
 // The verdict and the command come on top, so a page has about 40 lines.
 constexpr std::ptrdiff_t kStoryLines = 34;
 
+// Recording makes a run slower. So a replay gets more CPU time than the run had
+// in the search, and reaches the same end.
+constexpr std::uint64_t kReplayTimeFactor = 4;
+
 // The memory that this process shares with the child that replays the run.
 struct Replay {
   std::uint64_t checkpoints = 0;  // that the child has passed: see RunRecord
@@ -77,7 +81,6 @@ std::string text_of_story(const Sim& sim,
 void replay_run(const Failure& failure,
                 std::uint64_t last_checkpoint,
                 Replay& replay) {
-  limit_time_of_run(failure.options);
   Sim sim(failure.options);
   const auto tell = [&](const RunRecord& record, const Violation& violation) {
     limit_time_of_run(failure.options);
@@ -108,11 +111,21 @@ std::string story_of(const Failure& failure) {
   CHECK(shared != MAP_FAILED);
   Replay& replay = *new (shared) Replay;
   std::fflush(nullptr);  // or the child may print it again
-  death_message([&] { replay_run(failure, UINT64_MAX, replay); });
-  // A failed CHECK has ended the child. The next one stops just before that.
   const std::string& property = failure.violation.property;
-  if (property == kCheckFailed || property == kEndless) {
-    death_message([&] { replay_run(failure, replay.checkpoints, replay); });
+  death_message([&] {
+    // An endless run would only use up the longer time, too.
+    limit_time_of_run(failure.options,
+                      property == kEndless ? 1 : kReplayTimeFactor);
+    replay_run(failure, UINT64_MAX, replay);
+  });
+  // A failed CHECK or the limit has ended the child. The next one stops just
+  // before that.
+  const bool has_died = property == kCheckFailed || property == kEndless;
+  if (has_died && replay.checkpoints > 0) {
+    death_message([&] {
+      limit_time_of_run(failure.options, kReplayTimeFactor);
+      replay_run(failure, replay.checkpoints, replay);
+    });
   }
   std::string story = replay.story;
   ::munmap(shared, sizeof(Replay));
