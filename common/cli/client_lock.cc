@@ -100,19 +100,23 @@ class Lock {
   // and would give the lock to another client. It tries that until it succeeds:
   // a new connection alone says nothing about the lock.
   void keep(const std::atomic<bool>& is_stopped) {
-    constexpr std::int64_t kLookMs = 500;
+    constexpr std::int64_t kLookMsPerServer = 500;
     // If the first read fails, renewals take over, so it need not wait long.
     constexpr std::int64_t kFirstReadMs = 5000;
     const std::int64_t renewal_ms = ttl_ms_ / 2;
+    // A renewal that is not due must not wait long for a silent server. But it
+    // needs time for all servers, because any of them may have the news.
+    const std::int64_t look_ms = std::min<std::int64_t>(
+        renewal_ms, kLookMsPerServer * std::ssize(options_.servers));
     Client client = new_client(std::min(renewal_ms, kFirstReadMs));
-    client.give_up_when_replaced();
+    client.hurry();
     // This read also connects to the leader.
     bool is_confirmed = client.get_at_leader(key_).value == owner_;
     for (;; ::nanosleep(&kPause, nullptr)) {
       const bool is_due = end_ms_ - now_ms() <= ttl_ms_ * 3 / 4;
       is_confirmed = is_confirmed && client.is_connected();
       if (is_stopped || (is_confirmed && !is_due)) continue;
-      client.set_timeout(is_due ? renewal_ms : kLookMs);
+      client.set_timeout(is_due ? renewal_ms : look_ms);
       const Reply reply = set(client, owner_);
       is_confirmed = reply.outcome == Outcome::kDone;
       // After a conflict, the lock has another owner, or none. And a cluster

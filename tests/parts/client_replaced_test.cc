@@ -32,7 +32,7 @@ struct Scene {
     ASSERT_EQUAL(Outcome::kDone, client.put("k", "1").outcome);
     stranger.emplace(std::vector{answering_always(other_cluster())},
                      foreign.address());
-    client.give_up_when_replaced();
+    client.hurry();
   }
 
   const ReservedPort own;

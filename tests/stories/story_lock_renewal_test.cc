@@ -1,6 +1,7 @@
 // The holder of a lock waits for a slow cluster, but soon learns that the lock
 // is gone. A scripted node decides which of its requests fail.
 #include <chrono>
+#include <deque>
 #include <functional>
 #include <mutex>
 #include <string>
@@ -10,6 +11,7 @@
 #include "common/json.h"
 #include "tests/support/client_program.h"
 #include "tests/support/http_script.h"
+#include "tests/support/reserved_port.h"
 #include "tests/support/test.h"
 
 namespace raft::story_lock_renewal_test {
@@ -34,6 +36,21 @@ HttpResponse conflict() {
   return {.status = 409, .body = R"({"ok":false,"error":"conflict"})"};
 }
 
+// A response to the holder's first read, after which it must renew at once.
+HttpResponse confirm_and_close(const std::string& owner) {
+  HttpResponse response = with_value(owner);
+  response.headers = {{"Connection", "close"}};
+  return response;
+}
+
+ClientProgram start_holder_at(const std::string& addresses,
+                              const std::string& ttl_s,
+                              const std::string& sleep_s = "3600") {
+  return {RAFT_STAGE,
+          addresses,
+          {"lock", "--ttl-s", ttl_s, "l", "--", "sleep", sleep_s}};
+}
+
 // A node that gives the lock, and takes it back. In between, the holder reads
 // the lock once, and then renews it. Its renewals count from 1.
 class LockingNode {
@@ -46,10 +63,10 @@ class LockingNode {
 
   ClientProgram start_holder(const std::string& ttl_s,
                              const std::string& sleep_s = "3600") const {
-    return {RAFT_STAGE,
-            node_.address(),
-            {"lock", "--ttl-s", ttl_s, "l", "--", "sleep", sleep_s}};
+    return start_holder_at(address(), ttl_s, sleep_s);
   }
+
+  std::string address() const { return node_.address(); }
 
  private:
   HttpResponse respond_to(const HttpRequest& request) {
@@ -76,14 +93,22 @@ class LockingNode {
   }}};
 };
 
+// Nodes that all respond alike.
+struct LockingNodes {
+  LockingNodes(int count, const LockingNode::OnRenewal& on_renewal) {
+    for (int i = 0; i < count; ++i) {
+      if (i > 0) addresses += ",";
+      addresses += nodes.emplace_back(confirm_and_close, on_renewal).address();
+    }
+  }
+
+  std::deque<LockingNode> nodes;
+  std::string addresses;  // as --server takes them
+};
+
 // So it is with a restored cluster that has no leader yet.
 TEST(a_new_connection_counts_only_when_a_renewal_has_succeeded) {
-  const auto respond_and_close = [](const std::string& owner) {
-    HttpResponse response = with_value(owner);
-    response.headers = {{"Connection", "close"}};
-    return response;
-  };
-  LockingNode node(respond_and_close, [](int serial) {
+  LockingNode node(confirm_and_close, [](int serial) {
     return serial == 1 ? unavailable() : conflict();
   });
 
@@ -109,6 +134,28 @@ TEST(the_cluster_may_be_restored_as_soon_as_it_has_given_the_lock) {
                    [](int) { return conflict(); });
 
   CPPUNIT_ASSERT_EQUAL(kLockIsLost, node.start_holder("3600").wait().status);
+}
+
+// The client asks a dead address last, but needs it for its verdict.
+TEST(a_replacement_is_noticed_among_many_nodes_of_which_one_is_dead) {
+  const LockingNodes cluster(8, [](int) { return other_cluster(); });
+  const ReservedPort dead;
+
+  ClientProgram holder =
+      start_holder_at(cluster.addresses + "," + dead.address(), "3600");
+
+  CPPUNIT_ASSERT_EQUAL(kLockIsLost, holder.wait().status);
+}
+
+TEST(a_restore_is_noticed_among_distant_nodes) {
+  const LockingNodes cluster(5, [](int) {
+    std::this_thread::sleep_for(std::chrono::milliseconds(200));  // the line
+    return conflict();
+  });
+
+  ClientProgram holder = start_holder_at(cluster.addresses, "3600");
+
+  CPPUNIT_ASSERT_EQUAL(kLockIsLost, holder.wait().status);
 }
 
 // The first renewal is due after 6 s. Without it, the command would get SIGTERM
