@@ -20,6 +20,12 @@ HttpResponse success() {
   return {.body = "{}"};
 }
 
+HttpResponse unavailable() {
+  return {
+      .status = 503,
+      .body = R"({"ok":false,"error":"unavailable","outcome":"not_executed"})"};
+}
+
 HttpResponse other_cluster() {
   return {.status = 421, .body = R"({"ok":false,"error":"other_cluster"})"};
 }
@@ -80,6 +86,20 @@ TEST(a_stranger_does_not_replace_a_cluster_that_still_has_a_node) {
 
   ASSERT_EQUAL(Outcome::kDone, scene.client.put("k", "2").outcome);
   CPPUNIT_ASSERT(!lines_with(*scene.stranger, "GET /v1/status").empty());
+}
+
+// With the usual pauses, of half a second or more, the time would run out.
+TEST(a_client_in_a_hurry_keeps_its_pauses_short) {
+  std::atomic<int> requests = 0;
+  const ScriptedNode node({[&](ScriptedServer::Connection& connection) {
+    while (receive_request(connection)) {
+      connection.send(bytes_of(++requests <= 50 ? unavailable() : success()));
+    }
+  }});
+  Client client({node.address()}, 20'000);
+  client.hurry();
+
+  ASSERT_EQUAL(Outcome::kDone, client.put("k", "1").outcome);
 }
 
 }  // namespace raft::client_replaced_test
