@@ -271,7 +271,8 @@ TEST(no_signal_removes_a_directory_that_a_printed_command_needs) {
 
     const std::string error = cluster.process().finish().error;
     CPPUNIT_ASSERT(!cluster.data_dir().empty());
-    CPPUNIT_ASSERT_EQUAL(1, count_in("a command above can restart", error));
+    CPPUNIT_ASSERT_EQUAL_MESSAGE(
+        error, 1, count_in("a command above can restart", error));
   }
 }
 

@@ -101,9 +101,11 @@ void LocalNodes::clear() {
 
 bool LocalNodes::stop() {
   for (auto& [id, node] : nodes_) {
+    // A paused node must wake up. This signal comes first, because during the
+    // node's exit it would make LeakSanitizer wait forever.
+    node.process.send_signal(SIGCONT);
     node.process.close_pipe();  // the one for its trace events
     node.process.send_signal(SIGINT);
-    node.process.send_signal(SIGCONT);  // a paused node must wake up
   }
   const Deadline deadline = deadline_in_ms(kStopTimeoutMs);
   bool is_clean = true;
