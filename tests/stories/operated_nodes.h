@@ -93,8 +93,8 @@ class OperatedNodes {
   void expect_at(int id,
                  const std::string& key,
                  const std::string& value) const {
-    CPPUNIT_ASSERT_EQUAL(printed(value + "\n"),
-                         client(ports_.address(id), {"get", key}));
+    const ClientResult got = client(ports_.address(id), {"get", key});
+    CPPUNIT_ASSERT_EQUAL_MESSAGE(logs(), printed(value + "\n"), got);
   }
 
   // Checks that the node refuses the client's command, with `why` in the error.
@@ -180,6 +180,15 @@ class OperatedNodes {
 
   ClientResult client(const std::string& servers, const Words& words) const {
     return run_client(stage_, servers, words);
+  }
+
+  // Returns what each node has written to stderr since its latest start.
+  std::string logs() const {
+    std::string all;
+    for (const auto& [id, program] : programs_) {
+      all += "node " + std::to_string(id) + ":\n" + program.error();
+    }
+    return all;
   }
 
   const std::string stage_;
