@@ -85,6 +85,8 @@ TEST(backup_that_is_only_tried_stops_nobody) {
   for (int id = 1; id <= 3; ++id) nodes_.start(id, "data");
   put(0);
   const std::string backup = nodes_.save(1, "backup");
+  // A cluster counts as running only if a majority has all of the backup.
+  for (int id = 2; id <= 3; ++id) nodes_.expect_at(id, key(0), "v");
   nodes_.stop(1);
   nodes_.name("drill", 1);
   nodes_.start(1, "new", {"--restore", backup});
