@@ -11,6 +11,23 @@ namespace {
 // The longest wait for a status. A running node responds at once.
 constexpr std::int64_t kAnswerMsMax = 2'000;
 
+// Returns the status of those `members` that respond for this cluster, and have
+// a log.
+std::vector<NodeStatus> members_with_a_log(
+    const std::string& cluster_id, const std::vector<NodeAddress>& members) {
+  std::vector<std::string> addresses;
+  for (const NodeAddress& member : members) addresses.push_back(member.client);
+  std::vector<NodeStatus> nodes = ask_nodes(addresses, kAnswerMsMax);
+  std::erase_if(nodes, [&](const NodeStatus& node) {
+    return node.cluster_id != cluster_id || node.is_empty;
+  });
+  return nodes;
+}
+
+std::uint64_t last_index_of(const NodeStatus& node) {
+  return node.last_entry.second;
+}
+
 }  // namespace
 
 NodeStatus status_in(const HttpResponse& response, const std::string& address) {
@@ -97,13 +114,18 @@ std::vector<NodeStatus> ask_nodes(const std::vector<std::string>& addresses,
 bool is_alive(const std::string& cluster_id,
               const std::vector<NodeAddress>& members,
               std::uint64_t last_index) {
-  std::vector<std::string> addresses;
-  for (const NodeAddress& member : members) addresses.push_back(member.client);
-  const std::vector<NodeStatus> nodes = ask_nodes(addresses, kAnswerMsMax);
-  const auto living = std::ranges::count_if(nodes, [&](const auto& node) {
-    return node.cluster_id == cluster_id && node.commit_index >= last_index;
-  });
-  return 2 * static_cast<std::size_t>(living) > members.size();
+  const std::vector<NodeStatus> known = members_with_a_log(cluster_id, members);
+  const auto witness = std::ranges::max_element(known, {}, last_index_of);
+  if (witness == known.end() || last_index_of(*witness) < last_index) {
+    return false;
+  }
+  // The members may have changed since the backup. A node that has started over
+  // without its disk has another origin.
+  const std::size_t living =
+      std::ranges::count(members_with_a_log(cluster_id, witness->members),
+                         witness->log_origin,
+                         &NodeStatus::log_origin);
+  return 2 * living > witness->members.size();
 }
 
 }  // namespace raft

@@ -68,8 +68,10 @@ std::vector<NodeStatus> ask_nodes(const std::vector<std::string>& addresses,
                                   std::int64_t timeout_ms,
                                   Ask what = Ask::kStatus);
 
-// True if the cluster whose backup ends at `last_index` still runs: a majority
-// of its members respond, and have committed at least that entry.
+// True if the cluster whose backup ends at `last_index` still runs: one of the
+// backup's `members` has a log that reaches so far, and a majority of the
+// present members respond, with logs of the same origin. These may lag, because
+// each majority has a node with all committed entries (§5.4.1).
 bool is_alive(const std::string& cluster_id,
               const std::vector<NodeAddress>& members,
               std::uint64_t last_index);

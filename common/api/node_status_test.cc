@@ -1,10 +1,15 @@
 // What backups and restores conclude from the status of nodes.
 #include "common/api/node_status.h"
 
+#include <cstdint>
+#include <deque>
+#include <map>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "tests/support/http_script.h"
+#include "tests/support/reserved_port.h"
 #include "tests/support/test.h"
 
 namespace raft::node_status_test {
@@ -34,16 +39,79 @@ TEST(a_node_that_may_lack_keys_is_chosen_only_by_name) {
       complaint_of(latest_of(nodes, false)));
 }
 
+// Scripted members of the cluster "c". Each is dead until it is started.
+class Members {
+ public:
+  explicit Members(std::vector<NodeId> ids) : ids_(std::move(ids)) {}
+
+  void start(NodeId id, std::uint64_t last_index, const std::string& origin) {
+    const std::string status = JsonWriter()
+                                   .add("id", id)
+                                   .add("cluster_id", "c"s)
+                                   .add("last_log_index", last_index)
+                                   .add("log_origin", origin)
+                                   .add_objects("members", json_of(at(ids_)))
+                                   .text();
+    servers_.emplace_back(std::vector{answering_always({.body = status})},
+                          ports_[id].address());
+  }
+
+  // Returns the addresses of any nodes, also of former members.
+  std::vector<NodeAddress> at(const std::vector<NodeId>& ids) {
+    std::vector<NodeAddress> nodes;
+    for (const NodeId id : ids) {
+      nodes.push_back({.id = id,
+                       .client = ports_[id].address(),
+                       .peer = peer_ports_[id].address()});
+    }
+    return nodes;
+  }
+
+ private:
+  const std::vector<NodeId> ids_;
+  std::map<NodeId, ReservedPort> ports_;
+  std::map<NodeId, ReservedPort> peer_ports_;
+  std::deque<ScriptedServer> servers_;
+};
+
 // Nodes that have started over without their disks must not prevent a restore.
 TEST(a_cluster_with_less_than_its_backup_is_not_alive) {
-  const ScriptedServer node({answering_always(
-      {.body = R"({"id":1,"cluster_id":"c","commit_index":7})"})});
-  const std::vector<NodeAddress> members = {
-      {.id = 1, .client = node.address()}};
+  Members members({1});
+  members.start(1, 7, "0-1");
 
-  CPPUNIT_ASSERT(is_alive("c", members, 7));
-  CPPUNIT_ASSERT(!is_alive("c", members, 8));
-  CPPUNIT_ASSERT(!is_alive("d", members, 7));
+  CPPUNIT_ASSERT(is_alive("c", members.at({1}), 7));
+  CPPUNIT_ASSERT(!is_alive("c", members.at({1}), 8));
+  CPPUNIT_ASSERT(!is_alive("d", members.at({1}), 7));
+}
+
+TEST(a_member_that_lags_counts_for_a_living_majority) {
+  Members members({1, 2, 3});
+  members.start(3, 7, "0-1");
+  CPPUNIT_ASSERT(!is_alive("c", members.at({1, 2, 3}), 7));
+
+  members.start(2, 4, "0-1");
+
+  CPPUNIT_ASSERT(is_alive("c", members.at({1, 2, 3}), 7));
+}
+
+// The origin is empty for a survivor that is too old to tell it.
+TEST(members_that_have_started_over_give_a_survivor_no_majority) {
+  for (const char* origin : {"0-1", ""}) {
+    Members members({1, 2, 3});
+    members.start(1, 7, origin);
+    members.start(2, 4, "0-2");
+    members.start(3, 0, "");
+
+    CPPUNIT_ASSERT(!is_alive("c", members.at({1, 2, 3}), 7));
+  }
+}
+
+TEST(a_member_that_has_joined_since_the_backup_counts_too) {
+  Members members({1, 2, 4});
+  members.start(2, 9, "0-1");
+  members.start(4, 9, "0-1");
+
+  CPPUNIT_ASSERT(is_alive("c", members.at({1, 2, 3}), 7));
 }
 
 TEST(another_kind_of_server_is_no_node) {

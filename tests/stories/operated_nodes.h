@@ -21,6 +21,7 @@
 #include "tests/support/http_cluster.h"
 #include "tests/support/port_block.h"
 #include "tests/support/program.h"
+#include "tests/support/reserved_port.h"
 #include "tests/support/temporary_directory.h"
 #include "tests/support/wait_until.h"
 
@@ -46,6 +47,13 @@ class OperatedNodes {
     words.insert(words.end(), more.begin(), more.end());
     programs_.erase(id);
     programs_.try_emplace(id, words);
+  }
+
+  // Starts a node that responds to clients, but that no other node can call.
+  void start_deaf(int id, const std::string& data) {
+    const std::string listen = ports_.address(id) + "," + elsewhere_.address();
+    start(id, data, {"--listen", listen});
+    wait_until_served(id);
   }
 
   // Returns the options that make a node listen at the addresses of node
@@ -194,6 +202,7 @@ class OperatedNodes {
   const std::string stage_;
   const TemporaryDirectory directory_;
   const PortBlock ports_{kNodes};
+  const ReservedPort elsewhere_;  // which is in no cluster file
   std::string cluster_file_;
   std::map<int, Program> programs_;
 };

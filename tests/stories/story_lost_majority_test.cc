@@ -80,13 +80,16 @@ TEST(old_majority_that_comes_back_takes_no_write) {
   nodes_.stop_all();
 }
 
-// Machine 1 is lent for a fire drill, and then the others lose power.
+// Machine 1 is lent for a fire drill, while node 3 lags behind the backup. Then
+// the others lose power.
 TEST(backup_that_is_only_tried_stops_nobody) {
   for (int id = 1; id <= 3; ++id) nodes_.start(id, "data");
   put(0);
+  nodes_.expect_at(3, key(0), "v");
+  nodes_.stop(3);
+  nodes_.start_deaf(3, "data");
+  put(kWrites);
   const std::string backup = nodes_.save(1, "backup");
-  // A cluster counts as running only if a majority has all of the backup.
-  for (int id = 2; id <= 3; ++id) nodes_.expect_at(id, key(0), "v");
   nodes_.stop(1);
   nodes_.name("drill", 1);
   nodes_.start(1, "new", {"--restore", backup});
