@@ -20,23 +20,13 @@ HttpResponse success() {
   return {.body = "{}"};
 }
 
-HttpResponse unavailable() {
-  return {
-      .status = 503,
-      .body = R"({"ok":false,"error":"unavailable","outcome":"not_executed"})"};
-}
-
-HttpResponse other_cluster() {
-  return {.status = 421, .body = R"({"ok":false,"error":"other_cluster"})"};
-}
-
 // A client that has written to the first of its three addresses. Since then,
 // that node has ended, and a stranger has come to the second address.
 struct Scene {
   Scene() {
     const ScriptedNode node({answering_always(success())}, own.address());
     ASSERT_EQUAL(Outcome::kDone, client.put("k", "1").outcome);
-    stranger.emplace(std::vector{answering_always(other_cluster())},
+    stranger.emplace(std::vector{answering_always(other_cluster_response())},
                      foreign.address());
     client.hurry();
   }
@@ -93,7 +83,8 @@ TEST(a_client_in_a_hurry_keeps_its_pauses_short) {
   std::atomic<int> requests = 0;
   const ScriptedNode node({[&](ScriptedServer::Connection& connection) {
     while (receive_request(connection)) {
-      connection.send(bytes_of(++requests <= 50 ? unavailable() : success()));
+      connection.send(
+          bytes_of(++requests <= 50 ? unavailable_response() : success()));
     }
   }});
   Client client({node.address()}, 20'000);

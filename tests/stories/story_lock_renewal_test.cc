@@ -22,16 +22,6 @@ HttpResponse with_value(const std::string& value) {
   return {.body = JsonWriter().add("ok", true).add("value", value).text()};
 }
 
-HttpResponse unavailable() {
-  return {
-      .status = 503,
-      .body = R"({"ok":false,"error":"unavailable","outcome":"not_executed"})"};
-}
-
-HttpResponse other_cluster() {
-  return {.status = 421, .body = R"({"ok":false,"error":"other_cluster"})"};
-}
-
 HttpResponse conflict() {
   return {.status = 409, .body = R"({"ok":false,"error":"conflict"})"};
 }
@@ -109,22 +99,22 @@ struct LockingNodes {
 // So it is with a restored cluster that has no leader yet.
 TEST(a_new_connection_counts_only_when_a_renewal_has_succeeded) {
   LockingNode node(confirm_and_close, [](int serial) {
-    return serial == 1 ? unavailable() : conflict();
+    return serial == 1 ? unavailable_response() : conflict();
   });
 
   CPPUNIT_ASSERT_EQUAL(kLockIsLost, node.start_holder("3600").wait().status);
 }
 
 TEST(the_cluster_may_fail_as_soon_as_it_has_given_the_lock) {
-  LockingNode node([](const std::string&) { return unavailable(); },
+  LockingNode node([](const std::string&) { return unavailable_response(); },
                    [](int) { return conflict(); });
 
   CPPUNIT_ASSERT_EQUAL(kLockIsLost, node.start_holder("3600").wait().status);
 }
 
 TEST(the_cluster_may_be_replaced_as_soon_as_it_has_given_the_lock) {
-  LockingNode node([](const std::string&) { return other_cluster(); },
-                   [](int) { return other_cluster(); });
+  LockingNode node([](const std::string&) { return other_cluster_response(); },
+                   [](int) { return other_cluster_response(); });
 
   CPPUNIT_ASSERT_EQUAL(kLockIsLost, node.start_holder("3600").wait().status);
 }
@@ -138,7 +128,7 @@ TEST(the_cluster_may_be_restored_as_soon_as_it_has_given_the_lock) {
 
 // The client asks a dead address last, but needs it for its verdict.
 TEST(a_replacement_is_noticed_among_many_nodes_of_which_one_is_dead) {
-  const LockingNodes cluster(8, [](int) { return other_cluster(); });
+  const LockingNodes cluster(8, [](int) { return other_cluster_response(); });
   const ReservedPort dead;
 
   ClientProgram holder =

@@ -56,6 +56,16 @@ std::string bytes_of(const HttpResponse& answer) {
   return bytes + "\r\n\r\n" + answer.body;
 }
 
+HttpResponse unavailable_response() {
+  return {
+      .status = 503,
+      .body = R"({"ok":false,"error":"unavailable","outcome":"not_executed"})"};
+}
+
+HttpResponse other_cluster_response() {
+  return {.status = 421, .body = R"({"ok":false,"error":"other_cluster"})"};
+}
+
 ScriptedServer::Script answering_always(const HttpResponse& answer) {
   return [answer](ScriptedServer::Connection& connection) {
     while (receive_request(connection)) connection.send(bytes_of(answer));

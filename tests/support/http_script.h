@@ -18,6 +18,10 @@ std::optional<HttpRequest> receive_request(
 // The bytes of an answer, with a Content-Length.
 std::string bytes_of(const HttpResponse& answer);
 
+// The refusals of a node that has no leader, and of a node of another cluster.
+HttpResponse unavailable_response();
+HttpResponse other_cluster_response();
+
 // Answers each request like this, as long as the client wants.
 ScriptedServer::Script answering_always(const HttpResponse& answer);
 
