@@ -105,7 +105,8 @@ class Lock {
     constexpr std::int64_t kFirstReadMs = 5000;
     const std::int64_t renewal_ms = ttl_ms_ / 2;
     // A renewal that is not due must not wait long for a silent server. But it
-    // needs time for all servers, because any of them may have the news.
+    // needs time for all servers, because it may have to ask each to find out
+    // that the cluster was restored or replaced.
     const std::int64_t look_ms = std::min<std::int64_t>(
         renewal_ms, kLookMsPerServer * std::ssize(options_.servers));
     Client client = new_client(std::min(renewal_ms, kFirstReadMs));
