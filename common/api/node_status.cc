@@ -11,10 +11,28 @@ namespace {
 // The longest wait for a status. A running node responds at once.
 constexpr std::int64_t kAnswerMsMax = 2'000;
 
+using MemberSet = std::vector<NodeAddress>;
+
+// Returns the sets of which the cluster of `node` needs a majority each. There
+// are two during a change of the members, and a status shows only their union.
+std::vector<MemberSet> member_sets_of(const NodeStatus& node) {
+  const Deadline deadline = deadline_in_ms(kAnswerMsMax);
+  auto connection = HttpConnection::connect(node.address, deadline);
+  if (!connection) return {node.members};
+  const auto response =
+      connection->exchange({.target = "/v1/members"}, deadline);
+  const auto json = JsonObject::parse(response ? response->body : "");
+  if (!json) return {node.members};
+  const auto old_members = nodes_in(*json, "members");
+  const auto new_members = nodes_in(*json, "new_members");
+  if (!old_members || !new_members) return {node.members};
+  return {*old_members, *new_members};
+}
+
 // Returns the status of those `members` that respond for this cluster, and have
 // a log.
-std::vector<NodeStatus> members_with_a_log(
-    const std::string& cluster_id, const std::vector<NodeAddress>& members) {
+std::vector<NodeStatus> members_with_a_log(const std::string& cluster_id,
+                                           const MemberSet& members) {
   std::vector<std::string> addresses;
   for (const NodeAddress& member : members) addresses.push_back(member.client);
   std::vector<NodeStatus> nodes = ask_nodes(addresses, kAnswerMsMax);
@@ -119,13 +137,15 @@ bool is_alive(const std::string& cluster_id,
   if (witness == known.end() || last_index_of(*witness) < last_index) {
     return false;
   }
-  // The members may have changed since the backup. A node that has started over
-  // without its disk has another origin.
-  const std::size_t living =
-      std::ranges::count(members_with_a_log(cluster_id, witness->members),
-                         witness->log_origin,
-                         &NodeStatus::log_origin);
-  return 2 * living > witness->members.size();
+  const auto has_majority = [&](const MemberSet& set) {
+    // A node that has started over without its disk has another origin.
+    const auto living = std::ranges::count(members_with_a_log(cluster_id, set),
+                                           witness->log_origin,
+                                           &NodeStatus::log_origin);
+    return 2 * living > std::ssize(set);
+  };
+  // The members may have changed since the backup.
+  return std::ranges::all_of(member_sets_of(*witness), has_majority);
 }
 
 }  // namespace raft

@@ -4,8 +4,8 @@
 #include <cstdint>
 #include <deque>
 #include <map>
+#include <set>
 #include <string>
-#include <utility>
 #include <vector>
 
 #include "tests/support/http_script.h"
@@ -42,7 +42,14 @@ TEST(a_node_that_may_lack_keys_is_chosen_only_by_name) {
 // Scripted members of the cluster "c". Each is dead until it is started.
 class Members {
  public:
-  explicit Members(std::vector<NodeId> ids) : ids_(std::move(ids)) {}
+  // With `new_ids`, they are in the middle of a change.
+  explicit Members(const std::set<NodeId>& ids,
+                   const std::set<NodeId>& new_ids = {}) {
+    sets_.add_objects("members", json_of(at(ids)))
+        .add_objects("new_members", json_of(at(new_ids)));
+    all_ = ids;
+    all_.insert(new_ids.begin(), new_ids.end());
+  }
 
   void start(NodeId id, std::uint64_t last_index, const std::string& origin) {
     const std::string status = JsonWriter()
@@ -50,14 +57,20 @@ class Members {
                                    .add("cluster_id", "c"s)
                                    .add("last_log_index", last_index)
                                    .add("log_origin", origin)
-                                   .add_objects("members", json_of(at(ids_)))
+                                   .add_objects("members", json_of(at(all_)))
                                    .text();
-    servers_.emplace_back(std::vector{answering_always({.body = status})},
-                          ports_[id].address());
+    const ScriptedServer::Script script =
+        [status, sets = sets_.text()](ScriptedServer::Connection& connection) {
+          while (const auto request = receive_request(connection)) {
+            const bool wants_sets = request->target == "/v1/members";
+            connection.send(bytes_of({.body = wants_sets ? sets : status}));
+          }
+        };
+    servers_.emplace_back(std::vector{script}, ports_[id].address());
   }
 
   // Returns the addresses of any nodes, also of former members.
-  std::vector<NodeAddress> at(const std::vector<NodeId>& ids) {
+  std::vector<NodeAddress> at(const std::set<NodeId>& ids) {
     std::vector<NodeAddress> nodes;
     for (const NodeId id : ids) {
       nodes.push_back({.id = id,
@@ -68,7 +81,8 @@ class Members {
   }
 
  private:
-  const std::vector<NodeId> ids_;
+  JsonWriter sets_;  // the response to GET /v1/members
+  std::set<NodeId> all_;
   std::map<NodeId, ReservedPort> ports_;
   std::map<NodeId, ReservedPort> peer_ports_;
   std::deque<ScriptedServer> servers_;
@@ -110,6 +124,16 @@ TEST(a_member_that_has_joined_since_the_backup_counts_too) {
   Members members({1, 2, 4});
   members.start(2, 9, "0-1");
   members.start(4, 9, "0-1");
+
+  CPPUNIT_ASSERT(is_alive("c", members.at({1, 2, 3}), 7));
+}
+
+TEST(a_cluster_that_is_stuck_in_a_change_is_not_alive) {
+  Members members({1, 2, 3}, {1, 4, 5});
+  for (const NodeId id : {1U, 4U, 5U}) members.start(id, 9, "0-1");
+  CPPUNIT_ASSERT(!is_alive("c", members.at({1, 2, 3}), 7));
+
+  members.start(2, 7, "0-1");
 
   CPPUNIT_ASSERT(is_alive("c", members.at({1, 2, 3}), 7));
 }
