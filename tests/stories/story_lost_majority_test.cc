@@ -87,8 +87,8 @@ TEST(backup_that_is_only_tried_stops_nobody) {
   put(0);
   nodes_.expect_at(3, key(0), "v");
   nodes_.stop(3);
-  nodes_.start_deaf(3, "data");
   put(kWrites);
+  nodes_.start_deaf(3, "data");
   const std::string backup = nodes_.save(1, "backup");
   nodes_.stop(1);
   nodes_.name("drill", 1);
