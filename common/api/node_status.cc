@@ -29,15 +29,14 @@ std::vector<MemberSet> member_sets_of(const NodeStatus& node) {
   return {*old_members, *new_members};
 }
 
-// Returns the status of those `members` that respond for this cluster, and have
-// a log.
-std::vector<NodeStatus> members_with_a_log(const std::string& cluster_id,
-                                           const MemberSet& members) {
+// Returns the status of those `members` that respond for this cluster.
+std::vector<NodeStatus> responding(const std::string& cluster_id,
+                                   const MemberSet& members) {
   std::vector<std::string> addresses;
   for (const NodeAddress& member : members) addresses.push_back(member.client);
   std::vector<NodeStatus> nodes = ask_nodes(addresses, kAnswerMsMax);
   std::erase_if(nodes, [&](const NodeStatus& node) {
-    return node.cluster_id != cluster_id || node.is_empty;
+    return node.cluster_id != cluster_id;
   });
   return nodes;
 }
@@ -132,16 +131,20 @@ std::vector<NodeStatus> ask_nodes(const std::vector<std::string>& addresses,
 bool is_alive(const std::string& cluster_id,
               const std::vector<NodeAddress>& members,
               std::uint64_t last_index) {
-  const std::vector<NodeStatus> known = members_with_a_log(cluster_id, members);
+  const std::vector<NodeStatus> known = responding(cluster_id, members);
   const auto witness = std::ranges::max_element(known, {}, last_index_of);
   if (witness == known.end() || last_index_of(*witness) < last_index) {
     return false;
   }
+  // Only its origin tells a node that lags from one that has started over
+  // without its disk. Stage 7 reports none.
+  const auto is_living = [&](const NodeStatus& node) {
+    return last_index_of(node) >= last_index ||
+           (!node.log_origin.empty() && node.log_origin == witness->log_origin);
+  };
   const auto has_majority = [&](const MemberSet& set) {
-    // A node that has started over without its disk has another origin.
-    const auto living = std::ranges::count(members_with_a_log(cluster_id, set),
-                                           witness->log_origin,
-                                           &NodeStatus::log_origin);
+    const auto living =
+        std::ranges::count_if(responding(cluster_id, set), is_living);
     return 2 * living > std::ssize(set);
   };
   // The members may have changed since the backup.

@@ -108,16 +108,24 @@ TEST(a_member_that_lags_counts_for_a_living_majority) {
   CPPUNIT_ASSERT(is_alive("c", members.at({1, 2, 3}), 7));
 }
 
-// The origin is empty for a survivor that is too old to tell it.
 TEST(members_that_have_started_over_give_a_survivor_no_majority) {
-  for (const char* origin : {"0-1", ""}) {
-    Members members({1, 2, 3});
-    members.start(1, 7, origin);
-    members.start(2, 4, "0-2");
-    members.start(3, 0, "");
+  Members members({1, 2, 3});
+  members.start(1, 7, "0-1");
+  members.start(2, 4, "0-2");
+  members.start(3, 0, "");
 
-    CPPUNIT_ASSERT(!is_alive("c", members.at({1, 2, 3}), 7));
-  }
+  CPPUNIT_ASSERT(!is_alive("c", members.at({1, 2, 3}), 7));
+}
+
+TEST(a_member_without_an_origin_counts_only_with_the_whole_backup) {
+  Members members({1, 2, 3});
+  members.start(1, 9, "");
+  members.start(2, 4, "");
+  CPPUNIT_ASSERT(!is_alive("c", members.at({1, 2, 3}), 7));
+
+  members.start(3, 7, "0-1");
+
+  CPPUNIT_ASSERT(is_alive("c", members.at({1, 2, 3}), 7));
 }
 
 TEST(a_member_that_has_joined_since_the_backup_counts_too) {
