@@ -227,4 +227,37 @@ TEST(node_does_not_follow_a_leader_that_repeats_its_term_5_3) {
   expect_part("another entry 2", done.output.objection.value().reason);
 }
 
+// A majority with old disks has elected node 1. Node 2 has all the data, but
+// sees no conflict, because the leader has only sent what its snapshot covers.
+TEST(leader_stops_if_a_member_has_committed_more_than_its_log_5_4) {
+  for (const Index more : {Index{0}, Index{1}}) {
+    GuardedCluster cluster({.founders = 3});
+    const Index committed = cluster.node(1).log().last_index() + more;
+
+    cluster.deliver({.from = 2,
+                     .to = 1,
+                     .message = AppendEntriesResult{
+                         .term = cluster.term(1), .commit_index = committed}});
+
+    CPPUNIT_ASSERT_EQUAL(more == 1,
+                         cluster.stop_reason(1).contains("has lost data"));
+  }
+}
+
+// Node 2 responds to a leader that it has outrun. Node 4 is at a mistyped
+// address, and belongs to a copy of the whole cluster.
+TEST(later_term_or_a_stranger_does_not_tell_what_a_leader_has_lost) {
+  for (const NodeId from : {NodeId{2}, NodeId{4}}) {
+    GuardedCluster cluster({.founders = 3});
+    const Term term = cluster.term(1) + (from == 2 ? 1 : 0);
+
+    cluster.deliver(
+        {.from = from,
+         .to = 1,
+         .message = AppendEntriesResult{.term = term, .commit_index = 1000}});
+
+    CPPUNIT_ASSERT_EQUAL(std::string(), cluster.stop_reason(1));
+  }
+}
+
 }  // namespace raft::lost_data_test

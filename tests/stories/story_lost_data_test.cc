@@ -13,6 +13,15 @@
 namespace raft::story_lost_data_test {
 
 struct Fixture : Test {
+  // Copies the data directory of a node that has stopped.
+  void copy_disk(int id) {
+    const std::string copy = nodes_.node_directory("copy", id);
+    std::filesystem::create_directories(copy);
+    std::filesystem::copy(nodes_.node_directory("data", id),
+                          copy,
+                          std::filesystem::copy_options::recursive);
+  }
+
   OperatedNodes nodes_{RAFT_STAGE};
 };
 
@@ -23,11 +32,7 @@ TEST(member_with_an_empty_disk_or_an_old_copy_stops) {
   nodes_.put("k", "1");
   nodes_.expect_at(3, "k", "1");
   nodes_.stop(3);
-  const std::string disk = nodes_.node_directory("data", 3);
-  std::filesystem::create_directories(nodes_.node_directory("copy", 3));
-  std::filesystem::copy(disk,
-                        nodes_.node_directory("copy", 3),
-                        std::filesystem::copy_options::recursive);
+  copy_disk(3);
   nodes_.start(3, "data");
   for (const char* value : {"2", "3"}) {
     nodes_.put("k", value);
@@ -42,6 +47,31 @@ TEST(member_with_an_empty_disk_or_an_old_copy_stops) {
     nodes_.expect_end(3, {"node 3 has lost data: it had stored entry "});
   }
   nodes_.expect_at(1, "k", "3");
+  nodes_.stop_all();
+}
+
+// Node 1 has made a backup, so its snapshot has replaced all the entries that
+// it could compare with those of the copies.
+TEST(majority_with_old_copies_stops_when_it_meets_the_survivor) {
+  for (int id = 1; id <= 3; ++id) nodes_.start(id, "data");
+  nodes_.put("k", "old");
+  for (int id = 2; id <= 3; ++id) nodes_.expect_at(id, "k", "old");
+  nodes_.stop_all();
+  for (int id = 2; id <= 3; ++id) copy_disk(id);
+  for (int id = 1; id <= 3; ++id) nodes_.start(id, "data");
+  for (int round = 0; round < 20; ++round) {
+    const std::string value = std::to_string(round);
+    nodes_.put("k", value);
+    for (int id = 1; id <= 3; ++id) nodes_.expect_at(id, "k", value);
+  }
+  nodes_.save(1, "backup");
+  for (int id = 1; id <= 3; ++id) nodes_.kill(id);
+  for (int id = 2; id <= 3; ++id) nodes_.start(id, "copy");
+  nodes_.expect_at(2, "k", "old");
+
+  nodes_.start(1, "data");
+
+  for (int id = 2; id <= 3; ++id) nodes_.expect_end(id, {"has lost data"});
   nodes_.stop_all();
 }
 

@@ -662,6 +662,9 @@ killed by lost_data_test.member_that_has_lost_data_gets_no_vote
 - log.term_at(index) != term
 + term > leader_term
 killed by lost_data_test.node_does_not_follow_a_leader_without_a_committed_entry_5_4
+@ leads_with_lost_data, stage 8-, raft_guard.cc: a leader has all that its followers have committed (§5.4)
+-   if (leads_with_lost_data(letter, node)) return false;
+killed by lost_data_test.leader_stops_if_a_member_has_committed_more_than_its_log_5_4
 @ log_that_has_grown_hides_lost_data, stage 8-, raft_lost_data.cc: a member that has lost data stops, also if its log has grown
 - log.last_index() && !has_other
 + log.last_index()
