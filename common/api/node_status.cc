@@ -139,8 +139,10 @@ bool is_alive(const std::string& cluster_id,
   // Only its origin tells a node that lags from one that has started over
   // without its disk. Stage 7 reports none.
   const auto is_living = [&](const NodeStatus& node) {
-    return last_index_of(node) >= last_index ||
-           (!node.log_origin.empty() && node.log_origin == witness->log_origin);
+    if (node.log_origin.empty() || witness->log_origin.empty()) {
+      return last_index_of(node) >= last_index;
+    }
+    return node.log_origin == witness->log_origin;
   };
   const auto has_majority = [&](const MemberSet& set) {
     const auto living =

@@ -70,8 +70,8 @@ std::vector<NodeStatus> ask_nodes(const std::vector<std::string>& addresses,
 
 // True if the cluster whose backup ends at `last_index` still runs: one of the
 // backup's `members` has a log that reaches so far, and a majority of the
-// present members respond, with such a log or a shorter one of the same origin.
-// During a change of the members, both sets need such a majority (§6).
+// present members respond, with logs of the same origin. During a change of the
+// members, both sets need such a majority (§6).
 bool is_alive(const std::string& cluster_id,
               const std::vector<NodeAddress>& members,
               std::uint64_t last_index);

@@ -110,8 +110,8 @@ TEST(a_member_that_lags_counts_for_a_living_majority) {
 
 TEST(members_that_have_started_over_give_a_survivor_no_majority) {
   Members members({1, 2, 3});
-  members.start(1, 7, "0-1");
-  members.start(2, 4, "0-2");
+  members.start(1, 9, "0-1");
+  members.start(2, 7, "0-2");
   members.start(3, 0, "");
 
   CPPUNIT_ASSERT(!is_alive("c", members.at({1, 2, 3}), 7));
