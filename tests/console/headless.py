@@ -192,7 +192,10 @@ class Browser:
             ActionChains(self.driver).send_keys(key).perform()
 
     def click(self, selector: str, number: int = 0) -> None:
-        self.value(f"document.querySelectorAll('{selector}')[{number}].click()")
+        """Clicks an element as soon as the page has it."""
+        element = f"document.querySelectorAll('{selector}')[{number}]"
+        self.wait_for(f"{element} !== undefined")
+        self.value(f"{element}.click()")
 
     def ask(self, command: str) -> str:
         """Types a command into the console's client, and returns the response that it shows."""
