@@ -15,6 +15,7 @@ using MemberSet = std::vector<NodeAddress>;
 
 // Returns the sets of which the cluster of `node` needs a majority each. There
 // are two during a change of the members, and a status shows only their union.
+// If the node does not name two sets, the members of its status count as one.
 std::vector<MemberSet> member_sets_of(const NodeStatus& node) {
   const Deadline deadline = deadline_in_ms(kAnswerMsMax);
   auto connection = HttpConnection::connect(node.address, deadline);
@@ -132,17 +133,17 @@ bool is_alive(const std::string& cluster_id,
               const std::vector<NodeAddress>& members,
               std::uint64_t last_index) {
   const std::vector<NodeStatus> known = responding(cluster_id, members);
-  const auto witness = std::ranges::max_element(known, {}, last_index_of);
-  if (witness == known.end() || last_index_of(*witness) < last_index) {
+  const auto longest = std::ranges::max_element(known, {}, last_index_of);
+  if (longest == known.end() || last_index_of(*longest) < last_index) {
     return false;
   }
   // Only its origin tells a node that lags from one that has started over
   // without its disk. Stage 7 reports none.
   const auto is_living = [&](const NodeStatus& node) {
-    if (node.log_origin.empty() || witness->log_origin.empty()) {
+    if (node.log_origin.empty() || longest->log_origin.empty()) {
       return last_index_of(node) >= last_index;
     }
-    return node.log_origin == witness->log_origin;
+    return node.log_origin == longest->log_origin;
   };
   const auto has_majority = [&](const MemberSet& set) {
     const auto living =
@@ -150,7 +151,7 @@ bool is_alive(const std::string& cluster_id,
     return 2 * living > std::ssize(set);
   };
   // The members may have changed since the backup.
-  return std::ranges::all_of(member_sets_of(*witness), has_majority);
+  return std::ranges::all_of(member_sets_of(*longest), has_majority);
 }
 
 }  // namespace raft
