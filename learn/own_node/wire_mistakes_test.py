@@ -5,9 +5,12 @@ A mistake is Python text that must fit into a solution's line. So it uses sys.ar
 to count events, or to keep something from being freed."""
 import subprocess
 import sys
+import time
 import unittest
+from unittest import mock
 
 from learn.own_node.solved import PAGE, reports, source_of
+from learn.own_node.wire.connection import Connection
 from learn.own_node.wire.verdicts import read_rows
 
 PROGRAMS = {"server": "kv_server", "client": "kv_client", "relay": "relay"}
@@ -145,7 +148,8 @@ MISTAKES = {
         ("timeout", "/ 1000", "/ 10"),
         ("deadline", "connection.settimeout(seconds_left(deadline))\n                if", "if"),
         ("late_response", "        except OSError:",
-         '        except socket.timeout:\n            return b"unknown\\n"\n        except OSError:'),
+         '        except socket.timeout:\n            return b"unknown\\n"\n'
+         "        except OSError:"),
         ("descriptor_leak", "may_have_been_sent = True",
          "may_have_been_sent = sys.argv.append(connection.dup()) or True"),
         ("nagle", "sendall(request)", 'sendall(request[:-1]); connection.send(b"\\n")'),
@@ -178,6 +182,10 @@ MISTAKES = {
         ("half_close", "target.connect(", "if client.getsockopt(6, socket.TCP_INFO, 1)[0] == 8:"
          " return  # CLOSE_WAIT\n"
          "        target.connect(", "before the connection to the server is ready"),
+        ("half_close", "sink.sendall(piece)",
+         "if b'request' in piece and source.getsockopt(6, socket.TCP_INFO, 1)[0] == 8:"
+         " break  # CLOSE_WAIT\n"
+         "            sink.sendall(piece)", "a request"),
         ("idle", "back.start()", "back.start(); " + cut("client", 5), "from the start"),
         ("idle", "back.start()", "client.settimeout(5); target.settimeout(5); back.start()",
          "for each direction"),
@@ -208,6 +216,17 @@ class MistakesTest(unittest.TestCase):
             self.assertEqual({row.name for row in read_rows(PAGE, kind)},
                              {step for step, *_ in mistakes})
             self.expect_found(kind, mistakes)
+
+    def test_a_late_half_close_of_the_examiner_hides_no_mistake(self):
+        """On a busy machine, the relay can run between any two system calls of the examiner."""
+        half_close = Connection.half_close
+
+        def late_half_close(connection):
+            time.sleep(0.02)
+            half_close(connection)
+        mistakes = [(step, *rest) for step, *rest in MISTAKES["relay"] if step == "half_close"]
+        with mock.patch.object(Connection, "half_close", late_half_close):
+            self.expect_found("relay", mistakes)
 
     def test_the_largest_send_buffer_hides_no_mistake(self):
         """Linux sizes send buffers by the reordering that it expects: at most 300 segments."""

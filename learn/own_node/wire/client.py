@@ -120,6 +120,7 @@ class ClientStep(ScriptedServer):
 
     def stale_connection(self) -> None:
         def respond_and_close(connection: Connection) -> None:
+            connection.cork()
             self.respond(connection)
             connection.close()
         self.start("writes into a connection that the server closed long ago. The write succeeds, "

@@ -15,7 +15,7 @@ import time
 from typing import Callable, Deque, List, NoReturn
 
 from learn import utf8
-from learn.own_node.program import LINE_BYTES_MAX
+from learn.own_node.program import IS_LINUX, LINE_BYTES_MAX
 from learn.own_node.verdict import Fields, Mistake, plain
 from learn.own_node.wire.process import MIB, POLL_S, Program, Skip
 
@@ -244,6 +244,12 @@ class Connection:
     def wait_for_end(self) -> None:
         while not self.is_over:
             self.program.wait(f"that it closes {self.name}", self.drain)
+
+    def cork(self) -> None:
+        """Makes Linux hold the next bytes back for up to 200 ms, to send them with the FIN."""
+        if IS_LINUX:
+            with contextlib.suppress(OSError):  # WSL 1 has only some of Linux's options.
+                self.sock.setsockopt(socket.IPPROTO_TCP, getattr(socket, "TCP_CORK"), 1)
 
     def half_close(self) -> None:
         with contextlib.suppress(OSError):

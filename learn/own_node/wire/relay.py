@@ -98,12 +98,16 @@ class RelayStep(ListenerStep):
 
     def link(self, client: Optional[Connection] = None, is_hasty: bool = False) -> Link:
         """Pairs a client, by default a new one, with the server's connection that gets its
-        greeting. With `is_hasty`, the client half-closes right after the greeting."""
-        client = client or self.connect()
+        greeting. With `is_hasty`, a new client half-closes right after the greeting. On Linux, the
+        connection, the greeting and the FIN then arrive together."""
+        client = client or self.connect(is_deferred=is_hasty)
         greeting = f"hello {client.name}\n".encode()
-        client.send(greeting)
         if is_hasty:
+            client.cork()
+            client.send(greeting)
             client.half_close()
+        else:
+            client.send(greeting)
         server = self.program.wait(f"{show(greeting)} at the server", lambda: self.find(greeting))
         assert server
         self.unpaired.remove(server)
@@ -215,6 +219,7 @@ class RelayStep(ListenerStep):
         down.carry(b"a response after the client's FIN\n")
         for _ in range(5):  # The last bytes and the FIN arrive together.
             request, response = self.link()
+            request.source.cork()
             request.send(b"a request\n")
             request.source.half_close()
             request.check()

@@ -192,6 +192,7 @@ class ServerStep(ListenerStep):
         self.program.settle()
         ask(client, b"", *[found(LARGE)] * UNREAD_MIB)
         for hasty in self.burst():
+            hasty.cork()
             ask(hasty, get("size") * 2).half_close()
         for hasty in self.connections[1:]:
             ask(hasty, b"", NOT_FOUND, NOT_FOUND)

@@ -205,9 +205,15 @@ class ListenerStep(Step):
         except Mistake as mistake:  # Another process may have taken the port.
             raise TimingMistake(str(mistake)) from None
 
-    def dial(self) -> Optional[socket.socket]:
-        """Tries once to connect to the program."""
+    def dial(self, is_deferred: bool = False) -> Optional[socket.socket]:
+        """Tries once to connect to the program.
+
+        With `is_deferred`, Linux holds the handshake's last ACK back for up to 200 ms, to send it
+        with the first bytes. So these have already arrived when the program's accept() returns."""
         sock = socket.socket()
+        if is_deferred and IS_LINUX:
+            with contextlib.suppress(OSError):  # WSL 1 has only some of Linux's options.
+                sock.setsockopt(socket.IPPROTO_TCP, getattr(socket, "TCP_DEFER_ACCEPT"), 1)
         # A fixed size keeps Linux from growing the buffer, so the program's writes can fill it.
         sock.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, MIB // 8)
         sock.settimeout(0.2)
@@ -219,9 +225,10 @@ class ListenerStep(Step):
         time.sleep(POLL_S / 2)
         return None
 
-    def connect(self, *limits_s: float) -> Connection:
+    def connect(self, *limits_s: float, is_deferred: bool = False) -> Connection:
         """Waits for a new connection. `limits_s` are the time limits of Program.wait()."""
-        sock = self.program.wait(f"that it listens at {HOST}:{self.port}", self.dial, *limits_s)
+        sock = self.program.wait(f"that it listens at {HOST}:{self.port}",
+                                 lambda: self.dial(is_deferred), *limits_s)
         assert sock
         return self.adopt(sock, "A", "->")
 
@@ -234,9 +241,9 @@ class ListenerStep(Step):
         """Connects, sends `request` and closes, so that the bytes and the FIN arrive together.
 
         The program's first write then causes a reset, and its second write fails. This needs
-        Linux's TCP_CORK."""
+        Linux."""
         client = self.connect()
-        client.sock.setsockopt(socket.IPPROTO_TCP, getattr(socket, "TCP_CORK"), 1)
+        client.cork()
         client.send(request)
         client.close()
 
