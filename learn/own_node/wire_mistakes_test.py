@@ -38,6 +38,11 @@ def cut(end, seconds):
     return f"threading.Timer({seconds}, {end}.shutdown, [socket.SHUT_RDWR]).start()"
 
 
+def has_fin(end):
+    """Returns code that tells whether the socket named `end` has received its peer's FIN."""
+    return f"{end}.getsockopt(socket.IPPROTO_TCP, socket.TCP_INFO, 1)[0] == 8"  # CLOSE_WAIT
+
+
 def lose_slot(step, before, pattern):
     """Returns a mistake that acts like a leak in a table of 256 slots: the program exits when it
     has reached the code `before` about that often."""
@@ -73,6 +78,9 @@ MISTAKES = {
         ("slow_reader", "connection.sendall(",
          "with values.setdefault(0, threading.Lock()): connection.sendall("),
         ("half_close", READ_LOOP, f"values[0] = connection.dup()\n        {READ_LOOP}"),
+        ("half_close", READ_LOOP,
+         f"if lines.peek() and {has_fin('connection')}: return\n        {READ_LOOP}",
+         "as soon as it sees the end"),
         ("reset", *SIGPIPE),
         ("backpressure", "connection.sendall(", "values.setdefault(0, []).append("),
         ("endless_line", "LINE_BYTES_MAX + 1", ""),
@@ -137,6 +145,8 @@ MISTAKES = {
          "            while rest:\n                try: rest = rest[connection.send(rest):]\n"
          "                except BlockingIOError: pass", "after EAGAIN"),
         ("stale_connection", "select.select([connection], [], [], 0)[0]", "False"),
+        ("stale_connection", "return response",
+         f"return b'unknown\\n' if {has_fin('connection')} else response", "ignores the response"),
         ("backoff", "0.01", "0"),
         ("backoff", "time.sleep(", "may_have_been_sent and time.sleep("),
         # Short pauses leave many connections in TIME_WAIT, which must not hide that mistake.
@@ -179,12 +189,10 @@ MISTAKES = {
         ("restart", *NO_REUSE),
         ("half_close", "back.join()", "back.join(); client.setsockopt(socket.SOL_SOCKET, "
          "socket.SO_LINGER, __import__('struct').pack('ii', 1, 0))", "SO_LINGER"),
-        ("half_close", "target.connect(", "if client.getsockopt(6, socket.TCP_INFO, 1)[0] == 8:"
-         " return  # CLOSE_WAIT\n"
+        ("half_close", "target.connect(", f"if {has_fin('client')}: return\n"
          "        target.connect(", "before the connection to the server is ready"),
         ("half_close", "sink.sendall(piece)",
-         "if b'request' in piece and source.getsockopt(6, socket.TCP_INFO, 1)[0] == 8:"
-         " break  # CLOSE_WAIT\n"
+         f"if b'request' in piece and {has_fin('source')}: break\n"
          "            sink.sendall(piece)", "a request"),
         ("idle", "back.start()", "back.start(); " + cut("client", 5), "from the start"),
         ("idle", "back.start()", "client.settimeout(5); target.settimeout(5); back.start()",
@@ -217,16 +225,19 @@ class MistakesTest(unittest.TestCase):
                              {step for step, *_ in mistakes})
             self.expect_found(kind, mistakes)
 
-    def test_a_late_half_close_of_the_examiner_hides_no_mistake(self):
-        """On a busy machine, the relay can run between any two system calls of the examiner."""
-        half_close = Connection.half_close
-
-        def late_half_close(connection):
-            time.sleep(0.02)
-            half_close(connection)
-        mistakes = [(step, *rest) for step, *rest in MISTAKES["relay"] if step == "half_close"]
-        with mock.patch.object(Connection, "half_close", late_half_close):
-            self.expect_found("relay", mistakes)
+    def test_a_late_fin_of_the_examiner_hides_no_mistake(self):
+        """On a busy machine, the program can run between any two system calls of the examiner."""
+        def delayed(method):
+            def call(connection):
+                time.sleep(0.02)
+                method(connection)
+            return call
+        steps = {"half_close", "stale_connection"}
+        with mock.patch.multiple(Connection, half_close=delayed(Connection.half_close),
+                                 close=delayed(Connection.close)):
+            for kind, mistakes in MISTAKES.items():
+                chosen = [(step, *rest) for step, *rest in mistakes if step in steps]
+                self.expect_found(kind, chosen)
 
     def test_the_largest_send_buffer_hides_no_mistake(self):
         """Linux sizes send buffers by the reordering that it expects: at most 300 segments."""
