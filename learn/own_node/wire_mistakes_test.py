@@ -132,6 +132,10 @@ MISTAKES = {
         ("keep_alive", "select.select([connection], [], [], 0)[0]", "True"),
         ("partial_read", 'not response.endswith(b"\\n")', "not response"),
         ("large", "sendall", "send"),
+        # The same mistake, in a client that writes so slowly that a server could keep up with it.
+        ("large", "connection.sendall(request)",
+         "for start in range(0, len(request), 1 << 16): sum(range(100_000)); "
+         "__import__('os').write(connection.fileno(), request[start:start + (1 << 16)])"),
         ("lost_response", "if may_have_been_sent and", "if False and"),
         ("broken_pipe", *SIGPIPE),
         ("retry", "if may_have_been_sent and", "if True or"),

@@ -62,6 +62,8 @@ class ClientStep(ScriptedServer):
 
     def large(self) -> None:
         self.start("ignores how many bytes a write has taken, or has a buffer of a fixed size")
+        # If the server reads while the client writes, one write may take the whole request.
+        self.during_request(lambda _: self.program.settle())
         self.call(put=LARGE).expect(RESPONSE)
         for _ in range(3):
             self.call(response=found(LARGE)).expect(RESPONSE)
@@ -87,13 +89,8 @@ class ClientStep(ScriptedServer):
             self.call().expect(RESPONSE)  # A success keeps the client's backoff from growing.
 
     def broken_pipe(self) -> None:
-        def vanish() -> None:
-            """Breaks the connection as soon as the start of the request has arrived."""
-            if not self.connections[0].unread:
-                return self.after(0, vanish)
-            self.connections[0].break_pipe()
         self.start("does not expect that a write fails with EPIPE. In C and C++, ignore SIGPIPE")
-        self.after(0, vanish)
+        self.during_request(Connection.break_pipe)
         self.call(put=LARGE)
         self.hint = "keeps the dead connection, or the bytes that it could not send"
         self.call(put="red").expect(RESPONSE)
@@ -285,6 +282,10 @@ class ClientStep(ScriptedServer):
             self.program.check_sleeps()
             self.hint = "gives up on a put before the timeout that its last argument sets"
             self.after(1.1, lambda: self.respond(connection))
+
+        def read_slowly(_: Connection) -> None:
+            self.trace.record("the server stops reading for a moment")
+            self.program.check_sleeps()
         needs_linux("see whether a program sleeps")
         self.start("polls stdin or its socket without blocking")
         self.program.check_sleeps()
@@ -294,9 +295,7 @@ class ClientStep(ScriptedServer):
         self.program.check_sleeps()
         self.hint = "retries a write at once after EAGAIN. Wait until there is room"
         self.call().expect(RESPONSE)
-        self.is_frozen = True
-        self.trace.record("the server stops reading for a moment")
-        self.after(0.05, self.program.check_sleeps, lambda: setattr(self, "is_frozen", False))
+        self.during_request(read_slowly)
         self.call(put=LARGE).expect(RESPONSE)
 
     def nagle(self) -> None:

@@ -216,6 +216,15 @@ class ScriptedServer(Step):
         """Schedules callbacks. They are canceled when the current or next call ends."""
         self.timers.append((time.monotonic() + seconds, actions))
 
+    def during_request(self, action: Action) -> None:
+        """Calls `action` as soon as the start of the next call's large request has arrived. The
+        server reads no more until `action` returns."""
+        for connection in self.alive():
+            if connection.unread:
+                action(connection)
+                return
+        self.after(0, lambda: self.during_request(action))
+
     def respond(self, connection: Connection, size: Optional[int] = None) -> None:
         """Sends the pending response, or its slice [:size]."""
         owed = self.pending[connection]
