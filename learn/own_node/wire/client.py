@@ -62,7 +62,7 @@ class ClientStep(ScriptedServer):
 
     def large(self) -> None:
         self.start("ignores how many bytes a write has taken, or has a buffer of a fixed size")
-        # If the server reads while the client writes, one write may take the whole request.
+        # Stop reading until the client sleeps. Otherwise, one write may take the whole request.
         self.during_request(lambda _: self.program.settle())
         self.call(put=LARGE).expect(RESPONSE)
         for _ in range(3):
@@ -285,6 +285,7 @@ class ClientStep(ScriptedServer):
 
         def read_slowly(_: Connection) -> None:
             self.trace.record("the server stops reading for a moment")
+            time.sleep(0.05)  # A client that pauses between its writes fills its buffer late.
             self.program.check_sleeps()
         needs_linux("see whether a program sleeps")
         self.start("polls stdin or its socket without blocking")

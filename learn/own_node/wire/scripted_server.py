@@ -217,8 +217,8 @@ class ScriptedServer(Step):
         self.timers.append((time.monotonic() + seconds, actions))
 
     def during_request(self, action: Action) -> None:
-        """Calls `action` as soon as the start of the next call's large request has arrived. The
-        server reads no more until `action` returns."""
+        """Calls `action` as soon as the start of the next call's request has arrived. The server
+        reads no more until `action` returns. REQUIRES: the request is too large for one read."""
         for connection in self.alive():
             if connection.unread:
                 action(connection)
