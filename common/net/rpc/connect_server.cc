@@ -131,7 +131,12 @@ void ConnectResponder::answer(const google::protobuf::Message& response,
       .body = encode_message(response, call_->encoding)};
   if (delay_ms == 0) return call_->finish(std::move(http));
   if (const auto timer = call_->timer.lock()) {
-    call_later(*timer, delay_ms, [call = call_, http] { call->finish(http); });
+    // The task lets go of the call on the timer's thread. ThreadSanitizer can't
+    // see that a task is deleted after its run (see third_party/poco_tsan.cc),
+    // so it would take a later end of the call for a race.
+    call_later(*timer, delay_ms, [call = call_, http]() mutable {
+      std::exchange(call, nullptr)->finish(http);
+    });
   }
 }
 
