@@ -332,7 +332,8 @@ TEST(a_stale_snapshot_that_a_later_leader_has_overruled_is_no_backup) {
                             "--election-timeout-ms=1500:2000"}});
   cluster_->make_leader(1);
   put("k", "v");
-  const std::uint64_t last = http_->number_at(1, "last_log_index") + 10;
+  const std::uint64_t committed = http_->number_at(1, "last_log_index");
+  const std::uint64_t last = committed + 10;
   http_->cut_off(1, {2, 3});
   std::vector<HttpConnection> writers;
   for (int i = 0; i < 10; ++i) {
@@ -348,7 +349,9 @@ TEST(a_stale_snapshot_that_a_later_leader_has_overruled_is_no_backup) {
     return http_->ask(leader, put_request("k", "acknowledged")).status == 200;
   });
   http_->heal(1);
-  http_->wait_for_value(1, "k", "acknowledged");
+  // Downloads go by the status, which changes a moment after the store.
+  wait_until("node 1 has applied an entry of the later leader",
+             [&] { return http_->number_at(1, "last_applied") > committed; });
 
   CPPUNIT_ASSERT_EQUAL(404, read("").status);
   CPPUNIT_ASSERT_EQUAL(404, read("?index=" + std::to_string(last)).status);
