@@ -12,7 +12,6 @@
 
 #include "tests/stories/data_directories.h"
 #include "tests/support/client_program.h"
-#include "tests/support/expect_part.h"
 #include "tests/support/http_cluster.h"
 #include "tests/support/port_block.h"
 #include "tests/support/program.h"
@@ -235,9 +234,13 @@ constexpr char kListWithLease[] =
 constexpr char kStampedListWithLease[] =
     "crowd\t10000\nlease\tme\nprice\tbob\nseat\tdave\n";
 
+// Its day runs out while the server runs, but no test takes an hour.
 void expect_lease(const std::string& address) {
-  expect_part("\"ttl_s\":86400",
-              ask(address, get_request(path_of("lease"))).body);
+  constexpr std::uint64_t kHourS = 3600;
+  const HttpResponse lease = ask(address, get_request(path_of("lease")));
+  const std::uint64_t left_s = json_of(lease).number("ttl_s").value();
+  CPPUNIT_ASSERT_MESSAGE(lease.body,
+                         left_s > 23 * kHourS && left_s <= 24 * kHourS);
 }
 
 TEST(a_directory_of_stage_8_opens_whole) {
