@@ -52,7 +52,9 @@ void expect_opens_whole(const std::string& name,
     CPPUNIT_ASSERT_EQUAL(printed(known), client({"list"}));
     CPPUNIT_ASSERT_EQUAL(printed(""), client({"put", "z", "new"}));
     end(server);
-    CPPUNIT_ASSERT_MESSAGE(server.error(), !server.error().contains("/lock"));
+    // The path alone may also be in a warning about a slow disk.
+    const bool doubts_note = server.error().contains("/lock, which notes");
+    CPPUNIT_ASSERT_MESSAGE(server.error(), !doubts_note);
   }
 }
 
