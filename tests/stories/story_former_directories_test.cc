@@ -2,6 +2,7 @@
 // program has left, and has all that is in it. The files in tests/parts/stored
 // were written by a real server: node 1 of the built-in cluster, alone.
 #include <filesystem>
+#include <sstream>
 #include <string>
 #include <vector>
 
@@ -52,9 +53,11 @@ void expect_opens_whole(const std::string& name,
     CPPUNIT_ASSERT_EQUAL(printed(known), client({"list"}));
     CPPUNIT_ASSERT_EQUAL(printed(""), client({"put", "z", "new"}));
     end(server);
-    // The path alone may also be in a warning about a slow disk.
-    const bool doubts_note = server.error().contains("/lock, which notes");
-    CPPUNIT_ASSERT_MESSAGE(server.error(), !doubts_note);
+    std::istringstream lines(server.error());
+    for (std::string line; std::getline(lines, line);) {
+      if (line.contains("the disk is slow")) continue;  // may name any file
+      CPPUNIT_ASSERT_MESSAGE(line, !line.contains("/lock"));
+    }
   }
 }
 

@@ -4,12 +4,14 @@
 //
 // Each release's own servers wrote the archives in tests/parts/stored, each as
 // node 1 of the built-in cluster, alone. Never write them anew.
+#include <chrono>
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include "common/deadline.h"
 #include "tests/stories/data_directories.h"
 #include "tests/support/client_program.h"
 #include "tests/support/http_cluster.h"
@@ -171,10 +173,21 @@ struct Fixture : Test {
     }
   }
 
+  // The lease was stored with a whole day, and has run only during this test.
+  void expect_lease() const {
+    const HttpResponse lease =
+        ask(ports.address(1), get_request(path_of("lease")));
+    const std::chrono::seconds left(json_of(lease).number("ttl_s").value());
+    const std::chrono::days day(1);
+    CPPUNIT_ASSERT_MESSAGE(lease.body, left <= day);
+    CPPUNIT_ASSERT_MESSAGE(lease.body, left >= day - (Clock::now() - began));
+  }
+
   std::vector<std::string> restoring(const std::string& backup) const {
     return {"--restore=" + files.file(backup)};
   }
 
+  const TimePoint began = Clock::now();
   const TemporaryDirectory files;
   const PortBlock ports{1};
   std::optional<Program> server;
@@ -234,25 +247,16 @@ constexpr char kListWithLease[] =
 constexpr char kStampedListWithLease[] =
     "crowd\t10000\nlease\tme\nprice\tbob\nseat\tdave\n";
 
-// Its day runs out while the server runs, but no test takes an hour.
-void expect_lease(const std::string& address) {
-  constexpr std::uint64_t kHourS = 3600;
-  const HttpResponse lease = ask(address, get_request(path_of("lease")));
-  const std::uint64_t left_s = json_of(lease).number("ttl_s").value();
-  CPPUNIT_ASSERT_MESSAGE(lease.body,
-                         left_s > 23 * kHourS && left_s <= 24 * kHourS);
-}
-
 TEST(a_directory_of_stage_8_opens_whole) {
   unpack("stage8_fadf0825");
   expect_opens_whole("data", kListWithLease);
-  expect_lease(ports.address(1));
+  expect_lease();
 }
 
 TEST(a_backup_of_stage_8_is_restored_whole) {
   unpack("stage8_fadf0825");
   expect_opens_whole("new", kListWithLease, restoring("backup"));
-  expect_lease(ports.address(1));
+  expect_lease();
 }
 
 TEST(a_restored_directory_of_stage_8_opens_whole) {
@@ -260,20 +264,20 @@ TEST(a_restored_directory_of_stage_8_opens_whole) {
   expect_opens_whole(
       "restored",
       "crowd\t10000\nlease\tme\nprice\talice\nrestored\tyes\nseat\tdave\n");
-  expect_lease(ports.address(1));
+  expect_lease();
 }
 
 TEST(a_directory_of_stage_8_of_1_0_0_opens_with_its_stamps) {
   unpack("stage8_1.0.0");
   expect_opens_with_floor("data", kStampedListWithLease, kFloor);
-  expect_lease(ports.address(1));
+  expect_lease();
 }
 
 TEST(a_backup_of_1_0_0_is_restored_with_its_stamps) {
   unpack("stage8_1.0.0");
   expect_opens_with_floor(
       "new", kStampedListWithLease, kFloor, restoring("backup"));
-  expect_lease(ports.address(1));
+  expect_lease();
 }
 
 // Each restore has raised the indexes that clients see. The first one's offset
@@ -286,7 +290,7 @@ TEST(a_restored_directory_of_1_0_0_opens_with_its_stamps_and_indexes) {
       kFloor + 2);
   expect_first_response("erin", put_request("restored", "once"));
   expect_first_response("frank", put_request("restored", "twice"));
-  expect_lease(ports.address(1));
+  expect_lease();
 }
 
 // The archive has a folder for each program of the release's

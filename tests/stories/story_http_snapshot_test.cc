@@ -349,6 +349,7 @@ TEST(a_stale_snapshot_that_a_later_leader_has_overruled_is_no_backup) {
     return http_->ask(leader, put_request("k", "acknowledged")).status == 200;
   });
   http_->heal(1);
+  http_->wait_for_value(1, "k", "acknowledged");
   // Downloads go by the status, which changes a moment after the store.
   wait_until("node 1 has applied an entry of the later leader",
              [&] { return http_->number_at(1, "last_applied") > committed; });
