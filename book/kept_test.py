@@ -30,7 +30,7 @@ class KeptTest(SiteTest):
 
     def another_browser(self):
         """Changes to an empty browser, and returns the `site` of the previous one."""
-        previous, self.site = self.site, headless.serve(self.directory, self.addCleanup)
+        previous, self.site = self.site, headless.serve(self.directory)
         return previous
 
     def open(self, address, ready):

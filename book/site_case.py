@@ -18,7 +18,7 @@ class SiteTest(headless.PageTest):  # type: ignore[misc]
 
     def setUp(self) -> None:
         # A new port is a new origin, so its localStorage is empty.
-        self.site = headless.serve(self.directory, self.addCleanup)
+        self.site = headless.serve(self.directory)
         self.browser.begin_anew(headless.LAPTOP)
 
     def find(self, selector: str) -> Any:

@@ -21,7 +21,7 @@ class AskPageTest(headless.PageTest):
     @classmethod
     def setUpClass(cls):
         super().setUpClass()
-        cls.address = headless.serve(SITE, cls.addClassCleanup)
+        cls.address = headless.serve(SITE)
 
     def open(self, page, size=headless.WIDE):
         self.browser.begin_anew(size)

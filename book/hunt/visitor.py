@@ -21,7 +21,7 @@ class Visitor:
         self.hunts = {one["label"]: one for one in json.loads((site / "write/hunts.json").read_bytes())}
         self.browser = headless.Browser()
         add_cleanup(self.browser.close)
-        self.address = headless.serve(site, add_cleanup) + "write/"
+        self.address = headless.serve(site) + "write/"
         self.folder = pathlib.Path(self.browser.profile.name)  # Downloads arrive here.
 
     def visit(self, label: str) -> None:

@@ -12,7 +12,6 @@ import tempfile
 import threading
 import time
 import unittest
-from collections.abc import Callable
 from typing import Any
 
 DRIVER = "/usr/bin/chromedriver"
@@ -43,13 +42,15 @@ class Files(http.server.SimpleHTTPRequestHandler):
         pass
 
 
-def serve(directory: str | pathlib.Path, add_cleanup: Callable[..., None]) -> str:
-    """Starts a web server for the directory's files, and returns its URL."""
+def serve(directory: str | pathlib.Path) -> str:
+    """Starts a web server for the directory's files, and returns its URL.
+
+    The URL is a new origin, for which the browser has stored and cached nothing. To keep it so,
+    each server runs until the process ends: the kernel may pick a closed server's port again.
+    """
     server = http.server.ThreadingHTTPServer(
         ("127.0.0.1", 0), functools.partial(Files, directory=str(directory)))
     threading.Thread(target=server.serve_forever, daemon=True).start()
-    add_cleanup(server.server_close)
-    add_cleanup(server.shutdown)
     return f"http://127.0.0.1:{server.server_port}/"
 
 

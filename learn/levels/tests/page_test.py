@@ -46,7 +46,7 @@ MEASURES = (pathlib.Path(__file__).parent / "measures.js").read_text(encoding="u
 
 class LevelsPageTest(headless.PageTest):
     def setUp(self):
-        self.address = headless.serve(str(PAGE), self.addCleanup)  # A new port has no progress.
+        self.address = headless.serve(str(PAGE))  # A new port has no progress.
         self.browser.begin_anew(PHONE)
 
     def tearDown(self):
@@ -127,7 +127,7 @@ class LevelsPageTest(headless.PageTest):
     def test_all_is_visible_after_each_click_and_no_control_moves(self):
         for size in SIZES:
             self.browser.begin_anew(size)
-            self.address = headless.serve(str(PAGE), self.addCleanup)
+            self.address = headless.serve(str(PAGE))
             self.visit("")
             for name, solution in SOLUTIONS.items():
                 with self.subTest(name, size=size):
@@ -222,7 +222,7 @@ class LevelsPageTest(headless.PageTest):
         copy = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()), "levels")
         shutil.copytree(PAGE, copy, copy_function=os.symlink)
         for broken in "search.js", "worker.js":  # A search throws; the worker can't start.
-            self.address = headless.serve(copy, self.addCleanup)
+            self.address = headless.serve(copy)
             (copy / broken).unlink()
             (copy / broken).write_text("export const adviserOf = () => { throw new RangeError(); };"
                                        if broken == "search.js" else "throw new RangeError();")
@@ -346,6 +346,8 @@ class LevelsPageTest(headless.PageTest):
         allows. So this asks for the level's core too: the server responds when it is built.
         """
         self.browser.driver.get(self.address + link)
+        # This server ends with the test, so a later one may get its port, and with it the progress.
+        self.addCleanup(self.browser.value, "localStorage.clear()")
         urllib.request.urlopen(urllib.parse.urljoin(self.address, "stage2.wasm")).close()
         self.wait_for_board()
 
